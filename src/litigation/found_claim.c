@@ -35,7 +35,8 @@ static enum gz_err apply_rates(const struct recalculation *r, struct arena *aren
 static enum gz_err add_repayments(const struct recalculation *r, struct arena *arena,
                                   struct claim_input *in)
 {
-    struct claim_payment *all = arena_array(arena, in->payments_n + FOUND_REPAYMENTS_MAX, sizeof *all);
+    struct claim_payment *all =
+        arena_array(arena, in->payments_n + FOUND_REPAYMENTS_MAX, sizeof *all);
     if (all == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < in->payments_n; i++) all[i] = in->payments[i];
     for (size_t i = 0; i < r->facts->repayments_n; i++) {

@@ -9,9 +9,10 @@ import subprocess
 import time
 
 from support.bank_desk import Desk
-from support.consortium import Checks, count, free_ports, run
+from support.consortium import Checks, count, run
 from support.court_client import PDF, Platform, sm3, suit
 from support.court_desk import Desk as CourtDesk
+from support.court_desk import join_court
 from support.court_restore import Pages
 from support.page_client import PageClient
 from support.waiting import until
@@ -20,20 +21,6 @@ from large_scans import LargeScans
 
 REPAYMENTS, ACCOUNT = 110, "6200990120000706521"
 check = Checks()
-
-
-def join_court(chain, desk):
-    """The port of the court's pages."""
-    port = free_ports(1)
-    with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
-        config.write(f"pages_port: {port}\n")
-    with open(desk.config, "a", encoding="utf-8") as config:
-        config.write(f"court_url: http://127.0.0.1:{chain.court_port}\ncourt_key: http.pem\n"
-                     "court_base: https://court.example\ncourt_read_every: 2s\n")
-        for name in ("http", "receipt"):
-            key = (chain.place / f"{name}.vkey").read_text(encoding="utf-8").strip()
-            config.write(f"court_{name}_keys: ['{key}']\n")
-    return port
 
 
 def repay_often(chain, contract):

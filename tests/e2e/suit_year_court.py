@@ -108,6 +108,8 @@ class Trial:
         entry = {"code": code, **({"party": self.place_of(party)} if party else {}),
                  **{key: value if isinstance(value, int) else str(value)
                     for key, value in members.items()}}
+        if code == "decision":  # the case system has assigned the case to a judge of its own
+            entry["reason"] = "代承办法官登记"
         self.hands.enter(by or self.clerk, self.name, entry, code == "decision")
 
     def happen(self, event, party=None, entry=None, says=None, **members):

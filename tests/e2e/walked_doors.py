@@ -31,7 +31,7 @@ NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit"
          "records": "record", "notices": "letter", "motions": "motion",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
-         "sm3": "0" * 64}
+         "sm3": "0" * 64, "place": "4"}
 # What else names a thing: the query, or the body. $suit stands for that thing.
 SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},
@@ -69,7 +69,7 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
          "GET /api/notices", "GET /api/motions",
          "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
-WITHOUT_THING = {"GET /api/cases",
+WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  "GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",

@@ -6,7 +6,7 @@ import sys
 import urllib.request
 from datetime import datetime, timedelta, timezone
 
-from support.consortium import PROGRAM
+from support.consortium import PROGRAM, free_ports
 from support.court_client import COURT, PDF, ROOT
 from support.fixtures import write_portfolio
 
@@ -68,6 +68,20 @@ class CaseSystem:
     def truth(self):
         with urllib.request.urlopen(f"http://127.0.0.1:{self.port}/_truth") as answer:
             return json.load(answer)["cases"]
+
+
+def join_court(chain, desk):
+    """Connects the bank to the platform, and returns the port of the court's pages."""
+    port = free_ports(1)
+    with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
+        config.write(f"pages_port: {port}\n")
+    with open(desk.config, "a", encoding="utf-8") as config:
+        config.write(f"court_url: http://127.0.0.1:{chain.court_port}\ncourt_key: http.pem\n"
+                     "court_base: https://court.example\ncourt_read_every: 2s\n")
+        for name in ("http", "receipt"):
+            key = (chain.place / f"{name}.vkey").read_text(encoding="utf-8").strip()
+            config.write(f"court_{name}_keys: ['{key}']\n")
+    return port
 
 
 def behave(chain, **settings):

@@ -267,6 +267,14 @@ test('a step that is dated after its entry is marked as one to check', async () 
   await page.unrouteAll({ behavior: 'ignoreErrors' })
 })
 
+test('a judge lands on his own cases, and can still open the inbox', async () => {
+  const page = await openAs('judge', '/')
+  await page.waitForURL(/\/cases$/)
+  await page.getByRole('link', { name: '立案审查' }).click()
+  await page.reload()
+  await page.locator('nav a[aria-current]', { hasText: '立案审查' }).waitFor()
+})
+
 test('a judge rules on a withdrawal, which waits in his list', async () => {
   const { case_number: number } = await registered('asked')
   await upload(PDF)

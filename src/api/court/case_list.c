@@ -2,7 +2,9 @@
 
 #include <stdlib.h>
 
+#include "app/court/desk/findings.h"
 #include "app/court/desk/listed_suit.h"
+#include "app/court/party/party_work.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -60,6 +62,29 @@ static enum gz_err gather_case(void *ctx, const struct desk_row *r)
     return add_case(g, head, json_object_get(kept, "rows"));
 }
 
+static json_t *word_party_work(const struct party_work *w)
+{
+    const char *name = w->defendant->name;
+    if (w->kind == WORK_DECIDE)
+        return json_sprintf("%s%s，待决定", name, party_request_label(w->paper->content.what));
+    if (w->kind == WORK_WAY)
+        return json_sprintf("%s申请%s改为线下，待决定", name, online_step_label(w->step));
+    return json_sprintf("%s%s", name,
+                        w->kind == WORK_MEDIATE ? "申请调解" : "提出管辖权异议，待裁定");
+}
+
+/* A forwarded challenge is in the docket, from which case_next_rows lists it. */
+static enum gz_err gather_party_work(void *ctx, const struct party_work *w)
+{
+    const struct gathering   *g = ctx;
+    DEFER(json_unref) json_t *head = NULL, *next = NULL;
+    if (desk_is_other_judge(&g->lister.desk, &w->of->open.course.docket)) return GZ_OK;
+    if (w->kind == WORK_CHALLENGE && w->paper->step.is_sent) return GZ_OK;
+    TRY(open_case_head(&w->of->open, &head));
+    next = json_pack("{s:o, s:i}", "next", word_party_work(w), "party", w->defendant->place);
+    return add_listed(g, "decide", head, next);
+}
+
 /* Those without a day come last. */
 static int compare_rows(const void *a, const void *b)
 {
@@ -71,7 +96,7 @@ static int compare_rows(const void *a, const void *b)
     return order;
 }
 
-static json_t *group_json(const json_t *rows)
+json_t *case_list_group(const json_t *rows)
 {
     const size_t n = json_array_size(rows);
     json_t     **sorted = calloc(n + 1, sizeof *sorted);
@@ -98,13 +123,18 @@ enum gz_err case_list(const struct court_desk *d, json_t **out)
     g.rows = json_pack("{s:[], s:[], s:[]}", groups[0], groups[1], groups[2]);
     TRY(suit_lister_begin(&g.lister, court));
     TRY(desk_row_each(d->db, court, all, gather_case, &g));
+    if (g.is_judge)
+        TRY(party_work_of_court(d,
+                                STEP_BIT(WORK_DECIDE) | STEP_BIT(WORK_WAY) |
+                                    STEP_BIT(WORK_CHALLENGE) | STEP_BIT(WORK_MEDIATE),
+                                gather_party_work, &g));
     (void)date_encode(date_in_beijing(d->now), today);
     json_array_foreach(json_object_get(g.rows, "hearing"), i, row)
         hearings += json_member_is(row, "on", today);
     DEFER(json_unref) json_t *answer = json_pack("{s:I}", "today", hearings);
     for (i = 0; i < COUNT_OF(groups); i++)
         if (json_object_set_new(answer, groups[i],
-                                group_json(json_object_get(g.rows, groups[i]))) != 0)
+                                case_list_group(json_object_get(g.rows, groups[i]))) != 0)
             return GZ_MEMORY;
     *out = json_incref(answer);
     return GZ_OK;

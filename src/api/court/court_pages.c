@@ -8,8 +8,14 @@
 #include "app/court/desk/desk_act.h"
 #include "api/court/case_list.h"
 #include "api/court/case_page.h"
+#include "api/court/contest_page.h"
+#include "api/court/defendants_page.h"
 #include "api/court/desk_inbox.h"
 #include "api/court/desk_review.h"
+#include "app/court/desk/findings.h"
+#include "app/court/party/party_agent.h"
+#include "app/court/party/party_entry.h"
+#include "app/court/party/party_file.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -151,7 +157,142 @@ static enum gz_err post_docket(void *ctx, struct page_call *call, json_t **answe
     return court_desk_run(s, &d, &o, answer, &call->why);
 }
 
+/* --- defendants and findings ------------------------------------------------------------------ */
+
+static enum gz_err find_suit_id(const struct court_desk *d, struct page_call *call, int64_t *out)
+{
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    TRY(desk_find(d, name_of(call), &suit, &call->why));
+    if (suit.about_id != 0)
+        return desk_refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
+    *out = suit.id;
+    return GZ_OK;
+}
+
+/* Returns 0, which no place or paper has, if the text is no number. */
+static int number_or_zero(struct bytes text)
+{
+    uint64_t number = 0;
+    return text_to_u64(text, INT32_MAX, &number) == GZ_OK ? (int)number : 0;
+}
+
+static enum gz_err show_contest(const struct court_desk_site *s, struct page_call *call,
+                                enum gz_err (*write_page)(const struct contest *, json_t **),
+                                json_t **answer)
+{
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk            d = desk_of(s, db, call);
+    DEFER(contest_fini) struct contest c = {0};
+    int64_t                            suit_id = 0;
+    TRY(find_suit_id(&d, call, &suit_id));
+    TRY(contest_open(&c, &d, suit_id));
+    return write_page(&c, answer);
+}
+
+static enum gz_err get_contest(void *ctx, struct page_call *call, json_t **answer)
+{
+    return show_contest(ctx, call, contest_page, answer);
+}
+
+static enum gz_err get_defendants(void *ctx, struct page_call *call, json_t **answer)
+{
+    return show_contest(ctx, call, defendants_page, answer);
+}
+
+static enum gz_err change_findings(struct court_desk_site *s, struct page_call *call)
+{
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    int64_t                 suit_id = 0;
+    TURN_TAKE(s->turn);
+    TRY(find_suit_id(&d, call, &suit_id));
+    return findings_act(&d, suit_id, call->body, &call->why);
+}
+
+static enum gz_err post_findings(void *ctx, struct page_call *call, json_t **answer)
+{
+    TRY(change_findings(ctx, call));
+    return get_contest(ctx, call, answer);
+}
+
+static enum gz_err get_forwards(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    return defendants_forward_list(&d, answer);
+}
+
+static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    struct party_order      o = {.place = number_or_zero(call->names[2]), .body = call->body};
+    char                    code[PARTY_CODE_SIZE] = "";
+    int64_t                 paper = 0;
+    TRY(find_suit_id(&d, call, &o.suit_id));
+    (void)page_call_file(call, "paper", 1, &o.file);
+    if (json_member_is(call->body, "act", "hand_out")) {
+        o.agent_id = json_integer_value(json_object_get(call->body, "agent"));
+        TRY(party_code_hand_out(&d, &o, code, &call->why));
+    } else if (call->permit.act == ACT_AGENT_ENTER || call->permit.act == ACT_AGENT_ALLOW) {
+        TRY(party_agent_act(&d, &o, &call->why));
+    } else {
+        TRY(party_act(&d, &o, &paper, &call->why));
+    }
+    *answer = json_pack("{s:s*, s:o*}", "code", code[0] == 0 ? NULL : code, "paper",
+                        paper == 0 ? NULL : json_integer(paper));
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err reply_with_paper(const struct court_desk *d, const struct submitted_paper *paper,
+                                    struct page_call *call)
+{
+    const char        *part = http_query(call->request, "part");
+    struct http_reply *reply = call->reply;
+    if (part == NULL) {
+        TRY(party_file_read(d, paper, &reply->body));
+        reply->content_type = desk_shown_type(paper->file.media_type);
+    } else if (strcmp(part, "receipt") == 0) {
+        TRY(buf_add_str(&reply->body, paper->receipt));
+        reply->content_type = "text/plain; charset=utf-8";
+    } else if (strcmp(part, "certificate") == 0 && paper->exhibit_id[0] != 0) {
+        TRY(party_certificate_read(d, paper->exhibit_id, &reply->body, &call->why));
+        reply->content_type = "application/octet-stream";
+    } else {
+        return desk_refuse(&call->why, GZ_MISSING, "该材料无此文件");
+    }
+    reply->status = 200;
+    return GZ_OK;
+}
+
+static enum gz_err get_defendant_file(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    (void)answer;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk                  d = desk_of(s, db, call);
+    DEFER(party_case_fini) struct party_case c = {0};
+    const char                              *number = http_query(call->request, "paper");
+    const struct submitted_paper            *paper = NULL;
+    int64_t                                  suit_id = 0;
+    TRY(find_suit_id(&d, call, &suit_id));
+    TRY(party_case_open(&c, &d, suit_id));
+    const struct case_defendant *who = party_case_defendant(&c, number_or_zero(call->names[2]));
+    if (who != NULL && number != NULL)
+        paper = case_defendant_paper(who, number_or_zero(bytes_str(number)));
+    if (paper == NULL) return desk_refuse(&call->why, GZ_MISSING, "无此材料，或被告已撤回");
+    return reply_with_paper(&c.desk, paper, call);
+}
+
 const struct page_route court_page_routes[] = {
+    {"GET /api/forwards", get_forwards},
+    {"GET /api/cases/{organisation}/{reference}/contest", get_contest},
+    {"POST /api/cases/{organisation}/{reference}/findings", post_findings},
+    {"GET /api/cases/{organisation}/{reference}/defendants", get_defendants},
+    {"POST /api/cases/{organisation}/{reference}/defendants/{place}", post_defendant},
+    {"GET /api/cases/{organisation}/{reference}/defendants/{place}/file", get_defendant_file},
     {"GET /api/cases", get_cases},
     {"GET /api/cases/{organisation}/{reference}", get_case},
     {"POST /api/cases/{organisation}/{reference}/docket", post_docket},

@@ -433,8 +433,7 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
 
 /* --- files ------------------------------------------------------------------------------------ */
 
-/* What a browser may show; all else is kept by whoever opens it. */
-static const char *shown_type(const char *media_type)
+const char *desk_shown_type(const char *media_type)
 {
     static const char *const types[] = {"application/pdf", "image/jpeg", "image/png"};
     for (size_t i = 0; i < COUNT_OF(types); i++)
@@ -453,12 +452,12 @@ enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, s
     TRY(desk_find(d, reference, &f, why));
     if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
         DEFER(json_unref) json_t *status = filing_status_load(&f);
-        *type = shown_type("");
+        *type = desk_shown_type("");
         return buf_add_str(out, json_member_str(status, "receipt"));
     }
     if (text_from_hex(sm3, digest.b, sizeof digest.b) != GZ_OK) return GZ_MISSING;
     TRY(upload_of_filing(d->db, f.id, &digest, &u));
     TRY(court_filer_of(d->court, d->db, f.filer_id, &filer));
-    *type = shown_type(u.media_type);
+    *type = desk_shown_type(u.media_type);
     return court_file_read(d->court, &filer, &u, DESK_FILE_MAX, out);
 }

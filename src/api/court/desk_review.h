@@ -10,6 +10,9 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
 enum gz_err desk_review_checks(const struct court_desk *d, struct bytes reference, json_t *out,
                                struct buf *why);
 
+/* The static media type under which a file is served. A browser saves what it may not show. */
+const char *desk_shown_type(const char *media_type);
+
 enum { DESK_FILE_MAX = 64 * 1024 * 1024 };
 /* A file of the filing, of its supplements or of its docket. type: static. GZ_MISSING: it has none
  * of this SM3 (hex). "receipt" in its place names the receipt, which is no upload. */

@@ -19,7 +19,8 @@ enum gz_err judge_findings_set(struct db *db, int64_t filed_id, struct bytes acc
 enum gz_err judge_findings_get(struct db *db, int64_t filed_id, struct bytes account,
                                struct buf *sealed)
 {
-    static const char sql[] = "SELECT sealed FROM judge_findings WHERE filed_id = ? AND account = ?";
+    static const char sql[] =
+        "SELECT sealed FROM judge_findings WHERE filed_id = ? AND account = ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, filed_id);

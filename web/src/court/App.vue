@@ -26,6 +26,7 @@ const nav = computed<NavItem[]>(() => [
   ...(may('desk.decide')
     ? [
         { to: '/notices', name: '待发受理通知书', count: counts.value?.notice },
+        { to: '/forwards', name: '送达和转送' },
         { to: '/cases', name: '在办案件' },
       ]
     : [{ to: '/requests', name: '申请待裁定', count: counts.value?.ruling }]),
@@ -37,14 +38,14 @@ const MOVES: [string, string][] = [
   ['J K', '下一件，上一件'],
   ['Enter', '打开或发出'],
 ]
-/** A judge's acts have no keys. */
+const JUDGES: [string, string][] = [['P', '打印争议焦点整理表']]
 const CLERKS: [string, string][] = [
   ['A', '登记立案'],
   ['S', '要求补正'],
   ['T', '移送'],
   ['Z', '撤销最近的决定（作出后 10 秒内）'],
 ]
-const keys = computed(() => (may('desk.decide') ? [...MOVES, ...CLERKS] : MOVES))
+const keys = computed(() => [...MOVES, ...(may('desk.decide') ? CLERKS : JUDGES)])
 const fold = (event: MouseEvent) => foldUp(event.target as Node)
 onMounted(() => addEventListener('click', fold))
 onUnmounted(() => removeEventListener('click', fold))
@@ -61,7 +62,8 @@ onUnmounted(() => removeEventListener('click', fold))
     :chapter="helpFor($route)"
   >
     <ChainNotice />
-    <RouterView />
+    <!-- The pages of a case keep nothing of the case that was open before. -->
+    <RouterView :key="$route.path.startsWith('/cases/') ? $route.path : ''" />
     <HeldActs :name-in="defendantsOf" />
     <template #foot>按 <b>?</b> 查看快捷键</template>
   </Desk>

@@ -7,13 +7,15 @@ import { monthDay, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import CaseRequest from './CaseRequest.vue'
 import CaseServed from './CaseServed.vue'
+import CaseTabs from './CaseTabs.vue'
 import CaseTrail from './CaseTrail.vue'
 import EnterStep from './EnterStep.vue'
 import GivePaper, { type PaperAct } from './GivePaper.vue'
+import OpenPoints from './OpenPoints.vue'
 import { caseAt, holdStep, sendStep, type CaseRequest as Request, type Step } from './cases'
 import { court } from './client'
 import { sendPaper } from './held'
-import { nameOf, placeOf } from './queue'
+import { nameOf } from './queue'
 
 /** A case after its number: what waits stands first, then who has been served, beside its docket. */
 const props = defineProps<{ organisation: string; reference: string }>()
@@ -26,11 +28,6 @@ const entering = ref<Step>()
 const ruling = ref<PaperAct>()
 const isSending = ref(false)
 const close = () => (entering.value = ruling.value = undefined)
-watch(path, () => {
-  data.value = undefined
-  close()
-  void reload()
-})
 watch(sentTimes, reload)
 const waiting = computed(() => data.value?.requests.filter(isOpen) ?? [])
 const settled = computed(() => data.value?.requests.filter((r) => !isOpen(r)) ?? [])
@@ -87,8 +84,9 @@ const givePaper = (act: PaperAct, text: string, paper: File) => {
       <span v-if="data.decision">{{ monthDay(data.decision.on) }}{{ data.decision.word }}</span>
       <span>{{ data.judge ? `法官 ${data.judge}` : '未分案' }}</span>
       <span>{{ data.state_label }}</span>
-      <RouterLink :to="placeOf(data)">起诉状和证据</RouterLink>
     </p>
+    <CaseTabs :one="data" />
+    <OpenPoints v-bind="path" />
     <div class="cols">
       <div class="main">
         <CaseRequest
@@ -127,34 +125,14 @@ const givePaper = (act: PaperAct, text: string, paper: File) => {
   </template>
 </template>
 
+<style scoped src="./case-head.css"></style>
 <style scoped>
-.head {
-  display: flex;
-  flex-wrap: wrap;
-  justify-content: space-between;
-  gap: 6px 16px;
-}
-.line {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 20px;
-  margin-top: 2px;
-  color: var(--ink-2);
-  font-size: 13px;
-}
-.line b {
-  color: var(--ink);
-  font-weight: 500;
-}
 .cols,
 .main {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   align-items: start;
   gap: 16px;
-}
-.cols {
-  margin-top: 16px;
 }
 @media (min-width: 1101px) {
   .cols {

@@ -49,6 +49,7 @@ const isAhead = (e: Case['docket'][number]) =>
             <Mark tone="warn">日期晚于录入日，请核对；暂按{{ monthDay(e.at) }}计算</Mark>
           </p>
           <p v-if="e.text || e.room">{{ [e.room, e.text].filter(Boolean).join('；') }}</p>
+          <p v-if="e.reason">代为或提前裁判的理由：{{ e.reason }}</p>
           <p class="soft">
             {{ doneBy(e) }}
             <button

@@ -9,6 +9,7 @@ import Mark from '../common/Mark.vue'
 import { may, session } from '../common/session'
 import { caseAt } from './cases'
 import { court } from './client'
+import { defendantsAt } from './defendants'
 import { nameOf } from './queue'
 
 /** What waits for him, then the hearings, then whom he waits for. */
@@ -71,7 +72,9 @@ const toneOf = (group: string, on: string) => {
             ><span v-else class="soft">无期限</span>
           </td>
           <td>
-            <RouterLink class="next" :to="caseAt(one)">{{ one.next }}</RouterLink>
+            <RouterLink class="next" :to="one.party ? defendantsAt(one) : caseAt(one)">{{
+              one.next
+            }}</RouterLink>
             <p v-if="!one.judge" class="soft">未分案</p>
             <p v-else-if="!may('desk.rule')" class="soft">法官 {{ one.judge }}</p>
           </td>

@@ -66,6 +66,9 @@ useKeys({ Escape: () => emit('close') })
         </label>
       </template>
     </div>
+    <p v-if="said.result === 'judgment'" class="soft">
+      本人在“争议焦点”中保存的认定将随判决记入流程记录，当事人可见。
+    </p>
     <PickPdf v-if="form" :key="code" v-model="paper" :paper="form?.needs_paper ? '文书' : '附件'" />
     <template #send>
       <el-button type="primary" native-type="submit" :disabled="!isWhole" :loading="isSending">{{
@@ -76,33 +79,4 @@ useKeys({ Escape: () => emit('close') })
   </Sheet>
 </template>
 
-<style scoped>
-.fields {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(200px, 1fr));
-  gap: 10px 14px;
-  margin: 12px 0;
-}
-label {
-  display: grid;
-  gap: 2px;
-  color: var(--ink-2);
-  font-size: 13px;
-}
-.wide {
-  grid-column: 1 / -1;
-}
-input,
-select {
-  box-sizing: border-box;
-  width: 100%;
-  height: 32px;
-  padding: 0 8px;
-  border: 1px solid var(--line-strong);
-  border-radius: var(--radius);
-  background: #fff;
-  color: var(--ink);
-  font: inherit;
-  font-size: 14px;
-}
-</style>
+<style scoped src="./fields.css"></style>

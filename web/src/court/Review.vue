@@ -149,9 +149,13 @@ const NOTICE: PaperAct[] = [{ act: 'notice', name: '发出通知书' }]
 const toggle = (which: 'supplement' | 'transfer') =>
   can(which) && (sheet.value = sheet.value === which ? '' : which)
 const open = computed(() => (data.value ? against(data.value) : []))
+/** The docket keeps what was open when the clerk registered the suit. */
+const remark = computed(() =>
+  open.value.length ? `登记时的核对结果：${data.value?.heading.says}` : undefined,
+)
 const acceptAnyway = () => {
   if (data.value?.cases.length) sheet.value = 'case'
-  else decide('登记立案', { act: 'accept' })
+  else decide('登记立案', { act: 'accept', text: remark.value })
 }
 const accept = () => {
   if (!can('accept') || sheet.value) return
@@ -293,7 +297,7 @@ useKeys({
     <SameCase
       v-if="sheet === 'case'"
       :cases="data.cases"
-      @send="decide('登记立案', { act: 'accept', case: $event })"
+      @send="decide('登记立案', { act: 'accept', case: $event, text: remark })"
       @close="sheet = ''"
     />
     <SendElsewhere

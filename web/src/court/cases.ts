@@ -6,14 +6,16 @@ import { nameOf, placeOf } from './queue'
 /** What is done on a case's page. An act waits its ten seconds; one with a paper goes at once. */
 type Schemas = components['schemas']
 export type Case = Schemas['Case']
+export type SeenCase = Pick<Case, 'organisation' | 'reference' | 'defendants' | 'version'>
 export type CaseRequest = Schemas['CaseRequest']
 export type Step = { code: string } & Record<string, string | number>
 
 export const caseAt = (one: { organisation: string; reference: string }): string =>
   placeOf(one).replace('/filings/', '/cases/')
-export const paperAt = (one: Case, sm3: string): string => `/api${placeOf(one)}/files/${sm3}`
+export const paperAt = (one: Omit<SeenCase, 'version'>, sm3: string): string =>
+  `/api${placeOf(one)}/files/${sm3}`
 
-const actOn = (one: Case, says: string, url: string, body: object) => ({
+const actOn = (one: SeenCase, says: string, url: string, body: object) => ({
   says,
   name: nameOf(one.defendants),
   page: caseAt(one),
@@ -22,7 +24,7 @@ const actOn = (one: Case, says: string, url: string, body: object) => ({
   before: { url: `/api${caseAt(one)}`, says: { version: one.version } },
 })
 /** It names no version, so that several can wait at once: the server refuses a double. */
-export const holdStep = (one: Case, says: string, step: Step): void =>
+export const holdStep = (one: SeenCase, says: string, step: Step): void =>
   hold({ ...actOn(one, says, `/api${caseAt(one)}/docket`, step), isPersonal: !!step.text })
 
 const actsAt = (one: Case, { reference }: CaseRequest) =>
@@ -37,7 +39,7 @@ export const holdRegistration = (one: Case, request: CaseRequest): void =>
 export const isRegistrationHeld = (one: Case, request: CaseRequest): boolean =>
   held.some(({ act }) => act.url === actsAt(one, request))
 /** Does a step with these members wait? */
-export const isStepHeld = (one: Case, step: Step): boolean =>
+export const isStepHeld = (one: SeenCase, step: Step): boolean =>
   held.some(
     ({ act }) =>
       act.page === caseAt(one) &&

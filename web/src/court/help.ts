@@ -7,12 +7,17 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/supplements/, 'court.html#要求补正'],
   [/^\/transfers/, 'court.html#移送'],
   [/^\/(approved|notices|told|accepted)/, 'court.html#案号和受理通知书'],
+  [/^\/forwards/, 'court.html#送达和转送'],
+  [/^\/cases\/.+\/defendants$/, 'court.html#被告材料'],
+  [/^\/cases\/.+\/(contest|sheet)$/, 'court.html#审理有争议的案件'],
   [/^\/requests/, 'court.html#处理申请'],
 ]
 
 /** The chapter of the manual for this page and the person who is signed in. */
 export const helpFor = ({ path }: Route): string => {
+  const chapter = CHAPTERS.find(([pattern]) => pattern.test(path))?.[1]
+  if (chapter) return chapter
   if (path.startsWith('/cases'))
     return may('desk.rule') ? 'court.html#法官办理案件' : 'court.html#登记案件进展'
-  return CHAPTERS.find(([pattern]) => pattern.test(path))?.[1] ?? 'court.html'
+  return 'court.html'
 }

@@ -1,8 +1,8 @@
 import '../common/older'
-import { createApp } from 'vue'
+import { createApp, watch } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
-import { signedIn, type Session } from '../common/session'
+import { may, session, signedIn, type Session } from '../common/session'
 import App from './App.vue'
 import { court } from './client'
 import { routes } from './routes'
@@ -12,6 +12,10 @@ const router = createRouter({
   routes,
   scrollBehavior: (_to, _from, saved) => saved ?? { top: 0 },
 })
+// A judge lands on his own cases. He can still open the clerk's list from the menu, and reload it.
+const isLanding =
+  location.pathname === '/' && !location.search && !router.options.history.state.back
+watch(session, () => isLanding && may('desk.rule') && router.replace('/cases'), { once: true })
 // Whoever is not signed in meets the sign-in here: the call waits for it.
 void court.GET('/api/session').then(({ data }) => data && signedIn(data as Session))
 // A browser without dialogues could not sign in: it keeps the page's sentence about browsers.

@@ -19,5 +19,21 @@ export const routes: RouteRecordRaw[] = [
   },
   { path: '/cases', component: () => import('./Cases.vue') },
   { path: '/cases/:organisation/:reference', component: () => import('./Case.vue'), props: true },
+  {
+    path: '/cases/:organisation/:reference/contest',
+    component: () => import('./Contest.vue'),
+    props: true,
+  },
+  {
+    path: '/cases/:organisation/:reference/sheet',
+    component: () => import('./ContestSheet.vue'),
+    props: true,
+  },
+  {
+    path: '/cases/:organisation/:reference/defendants',
+    component: () => import('./Defendants.vue'),
+    props: true,
+  },
+  { path: '/forwards', component: () => import('./Forwards.vue') },
   { path: '/:rest(.*)', component: () => import('../common/Missing.vue') },
 ]

@@ -6,6 +6,7 @@
 #include "app/court/court_files.h"
 #include "app/court/docket_double.h"
 #include "app/court/desk/docket_form.h"
+#include "app/court/desk/findings.h"
 #include "app/court/make_receipt.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
@@ -181,6 +182,22 @@ static enum gz_err check_single_end(const struct entering *e)
     return refuse_entering(e, GZ_CONFLICT, "本案已有裁判：如登记有误，请先撤销原记录");
 }
 
+/* A judge may stand in for a colleague, and a hearing may have been brought forward. More often
+ * the wrong case is open, so the judge must say which it is. */
+static enum gz_err check_unusual_decision(const struct entering *e)
+{
+    const struct date hearing = case_course_hearing_day(&e->course);
+    if (decision_kind(e) == NULL || json_object_get(e->members, "reason") != NULL) return GZ_OK;
+    if (desk_is_other_judge(e->desk, &e->course.docket))
+        TRY(buf_add_str(e->why, "本案由其他法官承办"));
+    else if (json_member_is(e->members, "result", "judgment") && hearing.year != 0 &&
+             date_to_days(hearing) > date_to_days(date_in_beijing(e->desk->now)))
+        TRY(buf_addf(e->why, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
+    else return GZ_OK;
+    return refuse_entering(
+        e, GZ_CONFLICT, "：请核对案件；确需登记的，请填写“代为或提前裁判的理由” (--set reason=…)");
+}
+
 /* Each move has an entry with the new state as its code. */
 static enum gz_err conclude_suit(struct entering *e)
 {
@@ -240,6 +257,7 @@ static enum gz_err enter_step(struct entering *e)
                                            : docket_double_of(&e->course.docket, &e->entry);
     if (known != NULL) return enter_double(e, docket_stored(e->status, known));
     TRY(check_single_end(e));
+    TRY(check_unusual_decision(e));
     return apply_step(e);
 }
 
@@ -259,15 +277,15 @@ static enum gz_err read_text(struct entering *e)
                                                                                  : GZ_MEMORY;
 }
 
-/* A hearing may be held at a party's place. */
-static enum gz_err mask_room(const struct entering *e)
+/* A hearing may be held at a party's place, and a reason may name a party. */
+static enum gz_err mask_member(const struct entering *e, const char *name)
 {
-    DEFER(buf_fini) struct buf room = {0};
-    TRY(buf_add(&room, json_member_bytes(e->said, "room")));
-    if (room.n == 0) return GZ_OK;
-    TRY(supplemented_mask(e->desk, e->suit, e->line, &room));
-    json_t *masked = json_stringn((const char *)room.p, room.n);
-    return json_object_set_new(e->said, "room", masked) == 0 ? GZ_OK : GZ_MEMORY;
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(buf_add(&text, json_member_bytes(e->said, name)));
+    if (text.n == 0) return GZ_OK;
+    TRY(supplemented_mask(e->desk, e->suit, e->line, &text));
+    json_t *masked = json_stringn((const char *)text.p, text.n);
+    return json_object_set_new(e->said, name, masked) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err open_case(struct entering *e)
@@ -286,7 +304,8 @@ static enum gz_err open_case(struct entering *e)
                                      .at = e->desk->now};
     TRY(supplemented_line(e->desk, e->suit, &e->line));
     TRY(filing_status_course(e->status, json_object_get(e->line, "participants"), &e->course));
-    TRY(mask_room(e));
+    TRY(mask_member(e, "room"));
+    TRY(mask_member(e, "reason"));
     return read_text(e);
 }
 
@@ -299,6 +318,8 @@ enum gz_err docket_by_hand(struct court_desk *d, const struct desk_order *o, str
     TRY(is_entering(&e, "struck") ? enter_strike(&e) : enter_step(&e));
     TRY(filing_row_set(d->db, out));
     TRY(desk_note_act(d, out, e.entry.code, (struct bytes){0}));
+    if (is_entering(&e, "decision") && json_member_is(e.members, "result", "judgment"))
+        TRY(findings_enter(d, out));
     TRY(call_back_now(d->db, out, d->now));
     TRY(db_commit(d->db));
     if (o->paper.n > 0) d->court->recorded(d->court->ctx);

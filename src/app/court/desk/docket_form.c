@@ -33,8 +33,9 @@ static const struct docket_form forms[] = {
     {"mediation", "", "", "", NULL, FORM_EARLY},
     {"proof_due", "until", "", "", NULL, 0},
     {"hearing", "time room", "judge", "", NULL, 0},
-    {"decision", "result", "days", "judgment ruling mediation", NULL, FORM_JUDGE | FORM_PAPER},
-    {"dismissed", "", "", "", NULL, FORM_JUDGE | FORM_PAPER},
+    {"decision", "result", "days reason", "judgment ruling mediation", NULL,
+     FORM_JUDGE | FORM_PAPER},
+    {"dismissed", "", "reason", "", NULL, FORM_JUDGE | FORM_PAPER},
     {"finding", "result text", "rows items", "proved partly not_proved", "decision", FORM_JUDGE},
     {"decision_served", "party", "", "", DECIDED " refused withdrawn deemed_withdrawn", FORM_LATE},
     {"appeal", "party", "", "", DECIDED " refused jurisdiction_ruled", FORM_LATE},
@@ -203,6 +204,7 @@ static const struct member_row {
               .advice = "格式应为 D5 D6，以空格分隔"}},
     {"text", {"items", "证据序号", TYPED_LONG, .check = read_words,
               .advice = "请填写证据序号，以空格分隔"}},
+    {"text", {"reason", "代为或提前裁判的理由", TYPED_TEXT, .max = DOCKET_REASON_MAX}},
     {"text", {"text", "说明", TYPED_LONG, .max = UINT_MAX}},
 };
 // clang-format on

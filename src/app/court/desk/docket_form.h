@@ -9,6 +9,7 @@ enum {
     DOCKET_DAYS_MAX = 1200,       /* granted for paying */
     DOCKET_AHEAD_DAYS_MAX = 3660, /* of a hearing or a last day: beyond it a year was mistyped */
     DOCKET_NUMBER_MAX = 9999,     /* of a thing or an item of evidence */
+    DOCKET_REASON_MAX = 200,      /* characters */
 };
 enum docket_form_flag {
     FORM_JUDGE = 1,     /* a clerk may not */
@@ -36,7 +37,7 @@ struct docket_case {
 /* Why the case takes no such entry now, for people. NULL: it does. */
 const char *docket_form_obstacle(const struct docket_form *f, const struct case_course *c);
 /* said: {"on", "time", "party", "until", "result", "days", "room", "judge", "thing", "rows",
- * "items", "text"}; numbers may be texts, and an empty text says nothing. *members, a new
+ * "items", "reason", "text"}; numbers may be texts, and an empty text says nothing. *members, a new
  * reference: those of the entry, with its `when`. GZ_MALFORMED, with *why. */
 enum gz_err docket_form_read(const struct docket_form *f, const struct docket_case *c,
                              const json_t *said, json_t **members, struct buf *why);

@@ -1,0 +1,198 @@
+#include "api/court/contest_page.h"
+
+#include "api/court/contest_sum.h"
+#include "app/court/desk/findings.h"
+#include "app/verify/report_fixing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static const char *const stances[] = {
+    [DEFENCE_SILENT] = "silent", [DEFENCE_AGREES] = "agrees", [DEFENCE_OBJECTS] = "objects"};
+
+/* --- the two sides ---------------------------------------------------------------------------- */
+
+static void add_statement(json_t *list, const char *what, const char *text)
+{
+    (void)json_array_append_new(list, json_pack("{s:s, s:s}", "what", what, "text", text));
+}
+
+static json_t *claims_json(const struct contest *c, const struct issue *issue)
+{
+    json_t       *list = json_array();
+    const json_t *row;
+    size_t        i;
+    if (issue->kind == ISSUE_ITEM)
+        add_statement(list, json_member_str(issue->claim, "name"),
+                      json_member_str(issue->claim, "proves"));
+    json_array_foreach(json_object_get(issue->claim, "rows"), i, row)
+        add_statement(list, json_member_str(row, "what"),
+                      json_member_str(c->claims, json_member_str(row, "row")));
+    return list;
+}
+
+static json_t *row_objections_json(const struct defence *answer, int topic)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < DEFENCE_ROWS; i++)
+        if (defence_rows[i].question == topic && answer->rows[i].stance == DEFENCE_OBJECTS)
+            add_statement(list, defence_rows[i].what, answer->rows[i].text);
+    if (topic == TOPIC_COSTS && answer->other.stance == DEFENCE_OBJECTS)
+        add_statement(list, "其他事项", answer->other.text);
+    return list;
+}
+
+static json_t *item_objections_json(const struct case_defendant *d, int item)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < d->papers_n; i++) {
+        const struct paper_content *content = &d->papers[i].content;
+        char                        points[sizeof "真实性、合法性、关联性"] = "";
+        size_t                      n = 0;
+        if (d->papers[i].step.kind != PARTY_PAPER_DISPUTE || content->item != item) continue;
+        for (enum dispute_point p = DISPUTE_TRUE; p <= DISPUTE_RELEVANT; p++)
+            if ((content->points & STEP_BIT(p)) != 0)
+                n += (size_t)snprintf(points + n, sizeof points - n, "%s%s", n > 0 ? "、" : "",
+                                      dispute_point_label(p));
+        add_statement(list, points, content->text);
+    }
+    return list;
+}
+
+static json_t *repayments_json(const struct defence *answer)
+{
+    json_t *list = json_array();
+    char    amount[MONEY_TEXT_SIZE];
+    for (size_t i = 0; i < answer->paid_n; i++)
+        (void)json_array_append_new(list, json_pack("{s:o, s:s}", "on",
+                                                    open_case_day(answer->paid[i].on), "amount",
+                                                    money_encode(answer->paid[i].amount, amount)));
+    return list;
+}
+
+/* Why the page has no opinion of this defendant. */
+static json_t *silence_json(const struct contest *c, const struct issue *issue,
+                            const struct case_defendant *d)
+{
+    const struct submitted_paper *answer = case_defendant_answer(d);
+    const struct date             last = d->step.answer_by;
+    if (!d->is_served) return json_string("起诉状尚未送达");
+    if (issue->kind == ISSUE_ITEM) return json_string("未提交质证意见");
+    if (answer != NULL && answer->content.answer != NULL) return json_string("答辩中未明确表态");
+    if (answer != NULL ||
+        docket_last(&c->of.open.course.docket, DOCKET_BIT(DEFENCE), d->place) != NULL)
+        return json_string("答辩状未逐项录入，请查阅原件");
+    return json_sprintf("未答辩，答辩期至%d年%d月%d日", last.year, last.month, last.day);
+}
+
+static json_t *opinion_json(const struct contest *c, const struct issue *issue,
+                            const struct case_defendant *d)
+{
+    const struct defence     *answer = contest_answer(c, d);
+    const enum defence_stance stance = contest_stance(c, issue, d);
+    return json_pack("{s:i, s:s, s:s, s:o, s:o*, s:o*}", "place", d->place, "name", d->name,
+                     "stance", stances[stance], "objections",
+                     issue->kind == ISSUE_ITEM ? item_objections_json(d, issue->number)
+                                               : row_objections_json(answer, issue->number),
+                     "repayments",
+                     issue_is_topic(issue, TOPIC_REPAYMENT) ? repayments_json(answer) : NULL,
+                     "silence", stance == DEFENCE_SILENT ? silence_json(c, issue, d) : NULL);
+}
+
+/* A NULL issue stands for all evidence. */
+static json_t *exhibits_json(const struct contest_evidence *e, const struct issue *issue)
+{
+    json_t *list = json_array();
+    for (const struct contest_exhibit *x = e->exhibits; x < e->exhibits + e->exhibits_n; x++) {
+        if (issue != NULL && !contest_exhibit_concerns(x, issue)) continue;
+        json_t *one =
+            json_pack("{s:I, s:s, s:s, s:s*, s:s, s:s, s:o*}", "number", (json_int_t)x->number,
+                      "name", x->name, "purpose", x->purpose, "sm3", x->sm3, "result",
+                      gate_result_name(x->result), "result_label", gate_result_word(x->result),
+                      "fixing", gate_result_proves(x->result) ? fixing_json(&x->fixing) : NULL);
+        if (x->defendant != NULL)
+            (void)json_object_set_new(one, "defendant",
+                                      json_pack("{s:i, s:s, s:b}", "place", x->defendant->place,
+                                                "name", x->defendant->name, "is_late",
+                                                x->paper->step.is_late));
+        (void)json_array_append_new(list, one);
+    }
+    return list;
+}
+
+/* --- the page --------------------------------------------------------------------------------- */
+
+static const char *adjustment_of(const struct issue *issue)
+{
+    if (issue_is_topic(issue, TOPIC_REPAYMENT)) return "repayments";
+    if (issue_is_topic(issue, TOPIC_RATE)) return "rate";
+    return issue_is_topic(issue, TOPIC_COSTS) ? "costs" : NULL;
+}
+
+static json_t *issue_json(const struct contest *c, const struct contest_evidence *e,
+                          const struct issue *issue, json_t *finding)
+{
+    json_t *opinions = json_array();
+    for (size_t i = 0; i < c->of.defendants_n; i++)
+        if (contest_has_defendant(c, &c->of.defendants[i]))
+            (void)json_array_append_new(opinions, opinion_json(c, issue, &c->of.defendants[i]));
+    return json_pack("{s:s, s:s, s:s, s:o, s:o, s:o, s:o, s:s*, s:O*}", "key", issue->key, "title",
+                     issue->title, "stance", stances[contest_joint_stance(c, issue)], "claims",
+                     claims_json(c, issue), "opinions", opinions, "evidence",
+                     exhibits_json(e, issue), "verification", contest_evidence_limits(c, e, issue),
+                     "adjusts", adjustment_of(issue), "finding", finding);
+}
+
+/* An item of evidence is listed as an issue only if it is disputed or has a finding. */
+static enum gz_err add_issues(const struct contest *c, const struct contest_evidence *e,
+                              const struct findings *f, json_t *page)
+{
+    int failed = 0;
+    for (const struct issue *issue = c->issues; issue < c->issues + c->issues_n; issue++) {
+        json_t *finding = json_object_get(f->by_issue, issue->key);
+        if (issue->kind == ISSUE_LIABILITY)
+            failed |= json_array_append_new(json_object_get(page, "liabilities"),
+                                            json_pack("{s:s, s:s, s:O*}", "key", issue->key, "name",
+                                                      json_member_str(issue->claim, "name"),
+                                                      "finding", finding));
+        else if (issue->kind == ISSUE_TOPIC || finding != NULL ||
+                 contest_joint_stance(c, issue) == DEFENCE_OBJECTS)
+            failed |= json_array_append_new(json_object_get(page, "issues"),
+                                            issue_json(c, e, issue, finding));
+    }
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static json_t *plaintiffs_json(const struct open_case *c)
+{
+    json_t *names = json_array();
+    for (int place = 1; place <= c->course.places_n; place++)
+        if (c->course.roles[place - 1] == CASE_PLAINTIFF)
+            (void)json_array_append_new(names, json_string(open_case_name(c, place)));
+    return names;
+}
+
+enum gz_err contest_page(const struct contest *c, json_t **out)
+{
+    static const char *const                             stages[] = {[FINDINGS_DRAFT] = "draft",
+                                                                     [FINDINGS_DUE] = "due",
+                                                                     [FINDINGS_ENTERED] = "entered",
+                                                                     [FINDINGS_CLOSED] = "closed"};
+    DEFER(contest_evidence_fini) struct contest_evidence evidence = {0};
+    DEFER(findings_fini) struct findings                 findings = {0};
+    DEFER(json_unref) json_t                            *page = NULL, *sum = NULL;
+    const struct date hearing = case_course_hearing_day(&c->of.open.course);
+    TRY(contest_evidence_read(c, &evidence));
+    TRY(findings_read(c, &findings));
+    const struct found_facts facts = findings_facts(c, &findings);
+    TRY(contest_sum(c, &evidence, &facts, &sum));
+    TRY(open_case_head(&c->of.open, &page));
+    json_t *members = json_pack(
+        "{s:o, s:o*, s:s, s:o, s:O, s:[], s:[]}", "plaintiffs", plaintiffs_json(&c->of.open),
+        "hearing_on", hearing.year == 0 ? NULL : open_case_day(hearing), "stage",
+        stages[findings_stage(c, &findings)], "evidence", exhibits_json(&evidence, NULL), "sum",
+        sum, "issues", "liabilities");
+    if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
+    TRY(add_issues(c, &evidence, &findings, page));
+    *out = json_incref(page);
+    return GZ_OK;
+}

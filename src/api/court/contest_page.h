@@ -1,0 +1,6 @@
+/* The page of a contested case: each issue with both sides' statements and evidence. */
+#pragma once
+#include "app/court/desk/contest.h"
+
+/* A new Contest of data/api/pages/court/contest.json, with the reader's own findings. */
+enum gz_err contest_page(const struct contest *c, json_t **out);

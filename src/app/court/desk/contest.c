@@ -1,0 +1,180 @@
+#include "app/court/desk/contest.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/court/answer/defence_questions.h"
+#include "app/court/answer/filed_complaint.h"
+#include "base/text.h"
+#include "host/json_member.h"
+
+static const char *const topic_titles[] = {
+    [TOPIC_CONTRACT] = "合同签订",       [TOPIC_DRAWDOWN] = "借款发放",
+    [TOPIC_TERM] = "借款期限和还款方式", [TOPIC_RATE] = "借款利率",
+    [TOPIC_REPAYMENT] = "还款和逾期",    [TOPIC_SUM] = "欠款金额",
+    [TOPIC_GUARANTEE] = "担保",          [TOPIC_COSTS] = "费用和其他事项"};
+
+bool issue_is_topic(const struct issue *issue, enum contest_topic topic)
+{
+    return issue->kind == ISSUE_TOPIC && issue->number == (int)topic;
+}
+
+static void add_issue(struct contest *c, enum issue_kind kind, int number, const json_t *claim)
+{
+    static const char *const prefixes[] = {"topic", "item", "party"};
+    struct issue            *issue = &c->issues[c->issues_n++];
+    *issue = (struct issue){.kind = kind, .number = number, .claim = claim};
+    if (kind == ISSUE_TOPIC) issue->cited = buf_bytes(&c->cited[number]);
+    (void)snprintf(issue->key, sizeof issue->key, "%s-%d", prefixes[kind], number);
+    if (kind == ISSUE_ITEM)
+        (void)snprintf(issue->title, sizeof issue->title, "原告证据 %d", number);
+    else
+        (void)snprintf(issue->title, sizeof issue->title, "%s",
+                       kind == ISSUE_TOPIC ? topic_titles[number] : "责任承担");
+}
+
+static int number_of(const json_t *object)
+{
+    return (int)json_integer_value(json_object_get(object, "number"));
+}
+
+static enum gz_err list_issues(struct contest *c)
+{
+    const json_t *questions = json_object_get(c->questions, "questions");
+    const json_t *items = json_object_get(c->of.open.line, "evidence"), *one;
+    size_t        i;
+    c->issues =
+        calloc(TOPIC_COSTS + json_array_size(items) + c->of.defendants_n, sizeof *c->issues);
+    if (c->issues == NULL) return GZ_MEMORY;
+    json_array_foreach(questions, i, one)
+        if (number_of(one) <= TOPIC_COSTS) add_issue(c, ISSUE_TOPIC, number_of(one), one);
+    json_array_foreach(items, i, one) add_issue(c, ISSUE_ITEM, number_of(one), one);
+    for (i = 0; i < c->of.defendants_n; i++) {
+        const struct case_defendant *d = &c->of.defendants[i];
+        if (contest_has_defendant(c, d)) add_issue(c, ISSUE_LIABILITY, d->place, d->participant);
+    }
+    return GZ_OK;
+}
+
+static enum gz_err collect_claims(void *ctx, const struct paper *form,
+                                  const struct paper *complaint)
+{
+    struct contest *c = ctx;
+    (void)complaint;
+    for (size_t i = 0; i < form->rows_n; i++) {
+        for (const struct defence_row *row = defence_rows; row < defence_rows + DEFENCE_ROWS;
+             row++) {
+            if (!bytes_eq(form->rows[i].cells[0], bytes_str(row->key))) continue;
+            json_member_set(c->claims, row->key, form->rows[i].cells[1]);
+            TRY(buf_add(&c->cited[row->question], form->rows[i].evidence));
+            TRY(buf_add_byte(&c->cited[row->question], ','));
+        }
+    }
+    return GZ_OK;
+}
+
+bool issue_cites(const struct issue *issue, int64_t item)
+{
+    for (struct bytes rest = issue->cited; rest.n > 0;) {
+        const size_t end = bytes_find(rest, ',');
+        uint64_t     number = 0;
+        if (text_to_u64(bytes_slice(rest, 0, end), INT64_MAX, &number) == GZ_OK &&
+            (int64_t)number == item)
+            return true;
+        rest = bytes_slice(rest, end + 1, rest.n);
+    }
+    return issue->kind == ISSUE_ITEM && issue->number == item;
+}
+
+static enum gz_err read_complaint(struct contest *c)
+{
+    const struct filed_suit suit = {.line = c->of.open.line, .court = "本院"};
+    c->claims = json_object();
+    if (c->claims == NULL) return GZ_MEMORY;
+    TRY(defence_questions(&suit, &c->questions));
+    return filed_form_fill(
+        &(struct filed_complaint){suit.line, suit.court},
+        &(struct filed_form){.name = "forms/contest-claims", .use = collect_claims, .ctx = c});
+}
+
+enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t suit_id)
+{
+    TRY(party_case_open(&c->of, d, suit_id));
+    c->answers = calloc(c->of.defendants_n + 1, sizeof *c->answers);
+    if (c->answers == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < c->of.defendants_n; i++) {
+        const struct submitted_paper *paper = case_defendant_answer(&c->of.defendants[i]);
+        if (paper != NULL && paper->content.answer != NULL)
+            TRY(defence_decode(paper->content.answer, &c->answers[i]));
+    }
+    TRY(read_complaint(c));
+    return list_issues(c);
+}
+
+void contest_fini(struct contest *c)
+{
+    for (size_t i = 0; c->answers != NULL && i < c->of.defendants_n; i++)
+        defence_fini(&c->answers[i]);
+    free(c->answers);
+    free(c->issues);
+    json_decref(c->questions);
+    json_decref(c->claims);
+    for (size_t i = 0; i < COUNT_OF(c->cited); i++) buf_fini(&c->cited[i]);
+    party_case_fini(&c->of);
+}
+
+bool contest_has_defendant(const struct contest *c, const struct case_defendant *d)
+{
+    return case_course_has_party(&c->of.open.course, d->place);
+}
+
+const struct defence *contest_answer(const struct contest *c, const struct case_defendant *d)
+{
+    return &c->answers[d - c->of.defendants];
+}
+
+static enum defence_stance join_stances(enum defence_stance a, enum defence_stance b)
+{
+    if (a == DEFENCE_OBJECTS || b == DEFENCE_OBJECTS) return DEFENCE_OBJECTS;
+    return a == b ? a : DEFENCE_SILENT;
+}
+
+/* An objection counts even if its row does not occur in the suit, as on a paper form. */
+static enum defence_stance stance_on_topic(const struct defence *answer, const struct issue *topic)
+{
+    enum defence_stance stance =
+        topic->number == TOPIC_COSTS ? answer->other.stance : DEFENCE_AGREES;
+    const json_t *row;
+    size_t        i;
+    for (i = 0; i < DEFENCE_ROWS; i++)
+        if (defence_rows[i].question == topic->number && answer->rows[i].stance == DEFENCE_OBJECTS)
+            return DEFENCE_OBJECTS;
+    json_array_foreach(json_object_get(topic->claim, "rows"), i, row) {
+        const int at = defence_row_find(json_member_str(row, "row"));
+        stance = join_stances(stance, at < 0 ? DEFENCE_SILENT : answer->rows[at].stance);
+    }
+    return stance;
+}
+
+enum defence_stance contest_stance(const struct contest *c, const struct issue *issue,
+                                   const struct case_defendant *d)
+{
+    if (issue->kind == ISSUE_TOPIC) return stance_on_topic(contest_answer(c, d), issue);
+    for (size_t i = 0; issue->kind == ISSUE_ITEM && i < d->papers_n; i++)
+        if (d->papers[i].step.kind == PARTY_PAPER_DISPUTE &&
+            d->papers[i].content.item == issue->number)
+            return DEFENCE_OBJECTS;
+    return DEFENCE_SILENT;
+}
+
+enum defence_stance contest_joint_stance(const struct contest *c, const struct issue *issue)
+{
+    enum defence_stance stance = DEFENCE_AGREES;
+    bool                has_defendant = false;
+    for (size_t i = 0; i < c->of.defendants_n; i++) {
+        if (!contest_has_defendant(c, &c->of.defendants[i])) continue;
+        stance = join_stances(stance, contest_stance(c, issue, &c->of.defendants[i]));
+        has_defendant = true;
+    }
+    return has_defendant ? stance : DEFENCE_SILENT;
+}

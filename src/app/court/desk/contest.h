@@ -1,0 +1,58 @@
+/* The issues of a case: what the plaintiff claims, and where each defendant stands on it. */
+#pragma once
+#include "app/court/answer/defence.h"
+#include "app/court/party/party_case.h"
+
+/* The numbers are those of the questions that a defendant answers (defence_row.question). */
+enum contest_topic {
+    TOPIC_CONTRACT = 1,
+    TOPIC_DRAWDOWN,
+    TOPIC_TERM,
+    TOPIC_RATE,
+    TOPIC_REPAYMENT,
+    TOPIC_SUM,
+    TOPIC_GUARANTEE,
+    TOPIC_COSTS,
+};
+enum issue_kind {
+    ISSUE_TOPIC,     /* `number` is an enum contest_topic */
+    ISSUE_ITEM,      /* `number` is that of an item of the plaintiff's evidence */
+    ISSUE_LIABILITY, /* `number` is a defendant's place */
+};
+enum { ISSUE_KEY_SIZE = 32, ISSUE_TITLE_SIZE = 64 };
+
+/* Something on which a judge can make a finding. */
+struct issue {
+    enum issue_kind kind;
+    int             number;
+    char            key[ISSUE_KEY_SIZE];     /* "topic-5", "item-3", "party-4" */
+    char            title[ISSUE_TITLE_SIZE]; /* it names nobody */
+    const json_t   *claim; /* a question of defence_questions, the item, or the participant */
+    struct bytes    cited; /* of a topic: evidence numbers, each followed by a comma */
+};
+bool issue_is_topic(const struct issue *issue, enum contest_topic topic);
+/* Whether this item of the plaintiff's evidence bears on the issue, judging by its name. */
+bool issue_cites(const struct issue *issue, int64_t item);
+
+struct contest {
+    struct party_case of;
+    struct defence   *answers; /* parallel to of.defendants; {0} for one who has not answered */
+    struct issue     *issues;  /* topics, then items, then defendants */
+    size_t            issues_n;
+    json_t           *questions;
+    json_t    *claims; /* by row of the complaint: what the plaintiff says, in one sentence */
+    struct buf cited[TOPIC_COSTS + 1];
+};
+/* The caller has checked that d may reach this suit. */
+enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t suit_id);
+void        contest_fini(struct contest *c); /* for DEFER */
+
+/* Whether the defendant is still a party. */
+bool contest_has_defendant(const struct contest *c, const struct case_defendant *d);
+const struct defence *contest_answer(const struct contest *c, const struct case_defendant *d);
+/* A defendant agrees with a topic only if he agrees with each of its rows. */
+enum defence_stance   contest_stance(const struct contest *c, const struct issue *issue,
+                                     const struct case_defendant *d);
+/* An issue is disputed if one defendant objects, and agreed only if all agree. A defendant who was
+ * not served, or has not answered, is silent. */
+enum defence_stance   contest_joint_stance(const struct contest *c, const struct issue *issue);

@@ -1,0 +1,185 @@
+#include "app/court/desk/contest_evidence.h"
+
+#include <stdlib.h>
+
+#include "app/court/answer/filed_suit.h"
+#include "app/court/evidence/filed_evidence.h"
+#include "app/court/party/party_file.h"
+#include "document/identity_checks.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/same_text.h"
+
+/* What no verification can show. */
+static const char *const unprovable[] = {
+    [TOPIC_CONTRACT] = "签约是否出于真实意思",
+    [TOPIC_DRAWDOWN] = "款项是否实际到账",
+    [TOPIC_TERM] = "条款的效力，通知是否实际到达",
+    [TOPIC_RATE] = "利率条款是否经提示说明，是否应予调整",
+    [TOPIC_REPAYMENT] = "原告是否漏记还款（可调取收款账户的流水）",
+    [TOPIC_SUM] = "计算所依据的记录是否完整",
+    [TOPIC_GUARANTEE] = "担保的效力和范围",
+    [TOPIC_COSTS] = "费用是否实际支出、是否合理，其他抗辩是否成立",
+};
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* The inverse of fixing_json. */
+static struct fixing decode_fixing(const json_t *json)
+{
+    const json_t *basis = json_object_get(json, "basis");
+    struct fixing f = {.is_made = basis != NULL};
+    (void)!date_decode(json_member_bytes(json, "happened"), &f.happened);
+    (void)!date_decode(json_member_bytes(json, "fixed"), &f.fixed);
+    (void)!date_decode(json_member_bytes(basis, "since"), &f.basis.since);
+    f.basis.is_checked = json_is_true(json_object_get(basis, "checked"));
+    f.basis.records = (uint64_t)json_integer_value(json_object_get(basis, "records"));
+    f.basis.at_once = (uint64_t)json_integer_value(json_object_get(basis, "at_once"));
+    f.basis.days = json_integer_value(json_object_get(basis, "days"));
+    return f;
+}
+
+static enum gz_err add_plaintiffs_item(struct contest_evidence *e, const json_t *item,
+                                       const json_t *checked)
+{
+    struct contest_exhibit *x = &e->exhibits[e->exhibits_n++];
+    *x = (struct contest_exhibit){.number = json_integer_value(json_object_get(item, "number")),
+                                  .name = json_member_str(item, "name"),
+                                  .purpose = json_member_str(item, "proves"),
+                                  .sm3 = json_member_str(item, "sm3"),
+                                  .fixing = decode_fixing(json_object_get(checked, "fixing"))};
+    return gate_result_of(json_member_str(checked, "result"), &x->result);
+}
+
+static enum gz_err add_defendants_items(struct contest_evidence *e, const struct court_desk *desk,
+                                        const struct case_defendant *d)
+{
+    for (size_t i = 0; i < d->papers_n; i++) {
+        const struct submitted_paper *paper = &d->papers[i];
+        struct exhibit_check          check = {0};
+        if (paper->step.kind != PARTY_PAPER_EVIDENCE) continue;
+        TRY(party_exhibit_check(desk, paper, &check));
+        e->exhibits[e->exhibits_n++] = (struct contest_exhibit){.defendant = d,
+                                                                .paper = paper,
+                                                                .number = paper->step.number,
+                                                                .name = paper->content.name,
+                                                                .purpose = paper->content.text,
+                                                                .result = check.result,
+                                                                .fixing.fixed = check.fixed_on};
+    }
+    return GZ_OK;
+}
+
+enum gz_err contest_evidence_read(const struct contest *c, struct contest_evidence *out)
+{
+    const struct party_case *of = &c->of;
+    const json_t            *items = json_object_get(of->open.line, "evidence"), *item;
+    size_t                   i, most = json_array_size(items);
+    for (i = 0; i < of->defendants_n; i++) most += of->defendants[i].papers_n;
+    out->exhibits = calloc(most + 1, sizeof *out->exhibits);
+    if (out->exhibits == NULL) return GZ_MEMORY;
+    TRY(filed_evidence_read(&of->desk, &of->suit, of->open.line, &out->checked));
+    json_array_foreach(items, i, item)
+        TRY(add_plaintiffs_item(out, item, json_array_get(out->checked, i)));
+    for (i = 0; i < of->defendants_n; i++)
+        TRY(add_defendants_items(out, &of->desk, &of->defendants[i]));
+    return proved_records_read(out->checked, &out->proved);
+}
+
+void contest_evidence_fini(struct contest_evidence *e)
+{
+    free(e->exhibits);
+    proved_records_fini(&e->proved);
+    json_decref(e->checked);
+}
+
+/* --- by issue --------------------------------------------------------------------------------- */
+
+static bool names_row_of(const json_t *rows, int topic)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const int at = defence_row_find(json_string_value(json_array_get(rows, i)));
+        if (at >= 0 && defence_rows[at].question == topic) return true;
+    }
+    return false;
+}
+
+bool contest_exhibit_concerns(const struct contest_exhibit *x, const struct issue *issue)
+{
+    if (x->paper == NULL) return issue_cites(issue, x->number);
+    if (issue->kind == ISSUE_ITEM) return x->paper->content.item == issue->number;
+    return issue->kind == ISSUE_TOPIC && names_row_of(x->paper->content.rows, issue->number);
+}
+
+struct limits {
+    json_t *proved, *unproved;
+};
+#define ADD_PHRASE(list, ...) (void)json_array_append_new(list, json_sprintf(__VA_ARGS__))
+
+static void add_exhibit_limits(const struct contest_exhibit *x, struct limits out)
+{
+    const struct fixing *f = &x->fixing;
+    DEFER(json_unref)
+    json_t *label = x->paper == NULL ? json_sprintf("证据 %lld ", (long long)x->number)
+                                     : json_sprintf("被告的“%s”", x->name);
+    if (label == NULL) return;
+    const char *name = json_string_value(label);
+    if (!gate_result_proves(x->result)) {
+        ADD_PHRASE(out.unproved, "%s是否改动（%s）", name, gate_result_word(x->result));
+        return;
+    }
+    if (f->is_made && fixing_days(f) == 0)
+        ADD_PHRASE(out.proved, "%s所依据的 %llu 条原始记录自发生当日存证后未改动", name,
+                   (unsigned long long)f->basis.records);
+    else
+        ADD_PHRASE(out.proved, "%s自%d年%d月%d日存证后未改动", name, f->fixed.year, f->fixed.month,
+                   f->fixed.day);
+    if (fixing_days(f) != 0)
+        ADD_PHRASE(out.unproved, "%s%s在存证前是否改动", name, f->is_made ? "的原始记录" : "");
+}
+
+/* A firm that borrows signs through the person whom its contract names. */
+static struct bytes find_signer(const struct proved_records *p, struct bytes number)
+{
+    for (size_t i = 0; i < p->rows.records_n && number.n > 0; i++)
+        if (proved_is(p, &p->records[i], "loan.contract") &&
+            numbers_are_same(proved_value(p, &p->records[i], "borrower.credit_code"), number))
+            return proved_value(p, &p->records[i], "borrower.id_number");
+    return number;
+}
+
+/* The identity check of one signer says nothing about another. */
+static void add_signer_limits(const struct contest_evidence *e, const struct case_defendant *d,
+                              struct limits out)
+{
+    const struct bytes           signer = find_signer(&e->proved, bytes_str(d->number));
+    const struct identity_checks checks = identity_checks_of(&e->proved.rows, signer);
+    if (checks.passed != NULL && !checks.has_failure)
+        ADD_PHRASE(out.proved, "原告存证的记录载明%s%s签约时通过身份核验", d->name,
+                   bytes_eq(signer, bytes_str(d->number)) ? "" : "的签署人");
+    else
+        ADD_PHRASE(out.unproved, "是否由%s签署（%s）", d->name,
+                   checks.has_failure ? "有未通过的身份核验记录"
+                                      : "未读取到其签约时的身份核验记录");
+}
+
+json_t *contest_evidence_limits(const struct contest *c, const struct contest_evidence *e,
+                                const struct issue *issue)
+{
+    const struct limits out = {json_array(), json_array()};
+    for (size_t i = 0; i < e->exhibits_n; i++)
+        if (contest_exhibit_concerns(&e->exhibits[i], issue))
+            add_exhibit_limits(&e->exhibits[i], out);
+    for (size_t i = 0; i < c->of.defendants_n; i++) {
+        const struct case_defendant *d = &c->of.defendants[i];
+        const char                  *role =
+            filed_suit_role(&(struct filed_suit){c->of.open.line, .place = d->place});
+        if (!contest_has_defendant(c, d) || strcmp(role, "other") == 0) continue;
+        if (issue_is_topic(issue, strcmp(role, "borrower") == 0 ? TOPIC_CONTRACT : TOPIC_GUARANTEE))
+            add_signer_limits(e, d, out);
+    }
+    ADD_PHRASE(out.unproved, "%s",
+               issue->kind == ISSUE_TOPIC ? unprovable[issue->number]
+                                          : "内容是否真实、合法，是否与本案有关");
+    return json_pack("{s:o, s:o}", "proved", out.proved, "unproved", out.unproved);
+}

@@ -1,0 +1,297 @@
+#include "app/court/desk/findings.h"
+
+#include "app/court/desk/desk_act.h"
+#include "app/court/docket_double.h"
+#include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
+#include "app/form/form.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/fixing.h"
+#include "litigation/input_value.h"
+#include "store/court/call_back.h"
+#include "store/court/judge_findings.h"
+
+#define SEAL_USE "findings"
+enum { REASON_MAX = 500 };
+
+static const struct form_choice results[] = {
+    {"予以认定", "proved"}, {"部分认定", "partly"}, {"不予认定", "not_proved"}, {0}};
+static const struct form_choice liabilities[] = {
+    {"承担还款责任", "debtor"},      {"承担连带责任", "joint"},
+    {"承担一般保证责任", "general"}, {"以担保物或遗产为限承担责任", "limited"},
+    {"不承担责任", "none"},          {0}};
+
+bool desk_is_other_judge(const struct court_desk *d, const struct docket *docket)
+{
+    const struct docket_entry *assigned = docket_last(docket, DOCKET_BIT(ASSIGNED), 0);
+    return assigned != NULL && assigned->judge[0] != 0 &&
+           strcmp(assigned->judge, d->who.person) != 0;
+}
+
+/* --- storage ---------------------------------------------------------------------------------- */
+
+enum gz_err findings_read(const struct contest *c, struct findings *out)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    DEFER(json_unref) json_t  *stored = NULL;
+    const struct court_desk   *d = &c->of.desk;
+    const enum gz_err e = judge_findings_get(d->db, c->of.suit.id, bytes_str(d->who.name), &sealed);
+    if (e != GZ_MISSING) {
+        TRY(e);
+        TRY(party_case_unseal(&c->of, SEAL_USE, 0, buf_bytes(&sealed), &stored));
+    }
+    out->by_issue = stored == NULL ? json_object() : json_incref(json_object_get(stored, "issues"));
+    out->entered_with = (size_t)json_integer_value(json_object_get(stored, "entered_with"));
+    return out->by_issue == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+void findings_fini(struct findings *f)
+{
+    json_decref(f->by_issue);
+}
+
+static enum gz_err store_findings(const struct contest *c, const struct findings *f)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    DEFER(json_unref) json_t  *stored = NULL;
+    const struct court_desk   *d = &c->of.desk;
+    stored =
+        json_pack("{s:O, s:I}", "issues", f->by_issue, "entered_with", (json_int_t)f->entered_with);
+    if (stored == NULL) return GZ_MEMORY;
+    TRY(party_case_seal(&c->of, SEAL_USE, 0, stored, &sealed));
+    return judge_findings_set(d->db, c->of.suit.id, bytes_str(d->who.name), buf_bytes(&sealed));
+}
+
+enum findings_stage findings_stage(const struct contest *c, const struct findings *f)
+{
+    const struct docket_entry *decision = c->of.open.course.decision;
+    if (decision == NULL)
+        return c->of.suit.state == COURT_ACCEPTED ? FINDINGS_DRAFT : FINDINGS_CLOSED;
+    if (decision->code != DOCKET_DECISION || decision->result == RESULT_MEDIATION)
+        return FINDINGS_CLOSED;
+    return f->entered_with == decision->index ? FINDINGS_ENTERED : FINDINGS_DUE;
+}
+
+/* --- facts ------------------------------------------------------------------------------------ */
+
+/* Returns whether *facts now changes the calculation. */
+static bool add_facts(const json_t *finding, struct found_facts *facts)
+{
+    const json_t *rows = json_object_get(finding, "repayments");
+    for (size_t i = 0; i < json_array_size(rows) && facts->repayments_n < FOUND_REPAYMENTS_MAX;
+         i++) {
+        const json_t         *row = json_array_get(rows, i);
+        struct claim_payment *paid = &facts->repayments[facts->repayments_n];
+        facts->repayments_n += input_date_decode(json_member_bytes(row, "on"), &paid->date) &&
+                               input_money_decode(json_member_bytes(row, "amount"), &paid->amount);
+    }
+    facts->has_rate |=
+        input_rate_decode(bytes_str(json_member_str(finding, "rate")), &facts->rate_ppm);
+    facts->has_penalty_rate |= input_rate_decode(
+        bytes_str(json_member_str(finding, "penalty_rate")), &facts->penalty_rate_ppm);
+    facts->has_costs |=
+        input_money_decode(bytes_str(json_member_str(finding, "costs")), &facts->costs);
+    return facts->repayments_n > 0 || facts->has_rate || facts->has_penalty_rate ||
+           facts->has_costs;
+}
+
+struct found_facts findings_facts(const struct contest *c, const struct findings *f)
+{
+    struct found_facts facts = {0};
+    for (size_t i = 0; i < c->issues_n; i++)
+        (void)add_facts(json_object_get(f->by_issue, c->issues[i].key), &facts);
+    return facts;
+}
+
+/* --- the form --------------------------------------------------------------------------------- */
+
+static enum gz_err check_rate(struct form_value *v)
+{
+    int32_t ppm = 0;
+    if (input_rate_decode(v->text, &ppm)) return GZ_OK;
+    return form_refuse(v, "应为 0 至 100 的数字，最多四位小数，不带百分号，如 4.35");
+}
+
+static void read_facts(struct form *form, const struct issue *issue)
+{
+    static const struct form_field columns[] = {
+        {"on", "还款日期", .type = TYPED_DAY}, {"amount", "金额", .type = TYPED_MONEY}, {0}};
+    static const struct {
+        enum contest_topic topic;
+        struct form_field  field;
+    } facts[] = {
+        {TOPIC_REPAYMENT,
+         {"repayments", "未计入的还款", TYPED_ROWS, true, .lines_max = FOUND_REPAYMENTS_MAX,
+          .columns = columns}},
+        {TOPIC_RATE, {"rate", "年利率", TYPED_TEXT, true, .check = check_rate}},
+        {TOPIC_RATE, {"penalty_rate", "罚息年利率", TYPED_TEXT, true, .check = check_rate}},
+        {TOPIC_COSTS, {"costs", "支持的费用", TYPED_MONEY, true, .may_be_zero = true}},
+    };
+    for (size_t i = 0; i < COUNT_OF(facts); i++)
+        if (issue_is_topic(issue, facts[i].topic)) form_read_field(form, &facts[i].field);
+}
+
+static enum gz_err draft_finding(const struct contest *c, struct findings *f, const json_t *order,
+                                 struct buf *why)
+{
+    DEFER(form_fini) struct form form = {.body = order, .today = c->of.open.today};
+    const struct issue          *issue = NULL;
+    for (size_t i = 0; i < c->issues_n; i++)
+        if (json_member_is(order, "issue", c->issues[i].key)) issue = &c->issues[i];
+    if (issue == NULL) return desk_refuse(why, GZ_MALFORMED, "本案无此事项：请刷新页面后重试");
+    if (json_member_is(order, "act", "clear")) {
+        (void)json_object_del(f->by_issue, issue->key);
+        return store_findings(c, f);
+    }
+    const bool is_liability = issue->kind == ISSUE_LIABILITY;
+    form_read_field(&form, &(struct form_field){"result", "认定结果", TYPED_CHOICE,
+                                                .choices = is_liability ? liabilities : results});
+    form_read_field(
+        &form, &(struct form_field){"text", "理由", TYPED_LONG, is_liability, .max = REASON_MAX});
+    read_facts(&form, issue);
+    TRY(form_finish(&form, why));
+    if (json_member_is(form.values, "result", "proved") &&
+        add_facts(form.values, &(struct found_facts){0}))
+        return desk_refuse(why, GZ_MALFORMED,
+                           "对原告主张予以认定的，不能同时调整金额：请改选部分认定或不予认定");
+    if (json_object_set(f->by_issue, issue->key, form.values) != 0) return GZ_MEMORY;
+    return store_findings(c, f);
+}
+
+/* --- the docket ------------------------------------------------------------------------------- */
+
+static enum gz_err word_facts(const json_t *finding, struct buf *out)
+{
+    struct found_facts facts = {0};
+    (void)add_facts(finding, &facts);
+    for (size_t i = 0; i < facts.repayments_n; i++) {
+        TRY(buf_add_str(out, "。另认定"));
+        TRY(fixing_add_day(facts.repayments[i].date, out));
+        TRY(buf_add_str(out, "还款 "));
+        TRY(money_add_grouped(facts.repayments[i].amount, out));
+        TRY(buf_add_str(out, " 元"));
+    }
+    if (facts.has_rate)
+        TRY(buf_add_all(out, "。年利率按 ", json_member_str(finding, "rate"), "% 计算"));
+    if (facts.has_penalty_rate)
+        TRY(buf_add_all(out, "。罚息年利率按 ", json_member_str(finding, "penalty_rate"),
+                        "% 计算"));
+    if (!facts.has_costs) return GZ_OK;
+    TRY(buf_add_str(out, "。支持实现债权的费用 "));
+    TRY(money_add_grouped(facts.costs, out));
+    return buf_add_str(out, " 元");
+}
+
+static enum gz_err word_finding(const struct issue *issue, const json_t *finding, struct buf *out)
+{
+    const char *reason = json_member_str(finding, "text");
+    TRY(issue->kind == ISSUE_ITEM ? buf_add_str(out, issue->title)
+                                  : buf_add_all(out, "原告关于", issue->title, "的主张"));
+    for (const struct form_choice *one = liabilities; one->word != NULL; one++)
+        if (json_member_is(finding, "result", one->code))
+            TRY(buf_add_all(out, "。该被告", one->word));
+    TRY(word_facts(finding, out));
+    return reason[0] == 0 ? GZ_OK : buf_add_all(out, "。理由：", reason);
+}
+
+static json_t *entry_members(const struct issue *issue, const json_t *finding)
+{
+    const char   *result = json_member_str(finding, "result");
+    const json_t *row;
+    size_t        i;
+    if (issue->kind == ISSUE_LIABILITY)
+        return json_pack("{s:s, s:i}", "result",
+                         strcmp(result, "none") == 0 ? "not_proved" : "proved", "party",
+                         issue->number);
+    if (issue->kind == ISSUE_ITEM)
+        return json_pack("{s:s, s:[i]}", "result", result, "items", issue->number);
+    json_t *rows = json_array();
+    json_array_foreach(json_object_get(issue->claim, "rows"), i, row)
+        (void)json_array_append(rows, json_object_get(row, "row"));
+    return json_pack("{s:s, s:o}", "result", result, "rows", rows);
+}
+
+static enum gz_err enter_finding(struct party_case *c, const struct issue *issue,
+                                 const json_t *finding)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    DEFER(json_unref) json_t  *members = entry_members(issue, finding);
+    if (json_object_set_new(members, DOCKET_ENTERED, json_true()) != 0) return GZ_MEMORY;
+    TRY(word_finding(issue, finding, &text));
+    TRY(supplemented_mask(&c->desk, &c->suit, c->open.line, &text));
+    TRY(buf_add_byte(&text, 0));
+    /* A strike names an entry by its time, so each finding gets a millisecond of its own. */
+    const int64_t ms = time_to_ms(c->desk.now) + 1;
+    c->desk.now = (struct time){ms / 1000, (int32_t)(ms % 1000) * 1000000};
+    const struct docket_draft entry = {.by = BY_JUDGE,
+                                       .code = docket_code_name(DOCKET_FINDING),
+                                       .at = c->desk.now,
+                                       .text = (const char *)text.p,
+                                       .more = members};
+    TRY(filing_status_change(&c->suit, c->open.status, &entry));
+    return desk_note_act(&c->desk, &c->suit, entry.code, (struct bytes){0});
+}
+
+static bool may_enter(const struct contest *c, const struct findings *f)
+{
+    return findings_stage(c, f) == FINDINGS_DUE && json_object_size(f->by_issue) > 0;
+}
+
+static enum gz_err enter_all(struct contest *c, struct findings *f)
+{
+    for (size_t i = 0; i < c->issues_n; i++) {
+        const json_t *finding = json_object_get(f->by_issue, c->issues[i].key);
+        if (finding != NULL) TRY(enter_finding(&c->of, &c->issues[i], finding));
+    }
+    f->entered_with = c->of.open.course.decision->index;
+    TRY(store_findings(c, f));
+    return filing_row_set(c->of.desk.db, &c->of.suit);
+}
+
+enum gz_err findings_enter(const struct court_desk *d, struct filing_row *suit)
+{
+    DEFER(buf_fini) struct buf           sealed = {0};
+    DEFER(contest_fini) struct contest   c = {0};
+    DEFER(findings_fini) struct findings f = {0};
+    const enum gz_err e = judge_findings_get(d->db, suit->id, bytes_str(d->who.name), &sealed);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(contest_open(&c, d, suit->id));
+    TRY(findings_read(&c, &f));
+    if (!may_enter(&c, &f)) return GZ_OK;
+    TRY(enter_all(&c, &f));
+    return filing_row_get_id(d->db, suit->id, suit);
+}
+
+static enum gz_err enter_after_judgment(struct contest *c, struct findings *f, struct buf *why)
+{
+    const struct court_desk *d = &c->of.desk;
+    if (!may_enter(c, f))
+        return desk_refuse(why, GZ_CONFLICT, "认定随判决登记：请先保存认定并登记判决");
+    if (desk_is_other_judge(d, &c->of.open.course.docket))
+        return desk_refuse(why, GZ_DENIED, "认定须由承办法官登记");
+    TRY(enter_all(c, f));
+    return call_back_now(d->db, &c->of.suit, d->now);
+}
+
+enum gz_err findings_act(const struct court_desk *d, int64_t suit_id, const json_t *order,
+                         struct buf *why)
+{
+    DEFER(contest_fini) struct contest   c = {0};
+    DEFER(findings_fini) struct findings f = {0};
+    const bool                           enters = json_member_is(order, "act", "enter");
+    if (!enters && !json_member_is(order, "act", "save") && !json_member_is(order, "act", "clear"))
+        return desk_refuse(why, GZ_MALFORMED, "不支持该操作");
+    DB_BEGIN(d->db);
+    TRY(contest_open(&c, d, suit_id));
+    TRY(findings_read(&c, &f));
+    if (findings_stage(&c, &f) == FINDINGS_ENTERED)
+        return desk_refuse(why, GZ_CONFLICT,
+                           "认定已随判决登记：如有错误，请在流程记录中撤销后补录");
+    if (findings_stage(&c, &f) == FINDINGS_CLOSED)
+        return desk_refuse(why, GZ_CONFLICT, "本案尚未立案或已终结，不能作出认定");
+    TRY(enters ? enter_after_judgment(&c, &f, why) : draft_finding(&c, &f, order, why));
+    TRY(db_commit(d->db));
+    if (enters) d->court->changed(d->court->ctx);
+    return GZ_OK;
+}

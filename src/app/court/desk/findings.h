@@ -1,0 +1,33 @@
+/* A judge's findings (认定). Nobody else sees them until the judgment, with which each becomes a
+ * docket entry `finding`. */
+#pragma once
+#include "app/court/desk/contest.h"
+#include "litigation/found_claim.h"
+
+struct findings {
+    json_t *by_issue;     /* a Finding of data/api/pages/court/contest.json for each issue's key */
+    size_t  entered_with; /* the docket index of the judgment that they followed; 0: none */
+};
+/* Reads the findings of the person at the desk. */
+enum gz_err findings_read(const struct contest *c, struct findings *out);
+void        findings_fini(struct findings *f); /* for DEFER */
+
+enum findings_stage {
+    FINDINGS_DRAFT,
+    FINDINGS_DUE, /* the judgment came without them, for example from the case system */
+    FINDINGS_ENTERED,
+    FINDINGS_CLOSED, /* the suit is not registered, or has ended without a judgment */
+};
+enum findings_stage findings_stage(const struct contest *c, const struct findings *f);
+/* What the findings change in the calculation of the claim. */
+struct found_facts  findings_facts(const struct contest *c, const struct findings *f);
+
+/* Applies a FindingOrder in a transaction of its own. Every refusal has a sentence in *why. */
+enum gz_err findings_act(const struct court_desk *d, int64_t suit_id, const json_t *order,
+                         struct buf *why);
+/* Enters the judge's findings, if he has any, after the suit's stored judgment, and reads *suit
+ * again. The caller has begun a transaction, and tells the filer. */
+enum gz_err findings_enter(const struct court_desk *d, struct filing_row *suit);
+
+/* Whether the case is assigned to a judge other than the person at the desk. */
+bool desk_is_other_judge(const struct court_desk *d, const struct docket *docket);

@@ -1,0 +1,172 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { useRouter } from 'vue-router'
+import { sentTimes } from '../common/acts'
+import Blank from '../common/Blank.vue'
+import { taken } from '../common/client'
+import { monthDay, yuan } from '../common/format'
+import { useKeys } from '../common/keys'
+import { useLoad } from '../common/load'
+import { may } from '../common/session'
+import { caseAt } from './cases'
+import CaseTabs from './CaseTabs.vue'
+import { court } from './client'
+import { issuesWith, loadContest, silenceOf, type FindingOrder } from './contest'
+import ContestExhibits from './ContestExhibits.vue'
+import ContestIssue from './ContestIssue.vue'
+import ContestSum from './ContestSum.vue'
+import DefendantRequests from './DefendantRequests.vue'
+import { loadDefendants } from './defendants'
+import FindingForm from './FindingForm.vue'
+import OpenPoints from './OpenPoints.vue'
+
+/** A contested case. Disputed issues are open, and the others are folded. */
+const props = defineProps<{ organisation: string; reference: string }>()
+const { data, error, isLoading, reload } = useLoad(() => loadContest(props))
+const { data: defendants, reload: reloadDefendants } = useLoad(() => loadDefendants(props))
+watch(sentTimes, reloadDefendants)
+
+const disputed = computed(() => issuesWith(data.value, 'objects'))
+const silent = computed(() => issuesWith(data.value, 'silent'))
+const folded = computed(() =>
+  [
+    { name: '未发表意见', says: '不视为认可，请当庭询问', issues: silent.value },
+    {
+      name: '无争议事实',
+      says: '全部被告均明确表示无异议',
+      issues: issuesWith(data.value, 'agrees'),
+    },
+  ].filter((group) => group.issues.length),
+)
+const heading = computed(
+  () =>
+    [
+      disputed.value.length && `争议焦点 ${disputed.value.length} 项`,
+      silent.value.length && `未发表意见 ${silent.value.length} 项`,
+    ]
+      .filter(Boolean)
+      .join('，') || '被告对各项主张均无异议',
+)
+const isLocked = computed(() => !['draft', 'due'].includes(data.value?.stage ?? ''))
+const canFind = computed(() => may('desk.find') && !isLocked.value)
+const send = async (body: FindingOrder) => {
+  data.value = await taken(
+    court.POST('/api/cases/{organisation}/{reference}/findings', { params: { path: props }, body }),
+  )
+}
+
+const router = useRouter()
+const openSheet = () => void router.push(`${caseAt(props)}/sheet`)
+const move = (by: number) => {
+  const panels = [...document.querySelectorAll<HTMLElement>('main article')]
+  panels[panels.findIndex((panel) => panel.contains(document.activeElement)) + by]?.focus()
+}
+useKeys({ j: () => move(1), k: () => move(-1), p: openSheet })
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="争议焦点加载失败" :says="error"
+    ><el-button @click="reload">重试</el-button></Blank
+  >
+  <Blank v-if="!data && isLoading" kind="loading" />
+  <template v-if="data">
+    <div class="head">
+      <h1>{{ heading }}</h1>
+      <el-button class="no-print" @click="openSheet">打印争议焦点整理表</el-button>
+    </div>
+    <p class="line">
+      <b class="num">{{ data.case_number ?? data.reference }}</b>
+      <span>{{ data.plaintiffs.join('、') }} 诉 {{ data.defendants.join('、') }}</span>
+      <span v-if="data.amount" class="num">原告请求 {{ yuan(data.amount) }} 元</span>
+      <span v-if="data.hearing_on">{{ monthDay(data.hearing_on) }}开庭</span>
+    </p>
+    <CaseTabs :one="data" />
+    <OpenPoints v-bind="props" />
+    <div class="cols">
+      <div class="issues">
+        <article
+          v-for="(issue, i) in disputed"
+          :key="issue.key"
+          class="panel"
+          tabindex="-1"
+          :aria-label="issue.title"
+        >
+          <h2>{{ i + 1 }}. {{ issue.title }}</h2>
+          <ContestIssue :contest="data" :issue="issue" />
+          <FindingForm
+            v-if="canFind || issue.finding"
+            :issue="issue"
+            :is-locked="isLocked"
+            :send="send"
+          />
+        </article>
+        <section v-for="group in folded" :key="group.name" class="panel" :aria-label="group.name">
+          <h2>
+            {{ group.name }} {{ group.issues.length }} 项<span class="note">{{ group.says }}</span>
+          </h2>
+          <details v-for="issue in group.issues" :key="issue.key">
+            <summary>
+              {{ issue.title }}{{ issue.finding ? '（已认定）' : ''
+              }}<span class="note">{{ silenceOf(issue) }}</span>
+            </summary>
+            <ContestIssue :contest="data" :issue="issue" />
+            <FindingForm
+              v-if="canFind || issue.finding"
+              :issue="issue"
+              :is-locked="isLocked"
+              :send="send"
+            />
+          </details>
+        </section>
+        <section class="panel" aria-label="双方全部证据">
+          <h2>双方全部证据 {{ data.evidence.length }} 份</h2>
+          <ContestExhibits :contest="data" :exhibits="data.evidence" />
+          <p class="note legend">
+            粗线：可证明未改动的期间。点线：无法证明的期间。细线：原始记录存证后的期间。原告的证据按名称归入各项争议，可能有遗漏。核验不等于认定。
+          </p>
+        </section>
+      </div>
+      <div class="side">
+        <DefendantRequests v-if="defendants && may('desk.rule')" :one="defendants" />
+        <ContestSum class="total" :contest="data" :is-locked="isLocked" :send="send" />
+      </div>
+    </div>
+  </template>
+</template>
+
+<style scoped src="./case-head.css"></style>
+<style scoped>
+.cols {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 16px;
+  overflow-wrap: anywhere;
+}
+.issues > * {
+  margin-bottom: 16px;
+  scroll-margin-top: 68px;
+}
+h2,
+.legend {
+  padding: 10px 18px;
+}
+h2 .note,
+summary .note {
+  margin-left: 12px;
+  font-weight: 400;
+}
+summary {
+  padding: 8px 18px;
+  border-top: 1px solid var(--line);
+  cursor: pointer;
+}
+@media (min-width: 1000px) {
+  .cols {
+    grid-template-columns: minmax(0, 1fr) 270px;
+  }
+  .total {
+    position: sticky;
+    top: 68px;
+  }
+}
+</style>

@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import DayField from '../common/DayField.vue'
+import { session } from '../common/session'
+import { holdStep, type SeenCase } from './cases'
+import Sheet from './Sheet.vue'
+
+/** The day on which the complaint reached one defendant. */
+const props = defineProps<{ one: SeenCase; who: { place: number; name: string } }>()
+const emit = defineEmits<{ close: [] }>()
+const on = ref('')
+const text = ref('')
+const send = () => {
+  const step = { code: 'served', party: props.who.place, on: on.value, text: text.value }
+  holdStep({ ...props.one, defendants: [props.who.name] }, '登记送达', step)
+  emit('close')
+}
+</script>
+
+<template>
+  <Sheet
+    name="登记送达"
+    :title="`登记起诉状送达${who.name}`"
+    says="该被告的答辩期自送达次日起算。公告送达的，请在公告期满后登记。"
+    @send="send"
+  >
+    <div class="fields">
+      <label>送达日期<DayField v-model="on" :latest="session?.today" /></label>
+      <label>送达方式（选填）<input v-model="text" maxlength="100" /></label>
+    </div>
+    <template #send>
+      <el-button type="primary" native-type="submit" :disabled="!on">登记送达</el-button>
+      <el-button @click="$emit('close')">取消</el-button>
+    </template>
+  </Sheet>
+</template>
+
+<style scoped src="./fields.css"></style>

@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { taken } from '../common/client'
+import { useLoad } from '../common/load'
+import Mark from '../common/Mark.vue'
+import { against } from './against'
+import { court } from './client'
+
+/** What the review of the filing has left open, such as late evidence. It is loaded once, because
+ * the server verifies every certificate for it. */
+const props = defineProps<{ organisation: string; reference: string }>()
+const { data, error } = useLoad(() =>
+  taken(court.GET('/api/filings/{organisation}/{reference}', { params: { path: { ...props } } })),
+)
+const points = computed(() => (data.value ? against(data.value) : []))
+</script>
+
+<template>
+  <p v-if="error" class="points">
+    <Mark tone="warn">核对结果加载失败：{{ error }}</Mark>
+  </p>
+  <details v-else-if="data && points.length" class="points panel" :open="points.length <= 4">
+    <summary>
+      <Mark :tone="data.heading.tone" plain>核对结果：{{ data.heading.says }}</Mark>
+    </summary>
+    <ul>
+      <li v-for="(point, i) in points" :key="i">{{ point }}</li>
+    </ul>
+  </details>
+  <p v-else class="points soft">核对结果：{{ data?.heading.says ?? '加载中' }}</p>
+</template>
+
+<style scoped>
+.points {
+  margin-bottom: 16px;
+}
+details {
+  padding: 8px 18px;
+  overflow-wrap: anywhere;
+}
+summary {
+  cursor: pointer;
+}
+summary > * {
+  white-space: normal;
+}
+ul {
+  margin: 4px 0 0 18px;
+  font-size: 13px;
+  list-style: disc;
+}
+</style>

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import {
+  holdDefendantOrder,
+  isDefendantOrderHeld,
+  type CasePath,
+  type DefendantOrder,
+} from './defendants'
+
+/** An order about a defendant that needs no form. */
+defineProps<{
+  one: CasePath & { changes: number }
+  who: { place: number; name: string }
+  says: string
+  order: DefendantOrder
+}>()
+</script>
+
+<template>
+  <el-button
+    size="small"
+    :disabled="isDefendantOrderHeld(one, who, order)"
+    @click="holdDefendantOrder(one, who, says, order)"
+    >{{ says }}</el-button
+  >
+</template>

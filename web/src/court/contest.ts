@@ -1,0 +1,43 @@
+import type { components } from '../api/court'
+import { taken } from '../common/client'
+import { fixedWords } from '../common/fixed'
+import { longDate, yuan } from '../common/format'
+import type { Tone } from '../common/Mark.vue'
+import { court } from './client'
+import type { CasePath } from './defendants'
+
+/** What the page of a contested case and its printed sheet share. */
+type Schemas = components['schemas']
+export type Contest = Schemas['Contest']
+export type Issue = Schemas['Issue']
+export type ContestExhibit = Schemas['ContestExhibit']
+export type FindingOrder = Schemas['FindingOrder']
+
+export const loadContest = (path: CasePath): Promise<Contest> =>
+  taken(court.GET('/api/cases/{organisation}/{reference}/contest', { params: { path } }))
+
+export const issuesWith = (contest: Contest | undefined, stance: Issue['stance']): Issue[] =>
+  contest?.issues.filter((issue) => issue.stance === stance) ?? []
+
+export const opinionLines = (opinion: Issue['opinions'][number]): string[] => {
+  if (opinion.stance === 'agrees') return ['无异议']
+  if (opinion.stance === 'silent') return [opinion.silence ?? '']
+  return [
+    ...opinion.objections.map(({ what, text }) => `对${what}有异议${text && `：${text}`}`),
+    ...(opinion.repayments ?? []).map((r) => `称${longDate(r.on)}另还款 ${yuan(r.amount)} 元`),
+  ]
+}
+
+/** The defendants who have not taken a position, each with the reason. */
+export const silenceOf = (issue: Issue): string =>
+  issue.opinions
+    .filter((o) => o.silence)
+    .map((o) => `${o.name}：${o.silence}`)
+    .join('；')
+
+/** A defendant's file is recorded when he submits it, so it has no delay to speak of. */
+export const exhibitMark = (x: ContestExhibit): { tone: Tone; short: string } => {
+  if (x.fixing) return x.defendant ? { tone: 'wait', short: '提交后存证' } : fixedWords(x.fixing)
+  const tones: Record<string, Tone> = { uncertified: 'warn', pending: 'info' }
+  return { tone: tones[x.result] ?? 'bad', short: x.result_label }
+}

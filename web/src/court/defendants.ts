@@ -1,0 +1,55 @@
+import type { components } from '../api/court'
+import { held, hold } from '../common/acts'
+import { taken } from '../common/client'
+import { caseAt } from './cases'
+import { court } from './client'
+
+/** What the desk reads and does about a case's defendants. */
+type Schemas = components['schemas']
+export type Defendants = Schemas['Defendants']
+export type Defendant = Schemas['Defendant']
+export type DefendantOrder = Schemas['DefendantOrder']
+export type Repayment = Schemas['Repayment']
+export interface CasePath {
+  organisation: string
+  reference: string
+}
+interface Who {
+  place: number
+  name: string
+}
+
+export const loadDefendants = (path: CasePath): Promise<Defendants> =>
+  taken(court.GET('/api/cases/{organisation}/{reference}/defendants', { params: { path } }))
+
+export const defendantsAt = (one: CasePath): string => `${caseAt(one)}/defendants`
+export const ordersAt = (one: CasePath, who: Who): string => `/api${defendantsAt(one)}/${who.place}`
+export const defendantFileAt = (one: CasePath, who: Who, paper: number, part?: string): string =>
+  `${ordersAt(one, who)}/file?paper=${paper}${part ? `&part=${part}` : ''}`
+
+/** Sends the order after ten seconds, unless the user takes it back. */
+export const holdDefendantOrder = (
+  one: CasePath & { changes: number },
+  who: Who,
+  says: string,
+  body: DefendantOrder,
+): void =>
+  hold({
+    says,
+    name: who.name,
+    page: defendantsAt(one),
+    url: ordersAt(one, who),
+    body,
+    isPersonal: !!body.text,
+    before: { url: `/api${defendantsAt(one)}`, says: { changes: one.changes } },
+  })
+
+/** Whether an order with these members is waiting to be sent. */
+export const isDefendantOrderHeld = (one: CasePath, who: Who, order: DefendantOrder): boolean =>
+  held.some(
+    ({ act }) =>
+      act.url === ordersAt(one, who) &&
+      Object.entries(order).every(
+        ([name, value]) => (act.body as Record<string, unknown>)[name] === value,
+      ),
+  )

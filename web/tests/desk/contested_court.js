@@ -1,0 +1,158 @@
+// The clerk's and the judge's part of contested.test.js. Each step takes a signed-in page and the
+// suit's reference, opens what it needs, and returns once the server has the result.
+import assert from 'node:assert/strict'
+import { reloadUntil } from '../wait.js'
+import { COURT, checkPage, sendNow } from '../world.js'
+import { heading, narrow, press } from './calls.js'
+
+const today = () => new Date(Date.now() + 8 * 3600e3).toISOString().slice(0, 10)
+const open = (page, reference, tab = '') => page.goto(`${COURT}/cases/ccb.sd/${reference}${tab}`)
+const region = (page, name) => page.getByRole('region', { name })
+const sheet = (page) => page.locator('form.sheet')
+
+export const serve = async (clerk, reference, name) => {
+  await clerk.goto(`${COURT}/forwards`)
+  const row = clerk
+    .getByRole('table', { name: '待送达被告' })
+    .getByRole('row', { name })
+    .filter({ has: clerk.locator(`a[href*="/${reference}/"]`) })
+  await press(row, '登记送达')
+  await sheet(clerk).getByLabel('送达日期').fill(today())
+  await sendNow(clerk, () => press(sheet(clerk), '登记送达'))
+  await row.waitFor({ state: 'detached' })
+}
+
+export const handOutCode = async (clerk, reference, name) => {
+  await open(clerk, reference, '/defendants')
+  await press(region(clerk, name).locator('.head'), '发放访问码')
+  await press(sheet(clerk), '已核对身份，生成访问码')
+  const code = await sheet(clerk).locator('output').innerText()
+  await checkPage(clerk, 'court-code')
+  await press(sheet(clerk), '关闭')
+  return code
+}
+
+/** The defendant denies his guarantee and says nothing about the rest. */
+export const enterPaperAnswer = async (clerk, reference, name, scan) => {
+  await open(clerk, reference, '/defendants')
+  await press(region(clerk, name), '录入纸质材料')
+  const form = sheet(clerk)
+  await form.getByLabel('收到日期').fill(today())
+  await form.getByLabel('材料类型').selectOption({ label: '答辩状' })
+  const row = form.locator('[data-row=D14]')
+  await row.getByLabel('有异议').check()
+  await row.getByLabel('事实和理由').fill('保证合同不是我签的')
+  const text = { name: 'answer.txt', mimeType: 'text/plain', buffer: Buffer.from('no scan') }
+  await form.getByLabel('扫描件').setInputFiles(text)
+  await press(form, '录入并出具回执')
+  await form.getByRole('alert').filter({ hasText: 'PDF' }).waitFor()
+  await checkPage(clerk, 'court-paper')
+  await form.getByLabel('扫描件').setInputFiles(scan)
+  await press(form, '录入并出具回执')
+  await region(clerk, name)
+    .getByRole('row', { name: /答辩状.*纸质/ })
+    .waitFor()
+}
+
+export const allowAgent = async (clerk, reference) => {
+  await open(clerk, reference, '/defendants')
+  await sendNow(clerk, () => press(clerk, '审核通过'))
+  await clerk.getByText('已审核').waitFor()
+}
+
+export const forwardAll = async (clerk, reference) => {
+  await clerk.goto(`${COURT}/forwards`)
+  await heading(clerk, /件待送达或转送/)
+  await checkPage(clerk, 'court-forwards')
+  const buttons = clerk.getByRole('table').getByRole('button', { name: '转送原告' })
+  await sendNow(clerk, () => buttons.evaluateAll((all) => all.forEach((button) => button.click())))
+  await buttons.first().waitFor({ state: 'detached' })
+  await open(clerk, reference, '/defendants')
+  await heading(clerk, /均已转送$/)
+  await checkPage(clerk, 'court-defendants')
+  await narrow(clerk, 'court-defendants')
+}
+
+/** The judge lands on his own cases, where the request waits, and grants it. */
+export const decideRequests = async (judge, reference) => {
+  await judge.goto(COURT)
+  await judge.locator(`a[href*="/${reference}/"]`, { hasText: '申请调查取证，待决定' }).click()
+  const requests = region(judge, '待决定的申请')
+  assert.ok(await requests.getByRole('button', { name: '不准许' }).isDisabled(), 'needs a reason')
+  await sendNow(judge, () => press(requests, '准许'))
+  await judge.getByText('已准许').waitFor()
+}
+
+const printSheet = async (judge, secret) => {
+  const disputes = await judge.getByRole('article').count()
+  await press(judge, '打印争议焦点整理表')
+  await heading(judge, '争议焦点整理表')
+  await checkPage(judge, 'court-sheet')
+  assert.equal(await judge.getByText(secret).count(), 0, 'the parties see no finding')
+  const path = process.env.SHOTS && `${process.env.SHOTS}/court-sheet.pdf`
+  const pdf = await judge.pdf({ path, preferCSSPageSize: true })
+  const pages = pdf.toString('latin1').match(/\/Type \/Page\b/g).length
+  assert.ok(pages <= Math.ceil(disputes / 3), `${disputes} disputes take ${pages} pages`)
+}
+
+/** The judge accepts the borrower's repayment and no other objection. Returns the new total. */
+export const makeFindings = async (judge, reference) => {
+  const REASON = '经当庭核对双方证据'
+  await open(judge, reference, '/contest')
+  const repayment = judge.getByRole('article', { name: '还款和逾期' })
+  await reloadUntil(judge, repayment.getByText('提交后存证'))
+  await judge.getByText(/^核对结果：.*存证明显延迟/).waitFor()
+  const sum = region(judge, '重算金额')
+  await sum.getByText('与原告请求的金额相同').waitFor()
+  assert.equal(await judge.getByRole('radio', { checked: true }).count(), 0)
+  assert.equal(
+    await region(judge, '无争议事实').count(),
+    0,
+    "the guarantor's silence is no consent",
+  )
+  for (const issue of await judge.getByRole('article').all()) {
+    const isRepayment = (await issue.getAttribute('aria-label')) === '还款和逾期'
+    await issue.getByLabel(isRepayment ? '部分认定' : '予以认定').check()
+    if (isRepayment) await press(issue, /^计入/)
+    await issue.getByLabel('理由').fill(REASON)
+    await press(issue, '保存认定')
+    await issue.getByText('已保存').waitFor()
+  }
+  for (const [i, liability] of ['debtor', 'joint'].entries())
+    await Promise.all([
+      judge.waitForResponse(/\/findings$/),
+      sum.getByRole('combobox').nth(i).selectOption(liability),
+    ])
+  await sum.getByText('比原告请求少').waitFor()
+  const total = await sum.locator('.sum b').innerText()
+  await judge.evaluate(() => scrollTo(0, 0))
+  await checkPage(judge, 'court-contest')
+  await narrow(judge, 'court-contest')
+  await printSheet(judge, REASON)
+  return total
+}
+
+export const giveJudgment = async (judge, reference, total, scan) => {
+  await open(judge, reference)
+  await judge.getByText(/^核对结果：.*存证明显延迟/).waitFor()
+  await press(judge, '补录流程节点')
+  const form = sheet(judge)
+  await form.getByLabel('流程节点').selectOption({ label: '作出裁判' })
+  await form.getByLabel('结果').selectOption({ label: '判决' })
+  await form.getByLabel('履行期限').fill('10')
+  await form.getByLabel('说明').fill(`被告偿还 ${total} 元`)
+  await form.locator('input[type=file]').setInputFiles(scan)
+  await press(form, '登记并发出文书')
+  await region(judge, '流程记录')
+    .getByText(/另认定.*还款 5,000.00 元/)
+    .waitFor()
+  await checkPage(judge, 'court-findings')
+}
+
+export const serveJudgment = async (clerk, reference, name) => {
+  await open(clerk, reference)
+  const row = clerk.getByRole('table', { name: '送达' }).getByRole('row', { name })
+  await press(row, '登记送达')
+  await sendNow(clerk, () => press(sheet(clerk), '登记'))
+  await row.getByText('未送达').waitFor({ state: 'detached' })
+}
