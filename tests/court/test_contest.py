@@ -35,8 +35,8 @@ class Case:
         port = join_court(chain, bank)
         CaseSystem(chain, 2)
         behave(chain, court_step_s=0)
-        self.filer = chain.open_court()
         bank.set_up()
+        self.filer = chain.open_court()
         contract = min(loan["contract_no"] for loan in bank.ask("yu", "list")[1]["loans"])
         self.reference = bank.ask("yu", "draft", contract)[1]["drafts"][0]["reference"]
         self.claim = bank.ask("yu", "show", self.reference)[1]["suit"]["claim"]
@@ -285,7 +285,6 @@ def judgment(case):
 
 def without_records(case):
     case.reference = "BARE"
-    case.filer.upload(PDF)
     case.filer.post(suit(case.reference, court=case.court))
     page = case.get("contest")
     check("a suit without records has no sum, and takes no finding before its registration",
