@@ -15,6 +15,7 @@ from support.court_client import (
     Filer,
     Platform,
     document,
+    give_back,
     item,
     party,
     record,
@@ -22,7 +23,7 @@ from support.court_client import (
     suit,
 )
 from support.court_desk import RULING, Desk, status
-from support.court_restore import Pages
+from support.court_restore import Pages, set_back
 from support.party import PHOTO, PartyPage, Visitor
 from support.route_table import ROUTES
 from support.waiting import until
@@ -67,16 +68,18 @@ class Case:
             config.write(f"policies: rules\npages_port: {self.desk_port}\n")
         chain.start_all()
         self.filer = chain.open_court()
-        Desk(chain).add("second", COURT, "clerk")
+        self.commands = Desk(chain)
+        self.commands.add("second", COURT, "clerk")
         self.certificate, self.contract = record(chain)
         for content in (self.certificate, self.contract, COMPLAINT, CARD, PRESERVATION):
             self.filer.put(content)
-        self.filer.post(suit(
+        self.line = suit(
             "S", batch="sandbox:accept", participants=PARTICIPANTS, elements=ELEMENTS,
             documents=[document("complaint", COMPLAINT), *(document(s, PDF) for s in SLOTS[1:]),
                        document("preservation_request", PRESERVATION)],
             evidence=[item(1, self.contract, self.certificate),
-                      {**item(3, CARD), "name": "居民身份证", "proves": "罗春燕的主体身份"}]))
+                      {**item(3, CARD), "name": "居民身份证", "proves": "罗春燕的主体身份"}])
+        self.filer.post(self.line)
         self.number = until(lambda: status(self.filer, "S").get("case_number"))
         self.staff = {}
 
@@ -316,6 +319,15 @@ def check_paper_answer(case):
           [(p["is_on_paper"], p["sm3"]) for p in papers] == [(True, sm3(PDF))], papers)
 
 
+def check_late_evidence(case, keeper):
+    case.chain.databases["court"].sql("UPDATE party_state SET proof_by = 20000")  # in 2024
+    large = PHOTO.ljust(20 * MIB)
+    paper = keeper.submit("hand_in", large, name="账本", text="还款")[1]
+    check("late evidence of the largest size is accepted and marked",
+          paper["is_late"] and keeper.get("papers/9/file")[1] == large, paper)
+    keeper.call("POST", "papers/9/take-back")
+
+
 def check_agents(case, keeper):
     terms = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": day(90), "powers": "general"}
     for wrong in ({"until": day(-1)}, {"number": LAWYER[:-1] + "0"}):
@@ -352,6 +364,44 @@ def check_judgment(case, keeper):
           and keeper.get(f"suit/papers/{judgment['sm3']}")[1] == RULING, judgment)
 
 
+def check_session_limits(case):
+    clock = case.chain.folder / "clock"
+
+    def status_at(minutes, visitor):
+        clock.with_suffix(".new").write_text(f"+{minutes * 60}\n")
+        clock.with_suffix(".new").replace(clock)
+        return visitor.get("suit")[0]
+
+    clock.write_text("+0\n")
+    check("the court stops when asked", case.chain.stop("court") == 0)
+    case.chain.start_program("court", "court", case.chain.place / "platform.yaml", {
+        "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "NO_FAKE_STAT": "1",
+        "FAKETIME_TIMESTAMP_FILE": str(clock), "FAKETIME_NO_CACHE": "1",
+        "FAKETIME_DONT_FAKE_MONOTONIC": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"})
+    busy, idle = case.keeper(), case.page.visitor(case.number, GUARANTOR)
+    check("a session ends after ten idle minutes",
+          (status_at(7, busy), status_at(10, idle)) == (200, 401))
+    codes = [status_at(minutes, busy) for minutes in (*range(14, 57, 7), 60)]
+    check("and after an hour in all", codes == [200] * 7 + [401], codes)
+    case.chain.kill("court")
+
+
+def check_restore(case):
+    """The court loses a forwarded paper, and takes its docket entry back from the plaintiff."""
+    held = {}
+
+    def forward(filer):
+        case.staff = {}
+        case.act("clerk", 3, "forward", paper=1)
+        held.update(status(filer, "S"))
+
+    case.filer, case.staff = set_back(case.chain, forward), {}
+    give_back(case.filer, held)
+    case.filer.post(case.line)
+    told = case.commands.act("clerk", "show", "S")["told"]
+    check("after a restore, a forwarding waits to be entered again", "defence" in str(told), told)
+
+
 def check_at_rest(case):
     chain = case.chain
     secrets = [PHOTO, *(text.encode() for text in (WORDS, KEEPER, GUARANTOR, LAWYER, "可自行取得"))]
@@ -385,11 +435,13 @@ def main():
         keeper = case.keeper()
         check_chain(case, keeper)
         check_forwarding(case, keeper)
+        check_late_evidence(case, keeper)
         check_judge(case, keeper)
         check_paper_answer(case)
         check_agents(case, keeper)
-        check_judgment(case, keeper)
-        check("it stops when asked", set(chain.stop_all()) == {0})
+        check_restore(case)
+        check_judgment(case, case.keeper())
+        check_session_limits(case)
         check_at_rest(case)
     check.finish()
 

@@ -387,9 +387,11 @@ def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: An
         wrong.update({f"{route.door}: {route.name}": said[:600] for route in routes
                       if (said := walk_route(doors, route, people[route.door]))})
 
+    # test_party.py walks the defendants' routes.
+    walked = [r for r in ROUTES if r.door not in ("party", "tickets")]
     # Signing in has been done by all; signing out comes last.
-    walk([r for r in ROUTES if r.method == "GET" or r.act.act != "session"])
+    walk([r for r in walked if r.method == "GET" or r.act.act != "session"])
     check_moved_loan(doors, officer, people["bank"][3], check)
-    walk([r for r in ROUTES if r.path.endswith("/session/end")])
-    check(f"{len(ROUTES)} routes admit the right people, and them alone", not wrong,
+    walk([r for r in walked if r.path.endswith("/session/end")])
+    check(f"{len(walked)} routes admit the right people, and them alone", not wrong,
           json.dumps(wrong, ensure_ascii=False, indent=1))

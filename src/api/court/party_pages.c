@@ -5,6 +5,7 @@
 #include "api/court/party_suit.h"
 #include "api/page_form.h"
 #include "app/court/answer/defence_questions.h"
+#include "app/court/party/party_actor.h"
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_draft.h"
 #include "app/court/party/party_file.h"
@@ -25,17 +26,7 @@ static enum gz_err get_visitor(void *ctx, int64_t visit_id, struct account *who)
     DB_SESSION(db, s->court->records->pool);
     DEFER(party_visit_fini) struct party_visit v = {0};
     TRY(party_visit_open(&v, &(struct court_desk){s->court, db, .now = clock_now()}, visit_id));
-    const struct party_seat *seat = &v.seats[0];
-    *who = (struct account){.id = visit_id, .role = ROLE_PARTY};
-    if (seat->agent != NULL)
-        (void)snprintf(who->name, sizeof who->name, "agent:%lld", (long long)seat->agent->id);
-    else
-        (void)snprintf(who->name, sizeof who->name, "party:%lld:%d", (long long)v.of.suit.id,
-                       seat->defendant->place);
-    (void)snprintf(who->branch, sizeof who->branch, "%s", v.of.suit.court);
-    (void)snprintf(who->person, sizeof who->person, "%s",
-                   seat->agent != NULL ? seat->agent->name : seat->defendant->name);
-    who->person[text_utf8_front(bytes_str(who->person))] = 0;
+    *who = party_visit_account(&v, visit_id);
     return GZ_OK;
 }
 

@@ -88,7 +88,8 @@ static bool fits_docket(const char *name, const json_t *value)
         {"result", is_word, false},   {"judge", is_word, false},     {"room", is_room, false},
         {"days", is_number, false},   {"thing", is_word, false},     {"rows", is_word, true},
         {"items", is_number, true},   {"files", is_paper, true},     {"reasons", is_word, true},
-        {"set_aside", is_word, true}, {"strikes", is_moment, false}, {"entered", is_flag, false}};
+        {"set_aside", is_word, true}, {"strikes", is_moment, false}, {"entered", is_flag, false},
+        {"paper", is_number, false},  {"came_on", is_day, false},    {"late", is_flag, false}};
     if (strcmp(name, "text") == 0) return is_text(value, TEXT_MAX);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(members[i].name, name) == 0)

@@ -1,5 +1,6 @@
 app_sources += files(
   'party_act.c',
+  'party_actor.c',
   'party_agent.c',
   'party_case.c',
   'party_draft.c',

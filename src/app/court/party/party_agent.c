@@ -2,7 +2,7 @@
 
 #include <strings.h>
 
-#include "app/court/party/party_entry.h"
+#include "app/court/party/party_actor.h"
 #include "base/identity_document.h"
 #include "host/json_member.h"
 #include "store/court/party_rows.h"
@@ -50,7 +50,7 @@ static enum gz_err check_agent_event(const struct party_case *c, const struct ca
               .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
     struct entry_answer answer = {0};
     for (size_t i = 0; i < d->agents_n; i++) agents[i] = party_agent_entry(&d->agents[i]);
-    e.by = (struct step_actor){c->desk.now, bytes_str(c->desk.who.name), c->desk.who.role};
+    e.by = party_actor_of(&c->desk);
     e.principal = principal.number;
     switch (entry_step(&house, &e, &answer)) {
     case STEP_ACCEPTED: return GZ_OK;

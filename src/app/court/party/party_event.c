@@ -1,5 +1,6 @@
 #include "app/court/party/party_event.h"
 
+#include "app/court/party/party_actor.h"
 #include "app/court/party/party_draft.h"
 #include "host/json_member.h"
 
@@ -71,12 +72,11 @@ enum gz_err party_event_read(const struct court_desk *d, const json_t *body,
     static const struct form_choice ways[] = {{"在线", "on"}, {"线下", "off"}, {0}};
     DEFER(form_fini) struct form    form = {.body = body, .today = date_in_beijing(d->now)};
     struct party_event             *e = &out->event;
-    *e = (struct party_event){PARTY_EXTEND, .by = {d->now, bytes_str(d->who.name), d->who.role}};
+    *e = (struct party_event){PARTY_EXTEND, .by = party_actor_of(d)};
     while (e->kind < PARTY_CLOSE && !json_member_is(body, "act", party_rows[e->kind].name))
         e->kind++;
     if (e->kind == PARTY_CLOSE) return desk_refuse(why, GZ_MALFORMED, "不支持该操作");
-    if ((party_rows[e->kind].roles & STEP_BIT(e->by.role)) == 0)
-        return desk_refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
+    if (!party_actor_may(d, e->kind)) return desk_refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
     switch (e->kind) {
     case PARTY_EXTEND:
         e->is_of_proof =
