@@ -117,7 +117,8 @@ def check_tickets(case):
           stranger == unknown and stranger[0] == 403, (stranger, unknown))
     year, court, serial = re.findall(r"\d+", case.number)
     wide = case.number.translate({digit: digit + 0xfee0 for digit in b"0123456789"})
-    for typed in (f"{year} 鲁{court} 民初 {serial}", f"〔{year}〕鲁{court}民初字第00{serial}号", wide):
+    for typed in (f"{year} 鲁{court} 民初 {serial}",
+                  f"〔{year}〕鲁{court}民初字第00{serial}号", wide):
         ticket = page.ticket(typed, GUARANTOR)
         check(f"{typed} finds the case", case.try_entry(ticket=ticket)[1].get("person") == "罗春燕")
     refused("a ticket works once", case.try_entry(ticket=ticket), 403, "已过期")
@@ -125,7 +126,8 @@ def check_tickets(case):
     case.chain.databases["court"].sql("UPDATE party_ticket SET issued_ms = issued_ms - 61000")
     refused("a ticket works for a minute", case.try_entry(ticket=ticket), 403, "已过期")
     first, second = case.keeper(), case.keeper()
-    check("a second entry ends the first", (first.get("suit")[0], second.get("suit")[0]) == (401, 200))
+    check("a second entry ends the first",
+          (first.get("suit")[0], second.get("suit")[0]) == (401, 200))
 
 
 def check_listener(case):
@@ -150,11 +152,13 @@ def walk_routes(visitor, query=""):
 
 
 def check_before_service(case, keeper):
-    check("every route needs a session", set(walk_routes(Visitor(case.page.port)).values()) == {401})
+    check("every route needs a session",
+          set(walk_routes(Visitor(case.page.port)).values()) == {401})
     check("before service he sees nothing of the case", "served" not in keeper.get("suit")[1]
           and "示例银行" not in text_of(keeper.get("forms/answer")[1]))
     passed = {route for route, code in walk_routes(keeper).items() if code != 409}
-    check("and the other routes refuse", passed == {"GET suit", "GET forms/{name}", "POST ways"}, passed)
+    check("and the other routes refuse",
+          passed == {"GET suit", "GET forms/{name}", "POST ways"}, passed)
     codes = [keeper.call("POST", "ways", {"act": "agree", "step": step})[0]
              for step in ("service", "hearing")]
     check("he may consent to online service alone", codes == [200, 409], codes)
@@ -175,7 +179,8 @@ def check_reading(case, keeper):
     first = until(lambda: keeper.get("suit")[1]["served"]["evidence"][0], lambda e: "fixing" in e)
     check("with the court's result", first["result"] == "matches", first)
     check("he gets questions", keeper.get("suit/questions")[1]["questions"])
-    refused("another's identity card stays closed", keeper.get("suit/evidence/3"), 403, "到法院查阅")
+    refused("another's identity card stays closed",
+            keeper.get("suit/evidence/3"), 403, "到法院查阅")
     for name, content in (("that card", CARD), ("a request to freeze assets", PRESERVATION)):
         refused(f"no digest opens {name}", keeper.get(f"suit/papers/{sm3(content)}"), 404)
 
@@ -235,7 +240,8 @@ def check_writing(case, keeper, guarantor):
     answer = keeper.submit("answer", answer=ANSWER, on=day(-3))[1]
     pdf = keeper.get("papers/3/file")[1]
     check("the answer is a PDF with his words and evidence, under today's receipt",
-          all(word in text_of(pdf) for word in (WORDS, "转账截图")) and sm3(pdf) in answer["receipt"]
+          all(word in text_of(pdf) for word in (WORDS, "转账截图"))
+          and sm3(pdf) in answer["receipt"]
           and answer["came_on"] == answer["received_at"][:10], answer)
     challenge = keeper.submit("challenge", text="约定了仲裁")[1]
     check("a challenge after the answer is marked", challenge["is_after_answer"], challenge)
@@ -253,7 +259,8 @@ def check_writing(case, keeper, guarantor):
 
 
 def check_chain(case, keeper):
-    check("his draft has survived the court's crash", keeper.get("draft")[1]["draft"] == {"answer": ANSWER})
+    check("his draft has survived the court's crash",
+          keeper.get("draft")[1]["draft"] == {"answer": ANSWER})
     paper = until(lambda: keeper.get("papers")[1]["papers"][0],
                   lambda p: p["check"]["result"] != "pending")
     check("once the bank is back, the court verifies his evidence",
@@ -282,7 +289,8 @@ def check_forwarding(case, keeper):
           [(e["code"], e.get("rows") or e.get("items"), e.get("text")) for e in entries] == [
               ("party_evidence", ["D8"], None), ("defence", ["D8"], None),
               ("objection", [3], "对真实性、关联性有异议"), ("settlement_offer", None, None),
-              ("party_request", None, "申请调查取证"), ("jurisdiction_objection", None, None)], entries)
+              ("party_request", None, "申请调查取证"), ("jurisdiction_objection", None, None)],
+          entries)
     photo, content, certificate = (case.filer.get(f"/v1/files/{file['sm3']}")[2]
                                    for file in entries[0]["files"])
     check("the plaintiff fetches file, words and certificate", photo == PHOTO
@@ -295,19 +303,22 @@ def check_judge(case, keeper):
     refused("a refusal needs a reason", case.act("judge", 2, "decide", paper=7, granted=False), 400)
     case.act("judge", 2, "decide", paper=7, granted=False, text="可自行取得")
     request = keeper.get("papers")[1]["papers"][-2]
-    check("he reads the decision", (request["ruling"], request["reason"]) == ("refused", "可自行取得"))
+    check("he reads the decision",
+          (request["ruling"], request["reason"]) == ("refused", "可自行取得"))
     answer_by, proof_by = day(40), day(30)
     case.act("judge", 2, "extend", what="answer", until=answer_by)
     case.enter_step("judge", "proof_due", until=proof_by)
     served = keeper.get("suit")[1]["served"]
-    check("and the new deadlines", (served["answer_by"], served["proof_by"]) == (answer_by, proof_by))
+    check("and the new deadlines",
+          (served["answer_by"], served["proof_by"]) == (answer_by, proof_by))
     for act in ("agree", "decline"):
         keeper.call("POST", "ways", {"act": act, "step": "hearing"})
     refused("a withdrawn consent waits", case.act("clerk", 2, "begin", step="hearing"), 409, "法官")
     case.act("judge", 2, "way", step="hearing", way="off")
     case.act("clerk", 2, "begin", step="hearing")
     ways = [(way["way"], way["has_begun"]) for way in keeper.get("suit")[1]["ways"]]
-    check("each step has its own way", ways == [("on", False), *[("unsaid", False)] * 3, ("off", True)], ways)
+    check("each step has its own way",
+          ways == [("on", False), *[("unsaid", False)] * 3, ("off", True)], ways)
 
 
 def check_paper_answer(case):
@@ -329,34 +340,43 @@ def check_late_evidence(case, keeper):
 
 
 def check_agents(case, keeper):
-    terms = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": day(90), "powers": "general"}
+    terms = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": day(90),
+             "powers": "general"}
     for wrong in ({"until": day(-1)}, {"number": LAWYER[:-1] + "0"}):
         refused(f"an appointment with {wrong} is refused",
                 keeper.call("POST", "agents", {"act": "appoint", **terms, **wrong}), 400)
-    agent = keeper.call("POST", "agents", {"act": "appoint", **terms})[1]["served"]["agents"][0]["id"]
-    refused("a defendant cannot allow his agent", keeper.call("POST", "agents", {"act": "allow", "agent": agent}), 403)
-    refused("an agent waits for the clerk", case.try_entry(ticket=case.page.ticket(case.number, LAWYER)), 403)
+    appointed = keeper.call("POST", "agents", {"act": "appoint", **terms})[1]
+    agent = appointed["served"]["agents"][0]["id"]
+    refused("a defendant cannot allow his agent",
+            keeper.call("POST", "agents", {"act": "allow", "agent": agent}), 403)
+    refused("an agent waits for the clerk",
+            case.try_entry(ticket=case.page.ticket(case.number, LAWYER)), 403)
     case.act("clerk", 2, "allow", agent=agent)
     lawyer = case.page.visitor(case.number, LAWYER)
-    check("then he writes under his own name", lawyer.submit("request", what="witness", text="店员")[1]["by"] == "顾明")
+    check("then he writes under his own name",
+          lawyer.submit("request", what="witness", text="店员")[1]["by"] == "顾明")
     refused("settling needs special powers", lawyer.submit("propose", text="分期"), 403, "特别授权")
     refused("he appoints nobody", lawyer.call("POST", "agents", {"act": "appoint", **terms}), 403)
     keeper.call("POST", "agents", {"act": "revoke", "agent": agent})
     refused("revoking ends his session", lawyer.get("suit"), 401)
     case.act("clerk", 3, "appoint", **{**terms, "powers": "special"})
-    refused("at the counter, allowing needs a second clerk", case.act("clerk", 3, "allow", agent=agent + 1), 403, "另一名")
+    refused("at the counter, allowing needs a second clerk",
+            case.act("clerk", 3, "allow", agent=agent + 1), 403, "另一名")
     case.act("second", 3, "allow", agent=agent + 1)
-    refused("nobody revokes another's agent", keeper.call("POST", "agents", {"act": "revoke", "agent": agent + 1}), 404)
+    refused("nobody revokes another's agent",
+            keeper.call("POST", "agents", {"act": "revoke", "agent": agent + 1}), 404)
     lawyer.start_session(case_number=case.number, number=LAWYER,
                          code=case.act("clerk", 3, "hand_out", agent=agent + 1)[1]["code"])
-    check("with special powers he settles", "S/3" in lawyer.submit("propose", text="分期")[1]["receipt"])
+    check("with special powers he settles",
+          "S/3" in lawyer.submit("propose", text="分期")[1]["receipt"])
 
 
 def check_judgment(case, keeper):
     case.enter_step("judge", "decision", RULING, result="judgment", days=10)
     refused("the judgment closes his case", keeper.submit("propose", text="分期"), 409, "已经结束")
     case.enter_step("clerk", "decision_served", party=3)
-    check("he cannot read it before his own service", "judgment" not in keeper.get("suit")[1]["served"]
+    check("he cannot read it before his own service",
+          "judgment" not in keeper.get("suit")[1]["served"]
           and keeper.get(f"suit/papers/{sm3(RULING)}")[0] == 404)
     case.enter_step("clerk", "decision_served", party=2)
     judgment = keeper.get("suit")[1]["served"]["judgment"]
@@ -410,7 +430,8 @@ def check_at_rest(case):
              if any(secret in content for secret in secrets)]
     check("nothing personal is stored or logged in clear", not found, found)
     config = chain.place / "platform.yaml"
-    config.write_text(config.read_text("utf-8").replace(case.page.key.vkey, case.filer.key.vkey), "utf-8")
+    config.write_text(config.read_text("utf-8").replace(case.page.key.vkey, case.filer.key.vkey),
+                      "utf-8")
     for command in (["court", "--config"], ["check-config"]):
         done = run(*command, config)
         check(f"{command[0]} refuses a filer as the identity service",

@@ -139,12 +139,15 @@ static json_t *his_judgment_json(const struct party_case *c, const struct case_d
     const struct docket_entry *e = served_decision(c, d);
     const struct case_force   *force = &c->open.standing.force;
     const bool                 is_in_force = force->stage == FORCE_CONFIRMED;
+    struct date                appeal_by;
     if (e == NULL) return NULL;
+    const bool may_appeal = e == c->open.course.decision &&
+                            case_course_appeal_day(&c->open.course, d->place, &appeal_by);
     const json_t *files = json_object_get(docket_stored(c->open.status, e), "files");
     return json_pack("{s:s, s:o, s:s, s:O*, s:o*, s:o*, s:o*}", "word",
                      open_case_decision_word(&c->open), "on", json_day(case_entry_day(e)), "text",
                      e->text, "sm3", json_object_get(json_array_get(files, 0), "sm3"), "appeal_by",
-                     day_if_set(d->standing.appeal_by), "force_on",
+                     may_appeal ? json_day(appeal_by) : NULL, "force_on",
                      is_in_force ? day_if_set(force->on) : NULL, "pay_by",
                      is_in_force && docket_decides(e) ? day_if_set(force->until) : NULL);
 }
