@@ -72,7 +72,8 @@ def main():
     check("settings are the bank's", settings and all(s in help_of("bank") for s in settings),
           settings)
     shown = set(re.findall(r"^([a-z_]+):", lines_in_blocks(text, "yaml"), re.M))
-    known = help_of("bank") + help_of("witness") + help_of("node")
+    known = (help_of("bank") + help_of("witness") + help_of("node")
+             + help_of("court", "--config", "FILE"))
     unknown = [name for name in shown if not re.search(rf"^ *{name}:", known, re.M)]
     check("examples of a configuration have known settings", shown and not unknown, unknown)
     # `guzheng init-node` writes the two units of a chain's member.
