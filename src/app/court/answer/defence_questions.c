@@ -56,9 +56,9 @@ static enum gz_err collect_questions(void *ctx, const struct paper *form,
 
 enum gz_err defence_questions(const struct filed_suit *s, json_t **out)
 {
-    DEFER(json_unref) json_t    *words = json_pack("{s:s}", "role", filed_suit_role(s));
-    const struct filed_complaint c = {s->line, s->court};
-    const struct filed_form      form = {
-             .name = "forms/defence-questions", .words = words, .use = collect_questions, .ctx = out};
-    return words == NULL ? GZ_MEMORY : filed_form_fill(&c, &form);
+    DEFER(json_unref) json_t *words = json_pack("{s:s}", "role", filed_suit_role(s));
+    if (words == NULL) return GZ_MEMORY;
+    const struct filed_form form = {
+        .name = "forms/defence-questions", .words = words, .use = collect_questions, .ctx = out};
+    return filed_form_fill(&(struct filed_complaint){s->line, s->court}, &form);
 }
