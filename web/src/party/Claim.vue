@@ -29,8 +29,7 @@ const parts = computed(() => {
     <h2 class="title">这笔钱是怎么算的</h2>
     <ul class="parts">
       <li v-for="part in parts" :key="part.name">
-        <span>{{ part.name }}</span
-        ><b class="num">{{ yuan(part.sum) }} 元</b>
+        <span>{{ part.name }}</span><b class="num">{{ yuan(part.sum) }} 元</b>
       </li>
       <li class="all">
         <span>一共</span><b class="num">{{ yuan(claim.total) }} 元</b>
@@ -48,7 +47,6 @@ const parts = computed(() => {
           >本金 {{ yuan(claim.principal_paid) }} 元，利息 {{ yuan(claim.interest_paid) }} 元</Kept
         >
       </p>
-      <p v-if="claim.method" class="quote"><small>银行这样算利息</small>{{ claim.method }}</p>
     </div>
   </section>
   <section class="card">
@@ -62,6 +60,7 @@ const parts = computed(() => {
         >打开{{ one.label }}</Download
       >
       <p v-if="claim.text" class="quote"><small>银行请求法院（诉讼请求）</small>{{ claim.text }}</p>
+      <p v-if="claim.method" class="quote"><small>银行这样算利息</small>{{ claim.method }}</p>
     </div>
   </section>
 </template>

@@ -7,8 +7,7 @@ defineProps<{ label: string; on: string }>()
 
 <template>
   <p class="by">
-    <small>{{ label }}</small
-    ><b class="num">{{ dayOf(suit.today, on) }}</b
+    <small>{{ label }}</small><b class="num">{{ dayOf(suit.today, on) }}</b
     ><i>{{ left(suit.today, on) }}</i>
   </p>
 </template>

@@ -50,8 +50,7 @@ const send = async () => {
         <template v-if="isVerified(item) && item.fixing">
           <div>
             <p class="small ends">
-              <span>{{ longDate(axis.from) }}</span
-              ><span>现在</span>
+              <span>{{ longDate(axis.from) }}</span><span>现在</span>
             </p>
             <Since :of="item.fixing" v-bind="axis" />
           </div>

@@ -72,6 +72,9 @@ const send = async () => {
       >先送出异议</RouterLink
     >，否则等于同意由这家法院审理。
   </p>
+  <p v-if="suit.state === 'answered'" class="partial">
+    法院已经有您的一份答辩状。再交一份，请把仍然坚持的意见都写上，不要只写改动的。
+  </p>
   <Download :url="seatUrl('draft/answer')" name="民事答辩状（草稿）" :first="preparePreview"
     >先看看答辩状</Download
   >

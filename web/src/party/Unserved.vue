@@ -19,7 +19,11 @@ const hasAgreed = computed(() =>
         法院登记送达以后，这里才显示案件内容。如果您已经收到起诉状，请马上联系法院：答复的 15
         天从收到的第二天算起。
       </p>
-      <p>也可以带身份证到{{ suit.court.name }}的诉讼服务窗口领取。{{ suit.court.address }}</p>
+      <p>
+        也可以带身份证到{{ suit.court.name }}的诉讼服务窗口领取。{{
+          suit.court.address && `地址：${suit.court.address}。`
+        }}
+      </p>
       <p v-if="hasAgreed" class="limits" role="status">
         您已同意在网上收法院的文件。请每天来这里查看。
       </p>

@@ -14,15 +14,19 @@ export const isOpen = computed(() => suit.value.state !== 'closed')
 export const forSeat = () => ({ params: { query: { place: suit.value.place } } })
 export const seatUrl = (path: string) => `/party/api/${path}?place=${suit.value.place}`
 
-export const loadSuit = async (place?: number) => {
-  loadedSuit.value = await taken(party.GET('/party/api/suit', { params: { query: { place } } }))
+const askSuit = (place?: number) =>
+  taken(party.GET('/party/api/suit', { params: { query: { place } } }))
+const askPapers = async () => (await taken(party.GET('/party/api/papers', forSeat()))).papers
+export const loadSuit = async (place?: number) => (loadedSuit.value = await askSuit(place))
+export const loadPapers = async () => (papers.value = await askPapers())
+
+/** The screen stays as it is if the court cannot be reached, or if a change of seat or a submission
+ * has overtaken the answer. */
+export const refresh = async () => {
+  const before = papers.value
+  const now = await Promise.all([askSuit(suit.value.place), askPapers()]).catch(() => undefined)
+  if (now && papers.value === before) [loadedSuit.value, papers.value] = now
 }
-export const loadPapers = async () => {
-  papers.value = (await taken(party.GET('/party/api/papers', forSeat()))).papers
-}
-/** What is on the screen stays there if the court cannot be reached. */
-export const refresh = () =>
-  Promise.all([loadSuit(suit.value.place), loadPapers()]).catch(() => undefined)
 export const papersOf = (kind: Schemas['Paper']['kind']) =>
   papers.value.filter((paper) => paper.kind === kind)
 

@@ -6,7 +6,7 @@ import { postJson, taken } from '../common/client'
 import { askToSignIn, session, signedIn } from '../common/session'
 import { party } from './client'
 import { draft, forgetDraft, isUnsaved, loadDraft, saveDraft, type Draft } from './draft'
-import { loadedSuit, loadPapers, loadSuit, papers, suit } from './suit'
+import { loadedSuit, loadPapers, loadSuit, papers, refresh, suit } from './suit'
 
 export const entry =
   shallowRef<paths['/party/api/entry']['get']['responses'][200]['content']['application/json']>()
@@ -16,10 +16,6 @@ export const loadError = ref('')
 export const isComplete = ref(false)
 
 export const loadEntry = async () => (entry.value ??= await taken(party.GET('/party/api/entry')))
-
-/** The shared client would wait for a sign-in on a 401, so this call uses the browser's fetch. */
-export const enter = async (body: Record<string, string>) =>
-  signedIn(await taken(party.POST('/party/api/session', { body, fetch: (call) => fetch(call) })))
 
 /** The identity service is another site. While the visitor is there, this tab keeps his place and
  * whatever the expired session could not save. */
@@ -39,6 +35,13 @@ export const interrupted = (): Interrupted | undefined => {
   }
 }
 
+/** The shared client would wait for a sign-in on a 401, so this call uses the browser's fetch. */
+export const enter = async (body: Record<string, string>) => {
+  signedIn(await taken(party.POST('/party/api/session', { body, fetch: (call) => fetch(call) })))
+  // He came back from the identity service and used a code. The open page has the newer draft.
+  if (isComplete.value && interrupted()) sessionStorage.removeItem(INTERRUPTED)
+}
+
 export const goToIdentityService = async (caseNumber: string, path: string) => {
   const { identity_url } = await loadEntry()
   if (!identity_url) throw new Error('这家法院还不能在网上核对身份。请到法院窗口领取访问码。')
@@ -51,7 +54,8 @@ export const goToIdentityService = async (caseNumber: string, path: string) => {
   }
   try {
     // A second attempt, after a failed one, must not drop what the first has kept.
-    sessionStorage.setItem(INTERRUPTED, JSON.stringify({ ...(interrupted() ?? now), caseNumber }))
+    const kept = isComplete.value ? now : (interrupted() ?? now)
+    sessionStorage.setItem(INTERRUPTED, JSON.stringify({ ...kept, caseNumber }))
   } catch {
     // Without storage, the draft that the court has saved remains.
   }
@@ -95,6 +99,11 @@ export const beginVisit = async (router: Router, ticket?: string) => {
     })
   await openCase(router)
 }
+
+// A phone keeps a tab for days. On return, the days left are counted anew or the entry form shows.
+document.addEventListener('visibilitychange', () => {
+  if (!document.hidden && isComplete.value && suit.value.served) void refresh()
+})
 
 export const leave = async () => {
   await saveDraft()

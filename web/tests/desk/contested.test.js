@@ -154,7 +154,7 @@ step('what is typed after the session has ended survives the identity check', as
   await sees(phone, '请再确认一次是您本人')
   await identify(phone, BORROWER.number)
   assert.equal(await phone.getByLabel('怎么还的').inputValue(), REASON)
-  assert.equal(await phone.evaluate(() => sessionStorage.length), 0)
+  assert.doesNotMatch(await phone.evaluate(() => JSON.stringify(sessionStorage)), /客户经理|民初/)
   await checkPhone(phone, 'question')
 })
 
@@ -236,9 +236,16 @@ step('the borrower objects to evidence, makes a request and an offer, and choose
 
   await fromHome('向法院申请')
   await choose('请法院调查取证')
+  await phone.context().setOffline(true)
   await type('具体要求', '请调取支行的收款记录')
+  await refusal(phone, '还没有存到法院')
+  await phone.context().setOffline(false)
+  await phone.getByRole('alert').waitFor({ state: 'detached' })
+  phone.said = phone.said.filter((text) => !text.includes('ERR_INTERNET_DISCONNECTED'))
+  await phone.reload()
+  await sees(phone, '您想请法院做什么')
   await checkPhone(phone, 'request')
-  assert.match(await send('送到法院'), /调查取证☑/)
+  assert.match(await send('送到法院'), /调查取证☑.*收款记录/)
 
   await fromHome('想分期还')
   await choose('12 个月')
@@ -251,15 +258,19 @@ step('the borrower objects to evidence, makes a request and an offer, and choose
   await checkPhone(phone, 'online')
 })
 
-step('a lawyer sees the case once the clerk allows it, and until he is dismissed', async () => {
+const appoint = async ({ name, number }, relation) => {
   await fromHome('请人代理')
-  const typed = { 姓名: LAWYER.name, 身份证号码: LAWYER.number, 关系: '律师', 委托到: day(-90) }
+  const typed = { 姓名: name, 身份证号码: number, 关系: relation, 委托到: day(-90) }
   for (const [label, text] of Object.entries(typed)) await type(label, text)
   await choose('一般授权')
   await tap(phone, '请法院审核')
   await sees(phone, '正在等法院审核')
-  await checkPhone(phone, 'agents')
   await court.allowAgent(clerk, loan.reference)
+}
+
+step('a lawyer sees the case once the clerk allows it, and until he is dismissed', async () => {
+  await appoint(LAWYER, '律师')
+  await checkPhone(phone, 'agents')
   const lawyer = await newPhone()
   await identify(lawyer, LAWYER.number)
   await sees(lawyer, '您是林晓蓝的代理人')
@@ -290,7 +301,26 @@ step("the guarantor answers on paper, and the clerk's code shows him only his ow
   await checkPhone(page, 'guarantor')
   await tap(page, '法院收到的')
   await sees(page, '法院收到 1 件')
-  await tap(page, '返回')
+  await page.context().close()
+})
+
+step('one person who acts for two defendants has two separate drafts', async () => {
+  await appoint(GUARANTOR, '配偶')
+  const page = await newPhone()
+  await identify(page, GUARANTOR.number)
+  for (const [before, typed] of [
+    ['', '甲'],
+    ['', '乙'],
+    ['甲', '丙'],
+  ]) {
+    const change = await page.getByRole('button', { name: '改办' }).innerText()
+    await tap(page, '向法院申请')
+    assert.equal(await page.getByLabel('具体要求').inputValue(), before)
+    await page.getByLabel('具体要求').fill(typed)
+    await tap(page, '返回')
+    await tap(page, change)
+    await page.getByRole('button', { name: '改办' }).filter({ hasNotText: change }).waitFor()
+  }
   await tap(page, '退出')
   await sees(page, '您收到法院的文件了吗')
   await page.context().close()
@@ -315,7 +345,7 @@ step(
     await court.forwardAll(clerk, loan.reference)
     const officer = await callsOf('yu')
     await until(async () =>
-      JSON.stringify(await officer(`filings/${loan.reference}`)).includes('party_evidence'),
+      JSON.stringify(await officer(`suits/${loan.reference}/course`)).includes('当事人提交证据'),
     )
   },
 )
