@@ -6,6 +6,7 @@
 
 enum { SETTLEMENT_OFFER_DAYS = 15 };
 
+/* States and kinds of events are stored by number: only add. */
 enum settlement_state {
     SETTLEMENT_NONE,
     SETTLEMENT_OFFERED,
@@ -15,6 +16,10 @@ enum settlement_state {
     SETTLEMENT_KEPT,
     SETTLEMENT_BROKEN,
 };
+static inline bool settlement_holds(enum settlement_state state)
+{
+    return state == SETTLEMENT_AGREED || state == SETTLEMENT_CHANGING;
+}
 
 struct settlement_instalment {
     struct date  on;

@@ -5,6 +5,7 @@
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/settings_shelf.h"
+#include "app/litigation/settlement/settlement_check.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -14,6 +15,7 @@ enum {
     LOOK_MS = 200,        /* for news, which costs next to nothing where there are none */
     SWEEP_MS = 30 * 1000, /* through all suits, for what no news has told */
     SWEEP_SUITS = 10,
+    SETTLEMENTS_MS = 1000,
     COUNT_MS = 20,        /* of last days at a time, while pages wait for them */
     STREAM_RECORDS = 200, /* in a round: a file is coming in, which needs the processors more */
     BUSY_MS = 2000,
@@ -25,7 +27,8 @@ struct screening_job {
     struct suit_board *board;
     struct days_board *days;
     struct look_marks  marks;
-    int64_t            sweep_ms; /* when the next is due, by the monotonic clock */
+    int64_t            sweep_ms;       /* when the next is due, by the monotonic clock */
+    int64_t            settlements_ms; /* likewise */
     struct worker     *worker;
 };
 
@@ -39,6 +42,13 @@ static enum gz_err sweep_if_due(struct screening_job *j, size_t *left)
     return GZ_OK;
 }
 
+static enum gz_err watch_settlements_if_due(struct screening_job *j)
+{
+    if (clock_monotonic_ms() < j->settlements_ms) return GZ_OK;
+    j->settlements_ms = clock_monotonic_ms() + SETTLEMENTS_MS;
+    return settlements_watch(&j->l);
+}
+
 static enum gz_err screen_once(struct screening_job *j, int64_t *wait_ms)
 {
     struct look_round r;
@@ -47,6 +57,7 @@ static enum gz_err screen_once(struct screening_job *j, int64_t *wait_ms)
     const json_t     *settings = settings_shelf_now(j->l.shelf);
     if (settings != j->l.settings) j->marks = look_marks_of(settings);
     j->l.settings = settings;
+    TRY(watch_settlements_if_due(j));
     TRY(loans_look_next(&j->l, j->marks, &r));
     TRY(sweep_if_due(j, &suits));
     TRY(days_board_refresh(j->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));

@@ -80,6 +80,7 @@ static const struct {
     {FILING_TASK_FILED_THOUGH_DROPPED, DAY_TAKEN_THOUGH_DROPPED},
     {FILING_TASK_STUCK, DAY_STUCK},
     {FILING_TASK_GATEWAY, DAY_STUCK},
+    {FILING_TASK_PARTY_PAPER, DAY_PARTY_PAPER},
 };
 
 static uint32_t kinds_told(uint32_t told)

@@ -30,6 +30,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "未登记结案方式的，无法计算上诉和申请执行的期限。", "登记结果")                              \
     X(UNSERVED, "unserved", DAY_OFFICER, "件案件的文书未能送达被告",                               \
       "未提供新地址的，法院须公告送达，案件将延误数月。", "核对地址")                              \
+    X(PARTY_PAPER, "party_paper", DAY_OFFICER, "件案件收到被告的材料",                             \
+      "请在举证期限内核对并准备回应。", "查阅材料")                                                \
     X(PART_DUE, "part_due", DAY_OFFICER, "件案件已裁判，判项待登记",                               \
       "未登记的，无法计算对方当前欠款，也不能申请执行。", "登记判项")                              \
     X(EFFECT_DUE, "effect_due", DAY_OFFICER, "件案件的调解书生效日待确认",                         \

@@ -59,14 +59,15 @@ enum filing_state {
     X(21, UNCHECKED, "unchecked", STAYS, "未能查明法院网站上是否有两件相同的申请：请登录网站核对") \
     X(22, CHANGED, "changed", STAYS, "记录有变更，法院所收仍为原内容：请补正、变更请求或撤诉")     \
     X(23, DISMISSED, "dismissed", STAYS, "裁定驳回起诉：请决定上诉，或修改后重新起诉")             \
-    X(24, GATEWAY, "gateway", PASSES, "请求超过网关上限 (413)，无需改材料：请运维人员调高上限")
+    X(24, GATEWAY, "gateway", PASSES, "请求超过网关上限 (413)，无需改材料：请运维人员调高上限")    \
+    X(25, PARTY_PAPER, "party_paper", STAYS, "法院转来被告的材料：请在“案件进展”中查阅")
 enum filing_task {
     FILING_TASK_NONE,
 #define FILING_TASK_ENUM(number, constant, name, life, sentence) FILING_TASK_##constant = number,
     FILING_TASKS(FILING_TASK_ENUM)
 #undef FILING_TASK_ENUM
 };
-enum { FILING_TASK_LAST = FILING_TASK_GATEWAY };
+enum { FILING_TASK_LAST = FILING_TASK_PARTY_PAPER };
 
 enum filing_event_kind {
     FILING_DUE,    /* the time that was set has come */
@@ -116,5 +117,4 @@ const char      *filing_state_label(enum filing_state s);
 const char      *filing_task_name(enum filing_task t);
 const char      *filing_task_sentence(enum filing_task t);
 bool             filing_task_is_passing(enum filing_task t);
-/* FILING_TASK_NONE: there is no such name. */
-enum filing_task filing_task_named(struct bytes name);
+enum filing_task filing_task_named(struct bytes name); /* FILING_TASK_NONE: no such name */

@@ -28,7 +28,7 @@ NEVER = 999999  # a version that nobody has seen, so that no act is carried out
 # The thing that a name in a template stands for, by the segment before it.
 NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit", "papers": "suit",
          "recognitions": "scan", "tasks": "stopped", "pictures": "picture", "questions": "question",
-         "records": "record", "notices": "letter", "motions": "motion",
+         "records": "record", "notices": "letter", "motions": "motion", "settlements": "loan",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
          "sm3": "0" * 64, "place": "4"}
@@ -74,7 +74,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",
-                 "GET /api/hearings", "GET /api/hearings/calendar",
+                 "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER,

@@ -111,13 +111,23 @@ struct paper_listing {
     json_t              *list;
 };
 
+/* Two defendants' papers may have one name. The later one then gets its place in the list too. */
+static json_t *unique_paper_name(const json_t *list, const char *reference, const char *name)
+{
+    DEFER(json_unref) json_t *plain = json_sprintf("%s_%s", reference, name);
+    for (size_t i = 0; i < json_array_size(list); i++)
+        if (json_equal(json_object_get(json_array_get(list, i), "name"), plain))
+            return json_sprintf("%s_%zu_%s", reference, json_array_size(list), name);
+    return json_incref(plain);
+}
+
 static enum gz_err add_paper(json_t *list, const char *reference, const char *name,
                              struct bytes content)
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(base64_add(BASE64_STD_PADDED, content, &text));
-    json_t *paper = json_pack("{s:o, s:s%}", "name", json_sprintf("%s_%s", reference, name), "pdf",
-                              text.p, text.n);
+    json_t *paper = json_pack("{s:o, s:s%}", "name", unique_paper_name(list, reference, name),
+                              "pdf", text.p, text.n);
     return json_array_append_new(list, paper) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -50,3 +50,12 @@ json_t     *phone_evidence_fixing(const struct phone_view *s, const struct phone
                                   const json_t *item);
 /* Is it about another person's identity? A defendant gets that paper from the court alone. */
 bool        phone_is_of_another(const struct phone_suit *p, const json_t *item);
+
+/* Whether this person speaks for the borrower. */
+bool        phone_may_settle(const struct loan_facts *f, const struct loan_person *me);
+/* Sets `settlement` in a loan of the home page, if it has one or is overdue. */
+enum gz_err phone_add_settlement(const struct phone_view *v, const struct loan_facts *f,
+                                 bool is_overdue, json_t *loan);
+/* Both are page handlers for a struct phone_site. */
+enum gz_err phone_get_settlement(void *site, struct page_call *call, json_t **answer);
+enum gz_err phone_post_settlement(void *site, struct page_call *call, json_t **answer);

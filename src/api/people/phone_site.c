@@ -6,9 +6,11 @@
 #include "api/people/phone_operations.h"
 #include "api/person_request.h"
 #include "app/litigation/draft/link_evidence.h"
+#include "app/litigation/filing/served_papers.h"
 #include "app/people/log_in.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
+#include "base/content_type.h"
 #include "base/identity_document.h"
 #include "base/text.h"
 #include "host/turn.h"
@@ -116,7 +118,28 @@ static enum gz_err get_home(void *ctx, struct page_call *call, json_t **answer)
                           answer);
 }
 
-enum suit_part { PART_SUIT, PART_STEPS, PART_ORIGINAL, PART_CERTIFICATE };
+enum suit_part {
+    PART_SUIT,
+    PART_STEPS,
+    PART_ORIGINAL,
+    PART_CERTIFICATE,
+    PART_COMPLAINT,
+    PART_DECISION
+};
+
+static enum gz_err send_served_paper(const struct phone_view *v, const struct served_suit *suit,
+                                     enum suit_part part, struct page_call *call)
+{
+    struct buf       *body = &call->reply->body;
+    const enum gz_err e = part == PART_COMPLAINT ? served_complaint_read(v->bank, v->db, suit, body)
+                                                 : served_decision_read(v->bank, v->db, suit, body);
+    if (e == GZ_MISSING) TRY(buf_add_str(&call->why, "这里还没有这份文书，请向法院索取。"));
+    TRY(e);
+    const char *type = content_type_of(buf_bytes(body));
+    call->reply->content_type = type[0] == 0 ? "application/octet-stream" : type;
+    call->reply->status = 200;
+    return GZ_OK;
+}
 
 static enum gz_err get_part(const struct phone_site *s, struct page_call *call, enum suit_part part,
                             json_t **answer)
@@ -127,6 +150,8 @@ static enum gz_err get_part(const struct phone_site *s, struct page_call *call, 
     uint64_t                                 n = 0;
     TRY(find_suit(&v, call, call->names[0], &p));
     if (part == PART_SUIT) return phone_suit_json(&v, &p, answer);
+    if (part == PART_COMPLAINT || part == PART_DECISION)
+        return send_served_paper(&v, &p.served, part, call);
     if (part == PART_STEPS) return phone_steps_json(&p, answer);
     if (text_to_u64(call->names[1], EVIDENCE_LINKS_MAX, &n) != GZ_OK) return GZ_MISSING;
     return phone_get_evidence(&v, &p, (size_t)n, part == PART_CERTIFICATE, call);
@@ -152,11 +177,25 @@ static enum gz_err get_certificate(void *ctx, struct page_call *call, json_t **a
     return get_part(ctx, call, PART_CERTIFICATE, answer);
 }
 
+static enum gz_err get_complaint(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_COMPLAINT, answer);
+}
+
+static enum gz_err get_decision(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_DECISION, answer);
+}
+
 const struct page_route phone_routes[] = {
     {"GET /phone/api/home", get_home},
     {"GET /phone/api/suits/{reference}", get_suit},
     {"GET /phone/api/suits/{reference}/steps", get_steps},
     {"GET /phone/api/suits/{reference}/evidence/{number}/original", get_original},
     {"GET /phone/api/suits/{reference}/evidence/{number}/certificate", get_certificate},
+    {"GET /phone/api/suits/{reference}/complaint", get_complaint},
+    {"GET /phone/api/suits/{reference}/decision", get_decision},
+    {"GET /phone/api/settlements/{id}", phone_get_settlement},
+    {"POST /phone/api/settlements/{id}/events", phone_post_settlement},
 };
 const size_t phone_routes_n = COUNT_OF(phone_routes);

@@ -5,6 +5,8 @@
  *   GET suits/REFERENCE                      a suit that was served on me
  *   GET suits/REFERENCE/steps                how its claim is calculated, step by step
  *   GET suits/REFERENCE/evidence/N/original  the file; also /certificate, which proves it
+ *   GET suits/REFERENCE/complaint            the paper; also /decision, once it is served
+ *   GET settlements/LOAN                     offers and the agreed plan; POST …/events acts
  *
  * In the demonstration one signs in by identity number and password; in production the bank's app
  * says who it is. */
@@ -15,8 +17,9 @@
 #include "app/litigation/settings_shelf.h"
 
 struct phone_site {
-    const struct bank     *bank;
-    struct settings_shelf *shelf; /* for the lender's terms; may be NULL */
+    const struct bank      *bank;
+    struct settings_shelf  *shelf;       /* for the lender's terms; may be NULL */
+    struct litigation_pool *litigations; /* for settlements; may be NULL */
     pthread_mutex_t turn; /* to sign in: a wrong password is counted before the next is tried */
 };
 void                           phone_site_init(struct phone_site *s, const struct bank *bank);

@@ -3,6 +3,7 @@
 
 #include "api/people/phone_operations.h"
 #include "app/litigation/filing/party_debt.h"
+#include "app/litigation/filing/served_papers.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
@@ -119,9 +120,11 @@ static enum gz_err court_json(const struct phone_view *s, const struct phone_sui
     json_t *policy = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
     json_array_foreach(json_object_get(policy, "courts"), i, row) {
         if (!is_filled_and_equal(json_member_bytes(row, "code"), code)) continue;
-        *out = json_pack("{s:o, s:o, s:o}", "name", phone_text(json_member_bytes(row, "name")),
-                         "address", phone_text(json_member_bytes(row, "address")), "phone",
-                         phone_text(json_member_bytes(row, "phone")));
+        *out =
+            json_pack("{s:o, s:o, s:o, s:s*}", "name", phone_text(json_member_bytes(row, "name")),
+                      "address", phone_text(json_member_bytes(row, "address")), "phone",
+                      phone_text(json_member_bytes(row, "phone")), "party_page",
+                      json_string_value(json_object_get(policy, "party_page")));
         return *out == NULL ? GZ_MEMORY : GZ_OK;
     }
     *out = json_pack("{s:o, s:n, s:n}", "name",
@@ -291,5 +294,8 @@ enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit 
         json_object_get(v->news, "steps"), "claim", claim, "evidence", evidence_json(s, p),
         "standing", phone_standing_json(p), "court_news", phone_court_news_json(&p->news),
         "guarantee", phone_guarantee_json(p));
+    json_object_set_new(*answer, "has_decision_paper", json_boolean(served_decision_has_paper(v)));
+    if (phone_may_settle(&p->facts, &p->me))
+        json_member_set(*answer, "settlement", bytes_str(p->facts.matter));
     return *answer == NULL ? GZ_CORRUPT : GZ_OK;
 }

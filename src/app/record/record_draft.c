@@ -171,6 +171,7 @@ static bool poses_as_entered(const struct record_draft *d)
     const bool is_entered = d->item->is_typed && d->record.batch_id == 0;
     return !is_entered && d->item->id.n == 0 && bytes_eq(d->item->source, BYTES_LIT("page")) &&
            (bytes_eq(d->item->kind->name, BYTES_LIT("case.judgment")) ||
+            bytes_eq(d->item->kind->name, BYTES_LIT("loan.settlement")) ||
             bytes_eq(d->item->kind->name, BYTES_LIT("case.event")));
 }
 

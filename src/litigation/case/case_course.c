@@ -116,16 +116,22 @@ static const char *enforcement_obstacle(const struct case_course *c)
                : "所指案件尚无可执行的判决或调解书：如已收到，请联系法院先行登记";
 }
 
+static const char *settlement_request_obstacle(const struct case_course *c)
+{
+    if (c->decision != NULL) return "所指案件已作出裁判或调解书，不能再申请调解";
+    if (c->state < COURT_ACCEPTED) return "所指案件尚未立案：请在立案后申请调解";
+    return c->state == COURT_ACCEPTED ? NULL : ENDED;
+}
+
 const char *case_course_obstacle(const struct case_course *c, const char *kind)
 {
     static const struct {
         const char *kind;
         const char *(*find)(const struct case_course *c);
-    } obstacles[] = {{"amendment", amendment_obstacle},
-                     {"evidence", evidence_obstacle},
-                     {"preservation", preservation_obstacle},
-                     {"appeal", appeal_obstacle},
-                     {"enforcement", enforcement_obstacle}};
+    } obstacles[] = {
+        {"amendment", amendment_obstacle},       {"evidence", evidence_obstacle},
+        {"preservation", preservation_obstacle}, {"appeal", appeal_obstacle},
+        {"enforcement", enforcement_obstacle},   {"settlement", settlement_request_obstacle}};
     for (size_t i = 0; i < COUNT_OF(obstacles); i++)
         if (strcmp(obstacles[i].kind, kind) == 0) return obstacles[i].find(c);
     return c->state <= COURT_ACCEPTED ? NULL : "所指案件的当前状态不允许此操作：请先查询案件状态";

@@ -779,7 +779,7 @@ static const char *const bank_steps[] = {
     schema_motions,
     schema_look_order,
     schema_change_counts,
-    schema_former_approvals};
+    schema_former_approvals, schema_settlements};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

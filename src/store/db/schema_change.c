@@ -22,4 +22,17 @@ const char schema_change_counts[] =
     COUNT_CHANGES("robot_question", "2")
     COUNT_CHANGES("scanned_paper", "2")
     COUNT_CHANGES("joined_matter", "2");
+
+/* store/litigation/settlement_row.h */
+const char schema_settlements[] =
+    "CREATE TABLE settlement ("
+    " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+    " state INTEGER NOT NULL,"
+    " ended_day INTEGER NOT NULL,"
+    " checked_day INTEGER NOT NULL,"
+    " checked_version INTEGER NOT NULL,"
+    " sealed BLOB NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX settlement_ended ON settlement (ended_day, matter_id);"
+    COUNT_CHANGES("settlement", "1");
 // clang-format on

@@ -36,11 +36,16 @@ enum gz_err court_paper_add(struct db *db, const struct court_paper *p)
     return statement_run(&q, NULL);
 }
 
-static enum gz_err read_paper(const struct statement *q, struct court_paper *p)
+static enum gz_err read_paper_head(const struct statement *q, struct court_paper *p)
 {
     TRY(column_hash(q, 0, p->content.b));
     TRY(column_text(q, 1, p->slot, sizeof p->slot));
-    TRY(column_text(q, 2, p->name, sizeof p->name));
+    return column_text(q, 2, p->name, sizeof p->name);
+}
+
+static enum gz_err read_paper(const struct statement *q, struct court_paper *p)
+{
+    TRY(read_paper_head(q, p));
     TRY(buf_add(&p->sealed, column_bytes(q, 3)));
     struct row_sum sum = paper_sum(p);
     return row_sum_check(&sum, q, 4);
@@ -60,4 +65,35 @@ enum gz_err court_paper_list(struct db *db, int64_t filing_id, court_paper_visit
         TRY(visit(ctx, &p));
     }
     return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err court_paper_list_heads(struct db *db, int64_t filing_id, court_paper_visitor visit,
+                                   void *ctx)
+{
+    static const char sql[] =
+        "SELECT content, slot, name FROM court_paper WHERE filing_id = ? ORDER BY id";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filing_id);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        struct court_paper p = {.filing_id = filing_id};
+        TRY(read_paper_head(&q, &p));
+        TRY(visit(ctx, &p));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err court_paper_get(struct db *db, int64_t filing_id, struct hash content,
+                            struct court_paper *out)
+{
+    static const char sql[] = "SELECT content, slot, name, sealed, row_sum FROM court_paper"
+                              " WHERE filing_id = ? AND content = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filing_id);
+    bind_blob(&q, BYTES_OF(content.b));
+    TRY(statement_row(&q));
+    out->filing_id = filing_id;
+    return read_paper(&q, out);
 }

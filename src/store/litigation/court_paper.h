@@ -22,3 +22,9 @@ typedef enum gz_err (*court_paper_visitor)(void *ctx, const struct court_paper *
 /* In the order in which they came. */
 enum gz_err court_paper_list(struct db *db, int64_t filing_id, court_paper_visitor visit,
                              void *ctx);
+/* The same without `sealed`, which may be large, and so without checking the row's sum. */
+enum gz_err court_paper_list_heads(struct db *db, int64_t filing_id, court_paper_visitor visit,
+                                   void *ctx);
+/* GZ_MISSING: it has not been fetched. */
+enum gz_err court_paper_get(struct db *db, int64_t filing_id, struct hash content,
+                            struct court_paper *out);

@@ -64,30 +64,47 @@ enum gz_err filing_file_forget_uploads(struct db *db, int64_t filing_id)
     return run_on(db, "UPDATE filing_file SET uploaded_ms = 0 WHERE filing_id = ?", filing_id);
 }
 
+static enum gz_err read_filing_file(struct statement *q, int64_t filing_id, struct filing_file *out)
+{
+    DEFER(filing_file_fini) struct filing_file f = {.filing_id = filing_id};
+    TRY(statement_row(q));
+    f.id = column_i64(q, 0);
+    f.size = column_u64(q, 2);
+    f.uploaded_ms = column_i64(q, 5);
+    TRY(column_hash(q, 1, f.content.b));
+    TRY(column_text(q, 3, f.record, sizeof f.record));
+    TRY(buf_add(&f.sealed, column_bytes(q, 4)));
+    struct row_sum sum = file_sum(&f);
+    TRY(row_sum_check(&sum, q, 6));
+    filing_file_fini(out);
+    *out = f;
+    f = (struct filing_file){0};
+    return GZ_OK;
+}
+
 enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms,
                              struct filing_file *out)
 {
     static const char sql[] = "SELECT id, content, size, record, sealed, uploaded_ms, row_sum"
                               " FROM filing_file WHERE filing_id = ? AND uploaded_ms < ?"
                               " ORDER BY id LIMIT 1";
-    DEFER(statement_end) struct statement      q = {0};
-    DEFER(filing_file_fini) struct filing_file f = {.filing_id = filing_id};
+    DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, filing_id);
     bind_i64(&q, since_ms);
-    TRY(statement_row(&q));
-    f.id = column_i64(&q, 0);
-    f.size = column_u64(&q, 2);
-    f.uploaded_ms = column_i64(&q, 5);
-    TRY(column_hash(&q, 1, f.content.b));
-    TRY(column_text(&q, 3, f.record, sizeof f.record));
-    TRY(buf_add(&f.sealed, column_bytes(&q, 4)));
-    struct row_sum sum = file_sum(&f);
-    TRY(row_sum_check(&sum, &q, 6));
-    filing_file_fini(out);
-    *out = f;
-    f = (struct filing_file){0};
-    return GZ_OK;
+    return read_filing_file(&q, filing_id, out);
+}
+
+enum gz_err filing_file_get(struct db *db, int64_t filing_id, struct hash content,
+                            struct filing_file *out)
+{
+    static const char sql[] = "SELECT id, content, size, record, sealed, uploaded_ms, row_sum"
+                              " FROM filing_file WHERE filing_id = ? AND content = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filing_id);
+    bind_blob(&q, BYTES_OF(content.b));
+    return read_filing_file(&q, filing_id, out);
 }
 
 enum gz_err filing_file_was_sent(struct db *db, struct hash content, bool *was_sent)

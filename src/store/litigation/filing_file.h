@@ -28,6 +28,9 @@ enum gz_err filing_file_was_sent(struct db *db, struct hash content, bool *was_s
 /* The first one that the court has not had since since_ms. GZ_MISSING: it has all. */
 enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms,
                              struct filing_file *out);
+/* GZ_MISSING: the filing has no file with this digest. */
+enum gz_err filing_file_get(struct db *db, int64_t filing_id, struct hash content,
+                            struct filing_file *out);
 /* The evidence numbers of the originals among them. */
 typedef enum gz_err (*filing_record_visitor)(void *ctx, const char *record);
 enum gz_err filing_file_records(struct db *db, int64_t filing_id, filing_record_visitor visit,

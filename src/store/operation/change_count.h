@@ -5,7 +5,7 @@
 
 /* The numbers are stored. */
 enum change_topic {
-    CHANGES_OF_DUTIES = 1, /* account, duty_handover, hearing_goer, found_filing */
+    CHANGES_OF_DUTIES = 1, /* account, duty_handover, hearing_goer, found_filing, settlement */
     CHANGES_OF_ROBOTS = 2, /* robot_task, robot_question, scanned_paper, joined_matter */
 };
 enum gz_err change_count_get(struct db *db, enum change_topic topic, uint64_t *out);

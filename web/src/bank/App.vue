@@ -21,7 +21,7 @@ const nav = computed<NavItem[]>(() => {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
     loans: { also: '/notices' },
     today: { count: today.value?.must, hot: true, also: '/hearings' },
-    suits: { count: counts?.suits },
+    suits: { count: counts?.suits, also: '/settlements' },
     filings: { count: counts?.filings, hot: counts?.is_hot, also: '/seals' },
     robots: { count: waiting.value, hot: true },
     alarms: { count: alarms.value, hot: true },

@@ -33,9 +33,14 @@ watch(id, () => route.path.startsWith('/loans/') && void reload())
 const links = computed((): Act[] => {
   const { suit, loan } = data.value ?? {}
   if (back.value) return [{ key: 'back', name: '返回本案', to: back.value }]
-  if (suit) return [{ key: 'suit', name: '查看案件', to: `/suits/${suit}` }]
+  const settle = {
+    key: 'settle',
+    name: '办理和解',
+    to: `/suits/${suit || loan?.id}?view=settlement`,
+  }
+  if (suit) return [{ key: 'suit', name: '查看案件', to: `/suits/${suit}` }, settle]
   return loan?.tone === 'bad'
-    ? [{ key: 'suit', name: '查看起诉条件', to: `/suits/${loan.id}` }]
+    ? [{ key: 'suit', name: '查看起诉条件', to: `/suits/${loan.id}` }, settle]
     : []
 })
 

@@ -23,6 +23,7 @@ import Entries from './suit/Entries.vue'
 import Items from './suit/Items.vue'
 import Now from './suit/Now.vue'
 import Own from './suit/Own.vue'
+import Settlement from './suit/Settlement.vue'
 import Sheets from './suit/Sheets.vue'
 import Taken from './suit/Taken.vue'
 import { defendantLabel } from './suit/mending'
@@ -103,6 +104,7 @@ const views = computed(() => [
   { key: 'parties', name: '当事人' },
   { key: 'collected', name: '机器人采集' },
   ...(page.value?.filed && !isRegistered.value ? [COURSE] : []),
+  { key: 'settlement', name: '和解' },
 ])
 const asked = computed(() => (route.query.motion ? 'course' : route.query.view))
 const view = computed(
@@ -211,6 +213,13 @@ const by = computed(
         v-else-if="view === 'collected'"
         :id="params.path.id"
         :contract="page.contract_no"
+      />
+      <Settlement
+        v-else-if="view === 'settlement'"
+        :key="`settlement ${page.id}`"
+        :loan="page.id"
+        :seen="page"
+        @changed="reloadAll"
       />
       <div v-else class="cols">
         <Course

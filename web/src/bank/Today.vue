@@ -112,6 +112,7 @@ const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as 
     <template v-if="today">{{ context }}</template>
     <template #do>
       <RouterLink to="/hearings">开庭安排</RouterLink>
+      <RouterLink to="/settlements">和解清单</RouterLink>
       <button
         v-if="today?.duty_counts?.own"
         type="button"

@@ -12,6 +12,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/seals/, 'officer.html#盖章'],
   [/^\/loans/, 'officer.html#查询贷款和证据'],
   [/^\/notices/, 'officer.html#发送通知'],
+  [/^\/settlements/, 'officer.html#与借款人和解'],
   [/^\/intake/, 'officer.html#导入批量文件'],
   [/^\/settings/, 'officer.html#查看诉讼设置'],
   [/^\/(alarms|restored)/, 'officer.html#处理告警'],
@@ -26,6 +27,7 @@ export const helpFor = ({ path, query }: Route): string => {
   if (path.startsWith('/suits/')) {
     if (query.motion) return 'officer.html#向法院提出申请'
     if (query.view === 'course') return 'officer.html#跟踪案件进展'
+    if (query.view === 'settlement') return 'officer.html#与借款人和解'
     if (query.view === 'collected') return 'robots.html#采集立案信息'
   }
   return CHAPTERS.find(([pattern]) => pattern.test(path))?.[1] ?? 'officer.html'

@@ -10,6 +10,11 @@ export const routes: RouteRecordRaw[] = [
   { path: '/loans', component: () => import('./Loans.vue') },
   { path: '/loans/:id', component: () => import('./Loan.vue') },
   { path: '/notices', component: () => import('./Notices.vue') },
+  {
+    path: '/settlements',
+    component: () => import('./Process.vue'),
+    props: { source: '/api/settlements', name: '和解' },
+  },
   { path: '/settings', component: () => import('./Settings.vue') },
   { path: '/filings', component: () => import('./Filings.vue') },
   { path: '/seals', component: () => import('./Seals.vue') },

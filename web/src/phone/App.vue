@@ -10,11 +10,12 @@ import SignIn from './SignIn.vue'
 const route = useRoute()
 /** One step up: from an item of evidence to its suit, from that to the first page. */
 const up = computed(() => {
-  const { reference, number } = route.params
-  return number ? `/suits/${String(reference)}` : reference ? '/' : ''
+  const { reference, number, loan } = route.params
+  return number ? `/suits/${String(reference)}` : reference || loan ? '/' : ''
 })
 const chapter = computed(() => {
   if (isAsked.value) return 'borrower.html#登录'
+  if (route.params.loan) return 'borrower.html#和银行商量还款'
   if (route.params.number) return 'borrower.html#核对证据'
   return route.params.reference ? 'borrower.html#查看诉讼' : 'borrower.html#查看贷款'
 })

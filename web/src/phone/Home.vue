@@ -43,6 +43,15 @@ const whoseOf = (loan: MyLoan): string => {
 /** 2026-06-08 → 2026年6月 */
 const monthOf = (iso: string): string => `${iso.slice(0, 4)}年${+iso.slice(5, 7)}月`
 
+const settlements = computed(() =>
+  (home.value?.loans ?? []).flatMap(({ settlement, borrowed_on }) => {
+    if (!settlement) return []
+    const known = settlement.state === 'none' ? '和银行商量分期' : '查看还款方案'
+    const says = settlement.is_my_turn ? '银行提出了还款方案，请您答复' : known
+    return [{ id: settlement.id, says, of: `${monthOf(borrowed_on)}的贷款` }]
+  }),
+)
+
 const signOut = async () => {
   await phone.POST('/phone/api/session/end').catch(() => undefined)
   location.replace('/phone')
@@ -115,6 +124,16 @@ const signOut = async () => {
           >
         </li>
       </ul>
+      <RouterLink
+        v-for="one in settlements"
+        :key="one.id"
+        class="link line no-print"
+        :to="`/settlements/${one.id}`"
+      >
+        <span
+          >{{ one.says }}<i v-if="home.loans.length > 1" class="small">{{ one.of }}</i></span
+        >
+      </RouterLink>
     </section>
 
     <section v-if="isFine" class="card">

@@ -40,6 +40,21 @@ const defendantsOf = (s: Suit): string => {
   })
   return words.join('、')
 }
+/** Court papers call several defendants by their numbers. */
+const myLabels = ({ defendants }: Suit): string =>
+  defendants
+    .flatMap((d, i) =>
+      d.is_me && defendants.length > 1
+        ? `被告${'一二三四五六七八九十'[i] ?? i + 1}（${d.kind === 'person' ? '您' : `您的${d.name}`}）`
+        : [],
+    )
+    .join('、')
+const papers = `/phone/api/suits/${encodeURIComponent(reference)}`
+const partyPage = computed(() => {
+  const page = suit.value?.court.party_page ?? ''
+  const number = encodeURIComponent(suit.value?.case_number ?? '')
+  return /^https?:\/\//.test(page) ? `${page}?case=${number}` : ''
+})
 const factsOf = (s: Suit) => {
   const debtor = s.defendants.find((d) => d.role === 'borrower')?.name ?? null
   return { ...s, debtor }
@@ -73,6 +88,10 @@ const print = () => window.print()
         <dd>{{ suit.plaintiff }}</dd>
         <dt>被起诉方（被告）</dt>
         <dd>{{ defendantsOf(suit) }}</dd>
+        <template v-if="myLabels(suit)">
+          <dt>起诉状里的称呼</dt>
+          <dd>{{ myLabels(suit) }}</dd>
+        </template>
         <dt>法院</dt>
         <dd>{{ suit.court.name }}</dd>
         <template v-if="suit.case_number">
@@ -97,6 +116,33 @@ const print = () => window.print()
         </template>
       </dl>
     </section>
+
+    <nav class="card no-print" aria-label="文书和答复">
+      <a
+        v-if="suit.has_decision_paper"
+        class="link"
+        :href="`${papers}/decision`"
+        target="_blank"
+        rel="noopener"
+      >
+        <span>{{ suit.standing.stage === 'mediated' ? '打开调解书' : '打开法院的裁判文书' }}</span>
+      </a>
+      <a class="link" :href="`${papers}/complaint`" target="_blank" rel="noopener"
+        ><span>打开起诉状</span></a
+      >
+      <a v-if="partyPage" class="link" :href="partyPage" rel="noreferrer">
+        <span
+          >{{ isOpen ? '到法院的页面答复和交证据' : '到法院的页面查看'
+          }}<i class="small">法院转交以前，银行看不到您写的内容</i></span
+        >
+      </a>
+      <RouterLink
+        v-if="suit.settlement && isOpen"
+        class="link"
+        :to="`/settlements/${suit.settlement}`"
+        ><span>和银行商量分期</span></RouterLink
+      >
+    </nav>
 
     <section v-if="rowsOf(suit).length" class="card">
       <ul class="ways alone">

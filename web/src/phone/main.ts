@@ -23,6 +23,11 @@ const router = createRouter({
       component: () => import('./Evidence.vue'),
       meta: { title: '核对证据' },
     },
+    {
+      path: '/settlements/:loan',
+      component: () => import('./Offer.vue'),
+      meta: { title: '商量还款' },
+    },
     { path: '/:rest(.*)', redirect: '/' },
   ],
 })

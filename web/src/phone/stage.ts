@@ -125,6 +125,7 @@ const delayWords = (s: Standing, today: string): string => {
   if (isQuit(s)) return ''
   const by = s.judged?.pay_by ?? s.until
   const follows = '每天另加万分之一点七五的利息，银行可以申请强制执行。'
+  if (!s.judged && (!by || by >= today)) return `如果判决要您还，过了期限不还，${follows}`
   if (!by || by >= today) return `过了期限不还，${follows}`
   // After a bankruptcy nothing is added any more.
   const grows = !s.judged || s.owed?.today !== s.owed?.tomorrow
@@ -222,7 +223,10 @@ export const nextOf = (s: Standing): [what: string, says: string][] => {
   if (s.stage === 'may_appeal')
     return [
       ['怎么上诉', '写上诉状，交到作出判决的法院，按通知交上诉费。上级法院会再审理一次。'],
-      ['都不上诉', '判决生效，要在判决书写的期限以内还。'],
+      [
+        '都不上诉',
+        s.judged ? '判决生效，要在判决书写的期限以内还。' : '判决生效。您要不要还，请看判决书。',
+      ],
     ]
   if (s.stage === 'enforced' || (s.stage === 'enforcement_ended' && s.result === 'none'))
     return [

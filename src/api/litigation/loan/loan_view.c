@@ -107,6 +107,7 @@ static const struct record_brief {
     {"loan.rate", {"rate", "from"}},
     {"loan.notice", {"notice_kind", "party.name", "channel", "delivery"}},
     {"loan.party", {"role", "name"}},
+    {"loan.settlement", {"party.name", "amount"}},
     {"loan.status", {"status", "party.name"}},
     {"identity.check", {"subject.name", "method", "result"}},
     {"image.recognition", {"image_kind", "subject.name"}},

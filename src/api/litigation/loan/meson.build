@@ -4,4 +4,6 @@ api_sources += files(
   'notice_view.c',
   'notices_page.c',
   'scan_page.c',
+  'settlement_view.c',
+  'settlements_page.c',
 )

@@ -4,6 +4,7 @@
 
 #include "api/litigation/progress/course_call.h"
 #include "api/litigation/progress/course_stages.h"
+#include "api/litigation/progress/defendant_papers.h"
 #include "api/litigation/progress/hearing_calendar.h"
 #include "api/litigation/progress/hearing_view.h"
 #include "app/litigation/board/case_row.h"
@@ -143,7 +144,7 @@ static enum gz_err read_court_part(const struct course_call *c, json_t **held, j
         c->suit.id == 0 ? GZ_MISSING : held_suit_read(c->l->bank, c->l->db, &c->suit, held);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(filing_get(c->l->db, bytes_str(c->reference), &f));
-    return court_paper_list(c->l->db, f.id, note_paper_number, papers);
+    return court_paper_list_heads(c->l->db, f.id, note_paper_number, papers);
 }
 
 static enum gz_err get_course(void *ctx, struct page_call *call, json_t **answer)
@@ -168,8 +169,10 @@ static enum gz_err get_course(void *ctx, struct page_call *call, json_t **answer
                                          .papers = papers,
                                          .hearing = hearing,
                                          .goer = &goer};
-    *answer = json_pack("{s:o, s:o}", "stages", course_stages_json(&source), "progress",
-                        suit_stage_json(standing.stage));
+    json_t                    *answered = NULL;
+    TRY(defendant_papers_json(c.l, &source, &answered));
+    *answer = json_pack("{s:o, s:o, s:o*}", "stages", course_stages_json(&source), "progress",
+                        suit_stage_json(standing.stage), "defendant_papers", answered);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

@@ -25,7 +25,7 @@ static const struct {
     {"judgment", "decided decision decision_served finding effective concluded"},
     {"ended", SUIT_ENDS " withdrawal refusal"},
     {"hearing", "hearing proof_due evidence party_evidence objection mediation settlement_offer "
-                "party_request amendment proof"},
+                "party_request settlement amendment proof"},
     {"preservation", "preservation preserved released renew"},
     {"service", "served service_failed defence answered joined dropped jurisdiction_objection "
                 "jurisdiction_ruled"},
@@ -83,6 +83,7 @@ static json_t *entry_papers(const struct course_source *s, const struct docket_e
     const json_t *file;
     size_t        i;
     json_array_foreach(json_object_get(stored_entry(s, entry), "files"), i, file) {
+        if (json_member_is(file, "slot", COURSE_CONTENT_SLOT)) continue;
         const json_int_t number =
             json_integer_value(json_object_get(s->papers, json_member_str(file, "sm3")));
         const char *name = json_member_str(file, "name");
@@ -130,8 +131,7 @@ static const char *stage_of_entry(const struct course_source *s, const struct do
     return suit_progress_end(history, s->reference) != NULL ? "ended" : stage;
 }
 
-static void add_docket_step(const struct course_source *s, const struct docket_entry *entry,
-                            json_t *stages)
+json_t *course_step_json(const struct course_source *s, const struct docket_entry *entry)
 {
     const char       *words = docket_entry_words(s->labels, entry);
     const struct date on = entry->on;
@@ -142,8 +142,9 @@ static void add_docket_step(const struct course_source *s, const struct docket_e
                                        entry_participants(s, entry)),
                   "papers", entry_papers(s, entry));
     if (entry->code == DOCKET_HEARING) set_hearing_time(s, entry, step);
-    put_step(stages, stage_of_entry(s, entry), step);
+    return step;
 }
+
 /* --- from entries ----------------------------------------------------------------------------- */
 
 static void add_entered_step(const struct course_source *s, const json_t *entry, json_t *stages)
@@ -175,7 +176,7 @@ json_t *course_steps_json(const struct course_source *s)
     json_t       *stages = json_object();
     const json_t *entry;
     size_t        i;
-    DOCKET_EACH(e, &s->docket) add_docket_step(s, e, stages);
+    DOCKET_EACH(e, &s->docket) put_step(stages, stage_of_entry(s, e), course_step_json(s, e));
     json_array_foreach(s->offer.loan->entries, i, entry) add_entered_step(s, entry, stages);
     return stages;
 }

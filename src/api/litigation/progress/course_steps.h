@@ -5,6 +5,9 @@
 #include "app/docket.h"
 #include "store/litigation/hearing_goer.h"
 
+/* The slot of the JSON file with what a defendant has typed. Pages show its text, not a link. */
+#define COURSE_CONTENT_SLOT "party_content"
+
 /* All is borrowed, and what is JSON may be NULL. */
 struct course_source {
     struct deadline_offer offer;
@@ -20,5 +23,7 @@ struct course_source {
 /* {stage's key: [CourseStep of data/api/pages/bank/course.json]}, the newest step first. A new
  * reference. */
 json_t     *course_steps_json(const struct course_source *s);
+/* One entry of the docket as a CourseStep. A new reference. */
+json_t     *course_step_json(const struct course_source *s, const struct docket_entry *entry);
 /* The key in the loan's history of whom a docket's entry names; "": nobody. Borrowed. */
 const char *course_entry_party(const struct course_source *s, const struct docket_entry *entry);

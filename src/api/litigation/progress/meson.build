@@ -7,6 +7,7 @@ api_sources += files(
   'deadline_page.c',
   'deadline_suits.c',
   'deadline_view.c',
+  'defendant_papers.c',
   'hearing_calendar.c',
   'hearing_view.c',
   'judged_money_stage.c',

@@ -124,10 +124,14 @@ static bool offer_settings(const struct demand_place *p, const char *form, json_
 
 static bool offer_view(const struct demand_place *p, const char *view, json_t *acts)
 {
-    static const struct way_name names[] = {
-        {"parties", "在“当事人”中修改"}, {"evidence", "查看证据"},      {"papers", "查看文书"},
-        {"claim", "查看欠款计算"},       {"collected", "查看采集结果"}, {0}};
-    const char *name = name_among(names, view);
+    static const struct way_name names[] = {{"parties", "在“当事人”中修改"},
+                                            {"evidence", "查看证据"},
+                                            {"papers", "查看文书"},
+                                            {"claim", "查看欠款计算"},
+                                            {"collected", "查看采集结果"},
+                                            {"settlement", "查看和解"},
+                                            {0}};
+    const char                  *name = name_among(names, view);
     if (name != NULL) add_link(name, json_sprintf("/suits/%s?view=%s", page_of(p), view), acts);
     return name != NULL;
 }

@@ -35,11 +35,10 @@ static enum gz_err add_request(void *ctx, const struct filing_row *f)
     static const struct {
         const char *kind, *says;
         int         days;
-    } kinds[] = {{"withdrawal", "原告申请撤诉", 0},
-                 {"amendment", "原告申请变更诉讼请求", 0},
-                 {"preservation", "原告申请财产保全", 5},
-                 {"appeal", "原告上诉", 5},
-                 {"enforcement", "原告申请执行", 0}};
+    } kinds[] = {
+        {"withdrawal", "原告申请撤诉", 0},       {"amendment", "原告申请变更诉讼请求", 0},
+        {"preservation", "原告申请财产保全", 5}, {"appeal", "原告上诉", 5},
+        {"enforcement", "原告申请执行", 0},      {"settlement", "原告申请按和解协议制作调解书", 0}};
     const struct next_rows *r = ctx;
     const struct date       came = date_in_beijing((struct time){f->received_ms / 1000, 0});
     for (size_t i = 0; i < COUNT_OF(kinds) && f->state == COURT_RECEIVED; i++) {

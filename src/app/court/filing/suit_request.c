@@ -18,7 +18,7 @@ static const struct bytes withdrawal = BYTES_LIT("withdrawal");
  * has that and an amendment at once. #103: no property is frozen without a ruling. */
 bool suit_request_waits(const struct filing_row *suit, struct bytes kind)
 {
-    if (fact_has_word(BYTES_LIT("preservation appeal enforcement"), kind)) return true;
+    if (fact_has_word(BYTES_LIT("preservation appeal enforcement settlement"), kind)) return true;
     return fact_has_word(BYTES_LIT("withdrawal amendment"), kind) && suit->state == COURT_ACCEPTED;
 }
 
@@ -198,6 +198,8 @@ enum gz_err suit_requests_settle(const struct court *c, struct db *db,
     s.thing = json_string_value(json_object_get(step->more, "thing"));
     for (size_t i = 0; i < COUNT_OF(answers); i++)
         if (strcmp(answers[i][0], step->code) == 0) s.kind = answers[i][1];
+    if (strcmp(step->code, "decision") == 0 && json_member_is(step->more, "result", "mediation"))
+        s.kind = "settlement";
     if (s.kind == NULL || is_thing_set_aside(step->more)) return GZ_OK;
     DEFER(json_unref) json_t *stored = docket_entry_json(step);
     const struct docket_entry entry = docket_entry_decode(stored);

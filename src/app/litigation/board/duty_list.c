@@ -6,6 +6,7 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/duty_way_choice.h"
+#include "app/litigation/board/settlement_duties.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
 #include "base/wiped_buf.h"
@@ -38,7 +39,7 @@ void duty_list_fini(struct duty_list *l)
 }
 
 /* The boards lend their texts only while they are visited. */
-static enum gz_err keep_text(struct duty_list *l, const char *text, size_t *at)
+enum gz_err duty_list_keep_text(struct duty_list *l, const char *text, size_t *at)
 {
     if (text == NULL || text[0] == 0) return GZ_OK;
     *at = l->texts.n;
@@ -80,8 +81,8 @@ static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
     if (kind == DAY_APPROVE && !d.is_mine) d.way = duty_way_named(WAY_AWAIT_REVIEW);
     if (kind == DAY_MOTION_REVIEW && !d.is_mine) d.way = duty_way_named(WAY_MOTION_IN_REVIEW);
     if (kind == DAY_CHANGED) d.way = duty_way_of_change(w);
-    TRY(keep_text(l, json_string_value(s->borrower), &d.text.who));
-    TRY(keep_text(l, s->reference, &d.text.suit));
+    TRY(duty_list_keep_text(l, json_string_value(s->borrower), &d.text.who));
+    TRY(duty_list_keep_text(l, s->reference, &d.text.suit));
     return keep_duty(l, &d);
 }
 
@@ -196,11 +197,11 @@ static enum gz_err keep_who(struct duty_list *l, const struct day_row *r, const 
     if (others != NULL && (named[0] == 0 || is_among_named(others, named))) return GZ_OK;
     if (borrower[0] == 0) borrower = r->loan->history->contract_no;
     if (borrower[0] == 0) borrower = r->loan->history->id;
-    if (named[0] == 0) return keep_text(l, borrower, at);
+    if (named[0] == 0) return duty_list_keep_text(l, borrower, at);
     if (others != NULL) TRY(buf_add_all(&who, named, "、", others));
     else TRY(buf_add_all(&who, named, "，", borrower, is_guarantor ? "的保证人" : "一案"));
     TRY(buf_add_byte(&who, 0));
-    return keep_text(l, (const char *)who.p, at);
+    return duty_list_keep_text(l, (const char *)who.p, at);
 }
 
 static const char *page_of(const struct day_row *r)
@@ -226,13 +227,13 @@ static enum gz_err keep_words(struct duty_list *l, struct day_row *r)
     const struct history_suit *suit = loan_history_suit(history, json_member_str(r->row, "suit"));
     struct duty_texts         *t = &r->duty.text;
     TRY(keep_who(l, r, NULL, &t->who));
-    TRY(keep_text(l, json_member_str(r->row, "kind"), &t->kind));
-    TRY(keep_text(l, json_member_str(r->row, "todo"), &t->todo));
-    TRY(keep_text(l, json_member_str(r->row, "loss"), &t->loss));
-    TRY(keep_text(l, json_member_str(r->row, "time"), &t->hour));
-    TRY(keep_text(l, history->id, &t->loan));
-    TRY(keep_text(l, history->contract_no, &t->contract_no));
-    TRY(keep_text(l, page_of(r), &t->suit));
+    TRY(duty_list_keep_text(l, json_member_str(r->row, "kind"), &t->kind));
+    TRY(duty_list_keep_text(l, json_member_str(r->row, "todo"), &t->todo));
+    TRY(duty_list_keep_text(l, json_member_str(r->row, "loss"), &t->loss));
+    TRY(duty_list_keep_text(l, json_member_str(r->row, "time"), &t->hour));
+    TRY(duty_list_keep_text(l, history->id, &t->loan));
+    TRY(duty_list_keep_text(l, history->contract_no, &t->contract_no));
+    TRY(duty_list_keep_text(l, page_of(r), &t->suit));
     if (r->duty.group != DUTIES_COURT && !day_row_is(r, "hearing")) return GZ_OK;
     t->where = l->texts.n;
     const char *court = suit->court;
@@ -326,7 +327,7 @@ static enum gz_err add_judged_task(struct duty_list *l, const struct listed_days
 {
     if (t.since.year == 0) return GZ_OK;
     TRY(add_docket_task(l, loan, reference, t));
-    return keep_text(l, reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
+    return duty_list_keep_text(l, reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
 }
 
 /* In the last weeks for enforcing, the row of that last day tells it. */
@@ -366,7 +367,8 @@ static enum gz_err add_instalment(struct duty_list *l, const struct listed_days 
     r.duty.way = duty_way_named(WAY_INSTALMENT);
     find_work(l, &r);
     TRY(keep_day_row(l, &r));
-    return keep_text(l, suit->reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
+    return duty_list_keep_text(l, suit->reference,
+                               &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
 }
 
 /* Each unpaid instalment of a settlement is listed up to its day; after that the task `enforceable`
@@ -529,5 +531,6 @@ enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct
     TRY(count_ready(l, &l->ready));
     TRY(suit_board_each(suits, who, &(struct board_look){0}, duty_list_add_suit, l));
     TRY(days_board_each(days, who, l->today, duty_list_add_days, l));
+    TRY(duty_list_add_settlements(l, who));
     return duty_list_end(l);
 }

@@ -41,6 +41,8 @@ enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s);
 enum gz_err duty_list_add_days(void *list, const struct listed_days *loan);
 enum gz_err duty_list_end(struct duty_list *l);
 
+/* Copies a text into the list, and sets *at to its place unless it is NULL or empty. */
+enum gz_err duty_list_keep_text(struct duty_list *l, const char *text, size_t *at);
 /* What belongs to no suit, at its place: t->n things of t->kind. */
 enum gz_err duty_list_add_task(struct duty_list *l, const struct day_task *t);
 void duty_list_keep(struct duty_list *l, bool (*is_kept)(const void *ctx, const struct duty *d),

@@ -68,6 +68,8 @@ static const struct duty_way task_ways[DAY_TASK_KINDS] = {
                                   "作出决定", PLACE_CASE, NULL, "法院已收件"},
     [DAY_END_UNKNOWN] = {"end_unknown", "法院仅告知已结案。", "登记结果", PLACE_SUIT, NULL, "结案"},
     [DAY_UNSERVED] = {"unserved", "法院文书未能送达被告。", "核对地址", PLACE_SUIT, NULL, "送达"},
+    [DAY_PARTY_PAPER] = {"party_paper", "法院转来被告的答辩、证据或申请。", "查阅材料",
+                         PLACE_COURSE, NULL, "被告材料"},
     [DAY_PART_DUE] = {"part_due", "法院平台不推送判决金额。", "登记判项", PLACE_COURSE, "/suits",
                       "判决"},
     [DAY_EFFECT_DUE] = {"effect_due", "法院未告知调解书的生效日。", "登记生效日", PLACE_SUIT,

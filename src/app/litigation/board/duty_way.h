@@ -4,16 +4,17 @@
 #include "litigation/day_task.h"
 
 enum duty_place_kind {
-    PLACE_LOAN,   /* the loan's last days, at this right */
-    PLACE_DRAFT,  /* the loan as it could be drafted */
-    PLACE_SUIT,   /* the suit's page; without one the loan's */
-    PLACE_DAYS,   /* the same, at this right among its last days */
-    PLACE_COURSE, /* the same, at its stages */
-    PLACE_MOTION, /* the same, at the form of the duty's motion */
-    PLACE_CASE,   /* the case on the board of filings */
-    PLACE_REVIEW, /* the draft in the reviewer's queue */
-    PLACE_LETTER, /* the letters of the kind that `page` names */
-    PLACE_PAGE    /* `page` itself */
+    PLACE_LOAN,     /* the loan's last days, at this right */
+    PLACE_DRAFT,    /* the loan as it could be drafted */
+    PLACE_SUIT,     /* the suit's page; without one the loan's */
+    PLACE_DAYS,     /* the same, at this right among its last days */
+    PLACE_COURSE,   /* the same, at its stages */
+    PLACE_MOTION,   /* the same, at the form of the duty's motion */
+    PLACE_CASE,     /* the case on the board of filings */
+    PLACE_REVIEW,   /* the draft in the reviewer's queue */
+    PLACE_LETTER,   /* the letters of the kind that `page` names */
+    PLACE_WORKLIST, /* the loan's item in the worklist that `page` names */
+    PLACE_PAGE      /* `page` itself */
 };
 struct duty_way {
     const char          *key;

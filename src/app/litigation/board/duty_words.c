@@ -17,7 +17,7 @@ static enum gz_err say_loss(const struct duty_row *r, struct buf *out)
 {
     const struct duty *d = r->first;
     const char        *loss = text_of(r, d->text.loss);
-    if (d->is_held) return GZ_OK;
+    if (d->is_held || (d->is_waiting && loss[0] == 0)) return GZ_OK;
     if (d->way == duty_way_named(WAY_UNCOUNTED))
         return buf_add_all(out, text_of(r, d->text.todo), "，否则", loss, "。");
     if (strcmp(d->code, "hearing") == 0) return buf_add_all(out, loss, "。");
@@ -99,6 +99,7 @@ enum gz_err duty_row_link(const struct duty_row *r, struct buf *out)
     if (r->n > 1 || place == PLACE_PAGE)
         return place == PLACE_LETTER || d->way->page == NULL ? GZ_OK
                                                              : buf_add_str(out, d->way->page);
+    if (place == PLACE_WORKLIST) return buf_add_all(out, d->way->page, "?item=", loan);
     if (place == PLACE_DRAFT) return buf_add_all(out, "/suits/", loan);
     if (place == PLACE_COURSE && suit[0] == 0) return buf_add_str(out, d->way->page);
     if (place == PLACE_MOTION && !is_onlooker(r))

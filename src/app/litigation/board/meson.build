@@ -19,6 +19,7 @@ app_sources += files(
   'review_queue.c',
   'row_motion.c',
   'send_reminders.c',
+  'settlement_duties.c',
   'suit_board.c',
   'suit_overview.c',
   'suit_stage.c',

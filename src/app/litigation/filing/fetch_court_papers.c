@@ -37,7 +37,10 @@ static enum gz_err want_paper(struct wanted_papers *w, int64_t filing_id,
 {
     struct court_paper found = *p;
     if (w->n == COUNT_OF(w->list)) return GZ_OK;
-    TRY(court_paper_list(w->db, filing_id, look_at_paper, &found));
+    for (size_t i = 0; i < w->n; i++) /* Two entries may name the same file. */
+        if (w->list[i].filing_id == filing_id && hash_eq(w->list[i].paper.content, p->content))
+            return GZ_OK;
+    TRY(court_paper_list_heads(w->db, filing_id, look_at_paper, &found));
     if (found.filing_id == 0) w->list[w->n++] = (struct wanted_paper){filing_id, *p};
     return GZ_OK;
 }

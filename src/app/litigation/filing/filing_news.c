@@ -219,6 +219,28 @@ static enum gz_err tell_dismissal(struct db *db, const struct filing *f, const j
                                                   : GZ_OK;
 }
 
+bool filing_entry_is_party_paper(const json_t *status, const struct docket_entry *e)
+{
+    const uint64_t codes = DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
+                           DOCKET_BIT(OBJECTION) | DOCKET_BIT(PARTY_EVIDENCE) |
+                           DOCKET_BIT(SETTLEMENT_OFFER) | DOCKET_BIT(PARTY_REQUEST);
+    return docket_is(e, codes) &&
+           json_array_size(json_object_get(docket_stored(status, e), "files")) > 0;
+}
+
+static enum gz_err tell_party_papers(struct db *db, const struct filing *f, const json_t *status)
+{
+    DEFER(docket_fini) struct docket d = {0};
+    const struct docket_entry       *newest = NULL;
+    if (docket_decode(status, &d) == GZ_MEMORY) return GZ_MEMORY;
+    DOCKET_EACH(e, &d)
+        if (filing_entry_is_party_paper(status, e)) newest = e;
+    if (newest == NULL) return GZ_OK;
+    DEFER(json_unref) json_t *held = status_of(f);
+    const bool is_new = newest->index >= json_array_size(json_object_get(held, "docket"));
+    return is_new ? tell_person(db, f, FILING_TASK_PARTY_PAPER, NULL) : GZ_OK;
+}
+
 enum gz_err filing_put_status(const struct court *court, struct db *db, const json_t *status,
                               bool *is_wrong)
 {
@@ -237,6 +259,7 @@ enum gz_err filing_put_status(const struct court *court, struct db *db, const js
     if (f.context.state == FILING_FILED && version <= f.context.version) return GZ_OK;
     TRY(keep_longer_docket(db, &f, status, version));
     TRY(tell_dismissal(db, &f, status, version));
+    TRY(tell_party_papers(db, &f, status));
     const struct filing_event e = {.kind = FILING_STATUS,
                                    .version = version,
                                    .court_state = json_member_bytes(status, "state"),

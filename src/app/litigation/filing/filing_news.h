@@ -37,3 +37,6 @@ enum gz_err  filing_take_status(const struct court *court, struct db *db, const 
 enum gz_err  filing_tell(struct db *db, int64_t id, struct filing_event e, const json_t *detail);
 /* Has a judge ruled 驳回起诉? The state stays accepted until the case system ends the case. */
 bool         filing_is_dismissed(const json_t *status);
+/* Whether this entry of the status forwards a paper that a defendant has handed in. */
+struct docket_entry;
+bool filing_entry_is_party_paper(const json_t *status, const struct docket_entry *e);

@@ -17,6 +17,7 @@
 #include "host/host.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/settlement_row.h"
 
 static const char wrong_state[] = "本案当前状态不支持该操作";
 static const char drafted_anew[] = "本案已重新起草：请先查看新版本";
@@ -117,22 +118,30 @@ static enum gz_err store_review(const struct litigation *l, const struct account
     return audit_add(l->db, &a);
 }
 
+enum gz_err suit_drop_unsent(const struct litigation *l, const struct account *by,
+                             const char *reference, const char *reason)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   why = {0};
+    const struct suit_review     r = {.act = SUIT_DROP, .reason = bytes_str(reason)};
+    bool                         is_free = false;
+    TRY(suit_get(l->db, bytes_str(reference), &s));
+    TRY(suit_step(&s.state, SUIT_DROP));
+    TRY(suit_give_up_filing(l->db, &s, &is_free, &why));
+    return is_free ? store_review(l, by, &r, time_to_ms(clock_now()), &s) : GZ_CONFLICT;
+}
+
 /* GZ_CONFLICT: it stays, since it is no longer what was looked at, or may be at a court. */
 static enum gz_err drop_settled(const struct litigation *l, const struct account *by,
                                 const struct suit *seen, uint64_t seq)
 {
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   why = {0};
-    const struct suit_review r = {.act = SUIT_DROP, .reason = bytes_str("已无逾期未还款项")};
-    bool                     is_free = false;
     DB_BEGIN(l->db);
     TRY(suit_get_id(l->db, seen->id, &s));
     if (!hash_eq(s.content, seen->content)) return GZ_CONFLICT;
     TRY(suit_check_no_news(l->db, &s, seq, &why));
-    TRY(suit_step(&s.state, SUIT_DROP));
-    TRY(suit_give_up_filing(l->db, &s, &is_free, &why));
-    if (!is_free) return GZ_CONFLICT;
-    TRY(store_review(l, by, &r, time_to_ms(clock_now()), &s));
+    TRY(suit_drop_unsent(l, by, s.reference, "已无逾期未还款项"));
     return db_commit(l->db);
 }
 
@@ -146,6 +155,18 @@ static enum gz_err check_replies(const struct litigation *l, const struct suit *
         "起草后对法院的答复有变更，补正说明仍为原内容：请重新起草，再由另一人复核");
 }
 
+/* An agreement drops the draft that exists. This stops one that was begun at the same moment. */
+static enum gz_err check_no_settlement(struct db *db, const struct suit *s, struct buf *why)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    enum settlement_state            state;
+    TRY(settlement_row_state(db, s->matter_id, &state));
+    if (!settlement_holds(state)) return GZ_OK;
+    const enum gz_err e = filing_get(db, bytes_str(s->reference), &f);
+    if (e != GZ_MISSING) return e;
+    return refuse_review(why, GZ_CONFLICT, "和解方案履行中：借款人违约后方可起诉");
+}
+
 enum gz_err suit_check_fresh(const struct litigation *l, const struct account *by,
                              const struct suit *s, uint64_t *seq, struct buf *why)
 {
@@ -153,6 +174,7 @@ enum gz_err suit_check_fresh(const struct litigation *l, const struct account *b
     TRY(join_matters_all(l->bank, l->db));
     TRY(suit_changes_find(l, s, &c));
     *seq = c.seq;
+    TRY(check_no_settlement(l->db, s, why));
     if (c.rows == NULL) return check_replies(l, s, why);
     if (!c.is_settled || drop_settled(l, by, s, c.seq) != GZ_OK)
         return suit_changes_refuse(&c, why);

@@ -27,3 +27,7 @@ enum gz_err suit_review(const struct litigation *l, const struct account *by,
  * dropped in his name, unless a court may have it. *seq is for suit_check_no_news. */
 enum gz_err suit_check_fresh(const struct litigation *l, const struct account *by,
                              const struct suit *s, uint64_t *seq, struct buf *why);
+/* Drops a suit in this person's name, inside the caller's transaction. GZ_CONFLICT: a court has it
+ * or may get it yet, and the caller must roll back. */
+enum gz_err suit_drop_unsent(const struct litigation *l, const struct account *by,
+                             const char *reference, const char *reason);

@@ -15,6 +15,7 @@ enum motion_kind {
     MOTION_PRESERVATION, /* also its renewal */
     MOTION_APPEAL,
     MOTION_ENFORCEMENT,
+    MOTION_SETTLEMENT, /* the request for a 调解书 */
     MOTION_KINDS
 };
 /* The kind of its filing, "appeal"; and what people call its paper, 民事上诉状. */

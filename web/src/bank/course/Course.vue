@@ -11,6 +11,7 @@ import Acts from '../parts/Acts.vue'
 import { day } from '../parts/day'
 import { sendAct } from '../parts/send'
 import type { Act, Values } from '../parts/types'
+import DefendantPapers from './DefendantPapers.vue'
 import Steps from './Steps.vue'
 
 /** 案件进展: what the court does with a suit, the newest stage first, each with the day of the event
@@ -39,6 +40,12 @@ const attend = async (act: Act, values: Values) => {
 
 <template>
   <div class="stack course">
+    <DefendantPapers
+      v-if="data?.defendant_papers"
+      :reference="reference"
+      :of="data.defendant_papers"
+      @changed="reload"
+    />
     <Motions :reference="reference" :loan="loan" :seen="seen" @changed="$emit('changed')" />
     <Judged ref="judged" :reference="reference" :seen="seen" @changed="$emit('changed')">
       <template #stage="{ stage }"><Steps :steps="stepsOf(stage)" /></template>

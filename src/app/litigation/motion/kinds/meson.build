@@ -10,5 +10,6 @@ app_sources += files(
   'new_evidence.c',
   'preservation.c',
   'recounted_suit.c',
+  'settlement.c',
   'withdrawal.c',
 )

@@ -1,0 +1,244 @@
+#include "api/litigation/loan/settlement_view.h"
+
+#include "api/page_act.h"
+#include "app/litigation/settlement/settlement_act.h"
+#include "app/litigation/settlement/settlement_plan.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { ENDED_LISTED_DAYS = 30 };
+enum settlement_group { GROUP_MINE, GROUP_OTHERS, GROUP_RUNNING, GROUP_ENDED, GROUPS_N };
+
+struct settlement_words {
+    const char *state, *tone, *next;
+};
+
+static struct settlement_words describe_settlement(const struct loan_settlement *s)
+{
+    static const struct settlement_words by_state[] = {
+        [SETTLEMENT_NONE] = {"暂无方案", "wait", "经办人或借款人均可提出还款方案。"},
+        [SETTLEMENT_REFUSED] = {"未达成", "wait", "可以重新提出方案；诉讼不受影响。"},
+        [SETTLEMENT_AGREED] = {"履行中", "info", "履行期间不能起诉。任何一期未还足即为违约。"},
+        [SETTLEMENT_KEPT] = {"已履行", "ok", "核对账务并办理减免；案件未结的，申请撤诉。"},
+        [SETTLEMENT_BROKEN] = {"已违约", "bad", "可以起诉、继续诉讼，或重新提出方案。"}};
+    const struct settlement_offer *o = &s->machine.newest;
+    if (settlement_has_offer(s) && o->has_bank_agreed)
+        return (struct settlement_words){"待借款人答复", "wait", "借款人在手机上同意后即达成。"};
+    if (settlement_has_offer(s))
+        return (struct settlement_words){
+            money_cmp(o->sum, o->owed) < 0 ? "待负责人审批" : "待复核人审批", "warn",
+            o->has_customer_agreed ? "借款人已同意，本行同意后即达成。"
+                                   : "本行和借款人均同意后达成。"};
+    if (s->is_mediated && settlement_holds(s->machine.state))
+        return (struct settlement_words){"已出调解书", "info",
+                                         "各期还款以调解书为准，见案件进展。"};
+    if (s->needs_request)
+        return (struct settlement_words){"履行中", "info", "案件在审理中：请向法院申请调解书。"};
+    return by_state[s->machine.state];
+}
+
+static json_t *settlement_story_json(const struct loan_settlement *s)
+{
+    static const char *const words[] = {
+        [SETTLEMENT_PROPOSE] = "提出方案",    [SETTLEMENT_AGREE] = "同意方案",
+        [SETTLEMENT_REFUSE] = "拒绝方案",     [SETTLEMENT_LAPSE] = "逾期未答复方案",
+        [SETTLEMENT_KEEP] = "已履行完毕方案", [SETTLEMENT_FAIL] = "未按期履行方案"};
+    json_t *list = json_array();
+    char    at[TIME_TEXT_SIZE];
+    POOL_EACH(m, s->moves) {
+        json_t *one =
+            json_pack("{s:s%, s:o, s:s+, s:s}", "at", time_encode(m->at, BEIJING_MINUTES, at),
+                      strlen("2026-01-01T00:00"), "what",
+                      json_sprintf("%s %lld", words[m->kind], (long long)m->number), "by", m->by,
+                      m->is_by_customer ? "（借款人）" : "", "says", m->says);
+        json_array_insert_new(list, 0, one);
+    }
+    return list;
+}
+
+/* --- acts ------------------------------------------------------------------------------------- */
+
+/* Returns the appended act, which the list owns. */
+static json_t *offer_settlement_act(const struct loan_settlement *s, struct page_act act,
+                                    json_t *acts)
+{
+    act.with = json_pack("{s:I}", "number", (json_int_t)s->machine.newest.number);
+    json_t *shown = page_act_json(&act);
+    return json_array_append_new(acts, shown) == 0 ? shown : NULL;
+}
+
+static void offer_settlement_link(const char *key, const char *name, json_t *to, json_t *acts)
+{
+    json_array_append_new(acts, json_pack("{s:s, s:s, s:o}", "key", key, "name", name, "to", to));
+}
+
+static json_t *settlement_acts_json(const struct loan_settlement *s, const struct account *who)
+{
+    static const struct page_act agree = {
+        .key = "agree",
+        .name = "同意方案",
+        .is_main = true,
+        .says = "双方均同意即达成和解并存证。按期还清的，不再收取方案以外的利息。履行期间不能起诉，"
+                "未提交法院的起诉材料随即作废；已立案的，由经办人申请调解书。",
+        .done = "已同意方案。"};
+    static const struct page_act refuse = {
+        .key = "refuse", .name = "拒绝方案", .done = "已拒绝方案。"};
+    static const struct page_act note = {
+        .key = "note", .name = "标记已知悉", .done = "已移出待办事项。"};
+    json_t *acts = json_array();
+    if (settlement_try(s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED)
+        (void)offer_settlement_act(s, agree, acts);
+    if (settlement_try(s, who, SETTLEMENT_REFUSE) == STEP_ACCEPTED)
+        json_object_set_new(offer_settlement_act(s, refuse, acts), "fields",
+                            json_pack("[o]", form_field_json(&settlement_reason_field, NULL)));
+    if (!account_may(who, ACT_SETTLEMENT_PROPOSE)) return acts;
+    if (s->needs_request)
+        offer_settlement_link("request", "申请调解书",
+                              json_sprintf("/suits/%s?motion=settlement", s->suit), acts);
+    if (s->has_news) (void)offer_settlement_act(s, note, acts);
+    return acts;
+}
+
+static void offer_proposal(const struct checked_settlement *c, json_t *acts)
+{
+    DEFER(form_fini) struct form form = {.today = c->today};
+    const struct page_act        propose = {
+               .key = "propose",
+               .name = c->s.machine.state == SETTLEMENT_NONE ? "提出还款方案" : "提出新方案",
+               .says = "借款人在手机上即可看到，须在 15 日内且不晚于首期还款日答复；本行另须审批。"
+                              "待答复的方案随即作废，履行中的方案在新方案达成前仍然有效。",
+               .done = "已提出方案。",
+               .not_yet = settlement_obstacle(c, false)};
+    settlement_plan_ask(&form, money_of_fen(c->debt.sums.total));
+    json_object_update_new(offer_settlement_act(&c->s, propose, acts),
+                           json_pack("{s:O, s:b}", "fields", form.fields, "has_preview", true));
+}
+
+json_t *settlement_panel_json(const struct checked_settlement *c, const struct account *who)
+{
+    const struct settlement_words words = describe_settlement(&c->s);
+    json_t                       *acts = settlement_acts_json(&c->s, who);
+    if (account_may(who, ACT_SETTLEMENT_PROPOSE)) offer_proposal(c, acts);
+    return json_pack(
+        "{s:o, s:s, s:s, s:s, s:o*, s:b, s:o, s:o}", "terms", settlement_terms_json(&c->s), "state",
+        words.state, "tone", words.tone, "next", words.next, "owed",
+        c->debt.basis == DEBT_UNKNOWN ? NULL : json_money(money_of_fen(c->debt.sums.total)),
+        "is_doubtful", c->debt.is_doubtful, "acts", acts, "story", settlement_story_json(&c->s));
+}
+
+/* --- the worklist ----------------------------------------------------------------------------- */
+
+struct settlement_listing {
+    const struct account *who;
+    json_t               *groups;
+    size_t                running;
+    int64_t               left_fen;
+};
+
+static json_t *yuan_words(const char *front, struct money sum)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    if (buf_add_str(&text, front) != GZ_OK || money_add_grouped(sum, &text) != GZ_OK) return NULL;
+    return json_pack("s%+", text.p, text.n, " 元");
+}
+
+static json_t *plan_words(const struct settlement_offer *o)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    return settlement_plan_say(o, &text) == GZ_OK ? json_pack("s%", text.p, text.n) : NULL;
+}
+
+static void add_settlement_fact(json_t *facts, const char *name, json_t *says)
+{
+    json_array_append_new(facts, json_pack("{s:s, s:o}", "name", name, "says", says));
+}
+
+static json_t *settlement_facts_json(const struct loan_settlement *s)
+{
+    json_t *facts = json_array();
+    if (s->machine.newest.number != s->agreed.number) {
+        add_settlement_fact(facts, settlement_has_offer(s) ? "待答复方案" : "未达成方案",
+                            plan_words(&s->machine.newest));
+        add_settlement_fact(facts, "提出时欠款", yuan_words("", s->machine.newest.owed));
+    }
+    if (s->agreed.number != 0) {
+        add_settlement_fact(facts, "已达成方案", plan_words(&s->agreed));
+        add_settlement_fact(facts, "已还金额", yuan_words("", s->paid));
+    }
+    return facts;
+}
+
+static enum settlement_group group_settlement(const struct loan_settlement *s,
+                                              const struct account         *who)
+{
+    const bool needs_officer = s->has_news || s->needs_request;
+    if (settlement_try(s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED ||
+        (needs_officer && account_may(who, ACT_SETTLEMENT_PROPOSE)))
+        return GROUP_MINE;
+    if (needs_officer || settlement_has_offer(s)) return GROUP_OTHERS;
+    return settlement_is_running(s) ? GROUP_RUNNING : GROUP_ENDED;
+}
+
+static json_t *group_items(const json_t *groups, enum settlement_group group)
+{
+    return json_object_get(json_array_get(groups, group), "items");
+}
+
+static enum gz_err list_settlement(void *ctx, const struct loan_settlement *s,
+                                   const struct loan_branch *lent_by)
+{
+    struct settlement_listing    *x = ctx;
+    const struct settlement_words words = describe_settlement(s);
+    const struct next_instalment  next = settlement_next_instalment(s);
+    json_t                       *acts = settlement_acts_json(s, x->who), *due = NULL, *says = NULL;
+    (void)lent_by;
+    if (settlement_has_offer(s)) {
+        due = json_day(settlement_answer_by(&s->machine.newest));
+        says = yuan_words("合计 ", s->machine.newest.sum);
+    } else if (settlement_is_running(s) && next.place != 0) {
+        due = json_day(next.on);
+        says = yuan_words("本期待还 ", next.left);
+    }
+    x->running += settlement_is_running(s);
+    if (settlement_is_running(s)) x->left_fen += money_fen(s->agreed.sum) - money_fen(s->paid);
+    offer_settlement_link(
+        "open", "查看详情",
+        json_sprintf("/suits/%s?view=settlement", s->suit[0] != 0 ? s->suit : s->handle), acts);
+    json_t *item =
+        json_pack("{s:s, s:s, s:s, s:s, s:s, s:o*, s:o*, s:s, s:o, s:o, s:o}", "key", s->handle,
+                  "number", s->contract_no, "title", s->borrower, "state", words.state, "tone",
+                  words.tone, "due", due, "says", says, "next", words.next, "facts",
+                  settlement_facts_json(s), "acts", acts, "story", settlement_story_json(s));
+    json_t *items = group_items(x->groups, group_settlement(s, x->who));
+    size_t  at = json_array_size(items);
+    while (at > 0 && strcmp(json_member_str(json_array_get(items, at - 1), "due"),
+                            json_member_str(item, "due")) > 0)
+        at--;
+    return json_array_insert_new(items, at, item) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err settlement_list_json(const struct litigation *l, const struct account *who,
+                                 const struct permit *permit, struct date today, json_t **out)
+{
+    static const char *const names[GROUPS_N] = {"待处理", "待他方办理", "履行中", "已结束"};
+    DEFER(json_unref) json_t *groups = json_array();
+    struct settlement_listing x = {.who = who, .groups = groups};
+    for (size_t i = 0; i < GROUPS_N; i++)
+        json_array_append_new(groups, json_pack("{s:s, s:[]}", "name", names[i], "items"));
+    TRY(loan_settlements_each(l->bank, l->db, permit, date_to_days(today) - ENDED_LISTED_DAYS,
+                              list_settlement, &x));
+    const size_t              mine = json_array_size(group_items(groups, GROUP_MINE));
+    DEFER(json_unref) json_t *left = yuan_words("", money_of_fen(x.left_fen));
+    if (left == NULL) return GZ_MEMORY;
+    *out = json_pack(
+        "{s:o, s:o, s:[], s:O}", "title",
+        mine == 0 ? json_string("暂无待处理的和解") : json_sprintf("%zu 件和解待处理", mine),
+        "context",
+        x.running == 0
+            ? json_string("还款方案在案件的“和解”中提出，借款人也可在手机上提出。")
+            : json_sprintf("%zu 件履行中，尚余 %s。", x.running, json_string_value(left)),
+        "begin", "groups", groups);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

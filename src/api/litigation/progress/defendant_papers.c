@@ -1,0 +1,130 @@
+#include "api/litigation/progress/defendant_papers.h"
+
+#include "app/court/answer/defence.h"
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/filing_store.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/suit_fact.h"
+#include "store/litigation/filing_todo.h"
+
+/* Reads what the defendant has typed. *out stays NULL until the bank has fetched that file. */
+static enum gz_err read_typed_content(const struct litigation *l, const struct filing *f,
+                                      const json_t *files, json_t **out)
+{
+    for (size_t i = 0; i < json_array_size(files) && *out == NULL; i++) {
+        DEFER(court_paper_fini) struct court_paper paper = {0};
+        DEFER(wiped_buf_fini) struct buf           text = {0};
+        const json_t                              *file = json_array_get(files, i);
+        struct hash                                digest;
+        if (!json_member_is(file, "slot", COURSE_CONTENT_SLOT) ||
+            text_from_hex(json_member_bytes(file, "sm3"), digest.b, HASH_SIZE) != GZ_OK)
+            continue;
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+        const enum gz_err                      e = court_paper_get(l->db, f->id, digest, &paper);
+        if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+        TRY(court_paper_open(l->bank, l->db, f, &paper, &text));
+        *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    }
+    return GZ_OK;
+}
+
+static void add_statement(json_t *list, const char *name, const char *says)
+{
+    if (says != NULL && says[0] != 0)
+        json_array_append_new(list, json_pack("{s:s, s:s}", "name", name, "says", says));
+}
+
+/* One question covers several rows, which then have the same reason and are shown once. */
+static enum gz_err add_objections(const struct defence *d, json_t *list)
+{
+    bool is_shown[DEFENCE_ROWS] = {0};
+    for (size_t i = 0; i < DEFENCE_ROWS; i++) {
+        DEFER(buf_fini) struct buf says = {0};
+        const char                *reason = d->rows[i].text;
+        if (d->rows[i].stance != DEFENCE_OBJECTS || is_shown[i]) continue;
+        for (size_t k = i; k < DEFENCE_ROWS; k++) {
+            if (d->rows[k].stance != DEFENCE_OBJECTS || strcmp(d->rows[k].text, reason) != 0)
+                continue;
+            is_shown[k] = true;
+            TRY(buf_add_all(&says, k == i ? "" : "、", defence_rows[k].what));
+        }
+        TRY(buf_add_all(&says, reason[0] == 0 ? "" : "：", reason));
+        TRY(buf_add_byte(&says, 0));
+        add_statement(list, "异议", (const char *)says.p);
+    }
+    return GZ_OK;
+}
+
+/* An answer that cannot be decoded is still there as the paper itself. */
+static enum gz_err add_answer_statements(const json_t *answer, json_t *list)
+{
+    DEFER(defence_fini) struct defence d = {0};
+    if (answer == NULL || defence_decode(answer, &d) != GZ_OK) return GZ_OK;
+    TRY(add_objections(&d, list));
+    for (size_t i = 0; i < d.paid_n; i++) {
+        DEFER(wiped_buf_fini) struct buf says = {0};
+        TRY(fact_add_date(d.paid[i].on, &says));
+        TRY(buf_add_str(&says, "还款 "));
+        TRY(money_add_grouped(d.paid[i].amount, &says));
+        TRY(buf_add_str(&says, " 元"));
+        TRY(buf_add_byte(&says, 0));
+        add_statement(list, "主张已还", (const char *)says.p);
+    }
+    add_statement(list, "其他抗辩", d.other.text);
+    add_statement(list, "答辩依据", d.grounds);
+    add_statement(list, "其他说明", d.remarks);
+    if (d.mediation == DEFENCE_MEDIATION_YES) add_statement(list, "调解意愿", "愿意调解");
+    if (d.mediation == DEFENCE_MEDIATION_NO) add_statement(list, "调解意愿", "不愿调解");
+    return GZ_OK;
+}
+
+static enum gz_err add_statements(const json_t *content, json_t *list)
+{
+    static const char *const members[][2] = {{"name", "证据名称"},
+                                             {"item", "本行证据序号"},
+                                             {"months", "期数"},
+                                             {"monthly", "每月还款（元）"},
+                                             {"text", "说明"}};
+    char                     digits[TEXT_U64_SIZE];
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        const json_t    *value = json_object_get(content, members[i][0]);
+        const json_int_t n = json_integer_value(value);
+        add_statement(list, members[i][1],
+                      n > 0 ? text_of_u64((uint64_t)n, digits) : json_string_value(value));
+    }
+    return add_answer_statements(json_object_get(content, "answer"), list);
+}
+
+static enum gz_err note_unread_papers(void *is_unread, const struct filing_todo *t)
+{
+    *(bool *)is_unread |= t->task == FILING_TASK_PARTY_PAPER;
+    return GZ_OK;
+}
+
+enum gz_err defendant_papers_json(const struct litigation *l, const struct course_source *s,
+                                  json_t **out)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    DEFER(json_unref) json_t        *list = json_array();
+    bool                             is_unread = false;
+    DOCKET_EACH(e, &s->docket) {
+        const json_t *status = json_object_get(s->held, "status");
+        if (!filing_entry_is_party_paper(status, e)) continue;
+        const json_t             *stored = docket_stored(status, e);
+        DEFER(json_unref) json_t *content = NULL, *statements = json_array();
+        if (f.id == 0) TRY(filing_get(l->db, bytes_str(s->reference), &f));
+        TRY(read_typed_content(l, &f, json_object_get(stored, "files"), &content));
+        TRY(add_statements(content, statements));
+        json_t *paper =
+            json_pack("{s:o, s:b, s:O}", "step", course_step_json(s, e), "is_late",
+                      json_is_true(json_object_get(stored, "late")), "statements", statements);
+        if (json_array_insert_new(list, 0, paper) != 0) return GZ_MEMORY;
+    }
+    if (f.id == 0) return GZ_OK;
+    TRY(filing_todo_list(l->db, f.id, note_unread_papers, &is_unread));
+    *out = json_pack("{s:b, s:O}", "is_unread", is_unread, "papers", list);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

@@ -1,0 +1,127 @@
+/* A borrower's side of a settlement. Guarantors neither see nor answer offers. */
+#include "api/people/phone_operations.h"
+#include "app/litigation/litigation_pool.h"
+#include "app/litigation/settlement/settlement_act.h"
+#include "app/litigation/settlement/settlement_plan.h"
+#include "app/loan/loan_stranger.h"
+#include "store/evidence/search.h"
+
+bool phone_may_settle(const struct loan_facts *f, const struct loan_person *me)
+{
+    return (me->role == PERSON_BORROWER || me->role == PERSON_OWNER) && !loan_stranger_is_among(f);
+}
+
+enum gz_err phone_add_settlement(const struct phone_view *v, const struct loan_facts *f,
+                                 bool is_overdue, json_t *loan)
+{
+    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
+    TRY(loan_settlement_read(v->bank, v->db, f->matter_id, &s));
+    if (s.machine.state == SETTLEMENT_NONE && !is_overdue) return GZ_OK;
+    json_t *brief =
+        json_pack("{s:s, s:s, s:b}", "id", f->matter, "state", settlement_state_code(&s),
+                  "is_my_turn", settlement_has_offer(&s) && !s.machine.newest.has_customer_agreed);
+    return json_object_set_new(loan, "settlement", brief) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+struct own_loan {
+    struct litigation *l;
+    struct loan_facts  facts;
+    struct loan_person me;
+};
+
+static void own_loan_fini(struct own_loan *o)
+{
+    loan_facts_fini(&o->facts);
+    litigation_give(&o->l);
+}
+
+static enum gz_err read_own_loan(const struct page_call *call, struct own_loan *o)
+{
+    uint8_t     person[PERSON_HASH_SIZE];
+    int64_t     loan_id;
+    const char *why;
+    TRY(phone_person(&call->who, person));
+    TRY(search_matter(o->l->db, call->names[0], &loan_id));
+    TRY(person_loan_check(o->l->db, person, loan_id));
+    TRY(loan_facts_read(o->l->bank, o->l->db, false, call->names[0], &o->facts, &why));
+    if (!loan_person_find(o->l->bank, &o->facts, person, &o->me)) return GZ_MISSING;
+    return phone_may_settle(&o->facts, &o->me) ? GZ_OK : GZ_MISSING;
+}
+
+/* Another person's loan gets the same answer as one that does not exist. */
+static enum gz_err open_own_loan(const struct phone_site *site, struct page_call *call,
+                                 struct own_loan *out)
+{
+    DEFER(buf_fini) struct buf for_staff = {0};
+    enum gz_err                e = litigation_take(site->litigations, &out->l, &for_staff);
+    if (e == GZ_OK) e = read_own_loan(call, out);
+    if (e == GZ_MISSING)
+        TRY(buf_add_str(&call->why, "没有找到可以在这里商量还款的贷款。请联系贷款的支行。"));
+    return e;
+}
+
+/* How the newest offer has ended, if that is the last thing that happened. NULL otherwise. */
+static json_t *ended_offer_json(const struct loan_settlement *s)
+{
+    if (s->moves.n == 0) return NULL;
+    const struct settlement_move *m = &s->moves.all[s->moves.n - 1];
+    if (m->kind != SETTLEMENT_REFUSE && m->kind != SETTLEMENT_LAPSE) return NULL;
+    const char *side = m->is_by_customer ? "customer" : "bank";
+    return json_pack("{s:s, s:s}", "by", m->kind == SETTLEMENT_LAPSE ? "time" : side, "reason",
+                     m->says);
+}
+
+/* The debt under a decision would tell the borrower what it says before it is served. */
+static enum gz_err find_phone_obstacle(struct own_loan *o, const struct checked_settlement *c,
+                                       const char **out)
+{
+    DEFER(served_suit_fini) struct served_suit served = {0};
+    struct served_person                       who = {.today = c->today};
+    who.id_number = o->me.id_number;
+    who.credit_code = loan_fact(&o->facts, o->me.party, "credit_code");
+    who.sued_as = "borrower";
+    *out = settlement_obstacle(c, true);
+    if (c->debt.basis == DEBT_CONTRACT || c->s.machine.state == SETTLEMENT_KEPT) return GZ_OK;
+    const enum gz_err e = served_suit_find(o->l->bank, o->l->db, c->s.loan_id, &who, &served);
+    if (!served.standing.has_decision) *out = SETTLEMENT_ASK_BRANCH;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err phone_get_settlement(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(own_loan_fini) struct own_loan                     o = {0};
+    DEFER(checked_settlement_fini) struct checked_settlement c = {0};
+    const char                                              *obstacle;
+    TRY(open_own_loan(site, call, &o));
+    TRY(settlement_check(o.l, o.facts.matter_id, &c));
+    TRY(find_phone_obstacle(&o, &c, &obstacle));
+    *answer = json_pack("{s:o, s:o*, s:s*, s:o*}", "terms", settlement_terms_json(&c.s), "owed",
+                        obstacle != NULL ? NULL : json_money(money_of_fen(c.debt.sums.total)),
+                        "obstacle", obstacle, "ended", ended_offer_json(&c.s));
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err check_may_propose(struct own_loan *o, struct buf *why)
+{
+    DEFER(checked_settlement_fini) struct checked_settlement c = {0};
+    const char                                              *obstacle;
+    TRY(settlement_check(o->l, o->facts.matter_id, &c));
+    TRY(find_phone_obstacle(o, &c, &obstacle));
+    if (obstacle == NULL) return GZ_OK;
+    TRY(buf_add_str(why, obstacle));
+    return GZ_CONFLICT;
+}
+
+enum gz_err phone_post_settlement(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(own_loan_fini) struct own_loan o = {0};
+    TRY(open_own_loan(site, call, &o));
+    if (call->permit.act == ACT_SETTLEMENT_PROPOSE) TRY(check_may_propose(&o, &call->why));
+    /* A borrower belongs to no sub-branch, and has just been found among the loan's parties. */
+    const struct permit       permit = account_permit(&call->who, ACT_PHONE_READ);
+    struct settlement_request r = {o.facts.matter_id, &call->who, &permit,
+                                   loan_fact(&o.facts, o.me.party, "person.name"), call->body};
+    if (r.customer.n == 0) r.customer = loan_fact(&o.facts, o.me.party, "name");
+    if (r.customer.n == 0) r.customer = BYTES_LIT("借款人");
+    return settlement_act(o.l, &r, answer, &call->why);
+}

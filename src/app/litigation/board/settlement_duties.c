@@ -1,0 +1,100 @@
+#include "app/litigation/board/settlement_duties.h"
+
+#include <stdio.h>
+
+#include "app/litigation/settlement/settlement_plan.h"
+#include "base/beijing.h"
+
+enum { PLAN_WEEK_DAYS = 7, PLAN_NOTICE_DAYS = 30 };
+
+#define SETTLEMENT_WAY(key, state, act, kind)                                                      \
+    {                                                                                              \
+        "settlement_" key, state, act, PLACE_WORKLIST, "/settlements", kind                        \
+    }
+static const struct duty_way offer_way =
+    SETTLEMENT_WAY("offer", "还款方案待本行审批。", "查看方案", "和解审批");
+static const struct duty_way request_way = SETTLEMENT_WAY(
+    "request", "已达成和解，尚未申请调解书。和解协议不能申请强制执行。", "查看和解", "申请调解书");
+static const struct duty_way instalment_way =
+    SETTLEMENT_WAY("instalment", "提醒借款人按期还款，并核对到账。", "查看和解", "和解分期还款");
+static const struct duty_way broken_way = SETTLEMENT_WAY(
+    "broken", "借款人未按和解方案还款，可以起诉或继续诉讼。", "查看和解", "和解违约");
+static const struct duty_way kept_way = SETTLEMENT_WAY(
+    "kept", "和解方案已履行完毕：请核对账务，案件未结的申请撤诉。", "查看和解", "和解履行完毕");
+static const struct duty_way refused_way =
+    SETTLEMENT_WAY("refused", "还款方案被拒绝或已过答复期限。", "查看和解", "和解未达成");
+
+struct settled_loan {
+    struct duty_list             *list;
+    const struct loan_settlement *s;
+    const struct loan_branch     *lent_by;
+};
+
+/* A duty without a day only waits, and has no `loss`. */
+static enum gz_err add_settlement_duty(const struct settled_loan *x, struct duty d,
+                                       const char *loss)
+{
+    struct duty_list *l = x->list;
+    d.loan_id = x->s->loan_id;
+    d.task = DAY_TASK_KINDS;
+    d.is_waiting = d.on.year == 0;
+    d.group = DUTIES_OPEN;
+    (void)snprintf(d.code, sizeof d.code, "%s", d.way->key);
+    if (!d.is_waiting) {
+        const int64_t left = date_to_days(d.on) - date_to_days(l->today);
+        if (left > PLAN_NOTICE_DAYS) return GZ_OK;
+        d.group = left <= 0 ? DUTIES_DUE : left <= PLAN_WEEK_DAYS ? DUTIES_WEEK : DUTIES_MONTH;
+        d.urgency = DUTY_YELLOW;
+    }
+    if (!d.is_shared) {
+        const struct duty_claim claim = {d.loan_id, d.code, x->lent_by, x->s->officer};
+        TRY(duty_roster_owner(&l->roster, &claim, &d.owner));
+        d.is_mine = d.owner == 0 || d.owner == l->who->id;
+    }
+    TRY(duty_list_keep_text(l, d.way->kind, &d.text.kind));
+    TRY(duty_list_keep_text(l, x->s->borrower, &d.text.who));
+    TRY(duty_list_keep_text(l, x->s->contract_no, &d.text.contract_no));
+    TRY(duty_list_keep_text(l, x->s->handle, &d.text.loan));
+    TRY(duty_list_keep_text(l, loss, &d.text.loss));
+    return buf_add(&l->duties, (struct bytes){(const uint8_t *)&d, sizeof d});
+}
+
+/* A chief may approve any offer, but is asked only for those that a reviewer may not. */
+static enum gz_err add_offer_duty(const struct settled_loan *x)
+{
+    const struct settlement_offer *o = &x->s->machine.newest;
+    const struct account          *who = x->list->who;
+    struct duty                    d = {.way = &offer_way, .amount = o->sum, .is_shared = true};
+    d.on = settlement_answer_by(o);
+    d.is_mine = settlement_try(x->s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED &&
+                (account_may(who, ACT_SUIT_REVIEW) || money_cmp(o->sum, o->owed) < 0);
+    return add_settlement_duty(x, d, "方案失效");
+}
+
+/* A breach stays the news even if another offer has followed it. */
+static const struct duty_way *way_of_outcome(const struct loan_settlement *s)
+{
+    if (s->machine.state == SETTLEMENT_KEPT) return &kept_way;
+    return s->agreed.number != 0 && !settlement_holds(s->machine.state) ? &broken_way
+                                                                        : &refused_way;
+}
+
+static enum gz_err add_settlement_duties(void *list, const struct loan_settlement *s,
+                                         const struct loan_branch *lent_by)
+{
+    const struct settled_loan    x = {list, s, lent_by};
+    const struct next_instalment next = settlement_next_instalment(s);
+    const struct duty            request = {.way = &request_way, .since = s->agreed_on};
+    const struct duty instalment = {.way = &instalment_way, .on = next.on, .amount = next.left};
+    const struct duty news = {.way = way_of_outcome(s), .since = date_in_beijing(s->machine.last)};
+    if (settlement_has_offer(s) && !s->machine.newest.has_bank_agreed) TRY(add_offer_duty(&x));
+    if (s->needs_request) TRY(add_settlement_duty(&x, request, NULL));
+    if (settlement_is_running(s)) TRY(add_settlement_duty(&x, instalment, "未还足的按违约处理"));
+    return s->has_news ? add_settlement_duty(&x, news, NULL) : GZ_OK;
+}
+
+enum gz_err duty_list_add_settlements(struct duty_list *l, const struct permit *who)
+{
+    return loan_settlements_each(l->roster.at.bank, l->roster.at.db, who, SETTLEMENT_NOT_ENDED,
+                                 add_settlement_duties, l);
+}

@@ -1,0 +1,7 @@
+/* The rows that settlements add to the to-do list: an offer to approve, a 调解书 to request, the
+ * next instalment, and an outcome that the officer has not noted. */
+#pragma once
+#include "app/litigation/board/duty_list.h"
+
+/* Call this before duty_list_end. */
+enum gz_err duty_list_add_settlements(struct duty_list *l, const struct permit *who);

@@ -1,0 +1,78 @@
+#include "app/litigation/filing/served_papers.h"
+
+#include "app/litigation/filing/filing_store.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static bool read_file_digest(const json_t *file, struct hash *out)
+{
+    return text_from_hex(json_member_bytes(file, "sm3"), out->b, HASH_SIZE) == GZ_OK;
+}
+
+struct complaint_search {
+    const struct bank *bank;
+    struct db         *db;
+    int64_t            filing_id;
+    struct hash        digest;
+};
+
+static enum gz_err note_complaint(void *ctx, const struct filing *f)
+{
+    struct complaint_search         *x = ctx;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (f->status.n == 0 || !filing_has_suit_papers(f)) return GZ_OK;
+    TRY(filing_open_line(x->bank, x->db, f, &text));
+    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
+    const json_t             *documents = json_object_get(line, "documents");
+    for (size_t i = 0; i < json_array_size(documents); i++) {
+        const json_t *file = json_array_get(documents, i);
+        if (json_member_is(file, "slot", "complaint") && read_file_digest(file, &x->digest))
+            x->filing_id = f->id;
+    }
+    return GZ_OK;
+}
+
+enum gz_err served_complaint_read(const struct bank *bank, struct db *db,
+                                  const struct served_suit *s, struct buf *out)
+{
+    DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
+    DEFER(filing_fini) struct filing           first = {0}, newest = {0};
+    DEFER(filing_file_fini) struct filing_file file = {0};
+    struct complaint_search                    x = {.bank = bank, .db = db};
+    TRY(filing_get(db, bytes_str(s->reference), &first));
+    TRY(filing_of_suit(db, first.suit_id, note_complaint, &x));
+    TRY(filing_get_id(db, x.filing_id, &newest));
+    TRY(filing_file_get(db, newest.id, x.digest, &file));
+    return filing_file_open(bank, db, &newest, &file, out);
+}
+
+static bool find_decision_paper(const struct served_suit *s, struct hash *out)
+{
+    const struct docket_entry *newest = NULL;
+    DOCKET_EACH(e, &s->course.docket)
+        if (docket_decides(e)) newest = e;
+    if (newest == NULL || !s->standing.has_decision) return false;
+    const json_t *files = json_object_get(docket_stored(s->status, newest), "files");
+    return read_file_digest(json_array_get(files, 0), out);
+}
+
+bool served_decision_has_paper(const struct served_suit *s)
+{
+    struct hash digest;
+    return find_decision_paper(s, &digest);
+}
+
+enum gz_err served_decision_read(const struct bank *bank, struct db *db,
+                                 const struct served_suit *s, struct buf *out)
+{
+    DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
+    DEFER(filing_fini) struct filing           first = {0};
+    DEFER(court_paper_fini) struct court_paper paper = {0};
+    struct hash                                digest;
+    if (!find_decision_paper(s, &digest)) return GZ_MISSING;
+    TRY(filing_get(db, bytes_str(s->reference), &first));
+    TRY(court_paper_get(db, first.id, digest, &paper));
+    return court_paper_open(bank, db, &first, &paper, out);
+}

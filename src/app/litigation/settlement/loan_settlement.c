@@ -1,0 +1,229 @@
+#include "app/litigation/settlement/loan_settlement.h"
+
+#include "app/loan/loan_reach.h"
+#include "app/record/loan_text.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+
+enum { MOVES_KEPT = 200 }; /* The audit log has the older ones. */
+static const char sealed_as[] = "settlement";
+
+void loan_settlement_fini(struct loan_settlement *s)
+{
+    pool_fini(&s->pool);
+    *s = (struct loan_settlement){0};
+}
+
+bool settlement_has_offer(const struct loan_settlement *s)
+{
+    return s->machine.state == SETTLEMENT_OFFERED || s->machine.state == SETTLEMENT_CHANGING;
+}
+
+bool settlement_is_running(const struct loan_settlement *s)
+{
+    return settlement_holds(s->machine.state) && !s->is_mediated;
+}
+
+struct step_actor settlement_actor(const struct account *person, struct time at)
+{
+    if (person == NULL) return (struct step_actor){.at = at, .role = ROLE_TIMER};
+    return (struct step_actor){at, bytes_str(person->name), person->role};
+}
+
+enum step_refusal settlement_try(const struct loan_settlement *s, const struct account *who,
+                                 enum settlement_event_kind kind)
+{
+    struct settlement             copy = s->machine;
+    const struct settlement_event e = {kind, settlement_actor(who, copy.last),
+                                       .number = copy.newest.number};
+    return settlement_step(&copy, &e, &(struct step_acts){0});
+}
+
+/* --- the sealed text: sums are fen, days count from 1970, and times are seconds ----------------
+ */
+
+static int64_t stored_number(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+static bool stored_flag(const json_t *object, const char *name)
+{
+    return json_is_true(json_object_get(object, name));
+}
+
+static const char *stored_text(const json_t *object, const char *name, struct pool *pool)
+{
+    return pool_text(pool, bytes_str(json_member_str(object, name)));
+}
+
+static json_t *encode_offer(const struct settlement_offer *o, struct money paid_before)
+{
+    if (o->number == 0) return json_null();
+    DEFER(json_unref) json_t *plan = json_array();
+    for (size_t i = 0; i < o->plan_n; i++) {
+        json_t *one = json_pack("{s:I, s:I}", "on", (json_int_t)date_to_days(o->plan[i].on),
+                                "amount", (json_int_t)money_fen(o->plan[i].amount));
+        if (json_array_append_new(plan, one) != 0) return NULL;
+    }
+    return json_pack(
+        "{s:I, s:O, s:I, s:I, s:I, s:I, s:b, s:b}", "number", (json_int_t)o->number, "plan", plan,
+        "sum", (json_int_t)money_fen(o->sum), "owed", (json_int_t)money_fen(o->owed), "paid_before",
+        (json_int_t)money_fen(paid_before), "made_on", (json_int_t)date_to_days(o->made_on),
+        "customer", o->has_customer_agreed, "bank", o->has_bank_agreed);
+}
+
+static struct settlement_offer decode_offer(const json_t *stored, struct pool *pool,
+                                            struct money *paid_before)
+{
+    const json_t                 *list = json_object_get(stored, "plan");
+    const size_t                  n = json_array_size(list);
+    struct settlement_instalment *plan = n == 0 ? NULL : pool_alloc(pool, n * sizeof *plan);
+    if (plan == NULL) return (struct settlement_offer){0};
+    for (size_t i = 0; i < n; i++) {
+        plan[i].on = date_of_days(stored_number(json_array_get(list, i), "on"));
+        plan[i].amount = money_of_fen(stored_number(json_array_get(list, i), "amount"));
+    }
+    *paid_before = money_of_fen(stored_number(stored, "paid_before"));
+    return (struct settlement_offer){.number = stored_number(stored, "number"),
+                                     .plan = plan,
+                                     .plan_n = n,
+                                     .sum = money_of_fen(stored_number(stored, "sum")),
+                                     .owed = money_of_fen(stored_number(stored, "owed")),
+                                     .made_on = date_of_days(stored_number(stored, "made_on")),
+                                     .has_customer_agreed = stored_flag(stored, "customer"),
+                                     .has_bank_agreed = stored_flag(stored, "bank")};
+}
+
+static json_t *encode_moves(const struct loan_settlement *s)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    for (size_t i = s->moves.n > MOVES_KEPT ? s->moves.n - MOVES_KEPT : 0; i < s->moves.n; i++) {
+        const struct settlement_move *m = &s->moves.all[i];
+        json_t *one = json_pack("{s:i, s:I, s:I, s:b, s:s, s:s}", "kind", (int)m->kind, "at",
+                                (json_int_t)m->at.s, "number", (json_int_t)m->number, "customer",
+                                m->is_by_customer, "by", m->by, "says", m->says);
+        if (json_array_append_new(list, one) != 0) return NULL;
+    }
+    return json_incref(list);
+}
+
+static void decode_moves(const json_t *list, struct loan_settlement *s)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t                *one = json_array_get(list, i);
+        const struct settlement_move m = {
+            .kind = (enum settlement_event_kind)stored_number(one, "kind"),
+            .at = {.s = stored_number(one, "at")},
+            .number = stored_number(one, "number"),
+            .is_by_customer = stored_flag(one, "customer"),
+            .by = stored_text(one, "by", &s->pool),
+            .says = stored_text(one, "says", &s->pool)};
+        POOL_APPEND(&s->pool, s->moves, &m);
+        s->machine.last = m.at;
+    }
+}
+
+static json_t *encode_settlement(const struct loan_settlement *s)
+{
+    return json_pack(
+        "{s:i, s:o, s:o, s:I, s:I, s:I, s:s, s:b, s:b, s:o, s:s, s:s, s:s, s:s, s:I, s:b, s:b}",
+        "state", (int)s->machine.state, "newest",
+        encode_offer(&s->machine.newest, s->newest_paid_before), "agreed",
+        encode_offer(&s->agreed, s->agreed_paid_before), "agreed_on",
+        (json_int_t)date_to_days(s->agreed_on), "officer", (json_int_t)s->officer, "approver",
+        (json_int_t)s->approver, "customer", s->customer, "was_mediated", s->was_mediated,
+        "has_news", s->has_news, "moves", encode_moves(s), "handle", s->handle, "borrower",
+        s->borrower, "contract_no", s->contract_no, "suit", s->suit, "paid",
+        (json_int_t)money_fen(s->paid), "needs_request", s->needs_request, "is_mediated",
+        s->is_mediated);
+}
+
+static enum gz_err decode_settlement(const json_t *stored, struct loan_settlement *s)
+{
+    struct pool *pool = &s->pool;
+    s->machine.state = (enum settlement_state)stored_number(stored, "state");
+    s->machine.newest =
+        decode_offer(json_object_get(stored, "newest"), pool, &s->newest_paid_before);
+    s->agreed = decode_offer(json_object_get(stored, "agreed"), pool, &s->agreed_paid_before);
+    if (settlement_holds(s->machine.state)) s->machine.holding = s->agreed;
+    s->agreed_on = date_of_days(stored_number(stored, "agreed_on"));
+    s->officer = stored_number(stored, "officer");
+    s->approver = stored_number(stored, "approver");
+    s->customer = stored_text(stored, "customer", pool);
+    s->was_mediated = stored_flag(stored, "was_mediated");
+    s->has_news = stored_flag(stored, "has_news");
+    decode_moves(json_object_get(stored, "moves"), s);
+    s->handle = stored_text(stored, "handle", pool);
+    s->borrower = stored_text(stored, "borrower", pool);
+    s->contract_no = stored_text(stored, "contract_no", pool);
+    s->suit = stored_text(stored, "suit", pool);
+    s->paid = money_of_fen(stored_number(stored, "paid"));
+    s->needs_request = stored_flag(stored, "needs_request");
+    s->is_mediated = stored_flag(stored, "is_mediated");
+    return pool_check(pool);
+}
+
+/* --- reading and writing ---------------------------------------------------------------------- */
+
+enum gz_err loan_settlement_read(const struct bank *bank, struct db *db, int64_t loan_id,
+                                 struct loan_settlement *out)
+{
+    DEFER(wiped_buf_fini) struct buf       sealed = {0}, text = {0};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    const enum gz_err                      e = settlement_row_sealed(db, loan_id, &sealed);
+    out->loan_id = loan_id;
+    if (e != GZ_OK) return e == GZ_MISSING ? decode_settlement(NULL, out) : e;
+    TRY(loan_text_open(bank, db, loan_id, bytes_str(sealed_as), buf_bytes(&sealed), &text));
+    DEFER(json_unref) json_t *stored = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return stored == NULL ? GZ_CORRUPT : decode_settlement(stored, out);
+}
+
+enum gz_err loan_settlement_write(const struct bank *bank, struct db *db,
+                                  const struct loan_settlement *s, int64_t checked_day,
+                                  int64_t checked_version)
+{
+    DEFER(wiped_buf_fini) struct buf sealed = {0}, text = {0};
+    DEFER(json_unref) json_t        *stored = encode_settlement(s);
+    TRY(stored == NULL ? GZ_MEMORY : pool_check(&s->pool));
+    TRY(json_add_text(stored, &text));
+    TRY(loan_text_seal(bank, db, s->loan_id, bytes_str(sealed_as), buf_bytes(&text), &sealed));
+    const bool is_open =
+        settlement_has_offer(s) || settlement_holds(s->machine.state) || s->has_news;
+    const struct settlement_row row = {.loan_id = s->loan_id,
+                                       .state = s->machine.state,
+                                       .ended_day =
+                                           is_open ? SETTLEMENT_NOT_ENDED
+                                                   : date_to_days(date_in_beijing(s->machine.last)),
+                                       .checked_day = checked_day,
+                                       .checked_version = checked_version,
+                                       .sealed = buf_bytes(&sealed)};
+    return settlement_row_put(db, &row);
+}
+
+/* A destroyed or damaged loan is skipped, so that it does not hide the others. */
+enum gz_err loan_settlements_each(const struct bank *bank, struct db *db, const struct permit *who,
+                                  int64_t day, loan_settlement_visitor visit, void *ctx)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    TRY(settlement_rows_since(db, day, &list));
+    const int64_t *ids = (const void *)list.p;
+    for (size_t i = 0; i < list.n / sizeof *ids; i++) {
+        DEFER(loan_settlement_fini) struct loan_settlement s = {0};
+        struct loan_branch                                 lent_by;
+        enum gz_err e = loan_branch_of(bank, db, ids[i], &lent_by);
+        if (e == GZ_OK && !loan_is_reached(who, &lent_by)) continue;
+        if (e == GZ_OK) e = loan_settlement_read(bank, db, ids[i], &s);
+        if (e == GZ_CORRUPT)
+            log_line(LOG_WARNING, "settlements", "a settlement does not open matter=%lld",
+                     (long long)ids[i]);
+        if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
+        TRY(e);
+        TRY(visit(ctx, &s, &lent_by));
+    }
+    return GZ_OK;
+}

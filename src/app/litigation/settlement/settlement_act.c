@@ -1,0 +1,245 @@
+#include "app/litigation/settlement/settlement_act.h"
+
+#include "app/evidence/enter_record.h"
+#include "app/litigation/filing/review_suit.h"
+#include "app/litigation/settlement/settlement_plan.h"
+#include "app/loan/join_matters.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+
+const struct form_field settlement_reason_field = {"reason",
+                                                   "理由",
+                                                   TYPED_LONG,
+                                                   .max = 200,
+                                                   .is_optional = true,
+                                                   .hint = "借款人在手机上可以看到。"};
+
+struct settling {
+    const struct settlement_request *request;
+    struct checked_settlement       *checked;
+    bool                             is_customer;
+    struct step_acts                 acts;
+    struct account                   approver;
+    struct buf                      *why;
+};
+
+static enum gz_err refuse_settling(const struct settling *x, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_str(x->why, sentence));
+    return e;
+}
+
+static enum gz_err explain_refusal(const struct settling *x, enum step_refusal refusal)
+{
+    const char *sentence = "和解方案已有变化：请刷新页面，查看最新情况";
+    if (refusal == STEP_ACCEPTED) return GZ_OK;
+    if (refusal == STEP_ROLE) return refuse_settling(x, GZ_DENIED, PERMISSION_REFUSAL);
+    if (refusal == STEP_CHIEF)
+        return refuse_settling(x, GZ_DENIED, "还款总额少于欠款：须由负责人审批");
+    if (refusal == STEP_TWICE) sentence = "已同意该方案，无需重复提交";
+    if (refusal == STEP_TIME) sentence = "系统时间早于上一次操作：请稍后重试";
+    if (refusal == STEP_IN_FLIGHT)
+        sentence = x->is_customer ? "银行正在处理这笔贷款，请 15 分钟以后再试"
+                                  : "起诉材料正在提交法院：请在结果明确后重试，一般不超过 15 分钟";
+    return refuse_settling(x, GZ_CONFLICT, sentence);
+}
+
+const char *settlement_obstacle(const struct checked_settlement *c, bool is_customer)
+{
+    const struct loan_debt *d = &c->debt;
+    if (c->s.machine.state == SETTLEMENT_KEPT) return "和解方案已履行完毕";
+    if (is_customer && (d->basis == DEBT_UNKNOWN || d->is_doubtful || d->is_sold))
+        return SETTLEMENT_ASK_BRANCH;
+    if (d->is_sold) return "债权已转让，本行不能和解";
+    if (d->basis == DEBT_UNKNOWN) return "当前欠款无法计算：请先补齐记录或登记判项";
+    return d->sums.total == 0 ? "这笔贷款没有逾期欠款" : NULL;
+}
+
+static enum gz_err make_move(struct settling *x, struct settlement_event e, struct bytes says)
+{
+    const struct settlement_request *r = x->request;
+    struct checked_settlement       *c = x->checked;
+    const struct settlement_move     move = {
+            .is_by_customer = x->is_customer,
+            .by = pool_text(&c->s.pool, x->is_customer ? r->customer : bytes_str(r->who->person)),
+            .says = pool_text(&c->s.pool, says)};
+    e.by = settlement_actor(r->who, c->now);
+    e.number = c->s.machine.newest.number;
+    e.suit = c->suit;
+    if (x->is_customer) c->s.customer = move.by;
+    return explain_refusal(x, settlement_apply(c, &e, move, &x->acts));
+}
+
+/* A borrower's account is named by a hash of the identity number, which the log must not keep. */
+static const char *audited_name(const struct settling *x)
+{
+    return x->is_customer ? "customer" : x->request->who->name;
+}
+
+/* --- offering and refusing -------------------------------------------------------------------- */
+
+static enum gz_err read_offered_plan(const struct settling *x, struct settlement_offer *out)
+{
+    struct checked_settlement *c = x->checked;
+    const char                *obstacle = settlement_obstacle(c, x->is_customer);
+    if (obstacle != NULL) return refuse_settling(x, GZ_CONFLICT, obstacle);
+    return settlement_plan_read(x->request->body, c->today, money_of_fen(c->debt.sums.total),
+                                &c->s.pool, out, x->why);
+}
+
+static enum gz_err propose_settlement(struct settling *x)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    struct checked_settlement       *c = x->checked;
+    struct settlement_offer          o;
+    TRY(read_offered_plan(x, &o));
+    TRY(settlement_plan_say(&o, &says));
+    const struct settlement_event e = {SETTLEMENT_PROPOSE, .plan = o.plan, .plan_n = o.plan_n,
+                                       .owed = o.owed};
+    TRY(make_move(x, e, buf_bytes(&says)));
+    c->s.newest_paid_before = c->paid_today;
+    if (!x->is_customer) c->s.officer = x->request->who->id;
+    return settlement_store(c, audited_name(x));
+}
+
+static enum gz_err refuse_settlement(struct settling *x)
+{
+    DEFER(form_fini) struct form form = {.body = x->request->body};
+    form_read_field(&form, &settlement_reason_field);
+    TRY(form_finish(&form, x->why));
+    TRY(make_move(x, (struct settlement_event){.kind = SETTLEMENT_REFUSE},
+                  bytes_str(json_member_str(form.values, "reason"))));
+    return settlement_store(x->checked, audited_name(x));
+}
+
+static enum gz_err note_settlement(struct settling *x)
+{
+    if (x->is_customer) return explain_refusal(x, STEP_ROLE);
+    if (!x->checked->s.has_news) return GZ_OK;
+    x->checked->s.has_news = false;
+    return settlement_store(x->checked, audited_name(x));
+}
+
+/* --- agreeing --------------------------------------------------------------------------------- */
+
+static bool is_called_for(const struct settling *x, enum step_act act)
+{
+    for (size_t i = 0; i < x->acts.n; i++)
+        if (x->acts.of[i] == act) return true;
+    return false;
+}
+
+static enum gz_err store_agreement(void *ctx, const char *record)
+{
+    struct settling           *x = ctx;
+    struct checked_settlement *c = x->checked;
+    (void)record;
+    if (is_called_for(x, DO_DROP_SUIT)) {
+        const enum gz_err e = suit_drop_unsent(c->l, &x->approver, c->s.suit, "双方已达成和解");
+        TRY(e == GZ_CONFLICT ? explain_refusal(x, STEP_IN_FLIGHT) : e);
+    }
+    return settlement_put(c, audited_name(x));
+}
+
+static json_t *agreement_fields(const struct loan_settlement *s)
+{
+    DEFER(wiped_buf_fini) struct buf plan = {0};
+    const struct settlement_offer   *o = &s->agreed;
+    char                             day[DATE_TEXT_SIZE], sum[MONEY_TEXT_SIZE];
+    for (size_t i = 0; i < o->plan_n; i++)
+        if (buf_add_all(&plan, i == 0 ? "" : "；", date_encode(o->plan[i].on, day), "还",
+                        money_encode(o->plan[i].amount, sum), "元") != GZ_OK)
+            return NULL;
+    return json_pack("{s:o, s:o, s:o, s:s%, s:s}", "offer_no",
+                     json_sprintf("%lld", (long long)o->number), "owed", json_money(o->owed),
+                     "amount", json_money(o->sum), "plan", plan.p, plan.n, "party.name",
+                     s->customer);
+}
+
+/* Both records are made in the approver's name. The second tells the deadlines that the borrower
+ * has promised to pay, which restarts the limitation period. */
+static enum gz_err record_agreement(struct settling *x)
+{
+    const struct checked_settlement *c = x->checked;
+    const struct litigation         *l = c->l;
+    char                             id[ENTRY_ID_SIZE + 1];
+    DEFER(json_unref) json_t        *terms = agreement_fields(&c->s);
+    DEFER(json_unref)
+    json_t *promise =
+        json_pack("{s:s, s:s, s:s, s:o}", "event", "promised", "title", "债务人承诺还款", "reason",
+                  "双方达成和解", "until", json_day(c->s.agreed.plan[c->s.agreed.plan_n - 1].on));
+    if (terms == NULL || promise == NULL) return GZ_MEMORY;
+    TRY(account_get_id(l->db, c->s.approver, &x->approver));
+    const struct record_entering  by = {l->bank, l->db, &x->approver, x->request->permit, c->now};
+    const struct entered_addition event = {c->s.loan_id, ENTERED_KIND, .fields = promise};
+    const struct entered_addition record = {
+        c->s.loan_id, "loan.settlement", terms, .along = store_agreement, .ctx = x, .also = &event};
+    TRY(enter_addition(&by, &record, id, x->why));
+    x->why->n = 0;
+    l->recorded(l->ctx);
+    /* The agreement stands even if this fails, and the background check then repeats it. */
+    (void)!settlement_refresh(l, c->s.loan_id);
+    return GZ_OK;
+}
+
+static enum gz_err agree_settlement(struct settling *x)
+{
+    struct checked_settlement *c = x->checked;
+    struct loan_settlement    *s = &c->s;
+    TRY(make_move(x, (struct settlement_event){.kind = SETTLEMENT_AGREE}, BYTES_LIT("")));
+    if (date_to_days(settlement_answer_by(&s->machine.newest)) < date_to_days(c->today))
+        return refuse_settling(x, GZ_CONFLICT, "该方案的首期还款日已过：请重新提出方案");
+    if (c->debt.is_sold)
+        return refuse_settling(x, GZ_CONFLICT, settlement_obstacle(c, x->is_customer));
+    if (!x->is_customer) s->approver = x->request->who->id;
+    if (!is_called_for(x, DO_RECORD_SETTLEMENT)) return settlement_store(c, audited_name(x));
+    s->agreed = s->machine.holding;
+    s->agreed_on = c->today;
+    s->agreed_paid_before = s->newest_paid_before;
+    s->paid = money_of_fen(0);
+    s->was_mediated = c->debt.basis == DEBT_SETTLEMENT;
+    return record_agreement(x);
+}
+
+/* Every act names the offer that the person has seen, so that none replaces an unread one. */
+static enum gz_err run_settlement_act(struct settling *x)
+{
+    static const struct {
+        const char *name;
+        enum gz_err (*run)(struct settling *x);
+    } acts[] = {{"propose", propose_settlement},
+                {"agree", agree_settlement},
+                {"refuse", refuse_settlement},
+                {"note", note_settlement}};
+    const json_t *number = json_object_get(x->request->body, "number");
+    for (size_t i = 0; i < COUNT_OF(acts) && json_is_integer(number); i++) {
+        if (!json_member_is(x->request->body, "act", acts[i].name)) continue;
+        if (json_integer_value(number) != x->checked->s.machine.newest.number)
+            return explain_refusal(x, STEP_CHANGED);
+        return acts[i].run(x);
+    }
+    return refuse_settling(
+        x, GZ_MALFORMED, "请写明 act（preview、propose、agree、refuse 或 note）和方案序号 number");
+}
+
+enum gz_err settlement_act(const struct litigation *l, const struct settlement_request *r,
+                           json_t **answer, struct buf *why)
+{
+    DEFER(checked_settlement_fini) struct checked_settlement c = {0};
+    struct settling x = {r, &c, .is_customer = r->customer.n > 0, .why = why};
+    if (json_member_is(r->body, "act", "preview")) {
+        struct settlement_offer o;
+        TRY(settlement_check(l, r->loan_id, &c));
+        TRY(read_offered_plan(&x, &o));
+        *answer = json_pack("{s:o}", "plan", settlement_plan_json(&o, money_of_fen(0)));
+    } else {
+        TRY(join_matters_all(l->bank, l->db));
+        TURN_TAKE(settlement_turn);
+        TRY(settlement_check(l, r->loan_id, &c));
+        TRY(run_settlement_act(&x));
+        *answer = json_object();
+    }
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}

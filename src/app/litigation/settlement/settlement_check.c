@@ -1,0 +1,218 @@
+#include "app/litigation/settlement/settlement_check.h"
+
+#include <stdio.h>
+
+#include "app/litigation/history/judgment_money.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+#include "store/evidence/audit.h"
+#include "store/litigation/motion_row.h"
+#include "store/litigation/overview.h"
+
+pthread_mutex_t settlement_turn = PTHREAD_MUTEX_INITIALIZER;
+
+void checked_settlement_fini(struct checked_settlement *c)
+{
+    loan_settlement_fini(&c->s);
+}
+
+/* Yesterday's repayments arrive in the night's files, so a day begins only once those are due. */
+static int64_t reported_day(const struct litigation *l, struct time now)
+{
+    now.s -= (int64_t)l->files_in_minute * 60;
+    return date_to_days(date_in_beijing(now));
+}
+
+/* --- what the loan says ----------------------------------------------------------------------- */
+
+static enum gz_err sum_repaid_since(const struct loan_facts *f, const struct loan_claim *claim,
+                                    struct date day, int64_t *sum)
+{
+    DEFER(json_unref) json_t *money = json_object();
+    const struct judged_loan  loan = {f, &claim->counted, .since = day_number(day)};
+    TRY(judgment_money_add(&loan, money));
+    const json_t *rows = json_object_get(money, "came_in");
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        *sum += judgment_fen(json_array_get(rows, i), "amount");
+    return GZ_OK;
+}
+
+/* A plan divides the debt at the time of its offer, so every later repayment counts towards it. */
+static enum gz_err count_plan_payments(struct checked_settlement *c, const struct loan_facts *f)
+{
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    int64_t                                  today = 0, paid = -money_fen(c->s.agreed_paid_before);
+    if (c->s.agreed.number == 0 && c->debt.sums.total == 0) return GZ_OK;
+    TRY(loan_claim_sort(f, &claim));
+    TRY(sum_repaid_since(f, &claim, c->today, &today));
+    if (c->s.agreed.number != 0) TRY(sum_repaid_since(f, &claim, c->s.agreed.made_on, &paid));
+    c->paid_today = money_of_fen(today);
+    c->s.paid = money_of_fen(paid > 0 ? paid : 0);
+    return GZ_OK;
+}
+
+static enum gz_err find_missing_request(struct checked_settlement *c, const struct suit *suit)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    const struct motion_head  *heads;
+    int64_t                    agreed_s = 0;
+    POOL_EACH(m, c->s.moves)
+        if (m->kind == SETTLEMENT_AGREE && m->number == c->s.agreed.number) agreed_s = m->at.s;
+    TRY(motion_heads_of_suit(c->l->db, suit->id, &list));
+    c->s.needs_request = true;
+    for (size_t i = motion_heads_in(&list, &heads); i-- > 0;)
+        if (heads[i].state != MOTION_DROPPED && heads[i].changed_ms / 1000 >= agreed_s &&
+            (strcmp(heads[i].kind, "settlement") == 0 || strcmp(heads[i].kind, "withdrawal") == 0))
+            c->s.needs_request = false;
+    return GZ_OK;
+}
+
+static enum gz_err find_settled_suit(struct checked_settlement *c, const struct loan_history *h)
+{
+    DEFER(suit_fini) struct suit     suit = {0};
+    DEFER(filing_fini) struct filing filing = {0};
+    enum gz_err                      e = suit_of_matter(c->l->db, c->s.loan_id, &suit);
+    c->s.suit = pool_text(&c->s.pool, bytes_str(suit.reference));
+    c->s.needs_request = false;
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (c->s.officer == 0) c->s.officer = suit.drafted_by;
+    if (suit_progress_end(h, suit.reference) != NULL || judgment_is_known(h, suit.reference) ||
+        loan_history_suit(h, suit.reference)->is_end_unknown)
+        return GZ_OK;
+    if (suit_progress_last(h, suit.reference, ON(FILED)) != NULL) {
+        const bool is_registered = suit_progress_last(h, suit.reference, ON(ACCEPTED)) != NULL;
+        c->suit = SETTLED_FILED;
+        return is_registered && settlement_is_running(&c->s) ? find_missing_request(c, &suit)
+                                                             : GZ_OK;
+    }
+    e = filing_get(c->l->db, bytes_str(suit.reference), &filing);
+    c->suit = e == GZ_OK && !filing_is_unsent(&filing) ? SETTLED_ON_ITS_WAY : SETTLED_DRAFT;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- events ----------------------------------------------------------------------------------- */
+
+enum step_refusal settlement_apply(struct checked_settlement *c, const struct settlement_event *e,
+                                   struct settlement_move move, struct step_acts *acts)
+{
+    struct loan_settlement *s = &c->s;
+    const enum step_refusal refusal = settlement_step(&s->machine, e, acts);
+    if (refusal != STEP_ACCEPTED) return refusal;
+    const bool ends_plan = e->kind == SETTLEMENT_KEEP || e->kind == SETTLEMENT_FAIL;
+    move.kind = e->kind;
+    move.at = e->by.at;
+    move.number = ends_plan ? s->agreed.number : s->machine.newest.number;
+    POOL_APPEND(&s->pool, s->moves, &move);
+    for (size_t i = 0; i < acts->n; i++) {
+        const enum step_act act = acts->of[i];
+        if (act == DO_TELL_CUSTOMER_OFFER || act == DO_RECORD_SETTLEMENT) s->has_news = false;
+        s->has_news |= act == DO_TELL_OFFICER_REFUSED || act == DO_TELL_OFFICER_LAPSED ||
+                       act == DO_TELL_OFFICER_BROKEN || act == DO_TELL_CUSTOMER_KEPT;
+    }
+    return STEP_ACCEPTED;
+}
+
+/* The rules refuse an event whose time has not come. */
+static void apply_if_due(struct checked_settlement *c, enum settlement_event_kind kind)
+{
+    const struct settlement_event e = {kind, settlement_actor(NULL, c->now), .paid = c->s.paid};
+    (void)settlement_apply(c, &e, (struct settlement_move){.by = "", .says = ""},
+                           &(struct step_acts){0});
+}
+
+enum gz_err settlement_check(const struct litigation *l, int64_t loan_id,
+                             struct checked_settlement *out)
+{
+    DEFER(loan_facts_fini) struct loan_facts      facts = {0};
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    struct loan_settlement                       *s = &out->s;
+    out->l = l;
+    out->now = clock_now();
+    out->today = date_in_beijing(out->now);
+    TRY(settlement_loan_version(l->db, loan_id, &out->version));
+    TRY(loan_settlement_read(l->bank, l->db, loan_id, s));
+    TRY(loan_history_read_facts(l, loan_id, &facts));
+    if (facts.matter_id != loan_id) return GZ_MISSING; /* It was joined to another matter. */
+    TRY(loan_history_count(l, &facts, out->today, &history));
+    TRY(loan_debt_on(history, (struct debt_scope){0}, out->today, &out->debt));
+    TRY(count_plan_payments(out, &facts));
+    out->stored_moves = s->moves.n;
+    s->handle = pool_text(&s->pool, bytes_str(facts.matter));
+    s->borrower = pool_text(&s->pool, bytes_str(history->borrower));
+    s->contract_no = pool_text(&s->pool, bytes_str(history->contract_no));
+    s->is_mediated = out->debt.basis == DEBT_SETTLEMENT && !s->was_mediated;
+    apply_if_due(out, SETTLEMENT_LAPSE);
+    apply_if_due(out, SETTLEMENT_KEEP);
+    if (!s->is_mediated && reported_day(l, out->now) == date_to_days(out->today))
+        apply_if_due(out, SETTLEMENT_FAIL);
+    TRY(find_settled_suit(out, history));
+    return pool_check(&s->pool);
+}
+
+/* --- storing ---------------------------------------------------------------------------------- */
+
+static enum gz_err audit_move(const struct checked_settlement *c, const struct settlement_move *m,
+                              const char *account)
+{
+    char action[32], number[24];
+    (void)snprintf(action, sizeof action, "settlement_%s", settlement_rows[m->kind].name);
+    (void)snprintf(number, sizeof number, "%lld", (long long)m->number);
+    const struct audit a = {.at_ms = time_to_ms(m->at),
+                            .action = bytes_str(action),
+                            .matter = bytes_str(c->s.handle),
+                            .who = bytes_str(m->by[0] == 0 ? "timer" : account),
+                            .detail = bytes_str(number)};
+    return audit_add(c->l->db, &a);
+}
+
+enum gz_err settlement_put(const struct checked_settlement *c, const char *account)
+{
+    const struct litigation *l = c->l;
+    enum settlement_state    before;
+    TRY(settlement_row_state(l->db, c->s.loan_id, &before));
+    if (settlement_holds(before) != settlement_holds(c->s.machine.state))
+        TRY(overview_forget_loan(l->db, c->s.loan_id));
+    for (size_t i = c->stored_moves; i < c->s.moves.n; i++)
+        TRY(audit_move(c, &c->s.moves.all[i], account));
+    return loan_settlement_write(l->bank, l->db, &c->s, reported_day(l, c->now), c->version);
+}
+
+enum gz_err settlement_store(const struct checked_settlement *c, const char *account)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(c->l->bank->gate);
+    DB_BEGIN(c->l->db);
+    TRY(settlement_put(c, account));
+    return db_commit(c->l->db);
+}
+
+/* A loan that cannot be read is tried again tomorrow, so that it does not hold up the others. */
+enum gz_err settlement_refresh(const struct litigation *l, int64_t loan_id)
+{
+    DEFER(checked_settlement_fini) struct checked_settlement c = {0};
+    const enum gz_err                                        e = settlement_check(l, loan_id, &c);
+    if (e == GZ_OK) return settlement_store(&c, "");
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    if (e != GZ_ERASED)
+        log_line(LOG_ERROR, "settlements", "a settlement cannot be checked: %s matter=%lld",
+                 err_name(e), (long long)loan_id);
+    DB_BEGIN(l->db);
+    TRY(e == GZ_ERASED
+            ? settlement_row_remove(l->db, loan_id)
+            : settlement_row_set_checked(l->db, loan_id, reported_day(l, c.now), c.version));
+    return db_commit(l->db);
+}
+
+enum gz_err settlements_watch(const struct litigation *l)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    TRY(settlement_rows_unchecked(l->db, reported_day(l, clock_now()), &list));
+    const int64_t *ids = (const void *)list.p;
+    for (size_t i = 0; i < list.n / sizeof *ids; i++) {
+        TURN_TAKE(settlement_turn);
+        TRY(settlement_refresh(l, ids[i]));
+    }
+    return GZ_OK;
+}

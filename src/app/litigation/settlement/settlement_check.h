@@ -1,0 +1,38 @@
+/* Compares a settlement with its loan and the calendar: an offer lapses, and a plan is kept or
+ * broken. Call these functions outside of a transaction and of the key gate, except where noted. */
+#pragma once
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/settlement/loan_settlement.h"
+
+/* Whoever stores a settlement holds this from before reading it, so that no event is lost. */
+extern pthread_mutex_t settlement_turn;
+
+struct checked_settlement {
+    const struct litigation *l;
+    struct time              now;
+    struct date              today;
+    struct loan_settlement   s;
+    struct loan_debt         debt;
+    struct money             paid_today;
+    enum settled_suit        suit;
+    int64_t                  version;      /* of the loan before it was read */
+    size_t                   stored_moves; /* Later moves are not in the audit log yet. */
+};
+void checked_settlement_fini(struct checked_settlement *c); /* for DEFER */
+
+/* Reads the settlement as it stands now, and stores nothing. */
+enum gz_err       settlement_check(const struct litigation *l, int64_t loan_id,
+                                   struct checked_settlement *out);
+/* Runs an event through the rules and, if they accept it, appends the move. The caller sets the
+ * move's is_by_customer, by and says. */
+enum step_refusal settlement_apply(struct checked_settlement *c, const struct settlement_event *e,
+                                   struct settlement_move move, struct step_acts *acts);
+/* Both store it, and audit a person's new move under this account name. The first runs inside the
+ * caller's key gate and transaction. */
+enum gz_err       settlement_put(const struct checked_settlement *c, const char *account);
+enum gz_err       settlement_store(const struct checked_settlement *c, const char *account);
+
+/* Checks and stores one settlement. The caller holds settlement_turn. */
+enum gz_err settlement_refresh(const struct litigation *l, int64_t loan_id);
+/* Refreshes some of those whose loans have changed, or that were not checked today. */
+enum gz_err settlements_watch(const struct litigation *l);

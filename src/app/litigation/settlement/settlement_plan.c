@@ -1,0 +1,177 @@
+#include "app/litigation/settlement/settlement_plan.h"
+
+#include <stdlib.h>
+
+#include "app/loan/loan_claim.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "litigation/deadline/period.h"
+#include "litigation/suit_fact.h"
+#include "litigation/working_day.h"
+
+/* --- the form --------------------------------------------------------------------------------- */
+
+static enum gz_err check_plan_total(struct form_value *v)
+{
+    const struct money *owed = v->form->ctx;
+    return v->number <= money_fen(*owed) ? GZ_OK : form_refuse(v, "不能多于当前欠款");
+}
+
+static enum gz_err check_plan_parts(struct form_value *v)
+{
+    return v->number > 0 ? GZ_OK : form_refuse(v, v->field->advice);
+}
+
+static enum gz_err check_plan_start(struct form_value *v)
+{
+    const int64_t ahead = v->number - date_to_days(v->form->today);
+    if (ahead >= 0 && ahead <= SETTLEMENT_START_DAYS_MAX) return GZ_OK;
+    return form_refuse(v, "须在今日起一年以内");
+}
+
+void settlement_plan_ask(struct form *form, struct money owed)
+{
+    static const struct form_field fields[] = {
+        {"total", "还款总额", TYPED_MONEY, .is_optional = true, .check = check_plan_total,
+         .hint = "不填则为当前欠款。少于当前欠款的，须由负责人审批。"},
+        {"parts", "期数", TYPED_WHOLE, .max = SETTLEMENT_PARTS_MAX, .check = check_plan_parts,
+         .hint = "每月一期。", .advice = "须为 1 至 60 的整数"},
+        {"from", "首期还款日", TYPED_ANY_DAY, .check = check_plan_start},
+        {"first", "首期还款额", TYPED_MONEY, .is_optional = true, .hint = "不填则各期平均。"}};
+    form->ctx = &owed;
+    for (size_t i = 0; i < COUNT_OF(fields); i++) form_ask(form, &fields[i], NULL);
+    form->ctx = NULL;
+}
+
+static int64_t answered_fen(const struct form *form, const char *key, int64_t otherwise)
+{
+    struct money m;
+    return money_decode(json_member_bytes(form->values, key), &m) == GZ_OK ? money_fen(m)
+                                                                           : otherwise;
+}
+
+enum gz_err settlement_plan_read(const json_t *body, struct date today, struct money owed,
+                                 struct pool *pool, struct settlement_offer *out, struct buf *why)
+{
+    DEFER(form_fini) struct form form = {.body = body, .today = today};
+    struct date                  from;
+    settlement_plan_ask(&form, owed);
+    TRY(form_finish(&form, why));
+    TRY(date_decode(json_member_bytes(form.values, "from"), &from));
+    const int64_t n = strtol(json_member_str(form.values, "parts"), NULL, 10);
+    const int64_t total = answered_fen(&form, "total", money_fen(owed));
+    const int64_t named = answered_fen(&form, "first", 0);
+    const int64_t each = named == 0 || n == 1 ? total / n : (total - named) / (n - 1);
+    if (each <= 0 || (n == 1 && named != 0 && named != total)) {
+        TRY(buf_add_str(why, named == 0 ? "“还款总额”太少，不够分期：请核对金额"
+                             : n == 1   ? "只有一期的，请不填“首期还款额”"
+                                      : "“首期还款额”须少于还款总额，并为其余各期留有余额"));
+        return GZ_MALFORMED;
+    }
+    struct settlement_instalment *plan = pool_alloc(pool, (size_t)n * sizeof *plan);
+    if (plan == NULL) return GZ_MEMORY;
+    int64_t left = total;
+    for (int i = 0; i < n; i++) {
+        const int64_t fen = i == n - 1 ? left : i == 0 && named != 0 ? named : each;
+        plan[i].on = date_of_days(period_add_months((int32_t)date_to_days(from), i));
+        plan[i].amount = money_of_fen(fen);
+        left -= fen;
+    }
+    *out = (struct settlement_offer){
+        .plan = plan, .plan_n = (size_t)n, .sum = money_of_fen(total), .owed = owed};
+    return GZ_OK;
+}
+
+/* --- progress --------------------------------------------------------------------------------- */
+
+/* Payments go to the earliest instalment first. */
+static struct money unpaid_of(const struct settlement_offer *o, size_t index, struct money paid)
+{
+    int64_t left = -money_fen(paid);
+    for (size_t i = 0; i <= index; i++) left += money_fen(o->plan[i].amount);
+    if (left > money_fen(o->plan[index].amount)) return o->plan[index].amount;
+    return money_of_fen(left > 0 ? left : 0);
+}
+
+struct next_instalment settlement_next_instalment(const struct loan_settlement *s)
+{
+    for (size_t i = 0; i < s->agreed.plan_n; i++) {
+        const struct money left = unpaid_of(&s->agreed, i, s->paid);
+        if (money_fen(left) > 0)
+            return (struct next_instalment){i + 1, working_day_from(s->agreed.plan[i].on).date,
+                                            left};
+    }
+    return (struct next_instalment){0};
+}
+
+struct date settlement_answer_by(const struct settlement_offer *o)
+{
+    const int64_t last = date_to_days(o->made_on) + SETTLEMENT_OFFER_DAYS;
+    return date_to_days(o->plan[0].on) < last ? o->plan[0].on : date_of_days(last);
+}
+
+/* --- for pages -------------------------------------------------------------------------------- */
+
+static enum gz_err say_plan_sum(const char *front, struct money sum, struct buf *out)
+{
+    TRY(buf_add_all(out, front, " "));
+    TRY(money_add_grouped(sum, out));
+    return buf_add_str(out, " 元");
+}
+
+enum gz_err settlement_plan_say(const struct settlement_offer *o, struct buf *out)
+{
+    const size_t n = o->plan_n;
+    TRY(fact_add_date(o->plan[0].on, out));
+    TRY(n == 1 ? buf_add_str(out, "一次") : buf_addf(out, "起分 %zu 期", n));
+    TRY(say_plan_sum("归还", o->sum, out));
+    if (n > 1) {
+        const struct money each = o->plan[n - 2].amount, last = o->plan[n - 1].amount;
+        const bool         is_even = n > 2 && money_cmp(o->plan[0].amount, each) == 0;
+        TRY(say_plan_sum(is_even ? "，每月" : "，首期", o->plan[0].amount, out));
+        if (n > 2 && !is_even) TRY(say_plan_sum("，此后每月", each, out));
+        if (n == 2 || money_cmp(last, each) != 0) TRY(say_plan_sum("，末期", last, out));
+    }
+    const int64_t waived = money_fen(o->owed) - money_fen(o->sum);
+    return waived > 0 ? say_plan_sum("；减免", money_of_fen(waived), out) : GZ_OK;
+}
+
+json_t *settlement_plan_json(const struct settlement_offer *o, struct money paid)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    if (settlement_plan_say(o, &says) != GZ_OK) return NULL;
+    json_t *list = json_array();
+    for (size_t i = 0; i < o->plan_n; i++)
+        json_array_append_new(list, json_pack("{s:o, s:o, s:o}", "on", json_day(o->plan[i].on),
+                                              "amount", json_money(o->plan[i].amount), "left",
+                                              json_money(unpaid_of(o, i, paid))));
+    return json_pack("{s:s%, s:o, s:o, s:o}", "says", says.p, says.n, "sum", json_money(o->sum),
+                     "owed", json_money(o->owed), "instalments", list);
+}
+
+const char *settlement_state_code(const struct loan_settlement *s)
+{
+    static const char *const codes[] = {
+        [SETTLEMENT_NONE] = "none",         [SETTLEMENT_OFFERED] = "offered",
+        [SETTLEMENT_REFUSED] = "refused",   [SETTLEMENT_AGREED] = "agreed",
+        [SETTLEMENT_CHANGING] = "changing", [SETTLEMENT_KEPT] = "kept",
+        [SETTLEMENT_BROKEN] = "broken"};
+    return s->is_mediated && s->machine.state == SETTLEMENT_AGREED ? "mediated"
+                                                                   : codes[s->machine.state];
+}
+
+json_t *settlement_terms_json(const struct loan_settlement *s)
+{
+    const struct settlement_offer *o = &s->machine.newest;
+    const enum settlement_state    state = s->machine.state;
+    json_t                        *offer = NULL, *agreed = NULL;
+    if (settlement_has_offer(s))
+        offer = json_pack("{s:o, s:o, s:b, s:b}", "plan", settlement_plan_json(o, money_of_fen(0)),
+                          "answer_by", json_day(settlement_answer_by(o)), "has_customer_agreed",
+                          o->has_customer_agreed, "has_bank_agreed", o->has_bank_agreed);
+    if (settlement_is_running(s) || state == SETTLEMENT_KEPT || state == SETTLEMENT_BROKEN)
+        agreed = json_pack("{s:o, s:o, s:o}", "plan", settlement_plan_json(&s->agreed, s->paid),
+                           "on", json_day(s->agreed_on), "paid", json_money(s->paid));
+    return json_pack("{s:s, s:I, s:o*, s:o*}", "state", settlement_state_code(s), "number",
+                     (json_int_t)o->number, "offer", offer, "agreed", agreed);
+}

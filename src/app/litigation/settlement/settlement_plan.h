@@ -1,0 +1,32 @@
+/* Monthly repayment plans: the form that proposes one, its progress, and how pages show it. */
+#pragma once
+#include "app/form/form.h"
+#include "app/litigation/settlement/loan_settlement.h"
+
+enum { SETTLEMENT_PARTS_MAX = 60, SETTLEMENT_START_DAYS_MAX = 366 };
+
+/* Offers or reads the fields total, parts, from and first (app/form/form.h). */
+void        settlement_plan_ask(struct form *form, struct money owed);
+/* Fills plan, plan_n, sum and owed. The plan lives in the pool. Its instalments are equal, except
+ * for a first one that the form names, and for the last, which takes the remaining fen.
+ * GZ_MALFORMED: *why names the wrong fields. */
+enum gz_err settlement_plan_read(const json_t *body, struct date today, struct money owed,
+                                 struct pool *pool, struct settlement_offer *out, struct buf *why);
+
+/* The first instalment of the agreed plan that is not paid in full. place 0: all are paid. */
+struct next_instalment {
+    size_t       place; /* from 1 */
+    struct date  on;    /* a rest day moves it to the next working day */
+    struct money left;
+} settlement_next_instalment(const struct loan_settlement *s);
+/* The last day for agreeing: an offer lapses after 15 days, and none may begin in the past. */
+struct date settlement_answer_by(const struct settlement_offer *o);
+
+/* Appends the plan in one sentence without a full stop. */
+enum gz_err settlement_plan_say(const struct settlement_offer *o, struct buf *out);
+/* These return new references to the schemas SettlementPlan and Settlement of
+ * data/api/pages/bank/settlement_terms.json. Borrowers may see all of both. */
+json_t     *settlement_plan_json(const struct settlement_offer *o, struct money paid);
+json_t     *settlement_terms_json(const struct loan_settlement *s);
+/* "offered", "agreed" and so on; "mediated" once a 调解书 has replaced the plan. */
+const char *settlement_state_code(const struct loan_settlement *s);

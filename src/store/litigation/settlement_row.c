@@ -1,0 +1,107 @@
+#include "store/litigation/settlement_row.h"
+
+#include "store/db/statement.h"
+#include "store/loan_matters.h"
+
+#define LOAN_VERSION(loan)                                                                         \
+    LOAN_SIZE(loan)                                                                                \
+    " + coalesce((SELECT c.place FROM loan_change c WHERE c.matter_id = " loan "), 0)"
+
+enum gz_err settlement_row_put(struct db *db, const struct settlement_row *r)
+{
+    static const char sql[] =
+        "INSERT INTO settlement (matter_id, state, ended_day, checked_day, checked_version, sealed)"
+        " VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (matter_id) DO UPDATE SET state = excluded.state,"
+        " ended_day = excluded.ended_day, checked_day = excluded.checked_day,"
+        " checked_version = excluded.checked_version, sealed = excluded.sealed";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, r->loan_id);
+    bind_i64(&q, r->state);
+    bind_i64(&q, r->ended_day);
+    bind_i64(&q, r->checked_day);
+    bind_i64(&q, r->checked_version);
+    bind_blob(&q, r->sealed);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err settlement_row_set_checked(struct db *db, int64_t loan_id, int64_t day, int64_t version)
+{
+    static const char sql[] =
+        "UPDATE settlement SET checked_day = ?, checked_version = ? WHERE matter_id = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, day);
+    bind_i64(&q, version);
+    bind_i64(&q, loan_id);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err settlement_row_remove(struct db *db, int64_t loan_id)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM settlement WHERE matter_id = ?", &q));
+    bind_i64(&q, loan_id);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err settlement_row_sealed(struct db *db, int64_t loan_id, struct buf *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT sealed FROM settlement WHERE matter_id = ?", &q));
+    bind_i64(&q, loan_id);
+    TRY(statement_row(&q));
+    return buf_add(out, column_bytes(&q, 0));
+}
+
+enum gz_err settlement_row_state(struct db *db, int64_t loan_id, enum settlement_state *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT state FROM settlement WHERE matter_id = ?", &q));
+    bind_i64(&q, loan_id);
+    const enum gz_err e = statement_row(&q);
+    *out = e == GZ_OK ? (enum settlement_state)column_i64(&q, 0) : SETTLEMENT_NONE;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err settlement_loan_version(struct db *db, int64_t loan_id, int64_t *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT " LOAN_VERSION("m.id") " FROM matter m WHERE m.id = ?", &q));
+    bind_i64(&q, loan_id);
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+static enum gz_err collect_settled_loans(struct statement *q, struct buf *out)
+{
+    enum gz_err e;
+    while ((e = statement_row(q)) == GZ_OK) {
+        const int64_t id = column_i64(q, 0);
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&id, sizeof id}));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err settlement_rows_since(struct db *db, int64_t day, struct buf *out)
+{
+    static const char sql[] =
+        "SELECT matter_id FROM settlement WHERE ended_day >= ? ORDER BY ended_day, matter_id";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, day);
+    return collect_settled_loans(&q, out);
+}
+
+enum gz_err settlement_rows_unchecked(struct db *db, int64_t day, struct buf *out)
+{
+    static const char sql[] =
+        "SELECT s.matter_id FROM settlement s WHERE s.ended_day = ? AND (s.checked_day < ?"
+        " OR s.checked_version <> " LOAN_VERSION("s.matter_id") ") ORDER BY s.matter_id LIMIT 50";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, SETTLEMENT_NOT_ENDED);
+    bind_i64(&q, day);
+    return collect_settled_loans(&q, out);
+}

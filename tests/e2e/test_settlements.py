@@ -1,0 +1,316 @@
+#!/usr/bin/python3
+"""Settlements through the pages of the bank, the phone and the court, with invented loans. One loan
+is settled before its suit is filed, one with a discount, and one at court after the defendant has
+answered. The clock is then put forward to let an offer lapse and a plan break."""
+import subprocess
+from datetime import date, timedelta
+from decimal import Decimal
+
+from support import motions
+from support.bank_desk import PASSWORDS, Desk
+from support.consortium import Checks, Consortium, free_ports
+from support.courts import Courts, file_all
+from support.evidence_client import Api
+from support.played_loan import SCAN, CourtStaff, Staff
+from support.served_people import Phone
+from support.waiting import until
+from support.year_world import add_lines, set_clock
+
+from add_borrowers import parties
+
+PARTY_PAGE = "https://court.example/party"
+REASON = "已交给客户经理 <b>现金</b>"
+
+
+class World:
+    def __init__(self, chain, check):
+        self.chain, self.check = chain, check
+        self.courts, self.desk = Courts(chain, 0), Desk(chain)
+        self.platform, self.court_port = self.courts.place / "platform.yaml", free_ports(2)
+        add_lines(self.platform, f"pages_port: {self.court_port}",
+                  f"party_port: {self.court_port + 1}", f"party_url: {PARTY_PAGE}")
+        self.courts.start("cases")
+        self.courts.start("court")
+        self.desk.branch = "云汀分行"
+        self.desk.set_up()
+        self.officer, self.reviewer, self.chief = (
+            Staff(self.courts.pages_port, self.desk.config, role, role)
+            for role in ("officer", "reviewer", "chief"))
+        for person in (self.officer, self.reviewer, self.chief):
+            person.sign_in()
+        self.today = date.fromisoformat(self.officer.ask("session")["today"])
+        self.parties = list(parties(chain.folder / "overdue"))
+
+    def day(self, ahead):
+        return str(self.today + timedelta(ahead))
+
+    def refuses(self, what, answer, status, words):
+        self.check(what, answer[0] == status and words in answer[1]["detail"], answer)
+
+
+class Loan:
+    """A loan with an approved suit, and the phones of its borrower and any guarantor."""
+
+    def __init__(self, world, place):
+        self.world, desk = world, world.desk
+        self.contract = sorted({row["合同编号"] for row in world.parties})[place]
+        self.suit = self.draft()["reference"]
+        assert desk.ask("feng", "approve", self.suit, "--confirm")[0] == 0
+        page = world.officer.ask(f"suits/{self.suit}")
+        self.id, self.note = page["id"], page["suit"]["notes"][0]["no"]
+        self.path, self.payments = f"settlements/{self.id}", 0
+        self.phone, *self.guarantors = (
+            Phone(desk, world.courts.pages_port, row["证件号码"])
+            for row in world.parties if row["合同编号"] == self.contract)
+        until(lambda: self.phone.ask("home")["loans"])
+
+    def draft(self):
+        return self.world.desk.ask("yu", "draft", self.contract)[1]["drafts"][0]
+
+    def terms(self):
+        return self.world.officer.ask(self.path)["terms"]
+
+    def send(self, who, act, **body):
+        return who.call("POST", f"{self.path}/events",
+                        {"act": act, "number": self.terms()["number"], **body})
+
+    def act(self, who, act, **body):
+        answer = self.send(who, act, **body)
+        assert answer[0] == 200, (act, answer)
+        return self.terms()
+
+    def plan(self, ahead=10, **more):
+        return {"parts": "3", "from": self.world.day(ahead), **more}
+
+    def duties(self):
+        return {d["code"]: d for d in self.world.officer.duties()
+                if d.get("loan") == self.id or d.get("suit") == self.suit}
+
+    def findings(self):
+        return {f["code"] for f in self.world.officer.ask(f"suits/{self.id}")["findings"]}
+
+    def pay(self, amount, **more):
+        self.payments += 1
+        today = self.world.officer.ask("session")["today"]
+        Api(self.world.chain).post({
+            "event_number": f"{self.contract}-{self.payments}", "source": "core",
+            "kind": "loan.repayment", "matter": self.contract, "fields": {
+                "contract_no": self.contract, "note_no": self.note, "principal": "0.00",
+                "occurred_at": f"{today} 00:00:00", "interest": amount, "penalty": "0.00", **more}})
+
+
+def text_of(pdf):
+    said = subprocess.run(["pdftotext", "-", "-"], input=pdf, capture_output=True, check=True)
+    return "".join(said.stdout.decode().split())
+
+
+def is_asked(who):
+    return any(d["code"] == "settlement_offer" for d in who.ask("today")["duties"])
+
+
+def check_offers(w, loan, other):
+    for label, wrong in (("期数", {"parts": "0"}), ("期数", {"parts": "61"}),
+                         ("首期还款日", {"from": w.day(-1)}), ("首期还款日", {"from": w.day(400)}),
+                         ("还款总额", {"total": "99999999"}), ("还款总额", {"total": "0.02"}),
+                         ("首期还款额", {"total": "100", "first": "100"})):
+        w.refuses(f"{wrong} is refused", loan.send(w.officer, "propose", **loan.plan(**wrong)),
+                  400, label)
+    year = w.today.year + (w.today.month > 1)
+    plan = loan.send(loan.phone, "preview", total="1,000.01", first="400", parts="3",
+                     **{"from": w.day(5)})[1]["plan"]
+    w.check("the last instalment takes the odd fen, and a preview saves nothing",
+            [i["amount"] for i in plan["instalments"]] == ["400.00", "300.00", "300.01"]
+            and loan.terms()["state"] == "none", plan)
+    plan = loan.send(w.officer, "preview", parts="3", **{"from": f"{year}-01-31"})[1]["plan"]
+    w.check("February does not move later days",
+            plan["instalments"][2]["on"] == f"{year}-03-31", plan)
+    offer = loan.act(w.officer, "propose", **loan.plan())["offer"]
+    owed = w.officer.ask(f"loans/{loan.id}/records")["loan"]["owed"]["total"]
+    w.check("the plan adds up to the debt on the loan's page",
+            sum(Decimal(i["amount"]) for i in offer["plan"]["instalments"]) == Decimal(owed), offer)
+    w.check("the reviewer and the borrower are asked, and the chief is not",
+            is_asked(w.reviewer) and not is_asked(w.chief)
+            and loan.phone.ask("home")["loans"][0]["settlement"]["is_my_turn"])
+    w.refuses("an officer cannot agree", loan.send(w.officer, "agree"), 403, "无权")
+    w.refuses("nor can another borrower", loan.send(other.phone, "agree"), 404, "没有找到")
+    w.refuses("a guarantor sees no offers", other.guarantors[0].call("GET", other.path),
+              404, "没有")
+    loan.act(loan.phone, "refuse")
+    w.check("the officer hears of a refusal", "settlement_refused" in loan.duties())
+    loan.act(w.officer, "note")
+    w.check("until it is noted", "settlement_refused" not in loan.duties())
+    loan.act(loan.phone, "propose", **loan.plan(first="1000"))
+    w.refuses("a replaced offer cannot be agreed", loan.send(w.reviewer, "agree", number=1),
+              409, "已有变化")
+    w.refuses("one side cannot agree twice", loan.send(loan.phone, "agree"), 409, "已同意")
+
+
+def check_agreement(w, loan):
+    terms = loan.act(w.reviewer, "agree")
+    w.check("the agreement drops the unsent suit", terms["state"] == "agreed"
+            and w.officer.ask(f"suits/{loan.suit}")["state"] == "dropped", terms)
+    records = until(lambda: w.officer.ask(f"loans/{loan.id}/records")["records"],
+                    lambda found: all(r.get("fixing") for r in found))
+    w.check("only the agreed plan is on the chain",
+            [r["kind"] for r in records].count("loan.settlement") == 1)
+    rows = w.officer.ask(f"suits/{loan.id}/days")["rows"]
+    w.check("limitation starts again",
+            {r["from"] >= w.day(0) for r in rows if r["code"] == "limitation"} == {True}, rows)
+    w.check("no suit is drafted while it holds", "settlement" in loan.findings()
+            and loan.draft()["outcome"] != "drafted")
+    w.check("the first instalment is on the to-do list",
+            loan.duties()["settlement_instalment"]["amount"] == "1000.00")
+    loan.pay("50.00", channel="减免")
+    loan.pay("999.99")
+    until(lambda: loan.duties()["settlement_instalment"]["amount"] == "0.01")
+    w.check("it holds while another offer waits",
+            loan.act(loan.phone, "propose", **loan.plan(parts="12"))["state"] == "changing"
+            and "settlement" in loan.findings())
+    terms = loan.act(w.reviewer, "refuse", reason="期数太多")
+    w.check("and after that is refused, with a reason for the borrower", terms["state"] == "agreed"
+            and loan.phone.ask(loan.path)["ended"] == {"by": "bank", "reason": "期数太多"})
+
+
+def check_discount(w, loan):
+    loan.pay("700.00")
+    loan.act(w.officer, "propose", **loan.plan(total="900"))
+    w.refuses("a reviewer grants no discount", loan.send(w.reviewer, "agree"), 403, "负责人")
+    waiting = w.chief.ask("settlements")["groups"][0]["items"]
+    w.check("it waits for the chief", is_asked(w.chief) and not is_asked(w.reviewer)
+            and [item["key"] for item in waiting] == [loan.id], waiting)
+    w.check("the bank's consent is not enough", loan.act(w.chief, "agree")["state"] == "offered")
+    terms = loan.act(loan.phone, "agree")
+    w.check("a payment before the offer does not count", terms["agreed"]["paid"] == "0.00", terms)
+    loan.pay("900.00")
+    until(lambda: "settlement_kept" in loan.duties())
+    until(lambda: "unpublished" not in loan.findings())
+    w.check("the waived rest is not sued for", "settlement_kept" in loan.findings())
+
+
+def check_service(w, loan):
+    """Returns the clerk and the judge."""
+    status = file_all(w.desk, w.courts, [loan.suit])[loan.suit]
+    staff = [CourtStaff(w.court_port, w.platform, role, role, status["court"])
+             for role in ("clerk", "judge")]
+    for person in staff:
+        person.sign_in()
+    path = f"suits/{loan.suit}"
+    w.refuses("no complaint before service", loan.phone.call("GET", f"{path}/complaint"),
+              404, "案件")
+    clerk, case = staff[0], f"cases/ccb.sd/{loan.suit}"
+    place = clerk.ask(f"{case}/defendants")["parties"][0]["place"]
+    clerk.ask(f"{case}/docket", {"code": "served", "party": place})
+    until(loan.phone.standing)
+    w.check("the phone opens the complaint and knows the court's page",
+            "民事起诉状" in text_of(loan.phone.ask(f"{path}/complaint"))
+            and loan.phone.ask(path)["court"]["party_page"] == PARTY_PAGE)
+    return staff
+
+
+def check_arrivals(w, loan, clerk):
+    case = f"cases/ccb.sd/{loan.suit}/defendants"
+    defendant = f"{case}/{clerk.ask(case)['parties'][0]['place']}"
+
+    def forward(**paper):
+        number = clerk.ask(defendant, {"on": w.day(0), **paper}, "paper/1")["paper"]
+        clerk.ask(defendant, {"act": "forward", "paper": number})
+        until(lambda: "party_paper" in loan.duties())
+        return until(
+            lambda: w.officer.ask(f"suits/{loan.suit}/course")["defendant_papers"]["papers"][0],
+            lambda shown: shown["statements"])
+
+    shown = forward(act="answer", answer={"rows": {"D8": {
+        "agrees": False, "text": REASON, "paid": [{"on": w.day(-20), "amount": "5000.00"}]}}})
+    said = {one["name"]: one["says"] for one in shown["statements"]}
+    [file] = shown["step"]["papers"]
+    w.check("an answer arrives with its words and its file", REASON in said["异议"]
+            and "5,000.00" in said["主张已还"]
+            and w.officer.ask(file["href"].removeprefix("/api/")) == SCAN, shown)
+    w.officer.ask("filings/done",
+                  {"reference": loan.suit, "filing": loan.suit, "task": "party_paper"})
+    clerk.ask(f"cases/ccb.sd/{loan.suit}/docket", {"code": "proof_due", "until": w.day(6)})
+    duties = until(loan.duties, lambda found: "proof" in found)
+    w.check("other news does not bring the task back", "party_paper" not in duties)
+    shown = forward(act="hand_in", name="收条", text="证明已还款")
+    w.check("another paper does", shown["statements"][0]["says"] == "收条", shown)
+    folder = w.chain.folder / "court-papers"
+    w.desk.ask("yu", "status", loan.suit, "--files", folder)
+    w.check("files of one name do not overwrite each other",
+            len(list(folder.glob("*content.json"))) == 2, list(folder.iterdir()))
+
+
+def check_mediation(w, loan, judge):
+    path, case = f"suits/{loan.suit}", f"cases/ccb.sd/{loan.suit}"
+    request = {"act": "draft", "kind": "settlement"}
+    w.refuses("no request without a plan", w.officer.send(f"{path}/motions", request), 409, "和解")
+    loan.act(loan.phone, "propose", **loan.plan(first="1234.56"))
+    loan.act(w.reviewer, "agree")
+    w.check("a filed suit stays, and a 调解书 is to be requested",
+            "settlement_request" in loan.duties() and w.officer.ask(path)["state"] == "approved")
+    officer, reviewer = (motions.Staff(w.courts.pages_port, name, PASSWORDS[name])
+                         for name in ("yu", "feng"))
+    motion = motions.file(officer, reviewer, loan.suit, "settlement")
+    pdf = officer.must(f"{motions.path_of(motion)}/papers/1")
+    w.check("the judge gets the request with the plan", "前归还1,234.56元" in text_of(pdf)
+            and "按和解协议制作调解书" in str(judge.ask("cases")), text_of(pdf))
+    until(lambda: "settlement_request" not in loan.duties())
+    judge.ask(f"{case}/docket", {"code": "decision", "result": "mediation", "reason": "代班",
+                                 "text": "分期归还"}, "paper/1", ("调解书.pdf", pdf))
+    motions.wait(officer, motion, lambda m: m["state"] == "accepted")
+    until(lambda: "part_due" in loan.duties())
+    w.refuses("an unserved decision stays closed", loan.phone.call("GET", f"{path}/decision"),
+              404, "文书")
+    form = next(act for stage in officer.must(f"{path}/judged")["stages"]
+                for act in stage["acts"] if act["key"] == "settlement")
+    known = {field["key"]: field["known"] for field in form["fields"] if "known" in field}
+    officer.must(f"{path}/judged", {
+        **known, **form.get("with", {}), "act": "settlement", "penalty": "0", "compound": "0",
+        "runs": "不再计息", "delay": "照计", "on_default": "只能执行到期的各期",
+        "interest": "1234.56",
+        "instalments": f"{w.day(10)} 1234.56\n{w.day(90)} {known['principal']}"}, proof=pdf)
+    until(lambda: {"instalment", "settlement_instalment"} & set(loan.duties()) == {"instalment"})
+    w.check("nor does its sum reach the phone", "owed" not in loan.phone.ask(loan.path))
+    judge.ask(f"{case}/docket", {"code": "effective", "on": w.day(0), "text": "当庭签收"})
+    until(lambda: loan.phone.ask(f"{path}/decision") == pdf)
+
+
+def check_later(w, unpaid, mediated):
+    """Even the longest holiday ends within twelve days of an instalment."""
+    mediated.act(w.officer, "propose", **mediated.plan(60))
+    w.chain.stop_all()
+    set_clock(w.day(22))
+    w.chain.start_all()
+    w.officer.sign_in()
+    duties = until(unpaid.duties, lambda found: "settlement_broken" in found)
+    w.check("one missing fen breaks a plan, and the loan may be sued again",
+            "settlement_instalment" not in duties and "settlement" not in unpaid.findings())
+    until(lambda: "settlement_refused" in mediated.duties())
+    w.check("an offer lapses, and a plan that a 调解书 has replaced does not break",
+            mediated.terms()["state"] == "mediated")
+    far = Staff(w.courts.pages_port, w.desk.config, "far", "officer", "别处支行")
+    far.sign_in()
+    w.check("another sub-branch sees nothing", not far.duties()
+            and not any(group["items"] for group in far.ask("settlements")["groups"]))
+    stored = b"".join(path.read_bytes() for path in w.chain.chain.glob("bank/**/*.sqlite*")
+                      if path.is_file())
+    w.check("reasons are neither stored nor logged in clear", not any(
+        words.encode() in stored or words in w.chain.log("bank") for words in ("期数太多", REASON)))
+
+
+def main():
+    check = Checks()
+    with Consortium() as chain:
+        w = World(chain, check)
+        sued, drafted, discounted = (Loan(w, place) for place in range(3))
+        check_offers(w, drafted, sued)
+        check_agreement(w, drafted)
+        check_discount(w, discounted)
+        clerk, judge = check_service(w, sued)
+        check_arrivals(w, sued, clerk)
+        check_mediation(w, sued, judge)
+        check_later(w, drafted, sued)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,119 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import Blank from '../../common/Blank.vue'
+import Mark from '../../common/Mark.vue'
+import { taken } from '../../common/client'
+import { longDate, yuan } from '../../common/format'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Acts from '../parts/Acts.vue'
+import Due from '../parts/Due.vue'
+import Story from '../parts/Story.vue'
+import { sendAct } from '../parts/send'
+import type { Act, Values } from '../parts/types'
+
+/** 和解: the waiting offer, the agreed plan with its payments, and the history. */
+const props = defineProps<{ loan: string; seen?: unknown }>()
+const emit = defineEmits<{ changed: [] }>()
+const { data, error, reload } = useLoad(() =>
+  taken(bank.GET('/api/settlements/{id}', { params: { path: { id: props.loan } } })),
+)
+watch(() => props.seen, reload)
+
+const plans = computed(() => {
+  const { offer, agreed } = data.value?.terms ?? {}
+  return [
+    ...(offer ? [{ title: '待答复方案', paid: '', ...offer.plan }] : []),
+    ...(agreed
+      ? [{ title: `${longDate(agreed.on)}达成的方案`, paid: agreed.paid, ...agreed.plan }]
+      : []),
+  ]
+})
+const send = (act: Act, values: Values) =>
+  sendAct<{ plan?: { says: string } }>(`/api/settlements/${props.loan}/events`, act, values)
+const preview = async (act: Act, values: Values) =>
+  `${(await send({ ...act, event: 'preview' }, values)).plan!.says}。`
+const run = async (act: Act, values: Values) => {
+  await send(act, values)
+  await reload()
+  if (act.key === 'agree') emit('changed')
+}
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="和解加载失败" :says="error">
+    <el-button size="small" @click="reload">重试</el-button>
+  </Blank>
+  <Blank v-else-if="!data" kind="loading" />
+  <div v-if="data" class="cols">
+    <div class="stack">
+      <section class="panel" aria-label="和解状态">
+        <div class="bar">
+          <h2>和解</h2>
+          <Mark :tone="data.tone">{{ data.state }}</Mark>
+          <Due v-if="data.terms.offer" :on="data.terms.offer.answer_by" long />
+          <span v-if="data.owed" class="soft num push"
+            >{{ data.terms.agreed ? '不计和解的欠款' : '当前欠款' }} {{ yuan(data.owed) }} 元</span
+          >
+        </div>
+        <div class="part stack">
+          <p>{{ data.next }}</p>
+          <p v-if="data.is_doubtful" class="urgent">该笔贷款的记录存在疑点：请先核对欠款计算。</p>
+          <Acts :acts="data.acts" :run="run" :preview="preview" />
+        </div>
+      </section>
+      <section v-for="plan in plans" :key="plan.title" class="panel" :aria-label="plan.title">
+        <div class="bar">
+          <h2>{{ plan.title }}</h2>
+        </div>
+        <p class="part">{{ plan.says }}。</p>
+        <table class="sheet">
+          <thead>
+            <tr>
+              <th>期次</th>
+              <th>还款日</th>
+              <th class="right">金额（元）</th>
+              <th v-if="plan.paid" class="right">履行情况</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="(part, i) in plan.instalments" :key="part.on">
+              <th scope="row" class="num">{{ i + 1 }}</th>
+              <td class="num">{{ longDate(part.on) }}</td>
+              <td class="right num">{{ yuan(part.amount) }}</td>
+              <td v-if="plan.paid" class="right num">
+                {{ part.left === '0.00' ? '已还' : `待还 ${yuan(part.left)}` }}
+              </td>
+            </tr>
+            <tr class="sum">
+              <th scope="row" colspan="2">合计（提出时欠款 {{ yuan(plan.owed) }} 元）</th>
+              <td class="right num">{{ yuan(plan.sum) }}</td>
+              <td v-if="plan.paid" class="right num">已还 {{ yuan(plan.paid) }}</td>
+            </tr>
+          </tbody>
+        </table>
+      </section>
+    </div>
+    <aside class="panel part history" aria-label="协商记录">
+      <h2>协商记录</h2>
+      <Story v-if="data.story.length" :events="data.story" />
+      <p class="note">协商内容不作为证据提交法院。只有达成的方案才存证。</p>
+    </aside>
+  </div>
+</template>
+
+<style scoped>
+.bar h2 {
+  margin-right: 0;
+}
+.part {
+  padding: 12px 16px;
+}
+.history {
+  font-size: var(--t-table);
+}
+.history h2 {
+  margin-bottom: 4px;
+  font-size: var(--t-body);
+}
+</style>
