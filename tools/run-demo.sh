@@ -13,6 +13,8 @@
 #   LOANS=N         so many loans besides those in default (20)
 #   FOLDER=F        in place of var/demo and var/demo-intl
 #   BEHAVIOUR=F     settings of the sandbox, in place of sandbox/demonstration.json
+#   CONTESTED=0     no defendant answers. Otherwise the court's page for defendants takes the tenth
+#                   port, or any free one, and a simulated identity service takes a free port
 #   ONCE=1          ends with the status of the main job; else it stays until Ctrl-C
 #   GUZHENG=P       the program; AGAIN=COMMAND: what started this, for what is said to people
 # A second start keeps everything and takes seconds.
@@ -270,6 +272,39 @@ prepare_suits() {
     fi
 }
 
+is_contested() { [ "${CONTESTED:-1}" != 0 ] && [ -f "$folder/court-high/platform.yaml" ]; }
+
+free_port() {
+    /usr/bin/python3 -c 'import socket
+print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])'
+}
+
+# Defendants enter the court's page through this service. The ports may differ at each start, so the
+# settings that name them are written anew.
+start_identity_service() {
+    is_contested || return
+    local high=$folder/court-high key=$folder/identity
+    party_port=$((base_port + 9)) identity_port=$(free_port)
+    ! port_is_taken "$party_port" || party_port=$(free_port)
+    party_url=http://127.0.0.1:$party_port/party
+    if [ ! -s "$key.vkey" ]; then
+        rm -f "$key.pem"
+        "$program" keygen --suite intl --purpose http --name identity.sd --out "$key.pem" \
+            >"$key.vkey" 2>/dev/null || fail "无法生成身份核验服务的密钥"
+    fi
+    sed -i -E '/^(party_port|party_url|identity_url|identity_keys):/d' "$high/platform.yaml"
+    cat >>"$high/platform.yaml" <<-END
+	party_port: $party_port  # 当事人页面
+	party_url: $party_url
+	identity_url: http://127.0.0.1:$identity_port/
+	identity_keys: [{key: '$(cat "$key.vkey")'}]
+	END
+    start identity "$home/sandbox/identity.py" --port "$identity_port" --key "$key.pem" \
+        --vkey "$key.vkey" --court "http://127.0.0.1:$((base_port + 5))" \
+        --court-base https://court.example --party-url "$party_url" --firms "$folder/firms.json"
+    wait_for "身份核验服务就绪" port_is_taken "$identity_port"
+}
+
 # The courts' platform, where the consortium has one.
 start_platform() {
     local high=$folder/court-high
@@ -399,6 +434,19 @@ file_suits() {
     "$home/tools/demo/add_borrowers.py" "$program" "$folder" || fail "无法建立借款人的账号"
 }
 
+contest() {
+    is_contested || return
+    local court judge
+    echo "其中一件有争议：借款人在法院的页面答辩并提交收条，保证人尚未答辩"
+    "$home/tools/demo/contest_case.py" "$program" "$folder" "$party_port" "$identity_port" ||
+        fail "无法建立有争议的案件"
+    [ -f "$folder/contested" ] || return
+    read -r _ _ _ court judge <"$folder/contested"
+    add_account judge judge "$judge" "$court" \
+        court account --config "$folder/court-high/platform.yaml"
+    add_account liang chief 梁振宇 云汀分行 account --config "$folder/bank/config.yaml"
+}
+
 # The contracts that are left to whoever opens the pages.
 to_collect() {
     /usr/bin/python3 -c 'import json, sys
@@ -487,6 +535,16 @@ show_pages() {
     [ -z "$borrower" ] ||
         row "借款人 · 手机 " "$desk/phone" "$borrower" "$(password_of "$borrower")"
     row "任何人 · 核验 " "$desk/verify" - -
+    is_contested && [ -f "$folder/contested" ] || return 0
+    local number guarantor court
+    read -r number borrower guarantor court _ <"$folder/contested"
+    echo "  有争议的案件 $number："
+    row "法院 · 法官   " "$bench/" judge "$(password_of judge)"
+    row "法院 · 转交   " "$bench/" "clerk-${court#鲁}" "$(password_of "clerk-${court#鲁}")"
+    row "银行 · 负责人 " "$desk/" liang "$(password_of liang)"
+    row "本案借款人    " "$desk/phone" "$borrower" "$(password_of "$borrower")"
+    row "本案保证人    " "$desk/phone" "$guarantor" "$(password_of "$guarantor")"
+    row "被告 · 答辩   " "$party_url" "上面的身份证号码  " "验证码见页面"
 }
 
 # What needs nothing that runs.
@@ -544,6 +602,7 @@ prepare_suits
 say "三、启动各进程（仅本机回环地址，端口 $base_port 起）"
 # It was off in the nights since its last start, so their comparisons are not missed.
 rm -f "$folder/bank/compared.json"
+start_identity_service
 start_platform
 start_all
 make_accounts
@@ -553,6 +612,7 @@ start_case_system
 take_overdue
 sue
 file_suits
+contest
 load
 certify
 start_robot

@@ -12,7 +12,8 @@ export BANK=http://127.0.0.1:$((BASE_PORT + 7)) COURT=http://127.0.0.1:$((BASE_P
 
 echo "Starting the demonstration"
 : >"$work/log"
-LOANS=6 SUITE=gm DATABASE=sqlite ONCE='' tools/run-demo.sh >>"$work/log" 2>&1 </dev/null &
+LOANS=6 SUITE=gm DATABASE=sqlite ONCE='' CONTESTED=0 \
+    tools/run-demo.sh >>"$work/log" 2>&1 </dev/null &
 demo=$!
 stop() {
     kill "$demo" 2>/dev/null || true

@@ -2,7 +2,7 @@
 """From the batch file to verified certificates of a running consortium; then each artefact is
 altered in turn: certificate, original and policy as in test_tamper, and every file of the log and
 of a mirror. Then `make run`, from nothing and again: four loans are in default, what happened to
-them was fixed when it arose, and their suits get case numbers."""
+them was fixed when it arose, and their suits get case numbers. One is contested."""
 import json
 import os
 import subprocess
@@ -14,7 +14,9 @@ from pathlib import Path
 
 from support.consortium import PROGRAM, ROOT, Checks, Consortium, count, free_ports, rows, run
 from support.databases import ENGINE
+from support.page_client import PageClient
 from support.tamper import Tamper, flip
+from support.waiting import until
 
 PAPERS = {"complaint.pdf", "elements.pdf", "evidence-list.pdf", "interest.pdf", "filing.json"}
 
@@ -112,14 +114,48 @@ def check_cases(check, folder):
     check("and was fixed on its day, as were the records beneath the papers", all(
         {e["fixing"]["short"] for e in s["evidence"]} == {"当日存证", "原始记录当日存证"}
         for s in cases.values()), cases)
-    return cases
+
+
+def check_contested(check, folder, port):
+    """Follows the README's tour with the accounts that the demonstration prints."""
+    number, _, guarantor, *_ = (folder / "contested").read_text("utf-8").split()
+    suit = next(name for name, s in statuses(folder).items() if s["case_number"] == number)
+    passwords = dict(map(str.split, (folder / "accounts").read_text("utf-8").splitlines()))
+    judge, officer = PageClient(port + 8, "court"), PageClient(port + 7)
+    phone = PageClient(port + 7, "phone")
+    judge.start_session(user="judge", password=passwords["judge"])
+    officer.start_session(user="yu", password=passwords["yu"])
+    phone.start_session(id_number=guarantor, password=passwords[guarantor])
+    contest = judge.call("GET", f"cases/ccb.sd/{suit}/contest")[1]
+    check("the judge has the borrower's objection and receipt",
+          "银行没有记账" in str(contest["issues"]) and "还款收条" in str(contest), contest)
+    until(lambda: officer.call("GET", f"suits/{suit}/course")[1].get("defendant_papers"),
+          lambda arrived: arrived and len(arrived["papers"]) == 2)
+    shown = phone.call("GET", f"suits/{suit}")[1]
+    check("the guarantor can still answer at the court's page", shown["standing"]["may_answer"]
+          and shown["court"]["party_page"] == f"http://127.0.0.1:{port + 9}/party", shown)
+
+
+def check_second_start(check, folder, environment):
+    cases, log = statuses(folder), folder.with_name("again.log")
+    with open(log, "wb") as out, subprocess.Popen(
+            [ROOT / "tools/run-demo.sh"], env={**environment, "ONCE": ""}, stdout=out, stderr=out,
+            stdin=subprocess.DEVNULL) as demo:
+        try:
+            said = until(lambda: log.read_text("utf-8", errors="replace"),
+                         lambda text: "按 Ctrl-C" in text or demo.poll() is not None, seconds=600)
+            if check("again: nothing is handed in twice", demo.poll() is None
+                     and "已有" not in said and statuses(folder) == cases, said[-2000:]):
+                check_contested(check, folder, int(environment["BASE_PORT"]))
+        finally:
+            demo.terminate()
 
 
 def check_make_run(check, suite):
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name) / "demo"
         environment = {**os.environ, "GUZHENG": PROGRAM, "SUITE": suite, "ONCE": "1", "LOANS": "2",
-                       "BASE_PORT": str(free_ports(9)), "FOLDER": str(folder), "DATABASE": ENGINE,
+                       "BASE_PORT": str(free_ports(10)), "FOLDER": str(folder), "DATABASE": ENGINE,
                        "ASAN_OPTIONS": "verify_asan_link_order=0"}  # libfaketime comes before it
 
         def start():
@@ -129,11 +165,8 @@ def check_make_run(check, suite):
         if check("make run", first.returncode == 0, first.stdout[-2000:] + first.stderr[-2000:]):
             check("the days that are played back count their records", "  记录  " in first.stdout)
             check_defaults(check, folder)
-            cases = check_cases(check, folder)
-            again = start()
-            check("again: nothing is handed in twice", again.returncode == 0
-                  and "已有" not in again.stdout and statuses(folder) == cases,
-                  again.stdout[-2000:] + again.stderr[-2000:])
+            check_cases(check, folder)
+            check_second_start(check, folder, environment)
             check(f"it ran on {ENGINE}, and has left no server running",
                   any(folder.rglob("*.sqlite")) == (ENGINE == "sqlite")
                   and not any(folder.rglob("postmaster.pid")))

@@ -24,7 +24,7 @@ START_S, SCRIPT_S = 300, 900
 
 def start(folder, names):
     env = {**os.environ, "GUZHENG": PROGRAM, "LOANS": "6", "BASE_PORT": str(free_ports(9)),
-           "FOLDER": str(folder / "demo")}
+           "FOLDER": str(folder / "demo"), "CONTESTED": "0"}
     if names == ["roles"]:  # the other scripts look at cases between two steps of the court
         behaviour = json.loads((ROOT / "sandbox/demonstration.json").read_bytes())
         behaviour["settings"]["court_step_s"] = 1

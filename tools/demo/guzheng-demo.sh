@@ -9,7 +9,7 @@ usage: guzheng-demo [--once] [--port N] [--folder F] [--loans N] [--suite gm|int
   银行、三家法院、法院受理平台与办案系统，全部在本机回环地址上运行，并给出网页地址与账号。
   数据均为虚构，存放在当前目录的 ./var 下；再次启动时继续使用，删除该目录即重新开始。
   --once      完成主要步骤后即结束；否则持续运行，直至按 Ctrl-C
-  --port      从 N 起的九个端口 (18080)
+  --port      从 N 起的九个端口 (18080)；当事人页面和身份核验另用两个空闲端口
   --folder    放在这个目录，不放在 ./var/demo
   --loans     违约贷款以外的贷款笔数 (20)
   --suite     gm：SM2、SM3；intl：Ed25519、SHA-256
