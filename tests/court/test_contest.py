@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from support.bank_desk import Desk, typed
 from support.consortium import Checks
-from support.court_client import PDF, Platform, suit
+from support.court_client import PDF, Platform, document, suit
 from support.court_desk import RULING, CaseSystem, behave, join_court, status
 from support.court_desk import Desk as CourtDesk
 from support.court_restore import Pages
@@ -43,7 +43,7 @@ class Case:
         assert bank.ask("feng", "approve", self.reference, "--confirm")[0] == 0
         until(lambda: bank.ask("yu", "file", self.reference)[0] == 0)
         self.court = until(lambda: status(self.filer, self.reference).get("court"))
-        desk = CourtDesk(chain, self.court)
+        self.desk = desk = CourtDesk(chain, self.court)
         desk.add("second", self.court, "clerk")
         desk.add("colleague", self.court, "judge")
         desk.add("stranger", "鲁9903", "judge")
@@ -150,7 +150,7 @@ def evidence(case):
         case.call("stranger", page)[0] == 404 for page in (path, "contest", "defendants")))
     check("nor does anybody find a paper that is not there", all(
         case.call("clerk", page)[0] == 404 for page in (
-            f"{path}0", f"{path}&part=x", path.split("?")[0], "defendants/x/file?paper=1")))
+            f"{path}0", f"{path}&part=x", path.partition("?")[0], "defendants/x/file?paper=1")))
 
 
 def clerks_work(case):
@@ -172,6 +172,9 @@ def clerks_work(case):
         case.act("clerk", row["place"], "forward", paper=row["paper"])
     check("each is forwarded once", case.act("clerk", place, "forward", paper=1)[0] == 409
           and not case.work("papers") and len(case.entries("defence")) == 3)
+    docket = case.staff["clerk"].call("GET", f"cases/ccb.sd/{case.reference}")[1]["docket"]
+    check("the desk's docket links the paper, but not its typed content",
+          "party_paper" in str(docket) and "party_content" not in str(docket))
     case.act("clerk", place, "appoint", name="韩律", number="379999197403180179", relation="律师",
              until=day(90), powers="general")
     agent = case.defendant(place)["agents"][0]["id"]
@@ -249,6 +252,18 @@ def recalculation(case):
           case.get("contest")["sum"]["result"] == repaid)
 
 
+def amendment(case):
+    ruling = case.desk.chain.folder / "ruling.pdf"
+    ruling.write_bytes(RULING)
+    case.filer.post({"reference": "MORE", "kind": "amendment", "about": case.reference,
+                     "court": case.court, "amount": "999999.00",
+                     "documents": [document("amendment_request", PDF)]})
+    check("an amendment that waits changes nothing", case.issues()[RATE]["stance"] == "agrees")
+    case.desk.act("judge", "grant", "MORE", "--ruling", ruling)
+    check("never says 「无争议事实」: the complaint was amended after the answers",
+          {issue["stance"] for issue in case.issues().values()} == {"objects", "silent"})
+
+
 def judgment(case):
     def decide(who, **more):
         return case.call(who, "docket", {"code": "decision", "result": "judgment", **more}, RULING)
@@ -295,7 +310,7 @@ def main():
     with Platform() as chain:
         case = Case(chain)
         for part in (service_and_silence, evidence, clerks_work, judges_rulings, recalculation,
-                     judgment, without_records):
+                     amendment, judgment, without_records):
             part(case)
     check.finish()
 

@@ -77,6 +77,7 @@ static json_t *silence_json(const struct contest *c, const struct issue *issue,
     const struct date             last = d->step.answer_by;
     if (!d->is_served) return json_string("起诉状尚未送达");
     if (issue->kind == ISSUE_ITEM) return json_string("未提交质证意见");
+    if (contest_answer_is_outdated(c, d)) return json_string("诉讼请求变更后未再答辩");
     if (answer != NULL && answer->content.answer != NULL) return json_string("答辩中未明确表态");
     if (answer != NULL ||
         docket_last(&c->of.open.course.docket, DOCKET_BIT(DEFENCE), d->place) != NULL)

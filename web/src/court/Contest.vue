@@ -16,7 +16,7 @@ import ContestExhibits from './ContestExhibits.vue'
 import ContestIssue from './ContestIssue.vue'
 import ContestSum from './ContestSum.vue'
 import DefendantRequests from './DefendantRequests.vue'
-import { loadDefendants } from './defendants'
+import { defendantFileAt, loadDefendants } from './defendants'
 import FindingForm from './FindingForm.vue'
 import OpenPoints from './OpenPoints.vue'
 
@@ -26,6 +26,12 @@ const { data, error, isLoading, reload } = useLoad(() => loadContest(props))
 const { data: defendants, reload: reloadDefendants } = useLoad(() => loadDefendants(props))
 watch(sentTimes, reloadDefendants)
 
+const answers = computed(
+  () =>
+    defendants.value?.parties.flatMap((who) =>
+      who.papers.filter((paper) => paper.kind === 'answer').map((paper) => ({ who, paper })),
+    ) ?? [],
+)
 const disputed = computed(() => issuesWith(data.value, 'objects'))
 const silent = computed(() => issuesWith(data.value, 'silent'))
 const folded = computed(() =>
@@ -84,6 +90,19 @@ useKeys({ j: () => move(1), k: () => move(-1), p: openSheet })
     <OpenPoints v-bind="props" />
     <div class="cols">
       <div class="issues">
+        <p v-if="answers.length" class="line">
+          答辩状全文
+          <a
+            v-for="({ who, paper }, i) in answers"
+            :key="i"
+            :href="defendantFileAt(data, who, paper.number)"
+            target="_blank"
+            rel="noopener"
+            >{{ who.name }}（{{ monthDay(paper.came_on) }}，{{
+              paper.is_on_paper ? '纸质' : `${paper.by}提交`
+            }}{{ paper.is_late ? '，逾期' : '' }}）</a
+          >
+        </p>
         <article
           v-for="(issue, i) in disputed"
           :key="issue.key"

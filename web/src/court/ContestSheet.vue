@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, onMounted, onUnmounted } from 'vue'
 import Blank from '../common/Blank.vue'
 import { longDate } from '../common/format'
 import { useLoad } from '../common/load'
@@ -27,6 +27,9 @@ const silent = computed(() => {
 const cite = (x: ContestExhibit) =>
   `${x.defendant ? '被告：' : `原告证据 ${x.number}：`}${x.name}（${exhibitMark(x).short}）`
 const print = () => window.print()
+// A court's paper is printed without the desk's header.
+onMounted(() => document.querySelector('.desk > header')?.classList.add('no-print'))
+onUnmounted(() => document.querySelector('.desk > header')?.classList.remove('no-print'))
 </script>
 
 <template>

@@ -34,6 +34,10 @@ const STAGES = {
 }
 const sum = computed(() => props.contest.sum.result)
 const isAdjusted = computed(() => sum.value?.found.total !== sum.value?.recorded.total)
+const SUM_ISSUE = 'topic-6'
+const isSumUpheld = computed(() =>
+  props.contest.issues.some((i) => i.key === SUM_ISSUE && i.finding?.result === 'proved'),
+)
 const left = computed(
   () => props.contest.issues.filter((i) => i.stance === 'objects' && !i.finding).length,
 )
@@ -56,6 +60,9 @@ const setLiability = (issue: string, event: Event) => {
         比原告请求多 {{ yuan(sum.above_claim) }} 元，判决不得超出诉讼请求。
       </p>
       <p v-else>与原告请求的金额相同。</p>
+      <p v-if="isSumUpheld && sum.below_claim" class="warn">
+        已对原告主张的欠款金额予以认定，与重算结果不符，请核对。
+      </p>
       <p v-if="sum.repaid_later" class="warn">
         截止日后另还款 {{ yuan(sum.repaid_later) }} 元，未从上述金额中扣除，应在判决中写明抵扣。
       </p>

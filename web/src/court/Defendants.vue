@@ -2,6 +2,7 @@
 import { computed, shallowRef, watch } from 'vue'
 import { sentTimes } from '../common/acts'
 import Blank from '../common/Blank.vue'
+import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import { may } from '../common/session'
 import CaseTabs from './CaseTabs.vue'
@@ -36,6 +37,8 @@ const heading = computed(() => {
   if (!papers.length) return '暂无被告提交的材料'
   return `被告提交材料 ${papers.length} 份，${waiting ? `${waiting} 份待转送` : '均已转送'}`
 })
+// A long answer must not be lost to a key that also closes the calendar.
+useKeys({ Escape: () => form.value?.name !== 'paper' && close() })
 </script>
 
 <template>

@@ -4,6 +4,7 @@ import { postForm } from '../common/client'
 import DayField from '../common/DayField.vue'
 import { session } from '../common/session'
 import { defendantsAt, type Defendant, type Defendants, type Repayment } from './defendants'
+import PickPdf from './PickPdf.vue'
 import RepaymentRows from './RepaymentRows.vue'
 import { useSending } from './sending'
 import Sheet from './Sheet.vue'
@@ -32,7 +33,6 @@ const STANCES = [
   ['有异议', false],
 ] as const
 const PAID_ROW = 'D8'
-const MB_MAX = 20
 
 const act = ref<keyof typeof KINDS>()
 const typed = reactive({
@@ -45,7 +45,7 @@ const typed = reactive({
   points: [] as string[],
 })
 const replies = reactive(
-  [...props.one.rows, { row: 'other', what: '其他抗辩' }].map((row) => ({
+  [...props.one.rows, { row: 'other', what: '其他事项（免责、减责事由）' }].map((row) => ({
     ...row,
     agrees: null as boolean | null,
     text: '',
@@ -53,7 +53,6 @@ const replies = reactive(
 )
 const paid = ref<Repayment[]>([])
 const scan = ref<File>()
-const pick = (event: Event) => (scan.value = (event.target as HTMLInputElement).files?.[0])
 const isWhole = computed(() => act.value && typed.on && scan.value)
 
 /** Without any row the judge is referred to the scan. */
@@ -78,8 +77,6 @@ const { isSending, refusal, attempt } = useSending()
 const send = () =>
   attempt(async () => {
     if (!scan.value) return
-    if (scan.value.size > MB_MAX * 1024 * 1024)
-      throw new Error(`扫描件超过 ${MB_MAX} MB。请降低扫描分辨率后重新选择。`)
     const form = new FormData()
     form.append('event', JSON.stringify({ act: act.value, on: typed.on, ...members() }))
     form.append('paper/1', scan.value)
@@ -102,9 +99,6 @@ const send = () =>
           <option v-for="(word, code) in KINDS" :key="code" :value="code">{{ word }}</option>
         </select></label
       >
-      <label
-        >扫描件（PDF、JPEG 或 PNG）<input type="file" accept=".pdf,.jpg,.jpeg,.png" @change="pick"
-      /></label>
       <label v-if="act === 'request'"
         >申请事项<select v-model="typed.what">
           <option v-for="(word, code) in REQUESTS" :key="code" :value="code">{{ word }}</option>
@@ -137,6 +131,7 @@ const send = () =>
         >内容摘要（选填）<textarea v-model="typed.text" rows="2" maxlength="1000" />
       </label>
     </div>
+    <PickPdf v-model="scan" paper="扫描件" takes-pictures />
     <div v-if="act === 'answer'" class="replies">
       <p class="soft">请按答辩状逐项录入。被告未写明的，保留“未表态”。</p>
       <div
@@ -178,9 +173,6 @@ const send = () =>
 
 <style scoped src="./fields.css"></style>
 <style scoped>
-input[type='file'] {
-  width: 100%;
-}
 .replies {
   margin-bottom: 12px;
 }

@@ -89,7 +89,8 @@ const clear = () => attempt(() => props.send({ act: 'clear', issue: props.issue.
       <el-button v-if="isChanged" type="primary" native-type="submit" :loading="isSending"
         >保存认定</el-button
       >
-      <Mark :tone="isChanged ? 'warn' : 'info'" plain>{{ isChanged ? '未保存' : '已保存' }}</Mark>
+      <Mark v-if="isChanged" tone="warn" plain>未保存</Mark>
+      <span v-else class="soft">已保存</span>
       <el-button v-if="issue.finding" @click="clear">清除认定</el-button>
     </p>
   </form>

@@ -5,6 +5,7 @@ import { sentTimes } from '../common/acts'
 import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import { dayOf, daysBetween, left } from '../common/format'
+import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
 import { may, session } from '../common/session'
@@ -38,6 +39,7 @@ const heading = computed(() => {
     .filter(Boolean)
     .join('，')
 })
+useKeys({ Escape: () => (serving.value = undefined) })
 </script>
 
 <template>

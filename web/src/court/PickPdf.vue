@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 
-/** A paper of the court. The model is set only by a PDF that the platform would take. */
-const props = defineProps<{ paper: string }>()
+/** A paper of the court. The model is set only by a PDF that the platform would take. With
+ * `takesPictures`, the server checks the type. */
+const props = defineProps<{ paper: string; takesPictures?: boolean }>()
 const file = defineModel<File>()
 const MB_MAX = 20
 const name = ref('未选择文件')
@@ -14,7 +15,7 @@ const take = async (event: Event) => {
   name.value = picked?.name ?? '未选择文件'
   why.value = ''
   if (!picked) return
-  if ((await picked.slice(0, 5).text()) !== '%PDF-')
+  if (!props.takesPictures && (await picked.slice(0, 5).text()) !== '%PDF-')
     why.value = `所选文件不是 PDF。请将${props.paper}另存为 PDF 后重新选择。`
   else if (picked.size > MB_MAX * 1024 * 1024)
     why.value = `${props.paper}超过 ${MB_MAX} MB。请降低扫描分辨率后重新选择。`
@@ -24,8 +25,12 @@ const take = async (event: Event) => {
 
 <template>
   <label class="file"
-    ><input class="sr" type="file" accept="application/pdf,.pdf" @change="take" /><span class="pick"
-      >选择{{ paper }}（PDF）</span
+    ><input
+      class="sr"
+      type="file"
+      :accept="`application/pdf,.pdf${takesPictures ? ',.jpg,.jpeg,.png' : ''}`"
+      @change="take"
+    /><span class="pick">选择{{ paper }}（PDF{{ takesPictures ? '、JPEG 或 PNG' : '' }}）</span
     >{{ name }}</label
   >
   <p v-if="why" class="why" role="alert">{{ why }}</p>

@@ -5,7 +5,7 @@ import { reloadUntil } from '../wait.js'
 import { COURT, checkPage, sendNow } from '../world.js'
 import { heading, narrow, press } from './calls.js'
 
-const today = () => new Date(Date.now() + 8 * 3600e3).toISOString().slice(0, 10)
+const day = (ahead) => new Date(Date.now() + (8 + 24 * ahead) * 3600e3).toISOString().slice(0, 10)
 const open = (page, reference, tab = '') => page.goto(`${COURT}/cases/ccb.sd/${reference}${tab}`)
 const region = (page, name) => page.getByRole('region', { name })
 const sheet = (page) => page.locator('form.sheet')
@@ -17,7 +17,7 @@ export const serve = async (clerk, reference, name) => {
     .getByRole('row', { name })
     .filter({ has: clerk.locator(`a[href*="/${reference}/"]`) })
   await press(row, '登记送达')
-  await sheet(clerk).getByLabel('送达日期').fill(today())
+  await sheet(clerk).getByLabel('送达日期').fill(day(0))
   await sendNow(clerk, () => press(sheet(clerk), '登记送达'))
   await row.waitFor({ state: 'detached' })
 }
@@ -37,7 +37,7 @@ export const enterPaperAnswer = async (clerk, reference, name, scan) => {
   await open(clerk, reference, '/defendants')
   await press(region(clerk, name), '录入纸质材料')
   const form = sheet(clerk)
-  await form.getByLabel('收到日期').fill(today())
+  await form.getByLabel('收到日期').fill(day(0))
   await form.getByLabel('材料类型').selectOption({ label: '答辩状' })
   const row = form.locator('[data-row=D14]')
   await row.getByLabel('有异议').check()
@@ -54,10 +54,24 @@ export const enterPaperAnswer = async (clerk, reference, name, scan) => {
     .waitFor()
 }
 
+/** The clerk allows the agent who waits. One whom he enters himself he can only revoke. */
 export const allowAgent = async (clerk, reference) => {
   await open(clerk, reference, '/defendants')
   await sendNow(clerk, () => press(clerk, '审核通过'))
   await clerk.getByText('已审核').waitFor()
+  await clerk.getByRole('button', { name: '登记代理人' }).last().click()
+  const typed = {
+    委托截止日期: day(90),
+    姓名: '周律',
+    身份证号码: '379999198505050011',
+    关系: '律师',
+  }
+  for (const [label, text] of Object.entries(typed)) await sheet(clerk).getByLabel(label).fill(text)
+  await sheet(clerk).getByLabel('代理权限').selectOption({ label: '一般授权' })
+  await press(sheet(clerk), '登记代理人')
+  const row = clerk.getByRole('row', { name: /周律.*须由另一名立案人员审核/ })
+  await sendNow(clerk, () => press(row, '解除委托'))
+  await row.waitFor({ state: 'detached' })
 }
 
 export const forwardAll = async (clerk, reference) => {
@@ -81,10 +95,14 @@ export const decideRequests = async (judge, reference) => {
   assert.ok(await requests.getByRole('button', { name: '不准许' }).isDisabled(), 'needs a reason')
   await sendNow(judge, () => press(requests, '准许'))
   await judge.getByText('已准许').waitFor()
+  await judge.getByRole('button', { name: '延长期限' }).last().click()
+  await sheet(judge).getByLabel('届满日').fill(day(40))
+  await sheet(judge).getByLabel('期限类型').selectOption({ label: '举证期限' })
+  await sendNow(judge, () => press(sheet(judge), '延长期限'))
+  await judge.getByText('举证期限至').waitFor()
 }
 
 const printSheet = async (judge, secret) => {
-  const disputes = await judge.getByRole('article').count()
   await press(judge, '打印争议焦点整理表')
   await heading(judge, '争议焦点整理表')
   await checkPage(judge, 'court-sheet')
@@ -92,7 +110,7 @@ const printSheet = async (judge, secret) => {
   const path = process.env.SHOTS && `${process.env.SHOTS}/court-sheet.pdf`
   const pdf = await judge.pdf({ path, preferCSSPageSize: true })
   const pages = pdf.toString('latin1').match(/\/Type \/Page\b/g).length
-  assert.ok(pages <= Math.ceil(disputes / 3), `${disputes} disputes take ${pages} pages`)
+  assert.equal(pages, 1)
 }
 
 /** The judge accepts the borrower's repayment and no other objection. Returns the new total. */
@@ -124,6 +142,12 @@ export const makeFindings = async (judge, reference) => {
       sum.getByRole('combobox').nth(i).selectOption(liability),
     ])
   await sum.getByText('比原告请求少').waitFor()
+  const contradiction = sum.getByText('与重算结果不符')
+  await contradiction.waitFor()
+  const owed = judge.getByRole('article', { name: '欠款金额' })
+  await owed.getByLabel('部分认定').check()
+  await press(owed, '保存认定')
+  await contradiction.waitFor({ state: 'detached' })
   const total = await sum.locator('.sum b').innerText()
   await judge.evaluate(() => scrollTo(0, 0))
   await checkPage(judge, 'court-contest')

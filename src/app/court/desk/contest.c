@@ -5,6 +5,9 @@
 
 #include "app/court/answer/defence_questions.h"
 #include "app/court/answer/filed_complaint.h"
+#include "app/court/filing/supplemented.h"
+#include "app/court/make_receipt.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_member.h"
 
@@ -97,6 +100,24 @@ static enum gz_err read_complaint(struct contest *c)
         &(struct filed_form){.name = "forms/contest-claims", .use = collect_claims, .ctx = c});
 }
 
+/* A filing's place is the millisecond of its last change, which here is the grant. */
+static enum gz_err note_amendment(void *ctx, const struct filing_row *later)
+{
+    struct contest *c = ctx;
+    if (strcmp(later->kind, "amendment") == 0 && supplemented_by(later) &&
+        (int64_t)later->place > c->amended_ms)
+        c->amended_ms = (int64_t)later->place;
+    return GZ_OK;
+}
+
+bool contest_answer_is_outdated(const struct contest *c, const struct case_defendant *d)
+{
+    const struct submitted_paper *answer = case_defendant_answer(d);
+    const struct date             amended_on = date_in_beijing(court_time_of_ms(c->amended_ms));
+    return answer != NULL && (time_to_ms(answer->received_at) < c->amended_ms ||
+                              date_to_days(answer->step.came_on) < date_to_days(amended_on));
+}
+
 enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t suit_id)
 {
     TRY(party_case_open(&c->of, d, suit_id));
@@ -107,6 +128,7 @@ enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t 
         if (paper != NULL && paper->content.answer != NULL)
             TRY(defence_decode(paper->content.answer, &c->answers[i]));
     }
+    TRY(filing_row_about(d->db, suit_id, note_amendment, c));
     TRY(read_complaint(c));
     return list_issues(c);
 }
@@ -159,7 +181,11 @@ static enum defence_stance stance_on_topic(const struct defence *answer, const s
 enum defence_stance contest_stance(const struct contest *c, const struct issue *issue,
                                    const struct case_defendant *d)
 {
-    if (issue->kind == ISSUE_TOPIC) return stance_on_topic(contest_answer(c, d), issue);
+    if (issue->kind == ISSUE_TOPIC) {
+        const enum defence_stance stance = stance_on_topic(contest_answer(c, d), issue);
+        return stance == DEFENCE_AGREES && contest_answer_is_outdated(c, d) ? DEFENCE_SILENT
+                                                                            : stance;
+    }
     for (size_t i = 0; issue->kind == ISSUE_ITEM && i < d->papers_n; i++)
         if (d->papers[i].step.kind == PARTY_PAPER_DISPUTE &&
             d->papers[i].content.item == issue->number)

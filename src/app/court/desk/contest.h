@@ -42,6 +42,7 @@ struct contest {
     json_t           *questions;
     json_t    *claims; /* by row of the complaint: what the plaintiff says, in one sentence */
     struct buf cited[TOPIC_COSTS + 1];
+    int64_t    amended_ms; /* when an amendment last changed the complaint; 0: never */
 };
 /* The caller has checked that d may reach this suit. */
 enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t suit_id);
@@ -50,9 +51,11 @@ void        contest_fini(struct contest *c); /* for DEFER */
 /* Whether the defendant is still a party. */
 bool contest_has_defendant(const struct contest *c, const struct case_defendant *d);
 const struct defence *contest_answer(const struct contest *c, const struct case_defendant *d);
-/* A defendant agrees with a topic only if he agrees with each of its rows. */
-enum defence_stance   contest_stance(const struct contest *c, const struct issue *issue,
-                                     const struct case_defendant *d);
+/* Whether the complaint was amended after he answered it. */
+bool contest_answer_is_outdated(const struct contest *c, const struct case_defendant *d);
+/* A defendant agrees with a topic only if he agrees with each of its rows as they stand now. */
+enum defence_stance contest_stance(const struct contest *c, const struct issue *issue,
+                                   const struct case_defendant *d);
 /* An issue is disputed if one defendant objects, and agreed only if all agree. A defendant who was
  * not served, or has not answered, is silent. */
-enum defence_stance   contest_joint_stance(const struct contest *c, const struct issue *issue);
+enum defence_stance contest_joint_stance(const struct contest *c, const struct issue *issue);

@@ -41,6 +41,16 @@ static enum gz_err add_person(const struct court_desk *d, const struct filing_ro
 
 /* --- of one filing ---------------------------------------------------------------------------- */
 
+/* The typed content of a defendant's paper is for the plaintiff's program. */
+static json_t *readable_files_json(const json_t *files)
+{
+    json_t *list = json_array(), *file;
+    size_t  i;
+    json_array_foreach(files, i, file)
+        if (!json_member_is(file, "slot", "party_content")) (void)json_array_append(list, file);
+    return list;
+}
+
 json_t *desk_trail_worded(const json_t *status, const json_t *policy, const json_t *roll)
 {
     DEFER(docket_fini) struct docket d = {0};
@@ -53,6 +63,8 @@ json_t *desk_trail_worded(const json_t *status, const json_t *policy, const json
                                 : docket_entry_words(json_object_get(policy, "labels"), e);
         (void)json_object_set_new(copy, "label", json_string(words[0] == 0 ? e->code_name : words));
         (void)json_object_set_new(copy, "text", docket_entry_details(status, e, roll));
+        const json_t *files = json_object_get(copy, "files");
+        if (files != NULL) (void)json_object_set_new(copy, "files", readable_files_json(files));
         if (e->is_struck) (void)json_object_set_new(copy, "is_struck", json_true());
         (void)json_array_append_new(list, copy);
     }

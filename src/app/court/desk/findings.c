@@ -4,6 +4,7 @@
 #include "app/court/docket_double.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing_status.h"
+#include "app/court/make_receipt.h"
 #include "app/form/form.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -186,11 +187,12 @@ static enum gz_err word_facts(const json_t *finding, struct buf *out)
 static enum gz_err word_finding(const struct issue *issue, const json_t *finding, struct buf *out)
 {
     const char *reason = json_member_str(finding, "text");
-    TRY(issue->kind == ISSUE_ITEM ? buf_add_str(out, issue->title)
-                                  : buf_add_all(out, "原告关于", issue->title, "的主张"));
+    if (issue->kind == ISSUE_ITEM) TRY(buf_add_str(out, issue->title));
+    if (issue->kind == ISSUE_TOPIC) TRY(buf_add_all(out, "原告关于", issue->title, "的主张"));
+    if (json_member_is(finding, "result", "none")) TRY(buf_add_str(out, "原告对该被告的主张。"));
     for (const struct form_choice *one = liabilities; one->word != NULL; one++)
         if (json_member_is(finding, "result", one->code))
-            TRY(buf_add_all(out, "。该被告", one->word));
+            TRY(buf_add_all(out, "该被告", one->word));
     TRY(word_facts(finding, out));
     return reason[0] == 0 ? GZ_OK : buf_add_all(out, "。理由：", reason);
 }
@@ -222,8 +224,7 @@ static enum gz_err enter_finding(struct party_case *c, const struct issue *issue
     TRY(supplemented_mask(&c->desk, &c->suit, c->open.line, &text));
     TRY(buf_add_byte(&text, 0));
     /* A strike names an entry by its time, so each finding gets a millisecond of its own. */
-    const int64_t ms = time_to_ms(c->desk.now) + 1;
-    c->desk.now = (struct time){ms / 1000, (int32_t)(ms % 1000) * 1000000};
+    c->desk.now = court_time_of_ms(time_to_ms(c->desk.now) + 1);
     const struct docket_draft entry = {.by = BY_JUDGE,
                                        .code = docket_code_name(DOCKET_FINDING),
                                        .at = c->desk.now,
