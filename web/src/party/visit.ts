@@ -76,10 +76,11 @@ const openSeat = async (place?: number) => {
 export const openCase = async (router: Router, place?: number) => {
   loadError.value = ''
   try {
-    if (!session.value) signedIn(await taken(party.GET('/party/api/session')))
+    const entered = session.value ?? taken(party.GET('/party/api/session')).then(signedIn)
     const left = interrupted()
+    if (left) await entered // otherwise the case is fetched at the same time
     const own = left?.user === session.value?.user ? left : undefined
-    await openSeat(place ?? own?.place)
+    await Promise.all([entered, openSeat(place ?? own?.place)])
     if (own?.draft) draft.value = own.draft
     if (left) sessionStorage.removeItem(INTERRUPTED)
     // After a reload, a person with several seats chooses again whom he writes for.
