@@ -11,10 +11,11 @@ READMES = [ROOT / "README.md", ROOT / "README.zh.md"]
 # The folders that have the words of a manual's screens. The server composes many of the buttons.
 BANK = ["web/src/bank", "web/src/common", "src/api", "src/app", "src/litigation"]
 COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
+TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
            "borrower": ["web/src/phone"], "defendant": ["web/src/party"],
            "verify": ["web/src/open"],
-           "README": BANK + COURT, "README.zh": BANK + COURT}
+           "README": TOUR, "README.zh": TOUR}
 HAN = "[一-鿿]"
 HELP_LINK = re.compile(r"'(\w+)\.html(?:#([^']+))?'")
 
