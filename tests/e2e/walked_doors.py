@@ -28,10 +28,10 @@ NEVER = 999999  # a version that nobody has seen, so that no act is carried out
 # The thing that a name in a template stands for, by the segment before it.
 NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit", "papers": "suit",
          "recognitions": "scan", "tasks": "stopped", "pictures": "picture", "questions": "question",
-         "records": "record", "notices": "letter", "motions": "motion",
+         "records": "record", "notices": "letter", "motions": "motion", "settlements": "loan",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
-         "sm3": "0" * 64}
+         "sm3": "0" * 64, "place": "4"}
 # What else names a thing: the query, or the body. $suit stands for that thing.
 SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},
@@ -69,12 +69,12 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
          "GET /api/notices", "GET /api/motions",
          "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
-WITHOUT_THING = {"GET /api/cases",
+WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  "GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",
-                 "GET /api/hearings", "GET /api/hearings/calendar",
+                 "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER,
@@ -387,9 +387,11 @@ def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: An
         wrong.update({f"{route.door}: {route.name}": said[:600] for route in routes
                       if (said := walk_route(doors, route, people[route.door]))})
 
+    # test_party.py walks the defendants' routes.
+    walked = [r for r in ROUTES if r.door not in ("party", "tickets")]
     # Signing in has been done by all; signing out comes last.
-    walk([r for r in ROUTES if r.method == "GET" or r.act.act != "session"])
+    walk([r for r in walked if r.method == "GET" or r.act.act != "session"])
     check_moved_loan(doors, officer, people["bank"][3], check)
-    walk([r for r in ROUTES if r.path.endswith("/session/end")])
-    check(f"{len(ROUTES)} routes admit the right people, and them alone", not wrong,
+    walk([r for r in walked if r.path.endswith("/session/end")])
+    check(f"{len(walked)} routes admit the right people, and them alone", not wrong,
           json.dumps(wrong, ensure_ascii=False, indent=1))
