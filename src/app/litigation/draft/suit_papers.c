@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 
 #include "document/paper_page.h"
 #include "litigation/suit_read.h"
@@ -19,9 +20,12 @@ enum gz_err suit_open(struct bytes json, struct opened_suit **out)
     DEFER(suit_close) struct opened_suit *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
     s->arena.cap = suit_memory(json.n);
-    s->arena.p = malloc(s->arena.cap);
+    /* Most of these 32 MiB are never touched, but a checking allocator would fill them all. */
+    void *memory =
+        mmap(NULL, s->arena.cap, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (memory == MAP_FAILED) return GZ_MEMORY;
+    s->arena.p = memory;
     s->defects.arena = &s->arena;
-    if (s->arena.p == NULL) return GZ_MEMORY;
     TRY(suit_read(json, &s->defects, &s->facts));
     *out = s;
     s = NULL;
@@ -31,8 +35,10 @@ enum gz_err suit_open(struct bytes json, struct opened_suit **out)
 void suit_close(struct opened_suit **s)
 {
     if (*s == NULL) return;
-    if ((*s)->arena.p != NULL) explicit_bzero((*s)->arena.p, (*s)->arena.n);
-    free((*s)->arena.p);
+    if ((*s)->arena.p != NULL) {
+        explicit_bzero((*s)->arena.p, (*s)->arena.n);
+        (void)munmap((*s)->arena.p, (*s)->arena.cap);
+    }
     free(*s);
     *s = NULL;
 }
