@@ -79,7 +79,8 @@ static enum step_refusal end_offer(struct settlement *s, const struct settlement
         if (e->number != s->newest.number) return STEP_CHANGED;
         step_acts_add(acts, is_by_customer(e) ? DO_TELL_OFFICER_REFUSED : DO_TELL_CUSTOMER_REFUSED);
     } else {
-        if (step_today(&e->by) <= date_to_days(s->newest.made_on) + SETTLEMENT_OFFER_DAYS)
+        if (!e->is_overtaken &&
+            step_today(&e->by) <= date_to_days(s->newest.made_on) + SETTLEMENT_OFFER_DAYS)
             return STEP_EARLY;
         step_acts_add(acts, DO_TELL_CUSTOMER_LAPSED);
         step_acts_add(acts, DO_TELL_OFFICER_LAPSED);

@@ -46,7 +46,8 @@ enum settlement_event_kind {
     SETTLEMENT_AGREE,   /* number, suit; changed; twice; chief: a reviewer may not waive a part of
                            the debt; in_flight: the suit is on its way to the court */
     SETTLEMENT_REFUSE,  /* number; changed */
-    SETTLEMENT_LAPSE,   /* early: the offer is at most SETTLEMENT_OFFER_DAYS old */
+    SETTLEMENT_LAPSE,   /* is_overtaken; early: it is not, and the offer is at most
+                           SETTLEMENT_OFFER_DAYS old */
     SETTLEMENT_KEEP,    /* paid; early: the plan is not paid in full */
     SETTLEMENT_FAIL,    /* paid; early: every instalment that is due has been paid */
 };
@@ -62,6 +63,7 @@ struct settlement_event {
     int64_t                             number; /* of the offer that he has read */
     enum settled_suit                   suit;
     struct money                        paid; /* since the holding plan was agreed */
+    bool is_overtaken; /* the day of the offer's first instalment has passed */
 };
 
 enum step_refusal settlement_step(struct settlement *s, const struct settlement_event *e,

@@ -1,15 +1,19 @@
 #!/usr/bin/python3
 """Settlements through the pages of the bank, the phone and the court, with invented loans. One loan
 is settled before its suit is filed, one with a discount, and one at court after the defendant has
-answered. The clock is then put forward to let an offer lapse and a plan break."""
+answered. The clock is then put forward to let an offer lapse and a plan break, and one loan is
+destroyed."""
 import subprocess
+import threading
 from datetime import date, timedelta
 from decimal import Decimal
 
 from support import motions
+from support.bad_line import BadLine
 from support.bank_desk import PASSWORDS, Desk
 from support.consortium import Checks, Consortium, free_ports
 from support.courts import Courts, file_all
+from support.destruction import Office, order
 from support.evidence_client import Api
 from support.played_loan import SCAN, CourtStaff, Staff
 from support.served_people import Phone
@@ -22,10 +26,28 @@ PARTY_PAGE = "https://court.example/party"
 REASON = "已交给客户经理 <b>现金</b>"
 
 
+class CourtLine(BadLine):
+    """Holds the bank's filings on their way to the court until `is_open` is set."""
+
+    def __init__(self, court_port):
+        self.court_port, self.has_filing, self.is_open = court_port, False, threading.Event()
+        super().__init__(free_ports(1), court_port)
+
+    def pass_on(self, asked, port):
+        if asked.command != "GET" and asked.path.startswith("/v1/filings"):
+            self.has_filing = True
+            self.is_open.wait()
+        super().pass_on(asked, port)
+
+
 class World:
-    def __init__(self, chain, check):
-        self.chain, self.check = chain, check
-        self.courts, self.desk = Courts(chain, 0), Desk(chain)
+    def __init__(self, chain, check, line):
+        self.chain, self.check, self.line = chain, check, line
+        self.courts, self.desk, self.office = Courts(chain, 0), Desk(chain), Office(chain, check)
+        self.office.operators()
+        config = self.office.config.read_text("utf-8")
+        self.office.config.write_text(
+            config.replace(f":{line.court_port}\n", f":{line.port}\n"), "utf-8")
         self.platform, self.court_port = self.courts.place / "platform.yaml", free_ports(2)
         add_lines(self.platform, f"pages_port: {self.court_port}",
                   f"party_port: {self.court_port + 1}", f"party_url: {PARTY_PAGE}")
@@ -43,6 +65,12 @@ class World:
 
     def day(self, ahead):
         return str(self.today + timedelta(ahead))
+
+    def restart_in(self, days):
+        self.chain.stop_all()
+        set_clock(self.day(days))
+        self.chain.start_all()
+        self.officer.sign_in()
 
     def refuses(self, what, answer, status, words):
         self.check(what, answer[0] == status and words in answer[1]["detail"], answer)
@@ -88,6 +116,9 @@ class Loan:
 
     def findings(self):
         return {f["code"] for f in self.world.officer.ask(f"suits/{self.id}")["findings"]}
+
+    def write(self, kind):
+        return self.world.officer.ask("notices/write", {"loans": [self.id], "kind": kind})
 
     def pay(self, amount, **more):
         self.payments += 1
@@ -146,7 +177,11 @@ def check_offers(w, loan, other):
 
 
 def check_agreement(w, loan):
+    letter = loan.write("demand")["letters"][0]["number"]
     terms = loan.act(w.reviewer, "agree")
+    w.check("an earlier demand for the whole debt is not printed",
+            w.officer.call("POST", "notices/print", {"numbers": [letter]})[0] == 409)
+    w.check("and no new one is written", "和解" in str(loan.write("demand")["skipped"]))
     w.check("the agreement drops the unsent suit", terms["state"] == "agreed"
             and w.officer.ask(f"suits/{loan.suit}")["state"] == "dropped", terms)
     records = until(lambda: w.officer.ask(f"loans/{loan.id}/records")["records"],
@@ -185,6 +220,18 @@ def check_discount(w, loan):
     until(lambda: "settlement_kept" in loan.duties())
     until(lambda: "unpublished" not in loan.findings())
     w.check("the waived rest is not sued for", "settlement_kept" in loan.findings())
+
+
+def check_transit(w, loan):
+    loan.act(w.officer, "propose", **loan.plan())
+    loan.act(w.reviewer, "agree")
+    w.officer.call("POST", f"suits/{loan.suit}/file", {})
+    until(lambda: w.line.has_filing)
+    status, refusal = loan.send(loan.phone, "agree")
+    w.line.is_open.set()
+    w.check("nobody settles while the suit is in transit, and the borrower is not told of it",
+            status == 409 and "15 分钟" in refusal["detail"] and "诉" not in refusal["detail"]
+            and loan.terms()["state"] == "offered", refusal)
 
 
 def check_service(w, loan):
@@ -244,9 +291,13 @@ def check_mediation(w, loan, judge):
     request = {"act": "draft", "kind": "settlement"}
     w.refuses("no request without a plan", w.officer.send(f"{path}/motions", request), 409, "和解")
     loan.act(loan.phone, "propose", **loan.plan(first="1234.56"))
+    had_plan = loan.phone.ask(path)["has_plan"]
     loan.act(w.reviewer, "agree")
+    w.check("the suit on the phone points to the plan once it is agreed",
+            loan.phone.ask(path)["has_plan"] and not had_plan)
     w.check("a filed suit stays, and a 调解书 is to be requested",
             "settlement_request" in loan.duties() and w.officer.ask(path)["state"] == "approved")
+    w.check("the guarantor may still be asked to pay", loan.write("guarantor")["letters"])
     officer, reviewer = (motions.Staff(w.courts.pages_port, name, PASSWORDS[name])
                          for name in ("yu", "feng"))
     motion = motions.file(officer, reviewer, loan.suit, "settlement")
@@ -277,16 +328,15 @@ def check_mediation(w, loan, judge):
 def check_later(w, unpaid, mediated):
     """Even the longest holiday ends within twelve days of an instalment."""
     mediated.act(w.officer, "propose", **mediated.plan(60))
-    w.chain.stop_all()
-    set_clock(w.day(22))
-    w.chain.start_all()
-    w.officer.sign_in()
+    w.restart_in(22)
     duties = until(unpaid.duties, lambda found: "settlement_broken" in found)
     w.check("one missing fen breaks a plan, and the loan may be sued again",
             "settlement_instalment" not in duties and "settlement" not in unpaid.findings())
     until(lambda: "settlement_refused" in mediated.duties())
     w.check("an offer lapses, and a plan that a 调解书 has replaced does not break",
             mediated.terms()["state"] == "mediated")
+    w.check("both loans get demands again",
+            unpaid.write("demand")["letters"] and mediated.write("demand")["letters"])
     far = Staff(w.courts.pages_port, w.desk.config, "far", "officer", "别处支行")
     far.sign_in()
     w.check("another sub-branch sees nothing", not far.duties()
@@ -297,18 +347,39 @@ def check_later(w, unpaid, mediated):
         words.encode() in stored or words in w.chain.log("bank") for words in ("期数太多", REASON)))
 
 
+def check_late_offer(w, loan):
+    loan.act(w.officer, "propose", **loan.plan(22))
+    w.restart_in(23)
+    w.check("an offer lapses after the day of its first instalment", "offer" not in loan.terms())
+
+
+def check_destruction(w, loan, other):
+    record = w.officer.ask(f"loans/{loan.id}/records")["records"][0]["id"]
+    w.restart_in(31 * 366)
+    done = order(w.office, record)
+    listed = [item["key"] for group in w.officer.ask("settlements")["groups"]
+              for item in group["items"]]
+    w.check("a destroyed loan's settlement is gone, and the others stay",
+            done.returncode == 0 and loan.id not in listed and other.id in listed
+            and "settlement_kept" not in loan.duties()
+            and w.officer.call("GET", loan.path)[0] in (404, 410), (done, listed))
+
+
 def main():
     check = Checks()
-    with Consortium() as chain:
-        w = World(chain, check)
+    with Consortium() as chain, CourtLine(chain.base_port + 5) as line:
+        w = World(chain, check, line)
         sued, drafted, discounted = (Loan(w, place) for place in range(3))
         check_offers(w, drafted, sued)
         check_agreement(w, drafted)
         check_discount(w, discounted)
+        check_transit(w, sued)
         clerk, judge = check_service(w, sued)
         check_arrivals(w, sued, clerk)
         check_mediation(w, sued, judge)
         check_later(w, drafted, sued)
+        check_late_offer(w, drafted)
+        check_destruction(w, discounted, drafted)
     check.finish()
 
 

@@ -4,6 +4,7 @@
 #include "api/people/phone_operations.h"
 #include "app/litigation/filing/party_debt.h"
 #include "app/litigation/filing/served_papers.h"
+#include "app/litigation/settlement/loan_settlement.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
@@ -274,8 +275,23 @@ static json_t *evidence_json(const struct phone_view *s, const struct phone_suit
     return list;
 }
 
+/* *out gets the suit's members about a settlement. It stays NULL for a guarantor. */
+static enum gz_err read_suit_settlement(const struct phone_view *v, const struct phone_suit *p,
+                                        json_t **out)
+{
+    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
+    if (!phone_may_settle(&p->facts, &p->me)) return GZ_OK;
+    TRY(loan_settlement_read(v->bank, v->db, p->facts.matter_id, &s));
+    const bool is_kept = s.machine.state == SETTLEMENT_KEPT && !s.is_mediated;
+    *out = json_pack("{s:s, s:b}", "settlement", p->facts.matter, "has_plan",
+                     settlement_is_running(&s) || is_kept);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
 enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit *p, json_t **answer)
 {
+    DEFER(json_unref) json_t *settlement = NULL;
+    TRY(read_suit_settlement(s, p, &settlement));
     const struct served_suit *v = &p->served;
     const json_t             *plaintiff = json_object_get(v->suit, "plaintiff");
     const json_t             *service = json_object_get(plaintiff, "service");
@@ -295,7 +311,6 @@ enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit 
         "standing", phone_standing_json(p), "court_news", phone_court_news_json(&p->news),
         "guarantee", phone_guarantee_json(p));
     json_object_set_new(*answer, "has_decision_paper", json_boolean(served_decision_has_paper(v)));
-    if (phone_may_settle(&p->facts, &p->me))
-        json_member_set(*answer, "settlement", bytes_str(p->facts.matter));
+    json_object_update(*answer, settlement);
     return *answer == NULL ? GZ_CORRUPT : GZ_OK;
 }

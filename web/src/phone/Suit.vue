@@ -83,6 +83,10 @@ const print = () => window.print()
       <p v-if="!suit.court_news.is_current" class="partial" role="status">
         <b>现在查不到新消息。</b><NoNews :news="suit.court_news" />
       </p>
+      <div v-if="partyPage && isOpen" class="respond no-print">
+        <a class="button" :href="partyPage" rel="noreferrer">到法院的页面答复和交证据</a>
+        <p class="small">法院转交以前，银行看不到您写的内容。</p>
+      </div>
       <dl>
         <dt>起诉方（原告）</dt>
         <dd>{{ suit.plaintiff }}</dd>
@@ -130,14 +134,18 @@ const print = () => window.print()
       <a class="link" :href="`${papers}/complaint`" target="_blank" rel="noopener"
         ><span>打开起诉状</span></a
       >
-      <a v-if="partyPage" class="link" :href="partyPage" rel="noreferrer">
-        <span
-          >{{ isOpen ? '到法院的页面答复和交证据' : '到法院的页面查看'
-          }}<i class="small">法院转交以前，银行看不到您写的内容</i></span
-        >
-      </a>
+      <a v-if="partyPage && !isOpen" class="link" :href="partyPage" rel="noreferrer"
+        ><span>到法院的页面查看</span></a
+      >
+      <RouterLink v-if="suit.has_plan" class="link" :to="`/settlements/${suit.settlement}`"
+        ><span
+          >查看说好的还款方案<i class="small"
+            >请按方案还款。本页的金额没有算上方案里的分期和减免</i
+          ></span
+        ></RouterLink
+      >
       <RouterLink
-        v-if="suit.settlement && isOpen"
+        v-else-if="suit.settlement && isOpen"
         class="link"
         :to="`/settlements/${suit.settlement}`"
         ><span>和银行商量分期</span></RouterLink
@@ -191,7 +199,7 @@ const print = () => window.print()
         <li>
           <b>认为有些地方不对</b>把哪一项不对、为什么不对写下来（答辩状），{{
             objectBy(suit)
-          }}交到法院，地址在下面。
+          }}交到法院，地址在下面。{{ partyPage ? '也可以点本页上面的按钮，在网上答复。' : '' }}
         </li>
         <li>
           <b>现在就还清</b
@@ -251,6 +259,11 @@ const print = () => window.print()
 }
 .head .partial {
   margin: 6px 16px;
+}
+.respond {
+  display: grid;
+  gap: 6px;
+  padding: 6px 16px;
 }
 dl {
   display: grid;

@@ -61,7 +61,7 @@ bool letter_is_overtaken(const struct loan_facts *f, const struct loan_history *
                          const json_t *letter)
 {
     static const char *const kinds[] = {"loan.repayment", "loan.status", "evidence.correction",
-                                        "case.judgment"};
+                                        "case.judgment", "loan.settlement"};
     const size_t             then = (size_t)json_integer_value(json_object_get(letter, "records"));
     for (size_t i = then; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)

@@ -9,6 +9,7 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/settlement/loan_settlement.h"
 #include "app/loan/loan_stranger.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
@@ -109,6 +110,9 @@ enum gz_err letter_loan_open(const struct litigation *l, const char *handle, str
     if (e != GZ_LIMIT && e != GZ_MALFORMED) TRY(e);
     TRY(compose_letter_parties(l, &loan));
     TRY(loan_history_count(l, f, today, &loan.history));
+    DEFER(loan_settlement_fini) struct loan_settlement settlement = {0};
+    TRY(loan_settlement_read(l->bank, l->db, f->matter_id, &settlement));
+    loan.has_running_plan = settlement_is_running(&settlement);
     *out = loan;
     loan = (struct letter_loan){0};
     return GZ_OK;
@@ -172,6 +176,9 @@ const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kin
     const struct loan_answer *a = &loan->claim.counted;
     if (loan_first_contract(&loan->facts) == NULL) return "无借款合同记录：请先补录借款合同";
     if (loan_answer_find(a, FINDING_LOAN_ASSIGNED) != NULL) return "债权已转让，由受让人通知";
+    /* The other two kinds preserve rights whose deadlines a settlement does not extend. */
+    if (loan->has_running_plan && kind == NOTICE_DEMAND)
+        return "和解方案履行中：请按方案提醒还款，借款人违约后方可起草催收函";
     const char            *suit = loan_debt_suit(loan->history);
     const struct loan_debt d = debt_of_party(loan, NULL);
     const bool             is_decided = decided_suit(loan->history) != NULL;

@@ -24,7 +24,8 @@ struct letter_loan {
     json_t           *parties; /* borrowed: its defendants, also those whom a suit leaves out */
     const json_t     *settings;
 
-    struct loan_history *history; /* from which the letter's debt is counted */
+    struct loan_history *history;          /* from which the letter's debt is counted */
+    bool                 has_running_plan; /* of a settlement with the borrower */
 };
 void        letter_loan_fini(struct letter_loan *loan); /* for DEFER: wipes */
 enum gz_err letter_loan_open(const struct litigation *l, const char *handle, struct date today,

@@ -189,8 +189,6 @@ static enum gz_err agree_settlement(struct settling *x)
     struct checked_settlement *c = x->checked;
     struct loan_settlement    *s = &c->s;
     TRY(make_move(x, (struct settlement_event){.kind = SETTLEMENT_AGREE}, BYTES_LIT("")));
-    if (date_to_days(settlement_answer_by(&s->machine.newest)) < date_to_days(c->today))
-        return refuse_settling(x, GZ_CONFLICT, "该方案的首期还款日已过：请重新提出方案");
     if (c->debt.is_sold)
         return refuse_settling(x, GZ_CONFLICT, settlement_obstacle(c, x->is_customer));
     if (!x->is_customer) s->approver = x->request->who->id;

@@ -118,7 +118,9 @@ enum step_refusal settlement_apply(struct checked_settlement *c, const struct se
 /* The rules refuse an event whose time has not come. */
 static void apply_if_due(struct checked_settlement *c, enum settlement_event_kind kind)
 {
-    const struct settlement_event e = {kind, settlement_actor(NULL, c->now), .paid = c->s.paid};
+    const struct settlement_offer *o = &c->s.machine.newest;
+    struct settlement_event        e = {kind, settlement_actor(NULL, c->now), .paid = c->s.paid};
+    e.is_overtaken = o->plan_n > 0 && date_to_days(o->plan[0].on) < date_to_days(c->today);
     (void)settlement_apply(c, &e, (struct settlement_move){.by = "", .says = ""},
                            &(struct step_acts){0});
 }
