@@ -12,7 +12,7 @@ export BANK=http://127.0.0.1:$((BASE_PORT + 7)) COURT=http://127.0.0.1:$((BASE_P
 
 echo "Starting the demonstration"
 : >"$work/log"
-LOANS=6 SUITE=gm DATABASE=sqlite ONCE='' CONTESTED=0 \
+LOANS=6 SUITE=gm DATABASE=sqlite ONCE='' CONTESTED=1 \
     tools/run-demo.sh >>"$work/log" 2>&1 </dev/null &
 demo=$!
 stop() {

@@ -98,7 +98,7 @@ def answer(borrower: Site, name: str, receipt: Path, submitted: set[str]) -> Non
     paid_on = date.today() - timedelta(days=20)
     if "answer" not in submitted:
         borrower.ask("papers", act="answer", answer={"mediation": "yes", "rows": {
-            "D1": {"agrees": True},
+            **{row: {"agrees": True} for row in ("D1", "D2", "D3", "D5", "D6")},
             "D8": {"agrees": False, "text": "有一笔还款交给了客户经理，银行没有记账。",
                    "paid": [{"on": str(paid_on), "amount": PAID}]}}})
     if "evidence" not in submitted:

@@ -7,6 +7,7 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { bankCase, clerkOf, contractPapers } from '../tests/cases.js'
 import { addStaff } from '../tests/filer.js'
+import { identify } from '../tests/party.js'
 import { BANK, COURT, FOLDER, openBrowser, passwordOf, signIn } from '../tests/world.js'
 
 const [target] = process.argv.slice(2)
@@ -190,8 +191,8 @@ const takeCourse = async (suit) => {
   const { judge } = statusOf(suit).docket.findLast(({ code }) => code === 'assigned')
   const bench = await openDesk(
     COURT,
-    'judge',
-    addStaff('judge', statusOf(suit).court, 'judge', judge),
+    'bench',
+    addStaff('bench', statusOf(suit).court, 'judge', judge),
   )
   await bench.goto('/cases')
   await take('court-cases', bench, [suit.filed.case_number])
@@ -224,13 +225,18 @@ const takeJudgment = async (suit) => {
   await take('today', officer, [suit.borrower])
 }
 
-const takePhone = async () => {
-  const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
+const openPhone = async (number) => {
   const phone = await openPage(BANK, PHONE)
   await phone.goto('/phone')
   await phone.fill('input[name=id_number]', number)
   await phone.fill('input[name=password]', passwordOf(number))
   await phone.click('form button[type=submit]')
+  return phone
+}
+
+const takePhone = async () => {
+  const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
+  const phone = await openPhone(number)
   const suit = phone.locator('#first a[href*="/suits/"]')
   await take('phone-home', phone, [suit])
   await suit.click()
@@ -240,6 +246,58 @@ const takePhone = async () => {
   await phone.goto(await evidence.first().getAttribute('href'))
   await phone.locator('.check button').click()
   await take('phone-evidence', phone, [phone.locator('.check .when')])
+}
+
+/** The guarantor goes from the bank's app to the court's page, and answers the complaint. */
+const takeAnswer = async (guarantor) => {
+  const phone = await openPhone(guarantor)
+  await phone.click('#first a[href*="/suits/"]')
+  await phone.click('a[href*="/party?case="]')
+  await identify(phone, guarantor)
+  await take('party-home', phone, [phone.locator('a[href$="/jurisdiction"]')])
+  await phone.goto(new URL('/party/answer/1', phone.url()).href)
+  const choices = phone.getByRole('radio')
+  await take('party-question', phone, [phone.locator('.quote'), choices.last()])
+  await choices.first().check()
+  const steps = await phone.locator('.steps i').count()
+  for (let next = 2; next <= steps; next++) await phone.click(`.pair a[href$="/answer/${next}"]`)
+  await phone.click('.pair a[href$="/answer"]')
+  await phone.locator('main details').waitFor()
+  await phone.locator('main button').last().click()
+  await phone.waitForURL(/\/sent\/\d/)
+}
+
+const takeContest = async (suit, court) => {
+  const clerk = await openDesk(COURT, `clerk-${court.slice(1)}`)
+  await clerk.goto('/forwards')
+  await take('court-forwards', clerk, [suit.filed.case_number])
+  const judge = await openDesk(COURT, 'judge')
+  await judge.goto(`/cases/ccb.sd/${suit.reference}/contest`)
+  await take('court-contest', judge, [judge.getByRole('article'), judge.locator('.sum b')])
+}
+
+const takeSettlement = async (suit, borrower) => {
+  const { id } = await call(officer, `suits/${suit.reference}`)
+  const events = `settlements/${id}/events`
+  await call(officer, events, { act: 'propose', number: 0, parts: '6', from: dayIn(10) })
+  await reviewer.goto('/settlements')
+  await take('settlements', reviewer, [suit.borrower, reviewer.locator('main .acts button')])
+  await call(reviewer, events, { act: 'agree', number: 1 })
+  await officer.goto(`/suits/${suit.reference}?view=settlement`)
+  await take('suit-settlement', officer, [officer.locator('main table.sheet')])
+  const phone = await openPhone(borrower)
+  await phone.click('a[href*="/settlements/"]')
+  await take('phone-offer', phone, [phone.locator('.offer details')])
+}
+
+const takeContestedCase = async (suits) => {
+  const [number, borrower, guarantor, court] = readFileSync(`${FOLDER}/contested`, 'utf8').split(
+    ' ',
+  )
+  const suit = suits.find(({ filed }) => filed?.case_number === number)
+  await takeAnswer(guarantor)
+  await takeContest(suit, court)
+  await takeSettlement(suit, borrower)
 }
 
 const takePublic = async () => {
@@ -265,6 +323,7 @@ try {
   await takeCourse(suits[1])
   await takeJudgment(judged)
   await takePublic()
+  await takeContestedCase(suits)
 } finally {
   await browser.close()
 }
