@@ -116,6 +116,7 @@ def work(clerk: Any, number: int, filings: int, waits: dict[str, list[float]]) -
         own = f"filings/ccb.sd/P{filings - 1 - number * ROUNDS - turn}"
         pages = [("inbox", "inbox?view=decide", None), ("counts", "counts", None),
                  ("registered cases", "inbox?view=accepted", None),
+                 ("service and forwarding", "forwards", None),
                  ("a search", "inbox?q=" + quote(f"第{rng.randrange(filings)}商店"), None),
                  ("a filing", own, None), ("accepting it", f"{own}/acts", '{"act": "accept"}')]
         moments = sorted((turn + rng.random()) * ROUND_S for _ in pages)

@@ -102,10 +102,11 @@ static enum gz_err restore_caption(json_t *value, const struct member_path *path
 /* A released program may find a form's fields by their position, so it does not get the
  * fields that forms have gained and that it need not send. A key may end in a dot and a party's
  * number. */
-static void drop_later_fields(json_t *fields, const char *const *later, bool *is_changed)
+static void drop_later_fields(json_t *fields, const char *key_member, const char *const *later,
+                              bool *is_changed)
 {
     for (size_t i = json_array_size(fields); i-- > 0;) {
-        const struct bytes key = json_member_bytes(json_array_get(fields, i), "key");
+        const struct bytes key = json_member_bytes(json_array_get(fields, i), key_member);
         const struct bytes name = bytes_slice(key, 0, bytes_find(key, '.'));
         bool               is_later = false;
         for (size_t k = 0; later[k] != NULL; k++) is_later |= bytes_eq(name, bytes_str(later[k]));
@@ -119,14 +120,17 @@ static enum gz_err restore_members(json_t *j, const struct member_path *path, bo
     static const char *const of_judgments[] = {
         "damages", "runs_until", "runs_until_day", "bases", "seized_on", "max_principal", NULL};
     static const char *const of_additions[] = {"total", "split", "buyer", "notified_on", NULL};
+    static const char *const of_docket[] = {"reason", NULL};
     const char              *name;
     json_t                  *inner;
     size_t                   i;
     if (json_is_string(j)) return restore_caption(j, path, is_changed);
     if (json_is_array(j) && is_listed_member("/stages.acts.fields", path))
-        drop_later_fields(j, of_judgments, is_changed);
+        drop_later_fields(j, "key", of_judgments, is_changed);
     if (json_is_array(j) && is_listed_member("/additions.fields", path))
-        drop_later_fields(j, of_additions, is_changed);
+        drop_later_fields(j, "key", of_additions, is_changed);
+    if (json_is_array(j) && is_listed_member("/forms.fields", path))
+        drop_later_fields(j, "name", of_docket, is_changed);
     json_array_foreach(j, i, inner) TRY(restore_members(inner, path, is_changed));
     json_object_foreach(j, name, inner)
         TRY(restore_members(inner, &(struct member_path){name, path}, is_changed));
@@ -147,11 +151,16 @@ static bool is_json_answer(const struct http_reply *reply)
            memmem(reply->fields.p, reply->fields.n, download, strlen(download)) == NULL;
 }
 
-enum gz_err released_captions_reply(const struct http_request *r, struct http_reply *reply)
+bool released_captions_apply(const struct http_request *r)
 {
     const char *wanted = http_header(r, "X-Captions");
-    bool        is_changed = false;
-    if ((wanted != NULL && strcmp(wanted, "current") == 0) || !is_json_answer(reply)) return GZ_OK;
+    return wanted == NULL || strcmp(wanted, "current") != 0;
+}
+
+enum gz_err released_captions_reply(const struct http_request *r, struct http_reply *reply)
+{
+    bool is_changed = false;
+    if (!released_captions_apply(r) || !is_json_answer(reply)) return GZ_OK;
     /* The body is parsed again because some handlers write it from cached text. */
     DEFER(json_unref)
     json_t *answer = json_loadb((const char *)reply->body.p, reply->body.n, JSON_ALLOW_NUL, NULL);

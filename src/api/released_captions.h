@@ -13,3 +13,5 @@ enum gz_err released_captions_restore(json_t *answer, bool *is_changed);
 /* Does the same to the body of a JSON reply of the page API, unless the request has the header
  * `X-Captions: current`. A file for download stays as it is. */
 enum gz_err released_captions_reply(const struct http_request *r, struct http_reply *reply);
+/* Whether the request lacks that header, and so may come from a program written for the release. */
+bool        released_captions_apply(const struct http_request *r);

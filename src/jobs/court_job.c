@@ -7,6 +7,7 @@
 #include "app/court/desk/listed_suit.h"
 #include "app/court/make_receipt.h"
 #include "app/court/comparison/suit_comparison.h"
+#include "app/court/party/party_forward.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "jobs/job.h"
@@ -80,7 +81,9 @@ static int64_t run_keeper(void *ctx)
     if (kept != GZ_OK) return sleep_after(kept, IDLE_MS, "looking after filings");
     enum gz_err e = suit_comparison_next(j->teller.court, j->keeping, &j->compared_place);
     if (e == GZ_MISSING) e = prepare_lists(j);
-    return e == GZ_MISSING ? IDLE_MS : sleep_after(e, 0, "comparing suits");
+    if (e != GZ_MISSING) return sleep_after(e, 0, "comparing suits");
+    return sleep_after(party_certificates_send(j->teller.court, j->keeping), IDLE_MS,
+                       "sending defendants' certificates");
 }
 
 enum gz_err court_job_open(const struct teller *teller, struct court_job **out)

@@ -203,6 +203,10 @@ def judges_rulings(case):
     check("the ruling, the new deadline and the step that has begun are shown",
           (shown["papers"][-1]["ruling"], shown["answer_by"], shown["ways"][-1]["has_begun"])
           == ("refused", day(60), True), shown)
+    rows = case.staff["judge"].call("GET", "cases")[1]["others"]["rows"]
+    check("the judge's list waits for the new deadline, which is one defendant's alone",
+          [row["on"] for row in rows] == [day(60)]
+          and case.defendant(case.borrower)["answer_by"] < day(40), rows)
 
 
 def calculate(claim):
@@ -291,7 +295,11 @@ def judgment(case):
         struck = case.call("judge", "docket", {"code": "struck", "text": "登记有误",
                                                "entry": docket.index(entry) + 1})
         assert struck[0] == 200, struck
-    decide("colleague", reason="代为登记")
+    released = case.staff["colleague"]
+    del released.headers["X-Captions"]
+    forms = released.call("GET", f"cases/ccb.sd/{case.reference}")[1]["forms"]
+    check("a program written for the release is asked for no reason",
+          "reason" not in str(forms) and decide("colleague")[0] == 200, forms)
     case.find(RATE, "colleague")
     check("after a judgment that came without them, the assigned judge enters them once",
           [case.find("", who, act="enter")[0] for who in ("colleague", "judge", "judge")]

@@ -3,9 +3,11 @@
 import http.client
 import json
 import re
+import shutil
 import subprocess
 from datetime import datetime, timedelta, timezone
 
+from support.backups import MASTERS, answer_of, make_key, restore
 from support.consortium import Checks, free_ports, run
 from support.court_client import (
     COURT,
@@ -65,7 +67,8 @@ class Case:
         (chain.place / "rules").mkdir()
         (chain.place / "rules/1.json").write_text(json.dumps({**rules, "sandbox": True}), "utf-8")
         with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
-            config.write(f"policies: rules\npages_port: {self.desk_port}\n")
+            config.write(f"policies: rules\npages_port: {self.desk_port}\n"
+                         f"backup_keys: ['{make_key(chain, 'safe')}']\n")
         chain.start_all()
         self.filer = chain.open_court()
         self.commands = Desk(chain)
@@ -258,6 +261,20 @@ def check_writing(case, keeper, guarantor):
           [len(both.get(f"papers?place={place}")[1]["papers"]) for place in (2, 3)] == [2, 0])
 
 
+def check_late_certificate(case):
+    """The guarantor's evidence was forwarded while the bank was down."""
+    entries = until(lambda: [e for e in status(case.filer, "S")["docket"]
+                             if e["code"] == "party_evidence" and e["party"] == 3],
+                    lambda found: len(found) > 1)
+    check("a certificate follows evidence that was forwarded without it, once",
+          [(e["paper"], [file["slot"] for file in e["files"]]) for e in entries]
+          == [(1, ["party_paper", "party_content"]), (1, ["party_certificate"])], entries)
+    paths = [case.chain.folder / name for name in ("late.gzcert", "late")]
+    for path, entry in zip(paths, (entries[-1], entries[0]), strict=True):
+        path.write_bytes(case.filer.get(f"/v1/files/{entry['files'][0]['sm3']}")[2])
+    check("and the plaintiff verifies the file with it", case.chain.verify(*paths)[0] == 0)
+
+
 def check_chain(case, keeper):
     check("his draft has survived the court's crash",
           keeper.get("draft")[1]["draft"] == {"answer": ANSWER})
@@ -305,12 +322,13 @@ def check_judge(case, keeper):
     request = keeper.get("papers")[1]["papers"][-2]
     check("he reads the decision",
           (request["ruling"], request["reason"]) == ("refused", "可自行取得"))
-    answer_by, proof_by = day(40), day(30)
+    answer_by, holiday = day(40), f"{int(day(0)[:4]) + 1}-10-01"
     case.act("judge", 2, "extend", what="answer", until=answer_by)
-    case.enter_step("judge", "proof_due", until=proof_by)
+    case.enter_step("judge", "proof_due", until=holiday)
     served = keeper.get("suit")[1]["served"]
-    check("and the new deadlines",
-          (served["answer_by"], served["proof_by"]) == (answer_by, proof_by))
+    check("and his new deadline", served["answer_by"] == answer_by)
+    check("the period for evidence outlasts a holiday, as the plaintiff's does",
+          holiday < served["proof_by"] < f"{holiday[:8]}12", served["proof_by"])
     for act in ("agree", "decline"):
         keeper.call("POST", "ways", {"act": act, "step": "hearing"})
     refused("a withdrawn consent waits", case.act("clerk", 2, "begin", step="hearing"), 409, "法官")
@@ -327,7 +345,7 @@ def check_paper_answer(case):
     case.act("clerk", 3, "answer", PDF, on=day(0))
     papers = case.page.visitor(case.number, GUARANTOR).get("papers")[1]["papers"]
     check("the clerk enters an answer on paper",
-          [(p["is_on_paper"], p["sm3"]) for p in papers] == [(True, sm3(PDF))], papers)
+          [(p["is_on_paper"], p["sm3"]) for p in papers[1:]] == [(True, sm3(PDF))], papers)
 
 
 def check_late_evidence(case, keeper):
@@ -337,6 +355,31 @@ def check_late_evidence(case, keeper):
     check("late evidence of the largest size is accepted and marked",
           paper["is_late"] and keeper.get("papers/9/file")[1] == large, paper)
     keeper.call("POST", "papers/9/take-back")
+
+
+def check_admissions(case, keeper, lawyer):
+    """The lawyer has general powers. Every answer here has the same words."""
+    rows = {row["row"]: {"agrees": True} for question in
+            keeper.get("suit/questions")[1]["questions"] for row in question["rows"]}
+
+    def opinions_after(writer):
+        writer.submit("answer", answer={"rows": rows | ANSWER["rows"]})
+        issues = case.staff["judge"].call("GET", "cases/ccb.sd/S/contest")[1]["issues"]
+        return {issue["key"]: issue["opinions"][0] for issue in issues}
+
+    said = opinions_after(lawyer)
+    check("with general powers an agent objects, but admits nothing",
+          said["topic-5"]["stance"] == "objects"
+          and "特别授权" in said["topic-6"].get("silence", ""), said)
+    check("the defendant confirms the answer by submitting it himself",
+          opinions_after(keeper)["topic-6"]["stance"] == "agrees"
+          and keeper.get("papers")[1]["papers"][-1]["by"] == "恒润五金店")
+    ruling = case.chain.folder / "ruling.pdf"
+    ruling.write_bytes(RULING)
+    case.filer.post({"reference": "MORE", "kind": "amendment", "about": "S", "court": COURT,
+                     "amount": "999999.00", "documents": [document("amendment_request", PDF)]})
+    case.commands.act("judge", "grant", "MORE", "--ruling", ruling)
+    check("and again after an amendment", opinions_after(keeper)["topic-6"]["stance"] == "agrees")
 
 
 def check_agents(case, keeper):
@@ -356,6 +399,7 @@ def check_agents(case, keeper):
     check("then he writes under his own name",
           lawyer.submit("request", what="witness", text="店员")[1]["by"] == "顾明")
     refused("settling needs special powers", lawyer.submit("propose", text="分期"), 403, "特别授权")
+    check_admissions(case, keeper, lawyer)
     refused("he appoints nobody", lawyer.call("POST", "agents", {"act": "appoint", **terms}), 403)
     keeper.call("POST", "agents", {"act": "revoke", "agent": agent})
     refused("revoking ends his session", lawyer.get("suit"), 401)
@@ -412,7 +456,8 @@ def check_restore(case):
 
     def forward(filer):
         case.staff = {}
-        case.act("clerk", 3, "forward", paper=1)
+        case.act("clerk", 3, "forward", paper=2)
+        case.enter_step("judge", "decision", RULING, result="judgment", reason="代为登记")
         held.update(status(filer, "S"))
 
     case.filer, case.staff = set_back(case.chain, forward), {}
@@ -420,6 +465,32 @@ def check_restore(case):
     case.filer.post(case.line)
     told = case.commands.act("clerk", "show", "S")["told"]
     check("after a restore, a forwarding waits to be entered again", "defence" in str(told), told)
+    check("so does a judgment with its reason", "代为登记" in str(told), told)
+
+
+def check_backup(case):
+    """The court gets new master keys, and later comes back from a backup in another folder."""
+    def holdings():
+        keeper = case.keeper()
+        return [keeper.get(path) for path in ("draft", "papers/1/file", "papers/3/receipt")]
+
+    chain, new = case.chain, case.chain.folder / "restored"
+    config, before = chain.place / "platform.yaml", holdings()
+    code = case.act("clerk", 3, "hand_out")[1]["code"]
+    chain.stop("court")
+    done = run("make-master", "--replace", "--config", config, "--by", "管理员")
+    assert done.returncode == 0, done
+    chain.open_court()
+    made = answer_of("court", "backup", "--to", chain.folder / "shelf", "--config", config)
+    chain.stop("court")
+    done = restore(chain, made["file"], new)
+    assert done.returncode == 0, done
+    for name in MASTERS:
+        shutil.copy(chain.place / f"platform-{name}", new)
+    chain.start_program("court", "court", new / "platform.yaml")
+    check("papers, draft and code survive new master keys and a restore",
+          holdings() == before and before[1] == (200, PHOTO)
+          and case.try_entry(case_number=case.number, number=GUARANTOR, code=code)[0] == 200)
 
 
 def check_at_rest(case):
@@ -450,11 +521,14 @@ def main():
         guarantor = check_codes(case)
         check_bad_input(keeper)
         check_writing(case, keeper, guarantor)
+        case.act("clerk", 3, "hand_in", PDF + b"%note", name="收条", on=day(0))
+        case.act("clerk", 3, "forward", paper=1)
         chain.kill("court")
         chain.start_all()
         case.filer, case.staff = chain.open_court(), {}
         keeper = case.keeper()
         check_chain(case, keeper)
+        check_late_certificate(case)
         check_forwarding(case, keeper)
         check_late_evidence(case, keeper)
         check_judge(case, keeper)
@@ -462,6 +536,7 @@ def main():
         check_agents(case, keeper)
         check_restore(case)
         check_judgment(case, case.keeper())
+        check_backup(case)
         check_session_limits(case)
         check_at_rest(case)
     check.finish()

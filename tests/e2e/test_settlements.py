@@ -251,6 +251,12 @@ def check_service(w, loan):
     w.check("the phone opens the complaint and knows the court's page",
             "民事起诉状" in text_of(loan.phone.ask(f"{path}/complaint"))
             and loan.phone.ask(path)["court"]["party_page"] == PARTY_PAGE)
+    last = w.day(45)
+    staff[1].ask(f"{case}/defendants/{place}", {"act": "extend", "what": "answer", "until": last})
+    page = until(lambda: loan.phone.ask(path), lambda shown: shown["answer_by"] == last)
+    days = {one["code"]: one["last"] for one in page["standing"]["last_days"]}
+    w.check("the phone shows the deadline that the judge has extended",
+            page["answer_by"] == days["answer"] == last, days)
     return staff
 
 

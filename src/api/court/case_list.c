@@ -2,9 +2,8 @@
 
 #include <stdlib.h>
 
-#include "app/court/desk/findings.h"
 #include "app/court/desk/listed_suit.h"
-#include "app/court/party/party_work.h"
+#include "app/court/desk/listed_work.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -50,39 +49,34 @@ static enum gz_err add_case(const struct gathering *g, json_t *head, const json_
     return shown > 0 || waiting == NULL ? GZ_OK : add_listed(g, "others", head, waiting);
 }
 
+static bool is_of_other_judge(const struct gathering *g, const json_t *head)
+{
+    const char *judge = json_member_str(head, "judge");
+    return g->is_judge && judge[0] != 0 && strcmp(judge, g->lister.desk.who.person) != 0;
+}
+
 static enum gz_err gather_case(void *ctx, const struct desk_row *r)
 {
     struct gathering         *g = ctx;
     DEFER(json_unref) json_t *kept = NULL;
     if (r->is_request || !listed_suit_is_case(r)) return GZ_OK;
     TRY(listed_suit_case(&g->lister, r, &kept));
-    json_t     *head = json_object_get(kept, "head");
-    const char *judge = json_member_str(head, "judge");
-    if (g->is_judge && judge[0] != 0 && strcmp(judge, g->lister.desk.who.person) != 0) return GZ_OK;
+    json_t *head = json_object_get(kept, "head");
+    if (is_of_other_judge(g, head)) return GZ_OK;
     return add_case(g, head, json_object_get(kept, "rows"));
 }
 
-static json_t *word_party_work(const struct party_work *w)
+static enum gz_err gather_party_work(const struct gathering *g)
 {
-    const char *name = w->defendant->name;
-    if (w->kind == WORK_DECIDE)
-        return json_sprintf("%s%s，待决定", name, party_request_label(w->paper->content.what));
-    if (w->kind == WORK_WAY)
-        return json_sprintf("%s申请%s改为线下，待决定", name, online_step_label(w->step));
-    return json_sprintf("%s%s", name,
-                        w->kind == WORK_MEDIATE ? "申请调解" : "提出管辖权异议，待裁定");
-}
-
-/* A forwarded challenge is in the docket, from which case_next_rows lists it. */
-static enum gz_err gather_party_work(void *ctx, const struct party_work *w)
-{
-    const struct gathering   *g = ctx;
-    DEFER(json_unref) json_t *head = NULL, *next = NULL;
-    if (desk_is_other_judge(&g->lister.desk, &w->of->open.course.docket)) return GZ_OK;
-    if (w->kind == WORK_CHALLENGE && w->paper->step.is_sent) return GZ_OK;
-    TRY(open_case_head(&w->of->open, &head));
-    next = json_pack("{s:o, s:i}", "next", word_party_work(w), "party", w->defendant->place);
-    return add_listed(g, "decide", head, next);
+    DEFER(json_unref) json_t *work = NULL;
+    json_t                   *row;
+    size_t                    i;
+    TRY(listed_work_read(&g->lister.desk, WORK_LIST_RULINGS, SIZE_MAX, &work));
+    json_array_foreach(json_object_get(work, "rows"), i, row)
+        if (!is_of_other_judge(g, row) &&
+            json_array_append(json_object_get(g->rows, "decide"), row) != 0)
+            return GZ_MEMORY;
+    return GZ_OK;
 }
 
 /* Those without a day come last. */
@@ -96,7 +90,7 @@ static int compare_rows(const void *a, const void *b)
     return order;
 }
 
-json_t *case_list_group(const json_t *rows)
+static json_t *case_list_group(const json_t *rows)
 {
     const size_t n = json_array_size(rows);
     json_t     **sorted = calloc(n + 1, sizeof *sorted);
@@ -123,11 +117,7 @@ enum gz_err case_list(const struct court_desk *d, json_t **out)
     g.rows = json_pack("{s:[], s:[], s:[]}", groups[0], groups[1], groups[2]);
     TRY(suit_lister_begin(&g.lister, court));
     TRY(desk_row_each(d->db, court, all, gather_case, &g));
-    if (g.is_judge)
-        TRY(party_work_of_court(d,
-                                STEP_BIT(WORK_DECIDE) | STEP_BIT(WORK_WAY) |
-                                    STEP_BIT(WORK_CHALLENGE) | STEP_BIT(WORK_MEDIATE),
-                                gather_party_work, &g));
+    if (g.is_judge) TRY(gather_party_work(&g));
     (void)date_encode(date_in_beijing(d->now), today);
     json_array_foreach(json_object_get(g.rows, "hearing"), i, row)
         hearings += json_member_is(row, "on", today);

@@ -8,5 +8,3 @@ enum { CASE_LIST_GROUP_MAX = 300 }; /* rows of a group that are shown: those of 
 /* {"decide", "hearing", "others": each {"total", "rows"}; "today": how many hearings}: Cases of
  * data/api/pages/court/. */
 enum gz_err case_list(const struct court_desk *d, json_t **out);
-/* A new {"total", "rows"} with the first CASE_LIST_GROUP_MAX rows in the order of their "on". */
-json_t     *case_list_group(const json_t *rows);

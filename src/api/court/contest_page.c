@@ -78,6 +78,8 @@ static json_t *silence_json(const struct contest *c, const struct issue *issue,
     if (!d->is_served) return json_string("起诉状尚未送达");
     if (issue->kind == ISSUE_ITEM) return json_string("未提交质证意见");
     if (contest_answer_is_outdated(c, d)) return json_string("诉讼请求变更后未再答辩");
+    if (answer != NULL && answer->is_by_general_agent)
+        return json_string("代理人未提出异议，但无特别授权，不计为被告承认");
     if (answer != NULL && answer->content.answer != NULL) return json_string("答辩中未明确表态");
     if (answer != NULL ||
         docket_last(&c->of.open.course.docket, DOCKET_BIT(DEFENCE), d->place) != NULL)

@@ -5,6 +5,7 @@
 #include "api/court/court_desk_route.h"
 #include "api/page_form.h"
 #include "api/paper_limit.h"
+#include "api/released_captions.h"
 #include "app/court/desk/desk_act.h"
 #include "api/court/case_list.h"
 #include "api/court/case_page.h"
@@ -149,7 +150,8 @@ static enum gz_err post_docket(void *ctx, struct page_call *call, json_t **answe
     struct desk_order o = {.act = "docket",
                            .reference = name_of(call),
                            .text = json_member_bytes(call->body, "text"),
-                           .said = call->body};
+                           .said = call->body,
+                           .can_give_reason = !released_captions_apply(call->request)};
     o.version = (uint64_t)json_integer_value(json_object_get(call->body, "version"));
     o.entry = json_integer_value(json_object_get(call->body, "entry"));
     (void)page_call_file(call, "paper", 1, &o.paper);

@@ -1,29 +1,14 @@
 #include "api/court/defendants_page.h"
 
 #include "api/court/case_list.h"
+#include "app/court/desk/listed_work.h"
 #include "app/court/party/party_agent.h"
-#include "app/court/party/party_work.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/working_day.h"
-#include "store/court/party_rows.h"
-
-enum { SERVICE_DAYS = 5 }; /* LAW 民事诉讼法#128 */
 
 static json_t *optional_day(struct date day)
 {
     return day.year == 0 ? NULL : open_case_day(day);
-}
-
-/* By the two counters a page can tell whether an act that it sent on closing has arrived. */
-static enum gz_err write_head(const struct party_case *c, json_t **out)
-{
-    int64_t changes = 0;
-    TRY(party_state_changes(c->desk.db, c->suit.id, &changes));
-    TRY(open_case_head(&c->open, out));
-    json_t *counters = json_pack("{s:I, s:I}", "version", (json_int_t)c->suit.version, "changes",
-                                 (json_int_t)changes);
-    return json_object_update_new(*out, counters) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* --- one case --------------------------------------------------------------------------------- */
@@ -89,7 +74,7 @@ enum gz_err defendants_page(const struct contest *c, json_t **out)
 {
     DEFER(json_unref) json_t *page = NULL, *parties = json_array();
     DEFER(json_unref) json_t *rows = json_array(), *items = json_array();
-    TRY(write_head(&c->of, &page));
+    TRY(party_case_head(&c->of, &page));
     for (size_t i = 0; i < c->of.defendants_n; i++)
         if (json_array_append_new(parties, defendant_json(&c->of, &c->of.defendants[i])) != 0)
             return GZ_MEMORY;
@@ -103,52 +88,12 @@ enum gz_err defendants_page(const struct contest *c, json_t **out)
 
 /* --- the clerk's list ------------------------------------------------------------------------- */
 
-/* The period runs from the registration, or from the day on which the defendant was joined. */
-static json_t *service_deadline_json(const struct party_work *w)
-{
-    const struct docket       *docket = &w->of->open.course.docket;
-    const struct docket_entry *start = docket_last(docket, DOCKET_BIT(JOINED), w->defendant->place);
-    DOCKET_EACH(e, docket)
-        if (start == NULL && e->code == DOCKET_ACCEPTED) start = e;
-    if (start == NULL) return NULL;
-    return open_case_day(working_day_after(case_entry_day(start), SERVICE_DAYS).date);
-}
-
-static json_t *work_json(const struct party_work *w)
-{
-    if (w->kind == WORK_SERVE)
-        return json_pack("{s:s, s:s, s:o*}", "act", "serve", "title",
-                         w->defendant->step.ways[ONLINE_SERVICE] == ONLINE_ON
-                             ? "起诉状副本（被告同意电子送达）"
-                             : "起诉状副本",
-                         "on", service_deadline_json(w));
-    if (w->kind == WORK_ALLOW_AGENT)
-        return json_pack("{s:s, s:s+}", "act", "allow", "title", "委托诉讼代理人：",
-                         w->agent->name);
-    return json_pack("{s:s, s:o, s:o, s:I}", "act", "forward", "title",
-                     submitted_paper_title(w->paper), "on",
-                     open_case_day(submitted_paper_forward_by(w->paper)), "paper",
-                     (json_int_t)w->paper->step.number);
-}
-
-static enum gz_err add_work(void *rows, const struct party_work *w)
-{
-    DEFER(json_unref) json_t *row = NULL;
-    TRY(write_head(w->of, &row));
-    int failed = json_object_update_new(row, work_json(w));
-    failed |= json_object_update_new(
-        row, json_pack("{s:i, s:s}", "place", w->defendant->place, "name", w->defendant->name));
-    return failed == 0 && json_array_append(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
 /* The groups are cut separately, so that many unserved complaints hide no paper. */
 enum gz_err defendants_forward_list(const struct court_desk *d, json_t **out)
 {
-    DEFER(json_unref) json_t *papers = json_array(), *services = json_array();
-    TRY(party_work_of_court(d, STEP_BIT(WORK_FORWARD) | STEP_BIT(WORK_ALLOW_AGENT), add_work,
-                            papers));
-    TRY(party_work_of_court(d, STEP_BIT(WORK_SERVE), add_work, services));
-    *out = json_pack("{s:o, s:o}", "papers", case_list_group(papers), "services",
-                     case_list_group(services));
+    DEFER(json_unref) json_t *papers = NULL, *services = NULL;
+    TRY(listed_work_read(d, WORK_LIST_PAPERS, CASE_LIST_GROUP_MAX, &papers));
+    TRY(listed_work_read(d, WORK_LIST_SERVICES, CASE_LIST_GROUP_MAX, &services));
+    *out = json_pack("{s:O, s:O}", "papers", papers, "services", services);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -34,7 +34,8 @@ struct desk_order {
      * asked whether it should have been accepted. */
     const json_t *changes;
     bool          is_for_judge;
-    const json_t *said; /* of docket: see docket_by_hand.h */
+    const json_t *said;   /* of docket: see docket_by_hand.h */
+    bool can_give_reason; /* of docket: the caller's form has the field for an unusual decision */
 };
 
 /* Appends the text to why and returns e. */

@@ -10,6 +10,7 @@ enum kept_sort {
     KEPT_NAMES, /* what a search looks through */
     KEPT_ENTRY, /* its row of a list */
     KEPT_CASE,  /* what comes next in it */
+    KEPT_WORK,  /* what its defendants leave to do */
     KEPT_SORTS
 };
 struct kept_key {

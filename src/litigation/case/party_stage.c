@@ -1,5 +1,6 @@
 #include "litigation/case/party_stage.h"
 
+#include "litigation/case/answer_extension.h"
 #include "litigation/deadline/deadline_code.h"
 
 const char *party_stage_name(enum party_stage s)
@@ -44,6 +45,21 @@ static void add_service_day(struct service_days *s, struct date day)
     s->n++;
 }
 
+/* A place that no service names counts from served_on. */
+static struct working_day earliest_answer_day(const struct docket *d, uint64_t places,
+                                              const struct service_days *of_place,
+                                              struct date                served_on)
+{
+    struct working_day first = {0};
+    for (int place = 1; place <= PARTY_PLACE_MAX; place++) {
+        if ((places >> place & 1) == 0) continue;
+        const struct working_day last =
+            answer_last_day(d, place, of_place[place].n > 0 ? of_place[place].last : served_on);
+        if (first.date.year == 0 || is_day_before(last.date, first.date)) first = last;
+    }
+    return first.date.year != 0 ? first : deadline_day_after(LAST_DAY_ANSWER, served_on);
+}
+
 static enum gz_err read_service(const struct docket *d, struct party_places places,
                                 struct date today, struct party_standing *out)
 {
@@ -64,9 +80,11 @@ static enum gz_err read_service(const struct docket *d, struct party_places plac
     if (own.n == 0 && (nameless.n == 0 || all < places.defendants)) return GZ_MISSING;
     const struct date latest = own.n > 0 ? own.first : nameless.last;
     out->served_on = own.n > 0 ? own.first : nameless.first;
-    out->answer_by = deadline_day_after(LAST_DAY_ANSWER, out->served_on);
+    out->answer_by = earliest_answer_day(d, own.n > 0 ? places.his & named : places.his, of_place,
+                                         out->served_on);
     out->has_one_day = !is_day_before(out->served_on, latest);
-    out->may_answer = !is_day_before(deadline_day_after(LAST_DAY_ANSWER, latest).date, today);
+    out->may_answer = !is_day_before(deadline_day_after(LAST_DAY_ANSWER, latest).date, today) ||
+                      !is_day_before(out->answer_by.date, today);
     return GZ_OK;
 }
 

@@ -20,16 +20,15 @@ static struct date column_day(const struct statement *q, int at)
 
 enum gz_err party_state_get(struct db *db, struct party_key key, struct defendant *out)
 {
-    static const char sql[] = "SELECT answer_by, proof_by, ways, begun FROM party_state" OF_PARTY;
+    static const char sql[] = "SELECT proof_by, ways, begun FROM party_state" OF_PARTY;
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_party(&q, key);
     TRY(statement_row(&q));
-    out->answer_by = column_day(&q, 0);
-    out->proof_by = column_day(&q, 1);
+    out->proof_by = column_day(&q, 0);
     for (unsigned i = 0; i < ONLINE_STEPS; i++) {
-        out->ways[i] = (enum online_way)(column_u64(&q, 2) >> (i * WAY_BITS) & WAY_MASK);
-        out->has_begun[i] = (column_u64(&q, 3) >> i & 1U) != 0;
+        out->ways[i] = (enum online_way)(column_u64(&q, 1) >> (i * WAY_BITS) & WAY_MASK);
+        out->has_begun[i] = (column_u64(&q, 2) >> i & 1U) != 0;
     }
     return GZ_OK;
 }
@@ -37,8 +36,8 @@ enum gz_err party_state_get(struct db *db, struct party_key key, struct defendan
 enum gz_err party_state_set(struct db *db, struct party_key key, const struct defendant *d)
 {
     static const char sql[] =
-        "INSERT INTO party_state (filed_id, place, answer_by, proof_by, ways, begun, changes)"
-        " VALUES (?, ?, 0, 0, ?, ?, 1) ON CONFLICT (filed_id, place) DO UPDATE SET"
+        "INSERT INTO party_state (filed_id, place, proof_by, ways, begun, changes)"
+        " VALUES (?, ?, 0, ?, ?, 1) ON CONFLICT (filed_id, place) DO UPDATE SET"
         " ways = excluded.ways, begun = excluded.begun, changes = party_state.changes + 1";
     DEFER(statement_end) struct statement q = {0};
     uint64_t                              ways = 0, begun = 0;
@@ -53,13 +52,11 @@ enum gz_err party_state_set(struct db *db, struct party_key key, const struct de
     return statement_run(&q, NULL);
 }
 
-enum gz_err party_state_extend(struct db *db, struct party_key key, bool is_of_proof,
-                               struct date until)
+enum gz_err party_state_extend_proof(struct db *db, struct party_key key, struct date until)
 {
-    static const char answer[] = "UPDATE party_state SET answer_by = ?" OF_PARTY;
-    static const char proof[] = "UPDATE party_state SET proof_by = ?" OF_PARTY;
+    static const char                     sql[] = "UPDATE party_state SET proof_by = ?" OF_PARTY;
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, is_of_proof ? proof : answer, &q));
+    TRY(statement_write(db, sql, &q));
     bind_i64(&q, date_to_days(until));
     bind_party(&q, key);
     return statement_run(&q, NULL);
@@ -81,15 +78,18 @@ enum gz_err party_state_changes(struct db *db, int64_t filed_id, int64_t *out)
 enum gz_err party_suit_list(struct db *db, struct bytes court, party_suit_visitor visit, void *ctx)
 {
     static const char sql[] =
-        "SELECT f.id, (SELECT count(*) FROM party_state p WHERE p.filed_id = f.id)"
-        " FROM filed f WHERE f.court = ? AND f.state = ? AND f.about_id IS NULL ORDER BY f.id";
+        "SELECT f.id, f.place,"
+        " (SELECT coalesce(sum(p.changes), 0) FROM party_state p WHERE p.filed_id = f.id)"
+        " FROM filed f INDEXED BY filed_listed"
+        " WHERE f.court = ? AND f.state = ? AND f.about_id IS NULL";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_text(&q, court);
     bind_i64(&q, COURT_ACCEPTED);
     for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
         TRY(e);
-        TRY(visit(ctx, column_i64(&q, 0), column_i64(&q, 1) > 0));
+        TRY(visit(ctx, &(struct party_suit_row){column_i64(&q, 0), column_u64(&q, 1),
+                                                column_i64(&q, 2)}));
     }
     return GZ_OK;
 }
@@ -148,6 +148,40 @@ enum gz_err party_paper_list(struct db *db, struct party_key key, party_paper_vi
         TRY(visit(ctx, &row));
     }
     return GZ_OK;
+}
+
+enum gz_err certificate_due_add(struct db *db, const struct certificate_due *due)
+{
+    static const char sql[] =
+        "INSERT INTO party_certificate_due (record, filed_id, place, number) VALUES (?, ?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_text(&q, bytes_str(due->record));
+    bind_party(&q, due->party);
+    bind_i64(&q, due->paper);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err certificate_due_next(struct db *db, struct certificate_due *due)
+{
+    static const char sql[] = "SELECT record, filed_id, place, number FROM party_certificate_due"
+                              " WHERE record > ? ORDER BY record LIMIT 1";
+    const struct certificate_due          after = *due;
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, bytes_str(after.record));
+    TRY(statement_row(&q));
+    due->party = (struct party_key){column_i64(&q, 1), (int)column_i64(&q, 2)};
+    due->paper = column_i64(&q, 3);
+    return column_text(&q, 0, due->record, sizeof due->record);
+}
+
+enum gz_err certificate_due_end(struct db *db, const struct certificate_due *due)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM party_certificate_due WHERE record = ?", &q));
+    bind_text(&q, bytes_str(due->record));
+    return statement_run(&q, NULL);
 }
 
 enum gz_err party_draft_get(struct db *db, struct party_key key, struct buf *sealed)

@@ -3,6 +3,7 @@
 #pragma once
 #include "base/buf.h"
 #include "compliance/party_step.h"
+#include "core/entry.h"
 #include "store/db/db.h"
 
 struct party_key {
@@ -10,18 +11,22 @@ struct party_key {
     int     place;
 };
 
-/* Sets the days that a judge has set, the ways and the begun steps. GZ_MISSING: he has had no
+/* Sets his extended day for evidence, the ways and the begun steps. GZ_MISSING: he has had no
  * event, and so has no papers or agents. */
 enum gz_err party_state_get(struct db *db, struct party_key key, struct defendant *out);
 /* Stores the ways and begun steps, and counts a change. */
 enum gz_err party_state_set(struct db *db, struct party_key key, const struct defendant *d);
-/* After party_state_set: stores a last day that a judge has set. */
-enum gz_err party_state_extend(struct db *db, struct party_key key, bool is_of_proof,
-                               struct date until);
+/* After party_state_set: stores a last day for evidence that a judge has set. */
+enum gz_err party_state_extend_proof(struct db *db, struct party_key key, struct date until);
 /* A number that grows with every event of the suit's defendants and agents. 0: there was none. */
 enum gz_err party_state_changes(struct db *db, int64_t filed_id, int64_t *out);
-typedef enum gz_err (*party_suit_visitor)(void *ctx, int64_t filed_id, bool has_events);
-/* A court's accepted suits, oldest first. */
+struct party_suit_row {
+    int64_t  id;
+    uint64_t place;   /* as in desk_row.h */
+    int64_t  changes; /* as party_state_changes */
+};
+typedef enum gz_err (*party_suit_visitor)(void *ctx, const struct party_suit_row *row);
+/* A court's accepted suits, in no order. It reads no line or status. */
 enum gz_err party_suit_list(struct db *db, struct bytes court, party_suit_visitor visit, void *ctx);
 
 struct party_paper_row {
@@ -35,6 +40,17 @@ typedef enum gz_err (*party_paper_visitor)(void *ctx, const struct party_paper_r
 /* By number, including the removed ones. */
 enum gz_err party_paper_list(struct db *db, struct party_key key, party_paper_visitor visit,
                              void *ctx);
+
+/* Forwarded evidence whose certificate the plaintiff still lacks. */
+struct certificate_due {
+    char             record[ENTRY_ID_SIZE + 1];
+    struct party_key party;
+    int64_t          paper;
+};
+enum gz_err certificate_due_add(struct db *db, const struct certificate_due *due);
+/* Replaces *due by the next in the order of `record`; begin with {0}. GZ_MISSING: none is left. */
+enum gz_err certificate_due_next(struct db *db, struct certificate_due *due);
+enum gz_err certificate_due_end(struct db *db, const struct certificate_due *due);
 
 /* GZ_MISSING: he has none. */
 enum gz_err party_draft_get(struct db *db, struct party_key key, struct buf *sealed);

@@ -3,12 +3,11 @@
 /* Defendants at the court. `place` is a defendant's position among the suit's participants, days
  * count from 1970 with 0 for none, and `sealed` is encrypted JSON. Service is in the docket. */
 const char schema_parties[] =
-    /* The days are those that a judge has set. ways: two bits for each enum online_step; begun: one
+    /* proof_by: as a judge has extended it. ways: two bits for each enum online_step; begun: one
      * bit. changes counts the events. */
     "CREATE TABLE party_state ("
     " filed_id INTEGER NOT NULL REFERENCES filed (id),"
     " place INTEGER NOT NULL CHECK (place > 0),"
-    " answer_by INTEGER NOT NULL,"
     " proof_by INTEGER NOT NULL,"
     " ways INTEGER NOT NULL,"
     " begun INTEGER NOT NULL,"
@@ -33,6 +32,13 @@ const char schema_parties[] =
     " PRIMARY KEY (filed_id, place, number)"
     ") STRICT, WITHOUT ROWID;"
     "CREATE INDEX party_paper_upload ON party_paper (upload_id);"
+    /* Evidence that was forwarded before its record was on the chain. */
+    "CREATE TABLE party_certificate_due ("
+    " record TEXT NOT NULL PRIMARY KEY,"
+    " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+    " place INTEGER NOT NULL,"
+    " number INTEGER NOT NULL"
+    ") STRICT, WITHOUT ROWID;"
     "CREATE TABLE party_draft ("
     " filed_id INTEGER NOT NULL REFERENCES filed (id),"
     " place INTEGER NOT NULL CHECK (place > 0),"

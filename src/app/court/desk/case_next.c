@@ -6,7 +6,7 @@
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/deadline/deadline_code.h"
+#include "litigation/case/answer_extension.h"
 
 struct next_rows {
     const struct open_case *c;
@@ -123,7 +123,7 @@ static void add_answer_time(const struct next_rows *r)
             return;
         }
         const int64_t own =
-            date_to_days(deadline_day_after(LAST_DAY_ANSWER, case_entry_day(served)).date);
+            date_to_days(answer_last_day(&c->course.docket, place, case_entry_day(served)).date);
         if (own > last) last = own;
     }
     if (is_over(c, date_of_days(last)))

@@ -178,13 +178,19 @@ static enum defence_stance stance_on_topic(const struct defence *answer, const s
     return stance;
 }
 
+/* LAW 民事诉讼法#62: an agent needs special powers to admit a claim. */
+static bool has_binding_answer(const struct contest *c, const struct case_defendant *d)
+{
+    const struct submitted_paper *answer = case_defendant_answer(d);
+    return answer != NULL && !answer->is_by_general_agent && !contest_answer_is_outdated(c, d);
+}
+
 enum defence_stance contest_stance(const struct contest *c, const struct issue *issue,
                                    const struct case_defendant *d)
 {
     if (issue->kind == ISSUE_TOPIC) {
         const enum defence_stance stance = stance_on_topic(contest_answer(c, d), issue);
-        return stance == DEFENCE_AGREES && contest_answer_is_outdated(c, d) ? DEFENCE_SILENT
-                                                                            : stance;
+        return stance == DEFENCE_AGREES && !has_binding_answer(c, d) ? DEFENCE_SILENT : stance;
     }
     for (size_t i = 0; issue->kind == ISSUE_ITEM && i < d->papers_n; i++)
         if (d->papers[i].step.kind == PARTY_PAPER_DISPUTE &&

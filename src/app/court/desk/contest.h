@@ -53,7 +53,8 @@ bool contest_has_defendant(const struct contest *c, const struct case_defendant 
 const struct defence *contest_answer(const struct contest *c, const struct case_defendant *d);
 /* Whether the complaint was amended after he answered it. */
 bool contest_answer_is_outdated(const struct contest *c, const struct case_defendant *d);
-/* A defendant agrees with a topic only if he agrees with each of its rows as they stand now. */
+/* A defendant agrees with a topic only if he agrees with each of its rows as they stand now,
+ * himself or through an agent with special powers. */
 enum defence_stance contest_stance(const struct contest *c, const struct issue *issue,
                                    const struct case_defendant *d);
 /* An issue is disputed if one defendant objects, and agreed only if all agree. A defendant who was

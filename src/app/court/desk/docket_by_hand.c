@@ -183,7 +183,8 @@ static enum gz_err check_single_end(const struct entering *e)
 }
 
 /* A judge may stand in for a colleague, and a hearing may have been brought forward. More often
- * the wrong case is open, so the judge must say which it is. */
+ * the wrong case is open, so the judge must say which it is. Programs written for the release
+ * do not know the field, and are not asked. */
 static enum gz_err check_unusual_decision(const struct entering *e)
 {
     const struct date hearing = case_course_hearing_day(&e->course);
@@ -194,8 +195,8 @@ static enum gz_err check_unusual_decision(const struct entering *e)
              date_to_days(hearing) > date_to_days(date_in_beijing(e->desk->now)))
         TRY(buf_addf(e->why, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
     else return GZ_OK;
-    return refuse_entering(
-        e, GZ_CONFLICT, "：请核对案件；确需登记的，请填写“代为或提前裁判的理由” (--set reason=…)");
+    return refuse_entering(e, GZ_CONFLICT,
+                           "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
 }
 
 /* Each move has an entry with the new state as its code. */
@@ -257,7 +258,7 @@ static enum gz_err enter_step(struct entering *e)
                                            : docket_double_of(&e->course.docket, &e->entry);
     if (known != NULL) return enter_double(e, docket_stored(e->status, known));
     TRY(check_single_end(e));
-    TRY(check_unusual_decision(e));
+    if (e->order->can_give_reason) TRY(check_unusual_decision(e));
     return apply_step(e);
 }
 

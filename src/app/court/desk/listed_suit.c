@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/court/desk/case_next.h"
+#include "app/court/desk/listed_work.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing_status.h"
 #include "app/court/kept_texts.h"
@@ -299,6 +300,7 @@ static enum gz_err prepare_suit(struct suit_lister *l, int64_t id)
     if (strcmp(f.court, l->court) != 0) TRY(suit_lister_begin(l, bytes_str(f.court)));
     TRY(read_names(l, &r, &s));
     TRY(read_entry(l, &r, &s));
+    TRY(listed_work_prepare(&l->desk, &r));
     return listed_suit_is_case(&r) ? read_case(l, &r, &s) : GZ_OK;
 }
 

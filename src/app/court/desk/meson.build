@@ -8,5 +8,6 @@ app_sources += files(
   'docket_form.c',
   'findings.c',
   'listed_suit.c',
+  'listed_work.c',
   'shown_requests.c',
 )

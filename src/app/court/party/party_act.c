@@ -41,13 +41,27 @@ static bool brings_own_file(const struct party_action *a)
     return a->typed.paper.is_on_paper || a->typed.event.kind == PARTY_HAND_IN;
 }
 
+static bool is_by_general_agent(const struct party_action *a)
+{
+    return a->agent != NULL && a->agent->powers != AGENT_SPECIAL;
+}
+
+/* The same words are a new answer when they come with other powers, or after a change of the suit
+ * such as an amendment. A suit's place is the millisecond of its last change. */
+static bool renews_answer(const struct party_action *a, const struct submitted_paper *last)
+{
+    return last->step.kind == PARTY_PAPER_ANSWER && !last->is_on_paper &&
+           (last->is_by_general_agent != is_by_general_agent(a) ||
+            time_to_ms(last->received_at) < (int64_t)a->of.suit.place);
+}
+
 /* A phone that has lost the response sends the same paper again. */
 static bool repeats_last_paper(const struct party_action *a)
 {
     const struct submitted_paper *last =
         case_defendant_paper(a->defendant, a->defendant->step.last_number);
     return last != NULL && !last->step.is_sent && last->is_on_paper == a->typed.paper.is_on_paper &&
-           json_equal(last->content.json, a->typed.content) &&
+           json_equal(last->content.json, a->typed.content) && !renews_answer(a, last) &&
            (!last->is_on_paper ||
             date_to_days(last->step.came_on) == date_to_days(a->typed.event.day)) &&
            (!brings_own_file(a) || hash_eq(last->step.sm3, a->typed.event.sm3));
@@ -183,10 +197,10 @@ static enum gz_err add_new_paper(const struct party_action *a)
     TRY(upload_keep(d->db, p.file.id, a->of.suit.id));
     TRY(record_new_paper(a, &p, &receipt));
     DEFER(json_unref)
-    json_t *stored =
-        json_pack("{s:O, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
-                  p.is_on_paper, "by", p.by, "receipt", (const char *)receipt.p, receipt.n,
-                  "receipt_id", p.receipt_id, "exhibit_id", p.exhibit_id);
+    json_t *stored = json_pack(
+        "{s:O, s:b, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
+        p.is_on_paper, "is_by_general_agent", is_by_general_agent(a), "by", p.by, "receipt",
+        (const char *)receipt.p, receipt.n, "receipt_id", p.receipt_id, "exhibit_id", p.exhibit_id);
     p.stored = stored;
     return store_paper(a, &p, 0);
 }
@@ -209,6 +223,14 @@ static enum gz_err update_paper(struct party_action *a, struct submitted_paper *
     return store_paper(a, p, 0);
 }
 
+static enum gz_err store_extension(struct party_action *a)
+{
+    const struct party_event *e = &a->typed.event;
+    const struct party_key    key = {a->of.suit.id, a->order->place};
+    return e->is_of_proof ? party_state_extend_proof(a->desk->db, key, e->day)
+                          : party_enter_extension(&a->of, key.place, e->day);
+}
+
 static enum gz_err commit_event(struct party_action *a)
 {
     const struct party_event *e = &a->typed.event;
@@ -221,9 +243,7 @@ static enum gz_err commit_event(struct party_action *a)
     (void)snprintf(act, sizeof act, "%s%s%s", party_rows[e->kind].name, has_step ? " " : "",
                    has_step ? online_step_name(e->step) : "");
     TRY(party_case_note(&a->of, a->defendant, act));
-    if (e->kind == PARTY_EXTEND)
-        TRY(party_state_extend(db, (struct party_key){a->of.suit.id, a->order->place},
-                               e->is_of_proof, e->day));
+    if (e->kind == PARTY_EXTEND) TRY(store_extension(a));
     for (size_t i = 0; i < a->defendant->papers_n; i++)
         TRY(update_paper(a, &a->defendant->papers[i]));
     if (a->typed.content != NULL) TRY(add_new_paper(a));
@@ -239,7 +259,8 @@ enum gz_err party_act(const struct court_desk *d, const struct party_order *o, i
     TRY(commit_event(&a));
     if (paper != NULL) *paper = a.number;
     if (a.typed.content != NULL) d->court->recorded(d->court->ctx);
-    if (a.typed.event.kind == PARTY_FORWARD) d->court->changed(d->court->ctx);
+    if (a.typed.event.kind == PARTY_FORWARD || a.typed.event.kind == PARTY_EXTEND)
+        d->court->changed(d->court->ctx);
     return GZ_OK;
 }
 

@@ -7,6 +7,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_text.h"
+#include "litigation/input_value.h"
 #include "store/court/party_rows.h"
 #include "store/evidence/audit.h"
 
@@ -63,6 +64,7 @@ static enum gz_err load_paper(void *ctx, const struct party_paper_row *row)
     p.step.sm3 = p.file.sm3;
     p.content = paper_content_decode(json_object_get(p.stored, "content"));
     p.is_on_paper = json_is_true(json_object_get(p.stored, "is_on_paper"));
+    p.is_by_general_agent = json_is_true(json_object_get(p.stored, "is_by_general_agent"));
     p.by = json_member_str(p.stored, "by");
     p.receipt = json_member_str(p.stored, "receipt");
     p.reason = json_member_str(p.stored, "reason");
@@ -97,7 +99,8 @@ static struct date later_day(struct date a, struct date b)
     return a.year == 0 || (b.year != 0 && date_to_days(b) > date_to_days(a)) ? b : a;
 }
 
-/* A day that the judge has set for this defendant counts if it is later than the docket's. */
+/* A last day for evidence that the judge has set for this defendant counts if it is later than the
+ * docket's, which moves past holidays as it does for the plaintiff. */
 static void apply_docket(const struct party_case *c, struct case_defendant *d)
 {
     const struct case_course *course = &c->open.course;
@@ -107,9 +110,10 @@ static void apply_docket(const struct party_case *c, struct case_defendant *d)
     DOCKET_EACH(e, &course->docket)
         if (e->code == DOCKET_PROOF_DUE && (e->party == 0 || e->party == d->place))
             proof_by = e->until;
+    if (proof_by.year != 0 && input_date_fits(proof_by)) proof_by = working_day_from(proof_by).date;
     d->step.proof_by = later_day(d->step.proof_by, proof_by);
     if (d->is_served) {
-        d->step.answer_by = later_day(d->step.answer_by, d->standing.answer_by.date);
+        d->step.answer_by = d->standing.answer_by.date;
         d->step.state = case_defendant_answer(d) != NULL ? DEFENDANT_ANSWERED : DEFENDANT_SERVED;
     }
     if (course->state > COURT_ACCEPTED || course->decision != NULL ||
@@ -224,4 +228,14 @@ enum gz_err party_case_note(const struct party_case *c, const struct case_defend
                                      .action = bytes_str(is_party ? "party_act" : "court_act"),
                                      .who = bytes_str(who->name),
                                      .detail = bytes_str(detail)});
+}
+
+enum gz_err party_case_head(const struct party_case *c, json_t **out)
+{
+    int64_t changes = 0;
+    TRY(party_state_changes(c->desk.db, c->suit.id, &changes));
+    TRY(open_case_head(&c->open, out));
+    json_t *counters = json_pack("{s:I, s:I}", "version", (json_int_t)c->suit.version, "changes",
+                                 (json_int_t)changes);
+    return json_object_update_new(*out, counters) == 0 ? GZ_OK : GZ_MEMORY;
 }

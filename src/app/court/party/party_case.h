@@ -57,6 +57,9 @@ const struct submitted_paper *case_defendant_answer(const struct case_defendant 
 /* An item of the plaintiff's evidence, as it was filed. */
 const json_t                 *party_case_evidence(const struct party_case *c, int64_t number);
 
+/* open_case_head with "version" and "changes", by which a page can tell whether an act that it sent
+ * on closing has arrived. */
+enum gz_err       party_case_head(const struct party_case *c, json_t **out);
 /* The suit for the questions and papers of the defendant in this place. */
 struct filed_suit party_case_filed(const struct party_case *c, int place);
 /* In a transaction: stores his ways, counts a change, and adds the act to the audit trail. */

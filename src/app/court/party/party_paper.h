@@ -36,6 +36,7 @@ struct submitted_paper {
     struct upload        file;
     struct time          received_at, sent_at; /* sent_at only with step.is_sent */
     bool                 is_on_paper;          /* the clerk has entered it */
+    bool                 is_by_general_agent;  /* he has no power to admit */
     const char          *by;                   /* the name of the defendant, agent or clerk */
     const char          *receipt;              /* the court's signed note */
     const char          *reason;               /* the judge's, for a decided request */

@@ -1,19 +1,15 @@
 #include "app/court/party/party_work.h"
 
-#include "store/court/party_rows.h"
-
 struct work_search {
-    const struct court_desk *desk;
-    unsigned                 kinds;
-    party_work_visitor       visit;
-    void                    *ctx;
+    party_work_visitor visit;
+    void              *ctx;
 };
 
 static enum gz_err report_work(const struct work_search *s, struct party_work w,
                                enum party_work_kind kind)
 {
     w.kind = kind;
-    return (s->kinds & STEP_BIT(kind)) != 0 ? s->visit(s->ctx, &w) : GZ_OK;
+    return s->visit(s->ctx, &w);
 }
 
 /* Whether the docket has such a step for him since the paper came. */
@@ -60,27 +56,10 @@ static enum gz_err report_defendant(const struct work_search *s, const struct pa
     return GZ_OK;
 }
 
-enum gz_err party_work_of_case(const struct party_case *c, unsigned kinds, party_work_visitor visit,
-                               void *ctx)
+enum gz_err party_work_of_case(const struct party_case *c, party_work_visitor visit, void *ctx)
 {
-    const struct work_search s = {&c->desk, kinds, visit, ctx};
+    const struct work_search s = {visit, ctx};
     if (c->suit.state != COURT_ACCEPTED) return GZ_OK;
     for (size_t i = 0; i < c->defendants_n; i++) TRY(report_defendant(&s, c, &c->defendants[i]));
     return GZ_OK;
-}
-
-static enum gz_err search_suit(void *ctx, int64_t suit_id, bool has_events)
-{
-    const struct work_search                *s = ctx;
-    DEFER(party_case_fini) struct party_case c = {0};
-    if (!has_events && (s->kinds & STEP_BIT(WORK_SERVE)) == 0) return GZ_OK;
-    TRY(party_case_open(&c, s->desk, suit_id));
-    return party_work_of_case(&c, s->kinds, s->visit, s->ctx);
-}
-
-enum gz_err party_work_of_court(const struct court_desk *d, unsigned kinds,
-                                party_work_visitor visit, void *ctx)
-{
-    struct work_search s = {d, kinds, visit, ctx};
-    return party_suit_list(d->db, permit_unit(&d->permit), search_suit, &s);
 }

@@ -22,10 +22,4 @@ struct party_work {
 };
 typedef enum gz_err (*party_work_visitor)(void *ctx, const struct party_work *w);
 
-/* `kinds` has the STEP_BIT of each kind that is wanted. */
-enum gz_err party_work_of_case(const struct party_case *c, unsigned kinds, party_work_visitor visit,
-                               void *ctx);
-/* The same for all accepted suits of d's court, oldest first. WORK_SERVE opens every suit; the
- * other kinds open only the suits in which a defendant has acted. */
-enum gz_err party_work_of_court(const struct court_desk *d, unsigned kinds,
-                                party_work_visitor visit, void *ctx);
+enum gz_err party_work_of_case(const struct party_case *c, party_work_visitor visit, void *ctx);

@@ -179,6 +179,22 @@ static json_t *numbers_of_places(const json_t *held, uint64_t his)
     return numbers;
 }
 
+/* The list has the statutory periods, and a judge may have extended the one for answering. */
+static void extend_answer_day(json_t *last_days, struct working_day answer_by)
+{
+    char    text[DATE_TEXT_SIZE];
+    json_t *day;
+    size_t  i;
+    (void)date_encode(answer_by.date, text);
+    json_array_foreach(last_days, i, day) {
+        if (!json_member_is(day, "code", "answer") ||
+            strcmp(json_member_str(day, "last"), text) >= 0)
+            continue;
+        json_member_set(day, "last", bytes_str(text));
+        (void)json_object_set_new(day, "is_provisional", json_boolean(answer_by.is_provisional));
+    }
+}
+
 /* out has its suit and standing. */
 static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, uint64_t his,
                                 struct served_suit *out)
@@ -190,7 +206,9 @@ static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, 
     const struct party_file file = {out->suit, at->held, at->requests, his, &out->course.docket};
     TRY(party_news_of(&file, &out->standing, &out->news));
     out->numbers = numbers_of_places(at->held, his);
-    return party_days_of(at->held, his, out->standing.stage, x->who->today, &out->last_days);
+    TRY(party_days_of(at->held, his, out->standing.stage, x->who->today, &out->last_days));
+    extend_answer_day(out->last_days, out->standing.answer_by);
+    return GZ_OK;
 }
 
 /* The first that fits is the newest. */

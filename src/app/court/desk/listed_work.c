@@ -1,0 +1,186 @@
+#include "app/court/desk/listed_work.h"
+
+#include <stdlib.h>
+
+#include "app/court/kept_texts.h"
+#include "app/court/party/party_work.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "store/court/party_rows.h"
+
+enum { SERVICE_DAYS = 5 }; /* LAW 民事诉讼法#128 */
+
+/* A suit's kept text has this before the JSON of each row, so that only shown rows are parsed. */
+struct work_tag {
+    enum work_list list;
+    int64_t        due_day; /* INT64_MAX: none */
+    int64_t        suit_id;
+    size_t         at, size; /* of the JSON; `at` is set once a list has copied it */
+};
+
+/* --- the rows of one suit --------------------------------------------------------------------- */
+
+/* The period runs from the registration, or from the day on which the defendant was joined. */
+static json_t *service_deadline_json(const struct party_work *w)
+{
+    const struct docket       *docket = &w->of->open.course.docket;
+    const struct docket_entry *start = docket_last(docket, DOCKET_BIT(JOINED), w->defendant->place);
+    DOCKET_EACH(e, docket)
+        if (start == NULL && e->code == DOCKET_ACCEPTED) start = e;
+    if (start == NULL) return NULL;
+    return open_case_day(working_day_after(case_entry_day(start), SERVICE_DAYS).date);
+}
+
+static json_t *clerk_work_json(const struct party_work *w)
+{
+    if (w->kind == WORK_SERVE)
+        return json_pack("{s:s, s:s, s:o*}", "act", "serve", "title",
+                         w->defendant->step.ways[ONLINE_SERVICE] == ONLINE_ON
+                             ? "起诉状副本（被告同意电子送达）"
+                             : "起诉状副本",
+                         "on", service_deadline_json(w));
+    if (w->kind == WORK_ALLOW_AGENT)
+        return json_pack("{s:s, s:s+}", "act", "allow", "title", "委托诉讼代理人：",
+                         w->agent->name);
+    return json_pack("{s:s, s:o, s:o, s:I}", "act", "forward", "title",
+                     submitted_paper_title(w->paper), "on",
+                     open_case_day(submitted_paper_forward_by(w->paper)), "paper",
+                     (json_int_t)w->paper->step.number);
+}
+
+static json_t *word_party_work(const struct party_work *w)
+{
+    const char *name = w->defendant->name;
+    if (w->kind == WORK_DECIDE)
+        return json_sprintf("%s%s，待决定", name, party_request_label(w->paper->content.what));
+    if (w->kind == WORK_WAY)
+        return json_sprintf("%s申请%s改为线下，待决定", name, online_step_label(w->step));
+    return json_sprintf("%s%s", name,
+                        w->kind == WORK_MEDIATE ? "申请调解" : "提出管辖权异议，待裁定");
+}
+
+static enum work_list list_of_work(enum party_work_kind kind)
+{
+    if (kind == WORK_SERVE) return WORK_LIST_SERVICES;
+    return kind == WORK_FORWARD || kind == WORK_ALLOW_AGENT ? WORK_LIST_PAPERS : WORK_LIST_RULINGS;
+}
+
+static enum gz_err make_work_row(const struct party_work *w, json_t **row)
+{
+    const struct case_defendant *d = w->defendant;
+    int                          failed = 0;
+    if (list_of_work(w->kind) == WORK_LIST_RULINGS) {
+        TRY(open_case_head(&w->of->open, row));
+        failed |= json_object_update_new(
+            *row, json_pack("{s:o, s:i}", "next", word_party_work(w), "party", d->place));
+    } else {
+        TRY(party_case_head(w->of, row));
+        failed |= json_object_update_new(*row, clerk_work_json(w));
+        failed |= json_object_update_new(
+            *row, json_pack("{s:i, s:s}", "place", d->place, "name", d->name));
+    }
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* A forwarded challenge is in the docket, from which case_next_rows lists it. */
+static enum gz_err write_work_row(void *out, const struct party_work *w)
+{
+    DEFER(json_unref) json_t        *row = NULL;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    struct date                      due;
+    if (w->kind == WORK_CHALLENGE && w->paper->step.is_sent) return GZ_OK;
+    TRY(make_work_row(w, &row));
+    TRY(json_add_text(row, &text));
+    const bool has_day = date_decode(bytes_str(json_member_str(row, "on")), &due) == GZ_OK;
+    const struct work_tag tag = {.list = list_of_work(w->kind),
+                                 .due_day = has_day ? date_to_days(due) : INT64_MAX,
+                                 .suit_id = w->of->suit.id,
+                                 .size = text.n};
+    TRY(buf_add(out, (struct bytes){(const uint8_t *)&tag, sizeof tag}));
+    return buf_add(out, buf_bytes(&text));
+}
+
+/* Replaces *out. The rows depend on the day, because an agent's appointment expires. */
+static enum gz_err read_suit_work(const struct court_desk *d, const struct party_suit_row *r,
+                                  struct buf *out)
+{
+    struct kept_key key = {.filed_id = r->id, .sort = KEPT_WORK};
+    const int64_t basis[] = {(int64_t)r->place, r->changes, date_to_days(date_in_beijing(d->now))};
+    memcpy(key.basis.b, basis, sizeof basis);
+    out->n = 0;
+    const enum gz_err e = kept_texts_get(d->court->kept, &key, out);
+    if (e != GZ_MISSING) return e;
+    DEFER(party_case_fini) struct party_case c = {0};
+    TRY(party_case_open(&c, d, r->id));
+    TRY(party_work_of_case(&c, write_work_row, out));
+    return kept_texts_put(d->court->kept, &key, buf_bytes(out));
+}
+
+enum gz_err listed_work_prepare(const struct court_desk *d, const struct desk_row *r)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    struct party_suit_row            suit = {.id = r->id, .place = r->place};
+    if (r->state != COURT_ACCEPTED || r->is_request) return GZ_OK;
+    TRY(party_state_changes(d->db, r->id, &suit.changes));
+    return read_suit_work(d, &suit, &text);
+}
+
+/* --- a court's list --------------------------------------------------------------------------- */
+
+struct work_gathering {
+    const struct court_desk *desk;
+    enum work_list           list;
+    struct buf               kept;  /* of each suit in turn */
+    struct buf               tags;  /* an array of struct work_tag */
+    struct buf               texts; /* their JSON */
+};
+
+static void work_gathering_fini(struct work_gathering *g)
+{
+    wiped_buf_fini(&g->kept);
+    buf_fini(&g->tags);
+    wiped_buf_fini(&g->texts);
+}
+
+static enum gz_err gather_suit_work(void *ctx, const struct party_suit_row *r)
+{
+    struct work_gathering *g = ctx;
+    struct work_tag        tag;
+    if (r->changes == 0 && g->list != WORK_LIST_SERVICES) return GZ_OK;
+    TRY(read_suit_work(g->desk, r, &g->kept));
+    for (size_t at = 0; at < g->kept.n; at += sizeof tag + tag.size) {
+        memcpy(&tag, g->kept.p + at, sizeof tag);
+        if (tag.list != g->list) continue;
+        tag.at = g->texts.n;
+        TRY(buf_add(&g->texts, (struct bytes){g->kept.p + at + sizeof tag, tag.size}));
+        TRY(buf_add(&g->tags, (struct bytes){(const uint8_t *)&tag, sizeof tag}));
+    }
+    return GZ_OK;
+}
+
+static int compare_work_tags(const void *a, const void *b)
+{
+    const struct work_tag *x = a, *y = b;
+    if (x->due_day != y->due_day) return x->due_day < y->due_day ? -1 : 1;
+    if (x->suit_id != y->suit_id) return x->suit_id < y->suit_id ? -1 : 1;
+    return (x->at > y->at) - (x->at < y->at);
+}
+
+enum gz_err listed_work_read(const struct court_desk *d, enum work_list list, size_t max,
+                             json_t **out)
+{
+    DEFER(work_gathering_fini) struct work_gathering g = {.desk = d, .list = list};
+    DEFER(json_unref) json_t                        *rows = json_array();
+    TRY(party_suit_list(d->db, permit_unit(&d->permit), gather_suit_work, &g));
+    struct work_tag *tags = (void *)g.tags.p;
+    const size_t     n = g.tags.n / sizeof *tags;
+    if (n > 0) qsort(tags, n, sizeof *tags, compare_work_tags);
+    for (size_t i = 0; i < n && i < max; i++) {
+        json_t *row = json_loadb((const char *)g.texts.p + tags[i].at, tags[i].size, 0, NULL);
+        if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
+    }
+    *out = json_pack("{s:I, s:O}", "total", (json_int_t)n, "rows", rows);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
