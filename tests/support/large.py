@@ -48,7 +48,7 @@ def has_blobs(chain, wanted, size=SIZE):
 
 
 class Memory:
-    """What the bank takes from now on, at its peak. Code and fonts that it pages in do not count."""
+    """What the bank takes from now on, at its peak, without the code and fonts it pages in."""
 
     def __init__(self, chain):
         self.folder = Path(f"/proc/{chain.children['bank'].pid}")
