@@ -134,8 +134,8 @@ enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *li
 enum gz_err loan_looks_behind(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
                               size_t *n)
 {
-    static const char                     sql[] = SELECT_LOOKS " WHERE +due_ms <= ?"
-                                                               " AND loan_id > ? ORDER BY loan_id LIMIT ?";
+    static const char sql[] =
+        SELECT_LOOKS " WHERE +due_ms <= ? AND loan_id > ? ORDER BY loan_id LIMIT ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, until_ms);
