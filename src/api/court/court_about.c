@@ -39,8 +39,7 @@ static enum gz_err write_policy(const struct court_policy *p, const struct court
     TRY(reply_with(reply, "application/json", bytes_slice(p->text, 0, brace)));
     if (next != NULL)
         TRY(buf_addf(&reply->body, "\"next_version\":%llu,", (unsigned long long)next->version));
-    if (party_url[0] != 0)
-        TRY(buf_add_all(&reply->body, "\"party_page\":\"", party_url, "\","));
+    if (party_url[0] != 0) TRY(buf_add_all(&reply->body, "\"party_page\":\"", party_url, "\","));
     return buf_add(&reply->body, bytes_slice(p->text, brace, p->text.n));
 }
 
