@@ -10,14 +10,15 @@ enum { STATUS_FAILED = 1 };
 
 static const char usage[] =
     "usage: guzheng keygen --suite gm|intl --purpose log|witness|submission|receipt|\n"
-    "                                             operator|http|backup\n"
+    "                                             operator|http|backup|seal\n"
     "                      --name NAME --out FILE\n"
     "  生成一把私钥，写入 FILE（PKCS#8 PEM，权限 0600），并输出其公钥 "
     "(vkey)。已有的文件不会覆盖。\n"
     "  --suite    gm: SM2 与 SM3；intl: Ed25519 与 SHA-256\n"
     "  --purpose  log 检查点签名；witness 法院共签；submission 链上交易；receipt 回执；\n"
     "             operator 经办人，为本机构内的指令签名；http 银行与法院平台之间的请求；\n"
-    "             backup 打开备份，总是 SM2（不必写 --suite），私钥须保管在别处\n"
+    "             backup 打开备份，总是 SM2（不必写 --suite），私钥须保管在别处；\n"
+    "             seal 打开别人加密给本机构的文件，总是 SM2\n"
     "  --name     日志的来源名，或机构的名称，与创世文件所写相同\n"
     "退出码：0 已生成，1 未生成（未写入任何文件），2 参数错误\n";
 
@@ -63,11 +64,12 @@ static int parse(int argc, char **argv, struct options *o)
         }
         if (!take(o, c)) return refuse_usage();
     }
-    if (o->purpose == KEY_BACKUP && !o->has_suite) {
+    const bool decrypts = o->purpose == KEY_BACKUP || o->purpose == KEY_SEAL;
+    if (decrypts && !o->has_suite) {
         o->suite = SUITE_GM;
         o->has_suite = true;
     }
-    if (o->purpose == KEY_BACKUP && o->suite != SUITE_GM) return refuse_usage();
+    if (decrypts && o->suite != SUITE_GM) return refuse_usage();
     const bool whole = o->has_suite && o->has_purpose && o->name != NULL && o->out != NULL;
     return whole && optind == argc ? PROCESS_GO_ON : refuse_usage();
 }

@@ -21,6 +21,7 @@ static const struct key_type {
     {SUITE_GM, KEY_OPERATOR, {(const uint8_t *)"\xffsm2-sm3/operator/v1", 21}},
     {SUITE_GM, KEY_HTTP, {(const uint8_t *)"\xffsm2-sm3/http/v1", 17}},
     {SUITE_GM, KEY_BACKUP, {(const uint8_t *)"\xffsm2-sm3/backup/v1", 19}},
+    {SUITE_GM, KEY_SEAL, {(const uint8_t *)"\xffsm2-sm4/seal/v1", 17}},
     {SUITE_INTL, KEY_LOG, {(const uint8_t *)"\x01", 1}},
     {SUITE_INTL, KEY_WITNESS, {(const uint8_t *)"\x04", 1}},
     {SUITE_INTL,

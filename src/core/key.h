@@ -13,7 +13,8 @@ enum key_purpose {
     KEY_RECEIPT = 4,
     KEY_OPERATOR = 5,
     KEY_HTTP = 6,
-    KEY_BACKUP = 7
+    KEY_BACKUP = 7,
+    KEY_SEAL = 8 /* of suite gm alone; it signs nothing and opens sealed files */
 };
 
 enum { KEY_NAME_MAX = 128, KEY_PUBLIC_MAX = 65, KEY_ID_SIZE = 4, KEY_SIGNATURE_SIZE = 64 };
