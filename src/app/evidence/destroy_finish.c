@@ -12,6 +12,7 @@
 #include "store/evidence/record.h"
 #include "store/evidence/stray.h"
 #include "store/litigation/setting_change.h"
+#include "store/people/customer_message.h"
 #include "store/people/loan_branch.h"
 #include "store/people/loan_index.h"
 #include "store/people/person_loan.h"
@@ -142,6 +143,7 @@ static enum gz_err change_side(const struct change *c, enum vault_side side)
 
 static enum gz_err forget_loan(const struct change *c)
 {
+    TRY(customer_messages_forget(c->db, c->erased));
     TRY(person_loan_remove(c->db, c->erased));
     TRY(loan_branch_remove(c->db, c->erased));
     TRY(loan_index_remove(c->db, c->erased));

@@ -779,7 +779,9 @@ static const char *const bank_steps[] = {
     schema_motions,
     schema_look_order,
     schema_change_counts,
-    schema_former_approvals, schema_settlements};
+    schema_former_approvals, schema_settlements,
+    schema_customer_phone,
+};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {
@@ -788,7 +790,9 @@ static const char *const court_steps[] = {
     version_11,       version_12,       version_13,       schema_filings_1, version_19,
     schema_filings_2, schema_filings_3, schema_filings_4, version_22,       schema_compared_suits,
     schema_desk_steps, schema_desk_indexes, schema_one_loan, schema_case_requests,
-    schema_parties};
+    schema_parties,
+    schema_kept_files,
+};
 /* clang-format on */
 
 static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");

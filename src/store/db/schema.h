@@ -36,6 +36,7 @@ extern const char schema_hearing_goers[];
 extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[];
 extern const char schema_waivers[];
+extern const char schema_customer_phone[], schema_kept_files[];
 extern const char schema_notice_letters[]; /* of a bank, in schema_notice.c */
 extern const char schema_duties[];         /* of a bank, in schema_duty.c */
 extern const char schema_change_counts[];  /* of a bank, in schema_change.c */

@@ -8,16 +8,14 @@ import { isLarge, setSize } from './size'
 import SignIn from './SignIn.vue'
 
 const route = useRoute()
-/** One step up: from an item of evidence to its suit, from that to the first page. */
+/** A route's `up` may name its parameters, as in `/suits/:reference`. */
 const up = computed(() => {
-  const { reference, number, loan } = route.params
-  return number ? `/suits/${String(reference)}` : reference || loan ? '/' : ''
+  const path = String(route.meta.up ?? (route.path === '/' ? '' : '/'))
+  return path.replace(/:(\w+)/g, (_, name: string) => String(route.params[name]))
 })
 const chapter = computed(() => {
   if (isAsked.value) return 'borrower.html#登录'
-  if (route.params.loan) return 'borrower.html#和银行商量还款'
-  if (route.params.number) return 'borrower.html#核对证据'
-  return route.params.reference ? 'borrower.html#查看诉讼' : 'borrower.html#查看贷款'
+  return String(route.meta.help ?? 'borrower.html#查看贷款')
 })
 </script>
 

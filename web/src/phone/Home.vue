@@ -136,8 +136,8 @@ const signOut = async () => {
       </RouterLink>
     </section>
 
-    <section v-if="isFine" class="card">
-      <a class="link" href="tel:12368"
+    <section id="more" class="card no-print">
+      <a v-if="isFine" class="link" href="tel:12368"
         ><span
           >诉讼<i class="small"
             >{{ isUnsure ? '现在查不到新消息' : '没有收到法院送达' }}。如有疑问，请拨 12368 咨询</i

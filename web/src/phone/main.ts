@@ -16,17 +16,17 @@ const router = createRouter({
     {
       path: '/suits/:reference',
       component: () => import('./Suit.vue'),
-      meta: { title: '诉讼详情' },
+      meta: { title: '诉讼详情', help: 'borrower.html#查看诉讼' },
     },
     {
       path: '/suits/:reference/evidence/:number',
       component: () => import('./Evidence.vue'),
-      meta: { title: '核对证据' },
+      meta: { title: '核对证据', up: '/suits/:reference', help: 'borrower.html#核对证据' },
     },
     {
       path: '/settlements/:loan',
       component: () => import('./Offer.vue'),
-      meta: { title: '商量还款' },
+      meta: { title: '商量还款', help: 'borrower.html#和银行商量还款' },
     },
     { path: '/:rest(.*)', redirect: '/' },
   ],

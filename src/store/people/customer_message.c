@@ -1,0 +1,155 @@
+#include "store/people/customer_message.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/db/statement.h"
+#include "store/loan_matters.h"
+
+enum { SENT_FOR_S = 7 * 86400, KEPT_FOR_S = 30 * 86400 };
+
+#define INSERT_MESSAGE                                                                             \
+    "INSERT OR IGNORE INTO customer_message (kind, link, once, made_s, next_s, until_s, person)"
+#define FOR_PEOPLE(where)                                                                          \
+    " SELECT ?1, ?2, ?3, ?4, ?4, ?5, p.person FROM (SELECT DISTINCT person FROM person_loan" where \
+    ") p"
+
+static struct customer_message make_message(enum customer_message_kind kind, const char *link,
+                                            const char *once, struct time now)
+{
+    struct customer_message m = {.kind = kind, .made_s = now.s, .until_s = now.s + SENT_FOR_S};
+    (void)snprintf(m.link, sizeof m.link, "%s", link);
+    (void)snprintf(m.once, sizeof m.once, "%s", once);
+    return m;
+}
+
+static enum gz_err begin_insert(struct db *db, const char *sql, const struct customer_message *m,
+                                struct statement *q)
+{
+    TRY(statement_write(db, sql, q));
+    bind_i64(q, m->kind);
+    bind_text(q, bytes_str(m->link));
+    bind_text(q, bytes_str(m->once));
+    bind_i64(q, m->made_s);
+    bind_i64(q, m->until_s);
+    return GZ_OK;
+}
+
+enum gz_err customer_message_put(struct db *db, const struct customer_message *m)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(begin_insert(db, INSERT_MESSAGE " VALUES (?1, ?2, ?3, ?4, ?4, ?5, ?6)", m, &q));
+    bind_blob(&q, BYTES_OF(m->person));
+    return statement_run(&q, NULL);
+}
+
+enum gz_err customer_message_add(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                 enum customer_message_kind kind, const char *link,
+                                 const char *once, struct time now)
+{
+    struct customer_message m = make_message(kind, link, once, now);
+    memcpy(m.person, person, sizeof m.person);
+    return customer_message_put(db, &m);
+}
+
+enum gz_err customer_message_add_for_loan(struct db *db, int64_t matter_id,
+                                          enum customer_message_kind kind, const char *link,
+                                          const char *once, struct time now)
+{
+    static const char sql[] =
+        INSERT_MESSAGE FOR_PEOPLE(" WHERE matter_id = " LOAN_OF("?6") " AND role IN (?7, ?8)");
+    const struct customer_message         m = make_message(kind, link, once, now);
+    DEFER(statement_end) struct statement q = {0};
+    TRY(begin_insert(db, sql, &m, &q));
+    bind_i64(&q, matter_id);
+    bind_i64(&q, PERSON_BORROWER);
+    bind_i64(&q, PERSON_OWNER);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err customer_message_add_for_all(struct db *db, enum customer_message_kind kind,
+                                         const char *link, const char *once, struct time now)
+{
+    const struct customer_message         m = make_message(kind, link, once, now);
+    DEFER(statement_end) struct statement q = {0};
+    TRY(begin_insert(db, INSERT_MESSAGE FOR_PEOPLE(""), &m, &q));
+    return statement_run(&q, NULL);
+}
+
+enum gz_err customer_message_next(struct db *db, struct time now, struct customer_message *out)
+{
+    static const char sql[] =
+        "SELECT id, kind, made_s, until_s, tries, person, link, once FROM customer_message"
+        " WHERE next_s > 0 AND next_s <= ? ORDER BY next_s, id LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, now.s);
+    TRY(statement_row(&q));
+    *out = (struct customer_message){.id = column_i64(&q, 0),
+                                     .kind = (enum customer_message_kind)column_i64(&q, 1),
+                                     .made_s = column_i64(&q, 2),
+                                     .until_s = column_i64(&q, 3),
+                                     .tries = column_i64(&q, 4)};
+    const struct bytes person = column_bytes(&q, 5);
+    if (person.n != sizeof out->person) return GZ_CORRUPT;
+    memcpy(out->person, person.p, person.n);
+    TRY(column_text(&q, 6, out->link, sizeof out->link));
+    return column_text(&q, 7, out->once, sizeof out->once);
+}
+
+enum gz_err customer_message_tried(struct db *db, int64_t id, int64_t again_s)
+{
+    static const char sql[] =
+        "UPDATE customer_message SET tries = tries + 1, next_s = ? WHERE id = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, again_s);
+    bind_i64(&q, id);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err find_older_message(struct db *db, int64_t before_s)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT 1 FROM customer_message WHERE made_s < ? LIMIT 1", &q));
+    bind_i64(&q, before_s);
+    return statement_row(&q);
+}
+
+static enum gz_err delete_messages(struct db *db, const char *sql, int64_t parameter)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, parameter);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err customer_messages_expire(struct db *db, struct time now)
+{
+    const enum gz_err e = find_older_message(db, now.s - KEPT_FOR_S);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    DB_BEGIN(db);
+    TRY(delete_messages(db, "DELETE FROM customer_message WHERE made_s < ?", now.s - KEPT_FOR_S));
+    return db_commit(db);
+}
+
+enum gz_err customer_messages_forget(struct db *db, int64_t matter_id)
+{
+    static const char sql[] =
+        "DELETE FROM customer_message WHERE person IN (SELECT p.person FROM person_loan p"
+        " WHERE p.matter_id = ?1 AND NOT EXISTS"
+        " (SELECT 1 FROM person_loan o WHERE o.person = p.person AND o.matter_id <> ?1))";
+    return delete_messages(db, sql, matter_id);
+}
+
+enum gz_err customer_loan_next(struct db *db, int64_t *matter_id)
+{
+    static const char sql[] =
+        "SELECT matter_id FROM person_loan WHERE matter_id > ? ORDER BY matter_id LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, *matter_id);
+    TRY(statement_row(&q));
+    *matter_id = column_i64(&q, 0);
+    return GZ_OK;
+}

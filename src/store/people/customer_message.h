@@ -1,0 +1,56 @@
+/* The queue of messages for customers, which a job sends to the bank's app (docs/api/app.md). A
+ * message has a fixed text and a link, so it cannot carry a name or a sum. */
+#pragma once
+#include "base/time.h"
+#include "store/people/person_loan.h"
+
+/* Stored by number: only add. */
+enum customer_message_kind {
+    MESSAGE_INSTALMENT = 1,
+    MESSAGE_SERVED,
+    MESSAGE_ANSWER_DUE,
+    MESSAGE_HEARING,
+    MESSAGE_APPEAL_DUE,
+    MESSAGE_OFFER,
+    MESSAGE_REQUEST_ANSWERED,
+    MESSAGE_GRIEVANCE,
+    MESSAGE_COMPENSATION,
+    MESSAGE_INCIDENT,
+    MESSAGE_SERVICE_ENDS,
+    MESSAGE_AGREEMENT_CHANGED,
+};
+enum { CUSTOMER_MESSAGE_TEXT_SIZE = 256 };
+
+struct customer_message {
+    int64_t                    id;
+    uint8_t                    person[PERSON_HASH_SIZE];
+    enum customer_message_kind kind;
+    char                       link[CUSTOMER_MESSAGE_TEXT_SIZE]; /* such as /phone/loans/ID */
+    char                       once[CUSTOMER_MESSAGE_TEXT_SIZE]; /* names the occasion */
+    int64_t                    made_s, until_s; /* It is not sent after until_s. */
+    int64_t                    tries;
+};
+
+/* All functions that write need a transaction. A second message with the same person, kind and
+ * `once` is ignored for 30 days. The first three send theirs for up to a week. */
+enum gz_err customer_message_add(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                 enum customer_message_kind kind, const char *link,
+                                 const char *once, struct time now);
+/* Tells the borrowers of a loan, but not its guarantors. */
+enum gz_err customer_message_add_for_loan(struct db *db, int64_t matter_id,
+                                          enum customer_message_kind kind, const char *link,
+                                          const char *once, struct time now);
+enum gz_err customer_message_add_for_all(struct db *db, enum customer_message_kind kind,
+                                         const char *link, const char *once, struct time now);
+enum gz_err customer_message_put(struct db *db, const struct customer_message *m);
+
+/* GZ_MISSING: no message is due. */
+enum gz_err customer_message_next(struct db *db, struct time now, struct customer_message *out);
+/* Counts an attempt. With again_s 0 there is no further one. */
+enum gz_err customer_message_tried(struct db *db, int64_t id, int64_t again_s);
+/* Deletes the messages that are older than 30 days, in its own transaction. */
+enum gz_err customer_messages_expire(struct db *db, struct time now);
+/* Deletes the messages of those who have no other loan. Call it before person_loan_remove. */
+enum gz_err customer_messages_forget(struct db *db, int64_t matter_id);
+/* Advances *matter_id to the next loan in which somebody has a part. GZ_MISSING: there is none. */
+enum gz_err customer_loan_next(struct db *db, int64_t *matter_id);
