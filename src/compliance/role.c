@@ -6,13 +6,24 @@ static const struct {
     const char *name, *label;
     bool        is_program;
 } roles[ROLES] = {
-    [ROLE_NOBODY] = {"nobody", "未登录", false},   [ROLE_OFFICER] = {"officer", "经办", false},
-    [ROLE_REVIEWER] = {"reviewer", "复核", false}, [ROLE_CLERK] = {"clerk", "立案人员", false},
-    [ROLE_JUDGE] = {"judge", "法官", false},       [ROLE_BORROWER] = {"borrower", "借款人", false},
-    [ROLE_CALLER] = {"caller", "接入系统", true},  [ROLE_FILER] = {"filer", "申请人", true},
-    [ROLE_ROBOT] = {"robot", "机器人", true},      [ROLE_OPERATOR] = {"operator", "运维岗", false},
-    [ROLE_CHIEF] = {"chief", "负责人", false},     [ROLE_PARTY] = {"party", "当事人", false},
+    [ROLE_NOBODY] = {"nobody", "未登录", false},
+    [ROLE_OFFICER] = {"officer", "经办", false},
+    [ROLE_REVIEWER] = {"reviewer", "复核", false},
+    [ROLE_CLERK] = {"clerk", "立案人员", false},
+    [ROLE_JUDGE] = {"judge", "法官", false},
+    [ROLE_BORROWER] = {"borrower", "借款人", false},
+    [ROLE_CALLER] = {"caller", "接入系统", true},
+    [ROLE_FILER] = {"filer", "申请人", true},
+    [ROLE_ROBOT] = {"robot", "机器人", true},
+    [ROLE_OPERATOR] = {"operator", "运维岗", false},
+    [ROLE_CHIEF] = {"chief", "负责人", false},
+    [ROLE_PARTY] = {"party", "当事人", false},
     [ROLE_TIMER] = {"timer", "系统", true},
+    [ROLE_PROTECTION] = {"protection", "消保岗", false},
+    [ROLE_TREASURER] = {"treasurer", "财务岗", false},
+    [ROLE_SECURITY] = {"security", "安全管理员", false},
+    [ROLE_AUDITOR] = {"auditor", "审计管理员", false},
+    [ROLE_SUPERVISOR] = {"supervisor", "审判管理", false},
 };
 
 /* An account that a later version has made may have a role that this one does not know. */
@@ -29,6 +40,22 @@ const char *role_label(enum role r)
 bool role_is_program(enum role r)
 {
     return r < ROLES && roles[r].is_program;
+}
+
+bool role_is_staff(enum role r)
+{
+    return r < ROLES && ((unsigned)ROLES_OF_STAFF >> r & 1U) != 0;
+}
+
+bool role_is_customer(enum role r)
+{
+    return r == ROLE_BORROWER || r == ROLE_PARTY;
+}
+
+bool role_needs_house(enum role r)
+{
+    return r == ROLE_PROTECTION || r == ROLE_TREASURER || r == ROLE_CHIEF || r == ROLE_OPERATOR ||
+           r == ROLE_SECURITY || r == ROLE_AUDITOR;
 }
 
 bool role_is_released(enum role r)

@@ -18,15 +18,30 @@ enum role {
     ROLE_ROBOT = 8,
     ROLE_OPERATOR = 9, /* 运维岗: runs the machines, and sees customers masked at most */
     ROLE_CHIEF = 10, /* 负责人: reads all suits and drafts none; hears what nobody else has noted */
-    ROLE_PARTY = 11, /* 当事人: a defendant or his agent at the court; he has no account */
-    ROLE_TIMER = 12, /* the program itself, for which no route speaks */
+    ROLE_PARTY = 11,      /* 当事人: a defendant or his agent at the court; he has no account */
+    ROLE_TIMER = 12,      /* the program itself, for which no route speaks */
+    ROLE_PROTECTION = 13, /* 消保岗: handles complaints and customers' requests */
+    ROLE_TREASURER = 14,  /* 财务岗: pays fees and compensation */
+    ROLE_SECURITY = 15,   /* 安全管理员: manages accounts and callers, and sees no loan */
+    ROLE_AUDITOR = 16,    /* 审计管理员: reads the audit log and changes nothing */
+    ROLE_SUPERVISOR = 17, /* 审判管理: watches the courts' deadlines and opens no case */
     ROLES
+};
+/* The bank's staff, with one bit for each role. */
+enum {
+    ROLES_OF_STAFF = 1 << ROLE_OFFICER | 1 << ROLE_REVIEWER | 1 << ROLE_PROTECTION |
+                     1 << ROLE_OPERATOR | 1 << ROLE_TREASURER | 1 << ROLE_CHIEF
 };
 
 const char *role_name(enum role r);  /* "officer" */
 const char *role_label(enum role r); /* 经办 */
 /* Programs have no accounts, and reach only what is their own. */
 bool        role_is_program(enum role r);
+bool        role_is_staff(enum role r);
+/* True for a customer of the bank and for a party at court. */
+bool        role_is_customer(enum role r);
+/* True for the roles that belong to the whole branch or platform, never to one of its units. */
+bool        role_needs_house(enum role r);
 /* Could an account have it when commands asked for a name alone, whatever its role? */
 bool        role_is_released(enum role r);
 /* GZ_MALFORMED: no account can have a role of this name. */

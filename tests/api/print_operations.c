@@ -7,8 +7,11 @@
 
 static void print_act(enum act act)
 {
-    static const char *const reaches[] = {
-        [REACH_ANY] = "any", [REACH_HOUSE] = "house", [REACH_UNIT] = "unit", [REACH_OWN] = "own"};
+    static const char *const reaches[] = {[REACH_ANY] = "any",
+                                          [REACH_HOUSE] = "house",
+                                          [REACH_UNIT] = "unit",
+                                          [REACH_OWN] = "own",
+                                          [REACH_TIER] = "tier"};
     const struct permission *p = permission_of(act);
     const char              *comma = "";
     printf("{\"act\":\"%s\",\"reach\":\"%s\",\"refusal\":\"%s\",\"roles\":[", p->name,
