@@ -1,5 +1,7 @@
 #include "compliance/permission.h"
 
+#include "compliance/closed_units.h"
+
 enum {
     OFFICER = 1 << ROLE_OFFICER,
     REVIEWER = 1 << ROLE_REVIEWER,
@@ -281,7 +283,8 @@ bool permit_reaches(const struct permit *p, const struct thing *thing)
     if (reach == REACH_TIER) return p->unit[0] != 0 && bytes_starts(thing->unit, permit_unit(p));
     if (reach == REACH_OWN || role_is_program(p->role))
         return thing->owner != 0 && thing->owner == p->account;
-    return thing->is_of_all_units || (thing->unit.n > 0 && bytes_eq(thing->unit, permit_unit(p)));
+    return thing->is_of_all_units ||
+           (thing->unit.n > 0 && bytes_eq(unit_successor(p->closed, thing->unit), permit_unit(p)));
 }
 
 bool permit_is_same_person(const struct permit *p, const struct thing *thing)

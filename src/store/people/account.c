@@ -8,6 +8,7 @@
 struct permit account_permit(const struct account *a, enum act act)
 {
     struct permit p = {.act = act, .role = a->role, .account = a->id};
+    p.is_of_house = role_needs_house(a->role);
     memcpy(p.unit, a->branch, sizeof p.unit);
     return p;
 }

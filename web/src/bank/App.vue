@@ -5,6 +5,7 @@ import Desk, { type NavItem } from '../common/Desk.vue'
 import HeldActs from '../common/HeldActs.vue'
 import { may, session } from '../common/session'
 import PublishStop from './PublishStop.vue'
+import SectionTabs from './SectionTabs.vue'
 import { useAlarmsToAct } from './alarms/standing'
 import { helpFor } from './help'
 import { menu, type EntryName } from './menu'
@@ -19,10 +20,10 @@ const nav = computed<NavItem[]>(() => {
   const due = today.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
   const beside: { [key in EntryName]?: Partial<NavItem> } = {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
-    loans: { also: '/notices' },
-    today: { count: today.value?.must, hot: true, also: '/hearings' },
-    suits: { count: counts?.suits, also: '/settlements' },
-    filings: { count: counts?.filings, hot: counts?.is_hot, also: '/seals' },
+    loans: { also: ['/notices'] },
+    today: { count: today.value?.must, hot: true, also: ['/hearings'] },
+    suits: { count: counts?.suits },
+    filings: { count: counts?.filings, hot: counts?.is_hot, also: ['/seals'] },
     robots: { count: waiting.value, hot: true },
     alarms: { count: alarms.value, hot: true },
   }
@@ -55,6 +56,7 @@ const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contrac
       :chapter="helpFor($route)"
     >
       <PublishStop />
+      <SectionTabs />
       <RouterView />
       <HeldActs :name-in="nameIn" />
       <template #foot>按 <b>?</b> 查看快捷键</template>

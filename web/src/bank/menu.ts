@@ -1,4 +1,5 @@
-import { may } from '../common/session'
+import { may, session } from '../common/session'
+import { routes } from './routes'
 
 /** `act`: who may not do it has no such entry. */
 const ENTRIES = {
@@ -11,29 +12,65 @@ const ENTRIES = {
   robots: { to: '/robots', name: 'RPA 机器人', act: 'robot.read' },
   settings: { to: '/settings', name: '设置', act: 'setting.read' },
   alarms: { to: '/alarms', name: '告警', act: 'alarm.read' },
+  grievances: { to: '/grievances', name: '投诉', act: 'process.read' },
+  compensations: { to: '/compensations', name: '补偿', act: 'process.read' },
+  consents: { to: '/consents', name: '个人信息', act: 'consent.read' },
+  agreements: { to: '/agreements', name: '协议文本', act: 'consent.read' },
+  settlements: { to: '/settlements', name: '和解', act: 'settlement.read' },
+  exports: { to: '/exports', name: '导出', act: 'export.read' },
+  incidents: { to: '/incidents', name: '应急', act: 'process.read' },
+  exit: { to: '/exit', name: '业务退出', act: 'process.read' },
+  accounts: { to: '/accounts', name: '人员与权限', act: 'account.read' },
+  callers: { to: '/callers', name: '接入方', act: 'caller.read' },
+  compliance: { to: '/compliance', name: '合规对照', act: 'status' },
+  log: { to: '/log', name: '操作日志', act: 'log.read' },
 }
 export type EntryName = keyof typeof ENTRIES
 
-/** At most seven entries, in groups: what is mine, loans, suits, the house. What else he may open,
- * such as a robot's question for a reviewer, he reaches from 待办事项. */
-const OFFICER: EntryName[][] = [
-  ['today'],
-  ['loans', 'intake'],
-  ['suits', 'filings'],
-  ['robots', 'settings'],
+/** The pages of a section share one menu entry, and show each other as tabs. */
+const SECTIONS: { name: string; tabs: EntryName[] }[] = [
+  {
+    name: '工单',
+    tabs: [
+      'grievances',
+      'compensations',
+      'consents',
+      'agreements',
+      'settlements',
+      'exports',
+      'incidents',
+      'exit',
+    ],
+  },
+  { name: '人员与权限', tabs: ['accounts', 'callers'] },
 ]
-const REVIEWER: EntryName[][] = [['review', 'today'], ['loans'], ['suits', 'filings'], ['settings']]
-const CHIEF: EntryName[][] = [['today'], ['loans', 'suits'], ['alarms', 'settings']]
-const OPERATOR: EntryName[][] = [['alarms'], ['intake', 'robots']]
 
-const groups = () => {
-  if (may('suit.review')) return REVIEWER
-  if (may('suit.draft')) return OFFICER
-  return may('suit.list') ? CHIEF : OPERATOR
+/** Each role has at most seven entries, in groups, and lands on the first. Other pages that it may
+ * open are linked from 待办事项 or from the loan that they concern. */
+const MENUS: Record<string, EntryName[][]> = {
+  officer: [['today'], ['loans', 'intake'], ['suits', 'filings'], ['robots', 'settings']],
+  reviewer: [['review', 'today'], ['loans'], ['suits', 'filings'], ['exports', 'settings']],
+  chief: [['today'], ['loans', 'suits'], ['grievances', 'alarms', 'accounts', 'settings']],
+  protection: [['grievances'], ['loans'], ['compliance']],
+  treasurer: [['compensations']],
+  operator: [['alarms'], ['intake', 'robots'], ['incidents', 'accounts', 'compliance']],
+  security: [['accounts'], ['alarms', 'compliance']],
+  auditor: [['log'], ['accounts', 'alarms', 'compliance']],
 }
+
+const isOffered = (key: EntryName) =>
+  may(ENTRIES[key].act) && routes.some(({ path }) => path === ENTRIES[key].to)
+const sectionAt = (path: string) =>
+  SECTIONS.find(({ tabs }) => tabs.some((key) => ENTRIES[key].to === path))
+
+export const tabsAt = (path: string) =>
+  (sectionAt(path)?.tabs ?? []).filter(isOffered).map((key) => ENTRIES[key])
+
 export const menu = () =>
-  groups().flatMap((group, place) =>
-    group
-      .filter((key) => may(ENTRIES[key].act))
-      .map((key, i) => ({ key, ...ENTRIES[key], gap: place > 0 && i === 0 })),
+  (MENUS[session.value?.role ?? ''] ?? []).flatMap((group, place) =>
+    group.filter(isOffered).map((key, i) => {
+      const { to, name } = ENTRIES[key]
+      const also = tabsAt(to).map((tab) => tab.to)
+      return { key, to, name: sectionAt(to)?.name ?? name, also, gap: place > 0 && i === 0 }
+    }),
   )

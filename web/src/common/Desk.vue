@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import HelpLink from './HelpLink.vue'
 import Outage from './Outage.vue'
+import Safeguard from './Safeguard.vue'
 import Seal from './Seal.vue'
 import SignIn from './SignIn.vue'
 import { sendAll } from './acts'
@@ -16,8 +17,8 @@ export interface NavItem {
   count?: number
   /** Something must be done today. */
   hot?: boolean
-  /** A page without an entry of its own that belongs to this one. */
-  also?: string
+  /** Pages without an entry of their own that belong to this one. */
+  also?: string[]
   /** Begins a new group. */
   gap?: boolean
 }
@@ -52,7 +53,7 @@ useSinglePresses()
 useKeys({ '/': () => find.value?.focus(), '?': () => help.value?.showModal() })
 
 const isOn = ({ to, also }: NavItem) =>
-  to === '/' ? route.path === '/' : route.path.startsWith(to) || route.path === also
+  to === '/' ? route.path === '/' : route.path.startsWith(to) || !!also?.includes(route.path)
 const search = () => {
   const sought = text.value.trim()
   return props.isFindPrivate
@@ -133,6 +134,7 @@ const signOut = async () => {
       <slot v-if="session" />
     </main>
   </div>
+  <Safeguard />
   <SignIn :house="session?.house ?? house" />
 </template>
 

@@ -1,4 +1,5 @@
 import createClient, { type Client } from 'openapi-fetch'
+import { sendWithSafeguards } from './safeguards'
 import { waitOutOutage } from './outage'
 import { askToSignIn, session } from './session'
 
@@ -28,9 +29,13 @@ export const refusalOf = (status: number, error: unknown, otherwise: string): Re
 
 /** A call whose session is over waits for the sign-in and is made again; so is one that the
  * server has put off because its database is away. */
-const fetchSignedIn = async (request: Request): Promise<Response> => {
+const fetchInSession = async (
+  request: Request,
+  headers: Record<string, string>,
+): Promise<Response> => {
   for (;;) {
     const attempt = request.clone()
+    for (const [name, value] of Object.entries(headers)) attempt.headers.set(name, value)
     attempt.headers.set('X-Captions', CURRENT_CAPTIONS['X-Captions'])
     if (session.value) attempt.headers.set('X-Csrf-Token', session.value.csrf)
     const answer = await fetch(attempt)
@@ -42,6 +47,9 @@ const fetchSignedIn = async (request: Request): Promise<Response> => {
     await askToSignIn()
   }
 }
+
+const fetchSignedIn = (request: Request): Promise<Response> =>
+  sendWithSafeguards((headers) => fetchInSession(request, headers))
 
 // openapi-fetch takes any generated `paths`.
 export const makeClient = <Paths extends object>(): Client<Paths> =>

@@ -4,6 +4,8 @@ import { ref, shallowRef } from 'vue'
 export interface Session {
   user: string
   person: string
+  /** Chooses the menu. Everything else asks `may`. */
+  role: string
   role_label: string
   /** Whose pages these are: the bank's branch, or the court. */
   house: string

@@ -5,17 +5,21 @@ import { taken } from '../common/client'
 import Desk, { type NavItem } from '../common/Desk.vue'
 import HeldActs from '../common/HeldActs.vue'
 import { useLoad } from '../common/load'
-import { may } from '../common/session'
+import { may, session } from '../common/session'
 import ChainNotice from './ChainNotice.vue'
 import { court } from './client'
 import { foldUp } from './fold'
 import { helpFor } from './help'
 import { defendantsOf } from './linked'
+import { officeEntries } from './menu'
 
-const { data: counts, reload } = useLoad(() => taken(court.GET('/api/counts')), 20)
-watch(sentTimes, reload)
+const { data: counts, reload } = useLoad(
+  async () => (may('desk.read') ? taken(court.GET('/api/counts')) : undefined),
+  20,
+)
+watch([sentTimes, session], reload)
 
-const nav = computed<NavItem[]>(() => [
+const caseEntries = computed<NavItem[]>(() => [
   ...(may('desk.rule') ? [{ to: '/cases', name: '我的案件' }] : []),
   { to: '/', name: '立案审查', count: counts.value?.decide, hot: !!counts.value?.today },
   { to: '/supplements', name: '待补正', count: counts.value?.supplement },
@@ -34,6 +38,7 @@ const nav = computed<NavItem[]>(() => [
   { to: '/closed', name: '已退回或撤回' },
   { to: '/transfers', name: '移送记录' },
 ])
+const nav = computed(() => (may('desk.read') ? caseEntries.value : officeEntries()))
 const MOVES: [string, string][] = [
   ['J K', '下一件，上一件'],
   ['Enter', '打开或发出'],
@@ -56,12 +61,12 @@ onUnmounted(() => removeEventListener('click', fold))
     side="court"
     house="法院受理"
     :nav="nav"
-    find-at="/"
+    :find-at="!session || may('desk.read') ? '/' : undefined"
     find-hint="姓名、编号、案号"
     :keys="keys"
     :chapter="helpFor($route)"
   >
-    <ChainNotice />
+    <ChainNotice v-if="may('desk.read')" />
     <!-- The pages of a case keep nothing of the case that was open before. -->
     <RouterView :key="$route.path.startsWith('/cases/') ? $route.path : ''" />
     <HeldActs :name-in="defendantsOf" />

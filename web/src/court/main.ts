@@ -5,6 +5,7 @@ import '../common/tokens.css'
 import { may, session, signedIn, type Session } from '../common/session'
 import App from './App.vue'
 import { court } from './client'
+import { officeEntries } from './menu'
 import { routes } from './routes'
 
 const router = createRouter({
@@ -16,6 +17,11 @@ const router = createRouter({
 const isLanding =
   location.pathname === '/' && !location.search && !router.options.history.state.back
 watch(session, () => isLanding && may('desk.rule') && router.replace('/cases'), { once: true })
+// Administrators cannot open the clerk's list.
+watch([session, router.currentRoute], ([who, { path, matched }]) => {
+  if (who && matched.length && path === '/' && !may('desk.read'))
+    void router.replace(officeEntries()[0]?.to ?? '/me')
+})
 // Whoever is not signed in meets the sign-in here: the call waits for it.
 void court.GET('/api/session').then(({ data }) => data && signedIn(data as Session))
 // A browser without dialogues could not sign in: it keeps the page's sentence about browsers.

@@ -1,0 +1,48 @@
+#include "api/safeguard_gate.h"
+
+#include "api/request_reason.h"
+#include "compliance/safeguard.h"
+#include "host/json_ref.h"
+
+enum gz_err safeguard_gate_refuse(struct page_call *call, enum verdict verdict, const char *detail)
+{
+    const int status = verdict == VERDICT_REASON ? 422 : verdict == VERDICT_LIMIT ? 429 : 403;
+    DEFER(json_unref)
+    json_t *problem =
+        json_pack("{si ss ss ss}", "status", status, "code", permit_verdict_name(verdict), "detail",
+                  detail, "action", permission_of(call->permit.act)->what);
+    return problem == NULL ? GZ_MEMORY : page_write_json(call->reply, status, problem);
+}
+
+static enum gz_err spend_code(struct db_pool *pool, struct page_call *call,
+                              struct assurance *assurance, const char *code)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DB_SESSION(db, pool);
+    const enum gz_err e = assurance_take_code(db, assurance, bytes_str(code), call->now, &why);
+    if (e != GZ_DENIED) return e;
+    TRY(buf_add_byte(&why, 0));
+    TRY(safeguard_gate_refuse(call, VERDICT_CODE, (const char *)why.p));
+    return GZ_DENIED;
+}
+
+enum gz_err safeguard_gate_pass(struct db_pool *pool, struct page_call *call,
+                                struct assurance *assurance)
+{
+    static const char *const   details[] = {[VERDICT_TRAINING] =
+                                                "未登记培训或培训已过期：请联系安全管理员登记",
+                                            [VERDICT_REASON] = "本操作须填写理由",
+                                            [VERDICT_CODE] = "本操作须输入动态口令"};
+    DEFER(buf_fini) struct buf reason = {0};
+    if (!assurance->is_named) return GZ_OK;
+    TRY(request_reason(call->request, call->body, &reason));
+    const struct safeguard_facts facts = {call->now, assurance->trained, assurance->code_at,
+                                          assurance->has_code, buf_bytes(&reason)};
+    const enum verdict           verdict = safeguard_ask(&call->permit, &facts);
+    const char                  *code = http_header(call->request, "X-Code");
+    if (verdict == VERDICT_ALLOWED) return GZ_OK;
+    /* A code works only once, so it is spent only when nothing else is missing. */
+    if (verdict == VERDICT_CODE && code != NULL) return spend_code(pool, call, assurance, code);
+    TRY(safeguard_gate_refuse(call, verdict, details[verdict]));
+    return GZ_DENIED;
+}
