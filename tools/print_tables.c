@@ -116,14 +116,18 @@ static json_t *findings_json(void)
 
 static json_t *permission_json(enum act act)
 {
-    static const char *const reaches[] = {
-        [REACH_ANY] = "any", [REACH_HOUSE] = "house", [REACH_UNIT] = "unit", [REACH_OWN] = "own"};
+    static const char *const reaches[] = {[REACH_ANY] = "any",
+                                          [REACH_HOUSE] = "house",
+                                          [REACH_UNIT] = "unit",
+                                          [REACH_OWN] = "own",
+                                          [REACH_TIER] = "tier"};
     const struct permission *p = permission_of(act);
     json_t                  *roles = json_array();
     for (enum role r = ROLE_NOBODY; r < ROLES; r++)
         if (permission_names(act, r)) json_array_append_new(roles, json_string(role_name(r)));
-    return json_pack("{ss ss so ss ss?}", "act", p->name, "what", p->what, "roles", roles, "reach",
-                     reaches[p->reach], "other_than",
+    return json_pack("{ss si sb ss so ss ss?}", "act", p->name, "code", (int)p->code, "reason",
+                     p->needs_reason, "what", p->what, "roles", roles, "reach", reaches[p->reach],
+                     "other_than",
                      p->other_than == ACT_NONE ? NULL : permission_of(p->other_than)->name);
 }
 

@@ -28,7 +28,8 @@ ACTORS = {"operator": "运维岗", "chief": "负责人", "officer": "经办",
           "protection": "个人信息保护岗", "security": "安全岗", "treasurer": "财务岗"}
 ENDINGS = {"self": "自动", "noted": "登记处理", "compared": "全量比对"}
 DECIDERS = {"records": "更正", "person": "更正或说明理由", "reviewer": "复核确认", "nobody": "—"}
-REACHES = {"any": "不限", "house": "全行", "unit": "本机构", "own": "本人"}
+REACHES = {"tier": "本院及下级法院",
+           "any": "不限", "house": "全行", "unit": "本机构", "own": "本人"}
 RESERVED = "预留"  # begins the meaning of a metric that nothing measures
 
 
@@ -155,8 +156,9 @@ def permissions(rows: list[Row], labels: dict[str, str]) -> str:
         other = code(row["other_than"])
         return roles + (f"（不得与 {other} 为同一人）" if other else "")
 
-    return table("权限 操作 角色 数据权限",
-                 ([code(r["act"]), r["what"], who(r), REACHES[r["reach"]]] for r in rows))
+    return table("权限 操作 角色 数据权限 动态口令 理由",
+                 ([code(r["act"]), r["what"], who(r), REACHES[r["reach"]],
+                   ("", "10 分钟内", "每次")[r["code"]], "必填" * r["reason"]] for r in rows))
 
 
 def fields(kind: Row) -> str:

@@ -21,7 +21,7 @@ static void print_act(enum act act)
         printf("%s\"%s\"", comma, role_name(r));
         comma = ",";
     }
-    puts("]}");
+    printf("],\"code\":%d,\"reason\":%d}\n", (int)p->code, p->needs_reason);
 }
 
 static void print_route(const struct route *route)

@@ -84,7 +84,8 @@ static void the_published_questions_agree(void **state)
 
 static void a_thing_may_name_its_own_house(void **state)
 {
-    struct permit p = {ACT_SUIT_READ, ROLE_OFFICER, 1, "云汀分行", bytes_str(house)};
+    struct permit p = {
+        .act = ACT_SUIT_READ, .role = ROLE_OFFICER, .unit = "云汀分行", .house = bytes_str(house)};
     struct thing loan = {.house = BYTES_LIT("示范银行临海分行"), .unit = BYTES_LIT("青棠支行")};
     (void)state;
     assert_false(permit_reaches(&p, &loan));

@@ -18,6 +18,8 @@ class Act:
     reach: str
     refusal: str
     roles: list[str]
+    code: int  # 0: none, 1: a recent one, 2: one that comes with the request
+    reason: int
 
 
 @dataclass
