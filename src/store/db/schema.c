@@ -781,6 +781,7 @@ static const char *const bank_steps[] = {
     schema_change_counts,
     schema_former_approvals, schema_settlements,
     schema_customer_phone,
+    schema_procedures,
 };
 
 /* The courts' platform has records as a bank does, and filings beside them. */

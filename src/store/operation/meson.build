@@ -2,4 +2,5 @@ store_sources += files(
   'change_count.c',
   'cluster.c',
   'work_count.c',
+  'work_due.c',
 )

@@ -1,0 +1,21 @@
+/* The next deadline of each open item of a worklist, such as a complaint. The to-do page and the
+ * alarm answer_due read only this table, which holds nothing personal. */
+#pragma once
+#include "base/time.h"
+#include "store/db/db.h"
+
+struct work_due {
+    struct bytes list, key; /* The page /LIST?item=KEY shows the item. */
+    struct bytes what;      /* such as 答复投诉 */
+    int64_t      loan_id;   /* 0: it concerns no single loan */
+    uint32_t     roles;     /* a bit for each role whose turn it is */
+    struct time  at;
+    bool         has_hour; /* Otherwise the deadline is the end of the Beijing day of `at`. */
+};
+/* Both need a transaction. A new deadline replaces the item's old one. */
+enum gz_err work_due_put(struct db *db, const struct work_due *due);
+enum gz_err work_due_remove(struct db *db, struct bytes list, struct bytes key);
+
+/* Visits the earliest first. */
+typedef enum gz_err (*work_due_visitor)(void *ctx, const struct work_due *due);
+enum gz_err work_due_each(struct db *db, work_due_visitor visit, void *ctx);
