@@ -4,7 +4,8 @@ ask by themselves as the real ones do, somebody who opens one page after the oth
 that comes in. Bank, three courts and all callers share this machine.
 
 Nine suits are drafted, and most of them approved and filed; the others are their copies, each on a
-loan of its own (copy_suits.c). Everybody sees all of them.
+loan of its own (copy_suits.c). Everybody sees all of them. Each page belongs to another signed-in
+member of staff, and the audit log must have their reads afterwards.
 
     GUZHENG=build/guzheng bench/bench_pages.py [SUITS [PAGES [ROWS]]]
 """
@@ -22,6 +23,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from support.audit_log import add_account, stored_lines
+from support.bank_pages import PASSWORD, Pages
 from support.branch import Branch, Suit
 from support.consortium import PROGRAM, Consortium, count
 
@@ -158,9 +161,22 @@ def report(work: str, waits_ms: list[float], bar: int) -> None:
     row(f"{work}, worst of {len(waits_ms)}", waits_ms[-1], 0, f"at most {bar}")
 
 
+def sign_in_staff(desk: Any, number: int) -> Browser:
+    name, role = f"staff{number}", "reviewer" if number % 5 == 0 else "officer"
+    add_account(desk.config, name, name, role, desk.branch, PASSWORD)
+    desk.pages[name] = Pages(desk.port, name)
+    return Browser(desk, name)
+
+
+def logged_readers(desk: Any) -> set[str]:
+    lines = stored_lines(desk.config.parent / "bank.sqlite")
+    return {line["by"] for line in lines if line["act"] == "suit.list"}
+
+
 def measure(desk: Any, suit: Any, pages: int, rows: int) -> None:
     folder = repayments.write(desk.chain.folder / "month", "month", rows)
-    browsers = [Browser(desk, "feng" if i % 5 == 0 else "yu") for i in range(pages)]
+    with ThreadPoolExecutor(2) as pool:
+        browsers = list(pool.map(lambda number: sign_in_staff(desk, number), range(pages)))
     person, over = Browser(desk, "yu"), threading.Event()
     with ThreadPoolExecutor(pages + 2) as pool:
         try:
@@ -177,6 +193,7 @@ def measure(desk: Any, suit: Any, pages: int, rows: int) -> None:
         job.result()
     if taken != rows:
         sys.exit(f"{taken} of {rows} rows were taken")
+    wait_until(lambda: len(logged_readers(desk)) > pages, 0.5)
     report("open pages", [ms for b in browsers for ms in b.waits_ms], 300)
     report("pages that are opened", person.waits_ms, 300)
     report("a record until it is listed", lags.result(), 1000)

@@ -3,9 +3,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/audit_request.h"
 #include "api/page_files.h"
 #include "api/page_traffic.h"
 #include "api/released_captions.h"
+#include "app/audit_note.h"
 #include "app/outage.h"
 #include "base/beijing.h"
 #include "base/date.h"
@@ -141,6 +143,7 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     if (outage_explains(e)) return refuse_in_outage(reply);
     if (e == GZ_DENIED || e == GZ_BUSY) page_traffic_count_refused_sign_in(s->door);
     if (e != GZ_OK) return page_write_error(reply, e, &why);
+    audit_note_account(&who);
     page_session_end(s->sessions, cookie_of(r, s->cookie));
     page_session_begin(s->sessions, who.id, now, cookie, &session);
     DEFER(json_unref) json_t *answer = session_json(s, &who, &session, now);
@@ -152,6 +155,11 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
 static enum gz_err sign_out(const struct page_site *s, const struct http_request *r,
                             struct http_reply *reply)
 {
+    struct page_session session;
+    struct account      who;
+    if (page_session_look(s->sessions, cookie_of(r, s->cookie), clock_now(), &session) == GZ_OK &&
+        s->people.get(s->people.ctx, session.who, &who) == GZ_OK)
+        audit_note_account(&who);
     page_session_end(s->sessions, cookie_of(r, s->cookie));
     TRY(set_cookie(s, "", reply));
     return page_write_json(reply, 200, NULL);
@@ -176,6 +184,7 @@ static enum gz_err admit_caller(const struct page_site *s, const struct http_req
                          : refuse_call(reply, 401, "signed_out", "请登录"));
         return GZ_DENIED;
     }
+    audit_note_account(who);
     if (reads) return GZ_OK;
     if (token != NULL && strcmp(token, session->csrf) == 0) return GZ_OK;
     TRY(refuse_call(reply, 403, "csrf", "该操作不是由本页面发出的：请刷新页面后重试"));
@@ -198,6 +207,7 @@ static enum gz_err admit_role(const struct page_site *s, const struct route *rou
 enum gz_err page_site_know_caller(const struct page_site *s, struct page_call *call)
 {
     struct page_session session;
+    audit_request_arrived(s->door, call->request);
     TRY(page_add_fields(call->reply, "no-store"));
     if (strcmp(call->request->method, "GET") != 0 && is_from_elsewhere(call->request)) {
         TRY(refuse_elsewhere(call->reply));
@@ -237,6 +247,7 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
     if (bound == NULL) return GZ_MISSING; /* an upload, which does not come this way */
     if (call->request->body.n > 0 && !json_is_object(call->body))
         return refuse_call(call->reply, 400, "json", "请求体须是一个 JSON 对象");
+    audit_note_admitted();
     const enum gz_err e = bound->handler(ctx, call, &answer);
     if (strcmp(call->request->method, "GET") == 0 && outage_explains(e))
         return refuse_in_outage(call->reply);
@@ -290,6 +301,7 @@ enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct htt
     const struct bytes      path = bytes_slice(r->path, strlen(s->prefix), r->path.n);
     const bool              is_post = strcmp(r->method, "POST") == 0;
     TRY(page_add_fields(reply, "no-store"));
+    if (is_post) audit_request_arrived(s->door, r);
     if (is_post && is_from_elsewhere(r)) return refuse_elsewhere(reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session"))) return sign_in(s, r, reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session/end"))) return sign_out(s, r, reply);

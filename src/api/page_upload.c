@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/audit_note.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 
@@ -69,6 +70,7 @@ void page_upload_close(void *state)
 
 enum gz_err page_upload_end(const struct http_request *r, struct http_reply *reply)
 {
+    audit_note_admitted();
     const struct receiving   *one = r->upload;
     DEFER(json_unref) json_t *answer = NULL;
     struct buf                why = {0};

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/advice.h"
+#include "app/audit_note.h"
 #include "app/outage.h"
 #include "app/people/log_in.h"
 #include "host/error_text.h"
@@ -34,7 +35,11 @@ enum gz_err request_admit(struct db *db, const struct route *route, const json_t
 {
     *who = (struct account){.role = ROLE_NOBODY};
     if (route->asks != ASKS_NOTHING) TRY(request_log_in(db, request, clock_now(), who, why));
-    if (route_admits(route, who->role)) return GZ_OK;
+    audit_note_account(who);
+    if (route_admits(route, who->role)) {
+        audit_note_admitted();
+        return GZ_OK;
+    }
     TRY(buf_add_str(why, permission_refusal(route->act)));
     return GZ_DENIED;
 }

@@ -14,7 +14,7 @@ bool loan_view_has(struct loan_view *v, int64_t matter_id)
 {
     if (permit_reaches(v->permit, &(struct thing){0})) return true;
     if (v->matter_id != matter_id)
-        v->may_see = loan_admit(v->bank, v->db, v->permit, matter_id) == GZ_OK;
+        v->may_see = loan_check_reach(v->bank, v->db, v->permit, matter_id) == GZ_OK;
     v->matter_id = matter_id;
     return v->may_see;
 }

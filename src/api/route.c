@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/audit_request.h"
 #include "host/json_member.h"
 
 /* What parts a template from what it wants of the body. */
@@ -62,6 +63,7 @@ enum gz_err route_find(enum route_door door, const struct http_request *r, const
             !body_fits(bytes_str(path + template.n), body))
             continue;
         *out = found;
+        audit_request_routed(door, r, body, out);
         return GZ_OK;
     }
     return GZ_MISSING;

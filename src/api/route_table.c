@@ -211,6 +211,15 @@ const struct route route_table[] = {
     {DESK, "POST /api/notices", ACT_DESK_DECIDE, ASKS_ROLE},
     {DESK, "POST /api/rulings", ACT_DESK_RULE, ASKS_ROLE},
 
+    /* The audit log. */
+    {PAGES, "GET /api/log", ACT_LOG_READ, ASKS_ROLE},
+    {PAGES, "POST /api/log", ACT_LOG_READ, ASKS_ROLE},
+    {PAGES, "POST /api/log/check", ACT_LOG_READ, ASKS_ROLE},
+    {PAGES, "POST /api/log/file", ACT_LOG_TAKE, ASKS_ROLE},
+    {SOCKETS, "POST /control/log:find", ACT_LOG_READ, ASKS_ROLE_WORDS},
+    {SOCKETS, "POST /control/log:check", ACT_LOG_READ, ASKS_ROLE_WORDS},
+    {SOCKETS, "POST /control/log:export", ACT_LOG_TAKE, ASKS_ROLE_WORDS},
+
     /* The public pages. */
     {OPEN, "GET /open/api/house", ACT_OPEN, ASKS_ROLE},
     {OPEN, "GET /open/api/policy", ACT_OPEN, ASKS_ROLE},

@@ -38,6 +38,7 @@ static const struct command {
     {"account", "行员账号与角色 (accounts of staff)", command_account},
     {"try-message", "试发期限提醒的邮件和群消息 (send a trial message)", command_try_message},
     {"hold", "保全与留存要求 (legal holds)", command_hold},
+    {"log", "操作日志：查询、导出、比对 (the audit log)", command_log},
     {"sign-order", "经办人为销毁指令签名 (sign an order to destroy)", command_sign_order},
     {"destroy-matter", "依法销毁一笔贷款的密钥 (destroy a matter's keys)", command_destroy_matter},
     {"keepers", "主密钥的封存与取回 (the master keys and their keepers)", command_keepers},

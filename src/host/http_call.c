@@ -8,6 +8,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/http_observer.h"
 
 /* A refused body is read and dropped, so that the client gets to read the answer: up to here where
  * it has not said how much comes. */
@@ -177,6 +178,7 @@ void http_call_begin(struct http_call *call, const struct http_options *o, _Atom
 void http_call_end(struct http_call *call)
 {
     if (call->is_open && call->state != NULL) call->upload->close(call->state);
+    if (call->observed != NULL) call->observer->release(call->observed);
     forget_reply(&call->reply);
     forget_body(call);
     wiped_buf_fini(&call->text);
@@ -214,11 +216,27 @@ static enum gz_err take_piece(struct http_call *call, const struct http_request 
     return e;
 }
 
-void http_call_finish(struct http_call *call, enum gz_err e)
+static const struct http_observer *_Atomic process_observer;
+
+void http_set_observer(const struct http_observer *observer)
+{
+    process_observer = observer;
+}
+
+static void refuse_on_error(struct http_call *call, enum gz_err e)
 {
     if (e == GZ_OK) return;
     log_line(LOG_DEBUG, "http", "refused code=%s request_id=%s", err_name(e), call->request_id);
     http_call_refuse(call, e);
+    call->request.body = (struct bytes){0}; /* The refusal has freed it. */
+}
+
+void http_call_finish(struct http_call *call, enum gz_err e)
+{
+    refuse_on_error(call, e);
+    if (call->observed != NULL)
+        refuse_on_error(call,
+                        call->observer->answered(call->observed, &call->request, &call->reply));
 }
 
 bool http_call_run(struct http_call *call)
@@ -229,16 +247,22 @@ bool http_call_run(struct http_call *call)
                                .id = call->request_id,
                                .declared = call->head.length,
                                .internal = call};
-    const enum gz_err e = call->upload != NULL ? take_piece(call, r) : GZ_OK;
-    http_call_finish(call, e);
-    if (call->reply.status != 0) call->route = NULL;
-    if (call->route == NULL || !call->has_all) return true;
-    if (call->upload == NULL) r->body = buf_bytes(&call->body);
-    r->upload = call->state;
-    const bool        is_later = call->upload != NULL && call->upload->answers_later;
-    const enum gz_err mine = call->route->handler(call->o->ctx, r, &call->reply);
+    if (call->observer == NULL) call->observer = process_observer;
+    const struct http_observer *observer = call->observer;
+    enum gz_err                 e = observer == NULL ? GZ_OK : observer->enter(&call->observed);
+    if (e == GZ_OK && call->upload != NULL) e = take_piece(call, r);
+    const bool is_refused = e != GZ_OK || call->reply.status != 0;
+    const bool is_handled = !is_refused && call->has_all;
+    const bool is_later = is_handled && call->upload != NULL && call->upload->answers_later;
+    if (is_refused) call->route = NULL;
+    if (is_handled) {
+        if (call->upload == NULL) r->body = buf_bytes(&call->body);
+        r->upload = call->state;
+        e = call->route->handler(call->o->ctx, r, &call->reply);
+    }
+    if (observer != NULL) observer->leave();
     if (is_later) return false;
-    http_call_finish(call, mine);
+    if (is_refused || is_handled) http_call_finish(call, e);
     return true;
 }
 

@@ -20,6 +20,9 @@ struct http_call {
     struct http_reply          reply;
     char                       request_id[37];
     char                       allow[64]; /* methods, where the method is the defect */
+
+    const struct http_observer *observer;
+    void                       *observed; /* its state */
 };
 
 /* All begins with text, the head as it came, which is taken. What is wrong with it is refused in

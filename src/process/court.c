@@ -35,6 +35,7 @@
 #include "process/party_listener.h"
 #include "process/platform_alarms.h"
 #include "process/process.h"
+#include "process/process_audit.h"
 #include "process/process_backup.h"
 #include "process/process_journal.h"
 #include "process/process_store.h"
@@ -74,6 +75,7 @@ struct platform {
     bool                        is_behind; /* the database is older than the log */
     struct wal_job             *wal;
     struct publish_job         *publisher;
+    struct process_audit        audit;
     struct court_job           *job;
     struct court_site          *site;
     struct case_system          cases;
@@ -103,6 +105,7 @@ static void platform_fini(struct platform *p)
     case_job_close(&p->linker);
     case_system_fini(&p->cases);
     court_job_close(&p->job);
+    process_audit_close(&p->audit);
     publish_job_close(&p->publisher);
     alarm_watch_close(&p->alarms.watch);
     wal_job_close(&p->wal);
@@ -290,6 +293,7 @@ static enum gz_err open_jobs(struct platform *p)
                                   .signer = p->http_signer};
     TRY(wal_job_open(p->pool, &p->wal));
     TRY(publish_job_open(&p->records, &p->publisher));
+    TRY(process_audit_open(&p->audit, p->config, &p->records, p->publisher, &p->pages));
     TRY(court_job_open(&teller, &p->job));
     return sandbox_job_open(&p->court, &p->sandbox);
 }
@@ -334,11 +338,18 @@ static enum gz_err handle_backup(void *desk, const struct http_request *r, struc
     return backup_handle(p->backup.desk, AT_COURT_SOCKET, r, reply);
 }
 
+static enum gz_err handle_log(void *desk, const struct http_request *r, struct http_reply *reply)
+{
+    struct platform *p = (void *)((char *)desk - offsetof(struct platform, desk));
+    return audit_handle_control(&p->audit.page, AT_COURT_SOCKET, r, reply);
+}
+
 static enum gz_err open_desk(struct platform *p)
 {
     static const struct http_route routes[] = {
         {"GET", "/control/alarms", alarm_handle_control, 0},
         {"POST", "/control/alarms", alarm_handle_control, ALARM_REQUEST_MAX},
+        {"POST", "/control/log", handle_log, 0},
         {"GET", "/control/progress", handle_backup, 0},
         {"POST", "/control/backup", handle_backup, BACKUP_BODY_MAX},
         {"POST", "/control/backup/check", handle_backup, BACKUP_BODY_MAX},

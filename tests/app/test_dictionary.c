@@ -8,6 +8,7 @@
 
 /* The kinds that there are. A kind is taken away by nobody: records of it exist. */
 static const char *const kind_names[] = {
+    "audit.head",
     "case.claim",
     "case.complaint",
     "consent.grant",

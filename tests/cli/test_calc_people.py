@@ -41,7 +41,7 @@ class People(unittest.TestCase):
 
     def test_every_vector(self):
         status, answers = ask(HEADING, *VECTORS)
-        self.assertEqual((status, len(answers)), (0, 78))
+        self.assertEqual((status, len(answers)), (0, len(VECTORS)))
         for vector, got in zip(VECTORS, answers, strict=True):
             with self.subTest(vector["about"]):
                 self.assertEqual(got, {name: vector[name] for name in RESULTS if name in vector})

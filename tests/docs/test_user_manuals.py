@@ -14,7 +14,7 @@ COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
            "borrower": ["web/src/phone"], "defendant": ["web/src/party"],
-           "verify": ["web/src/open"],
+           "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR}
 HAN = "[一-鿿]"
 HELP_LINK = re.compile(r"'(\w+)\.html(?:#([^']+))?'")

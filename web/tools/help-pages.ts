@@ -11,6 +11,7 @@ const MANUALS = {
   reviewer: '复核人员',
   robots: 'RPA 机器人',
   court: '法院',
+  auditor: '审计与检查',
   borrower: '借款人',
   defendant: '被告',
   verify: '核验证书',

@@ -2,8 +2,10 @@
 
 #include <stdlib.h>
 
+#include "api/audit_request.h"
 #include "api/court/court_problem.h"
 #include "api/route.h"
+#include "app/audit_note.h"
 #include "app/outage.h"
 #include "host/host.h"
 #include "store/court/nonce.h"
@@ -55,9 +57,11 @@ static enum gz_err admit_caller(struct court_call *c, const struct http_request 
 {
     const char   *header = c->site->o.gateway_header, *by_gateway = NULL;
     struct routed found;
+    audit_request_arrived(AT_FILING_API, r);
     c->wants_ticket = route_enter(AT_TICKET_API, r, ROLE_CALLER, &found) == GZ_OK;
     TRY(check_signature(c, r, reply));
     if (reply->status != 0) return GZ_OK;
+    audit_note_program(court_caller(c), c->wants_ticket ? ROLE_CALLER : ROLE_FILER);
     if (header[0] != 0) by_gateway = http_header(r, header);
     if (header[0] != 0 && (by_gateway == NULL || strcmp(by_gateway, court_caller(c)) != 0))
         return court_refuse(r, COURT_DENIED, NULL, reply);
@@ -142,6 +146,7 @@ enum gz_err court_call_resume(const struct http_request *r, struct http_reply *r
     if (e == GZ_DENIED) return court_refuse_signature(r, &c->signature, reply);
     if (e == GZ_OK) e = db_session_open(c->site->o.court->records->pool, &c->db);
     if (e != GZ_OK) return court_refuse_error(r, e, reply);
+    audit_note_admitted();
     *out = c;
     return GZ_OK;
 }

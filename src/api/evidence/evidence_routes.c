@@ -3,9 +3,11 @@
 #include <string.h>
 #include <strings.h>
 
+#include "api/audit_request.h"
 #include "api/evidence/evidence_site.h"
 #include "api/problem.h"
 #include "api/route.h"
+#include "app/audit_note.h"
 
 static const struct route_handler handlers[] = {
     {"POST /v1/evidence", evidence_post},
@@ -37,7 +39,11 @@ enum gz_err evidence_check_caller(const struct http_request *r, struct http_repl
     const char          *host = http_header(r, "Host");
     const bool           is_page = http_header(r, "Origin") != NULL;
     struct routed        found;
-    if (is_page || (host != NULL && !is_address(host))) return problem_reply(&p, reply);
+    if (is_page || (host != NULL && !is_address(host))) {
+        audit_request_arrived(AT_PUSH_API, r);
+        return problem_reply(&p, reply);
+    }
+    audit_note_program("local", ROLE_CALLER);
     return route_enter(AT_PUSH_API, r, ROLE_CALLER, &found);
 }
 

@@ -3,12 +3,15 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/audit_request.h"
 #include "api/route.h"
+#include "app/audit_note.h"
 #include "app/litigation/filing/filing_news.h"
 #include "base/text.h"
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/http_signature.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 /* The configuration names the keys that count now. */
@@ -59,6 +62,7 @@ static enum gz_err take_call(struct court_call_site *site, const json_t *status)
 
 enum gz_err court_call_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
+    audit_request_arrived(AT_COURT_CALLS, r);
     const enum gz_err caller = check_caller(ctx, r);
     if (caller == GZ_DENIED) {
         reply->status = 401;
@@ -71,6 +75,9 @@ enum gz_err court_call_handle(void *ctx, const struct http_request *r, struct ht
     DEFER(json_unref) json_t *call = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     const json_t             *status = json_object_get(call, "data");
     if (!json_is_object(status)) return GZ_MALFORMED;
+    audit_note_program("court", ROLE_CALLER);
+    audit_note_thing(json_member_bytes(status, "reference"));
+    audit_note_admitted();
     const enum gz_err e = take_call(ctx, status);
     if (e == GZ_MISSING)
         alarm_raise(ALARM_FILING_FOREIGN, "", "filing", "a call-back about no filing of ours");

@@ -6,6 +6,7 @@
 #include "api/customer_mask.h"
 #include "api/person_request.h"
 #include "api/robot/robot_json.h"
+#include "app/audit_note.h"
 #include "app/robot/robot_accounts.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -276,6 +277,7 @@ static enum gz_err find_act(enum route_door door, const struct http_request *r,
                                "permission, collect, list, stop, again, reply or file");
         return GZ_MALFORMED;
     }
+    if (door == AT_ROBOT_SOCKET) audit_note_program("robot", ROLE_ROBOT);
     if (door != AT_ROBOT_SOCKET || permission_names(out->route->act, ROLE_ROBOT)) return GZ_OK;
     (void)buf_add_str(why, "该套接字仅供机器人领取任务和返回结果");
     return GZ_DENIED;

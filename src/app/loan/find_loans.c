@@ -281,7 +281,7 @@ static enum gz_err open_candidate(const struct loan_search *s, int64_t id, struc
     TRY(joined_matter_loan(s->db, id, &id));
     for (size_t i = 0; i < c->opened_n; i++)
         if (c->opened[i] == id) return GZ_MISSING;
-    TRY(loan_admit(s->bank, s->db, s->permit, id));
+    TRY(loan_check_reach(s->bank, s->db, s->permit, id));
     c->opened[c->opened_n++] = id;
     return read_sought(s->bank, s->db, id, out);
 }

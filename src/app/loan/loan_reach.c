@@ -1,5 +1,6 @@
 #include "app/loan/loan_reach.h"
 
+#include "app/audit_note.h"
 #include "app/loan/loan_facts.h"
 #include "app/loan/loan_stranger.h"
 #include "store/evidence/joined_matter.h"
@@ -45,12 +46,21 @@ bool loan_is_reached(const struct permit *p, const struct loan_branch *b)
     return permit_reaches(p, &loan);
 }
 
-enum gz_err loan_admit(const struct bank *bank, struct db *db, const struct permit *p,
-                       int64_t matter_id)
+enum gz_err loan_check_reach(const struct bank *bank, struct db *db, const struct permit *p,
+                             int64_t matter_id)
 {
     struct loan_branch b;
     TRY(loan_branch_of(bank, db, matter_id, &b));
     return loan_is_reached(p, &b) ? GZ_OK : GZ_MISSING;
+}
+
+enum gz_err loan_admit(const struct bank *bank, struct db *db, const struct permit *p,
+                       int64_t matter_id)
+{
+    const enum gz_err e = loan_check_reach(bank, db, p, matter_id);
+    audit_note_loan(matter_id);
+    if (e == GZ_MISSING) audit_note_refusal("reach");
+    return e;
 }
 
 /* --- the rows --------------------------------------------------------------------------------- */

@@ -12,6 +12,9 @@ enum gz_err loan_branch_of(const struct bank *bank, struct db *db, int64_t matte
 /* A loan that names no sub-branch is that of all. */
 bool        loan_is_reached(const struct permit *p, const struct loan_branch *b);
 /* GZ_MISSING, as above, and where he does not reach it. */
+enum gz_err loan_check_reach(const struct bank *bank, struct db *db, const struct permit *p,
+                             int64_t matter_id);
+/* The same for a loan that somebody opens or acts on, which the audit log then names. */
 enum gz_err loan_admit(const struct bank *bank, struct db *db, const struct permit *p,
                        int64_t matter_id);
 

@@ -27,7 +27,7 @@ static enum gz_err add_alike_contract(const struct bank *bank, struct db *db,
     int64_t          loan_id = 0, contract = 0;
     TRY(loan_number_hash(bank, buf_bytes(&n->contract_no), &name));
     enum gz_err e = loan_name_alike(db, &name, &loan_id);
-    if (e == GZ_OK) e = loan_admit(bank, db, who, loan_id);
+    if (e == GZ_OK) e = loan_check_reach(bank, db, who, loan_id);
     if (e == GZ_OK) e = search_contract(db, loan_id, &contract);
     if (e == GZ_OK) e = read_contract_no(bank, db, contract, &n->likely);
     return e == GZ_MISSING ? GZ_OK : e;
@@ -52,7 +52,7 @@ static enum gz_err add_notes(const struct bank *bank, struct db *db, const struc
 enum gz_err stray_numbers_read(const struct bank *bank, struct db *db, const struct permit *who,
                                const struct stray *s, struct stray_numbers *out)
 {
-    TRY(loan_admit(bank, db, who, s->loan_id));
+    TRY(loan_check_reach(bank, db, who, s->loan_id));
     enum gz_err e = read_contract_no(bank, db, s->record_id, &out->contract_no);
     if (e == GZ_OK)
         e = s->reason == STRAY_NOTE ? add_notes(bank, db, s, out)

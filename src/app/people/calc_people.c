@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/people/audit_vector.h"
 #include "app/people/sealed_file.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -94,10 +95,11 @@ enum gz_err people_line_answer(struct bytes text, struct buf *out)
     if (name == NULL && json_object_get(line, "calendar") != NULL) return GZ_OK;
     enum gz_err e = GZ_MISSING;
     if (name != NULL && strcmp(name, "sealed") == 0) e = answer_sealed(line, &answer);
+    if (name != NULL && strcmp(name, "log") == 0) e = audit_vector_answer(line, &answer);
     for (size_t i = 0; name != NULL && i < COUNT_OF(machines); i++)
         if (strcmp(name, machines[i].name) == 0) e = answer_events(&machines[i], line, &answer);
     if (e == GZ_MISSING)
-        return refuse_line("enum", "machine 须为 entry、party、settlement 或 sealed。", out);
+        return refuse_line("enum", "machine 须为 entry、log、party、settlement 或 sealed。", out);
     if (e == GZ_MALFORMED)
         return refuse_line("type",
                            "请核对成员：sealed 须有 key、id 和 file；其余须有 events，"

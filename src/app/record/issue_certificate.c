@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/audit_note.h"
 #include "app/record/record_parts.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
@@ -346,6 +347,7 @@ enum gz_err issue_certificate(const struct bank *bank, struct db *db, struct byt
     DEFER(proved_fini) struct proved             proof = {0};
     *why = "该证据编号无对应记录，请核对编号";
     TRY(record_get(db, uuid, &r));
+    audit_note_certificate(r.matter_id);
     if (!r.has_index) return GZ_BUSY;
     TRY(prove(bank, db, &r, &proof));
     TRY(record_parts_open(bank, db, &r, &parts));

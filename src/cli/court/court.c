@@ -24,6 +24,7 @@ static const char usage[] =
     "\n"
     "                                                       told：有节点待补登；\n"
     "                                                       cases：在办案件)\n"
+    "       guzheng court log find|export|check …          (操作日志，见 guzheng log --help)\n"
     "       guzheng court show REFERENCE --user NAME\n"
     "       guzheng court accept REFERENCE [--case 案号|new] --user NAME\n"
     "       guzheng court supplement REFERENCE --reason CODE… [--days N] --user NAME\n"
@@ -248,6 +249,7 @@ int command_court(int argc, char **argv)
     DEFER(desk_options_fini)
     struct desk_options o = {.reasons = json_array(), .changes = json_object()};
     if (argc > 1 && strcmp(argv[1], "--config") == 0) return command_court_process(argc, argv);
+    if (argc > 1 && strcmp(argv[1], "log") == 0) return command_court_log(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "backup") == 0) return command_court_backup(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "account") == 0)
         return command_court_account(argc - 1, argv + 1);

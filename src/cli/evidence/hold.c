@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/audit_entry.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "cli/commands.h"
@@ -26,7 +27,7 @@ static const char usage[] =
     "       guzheng hold log --config F [--matter H | --record ID]\n"
     "  保全或留存要求：未解除之前，该笔贷款不得销毁。每次增减都记入只增不减的操作日志。\n"
     "  log        操作日志：登记、解除留存要求和下令销毁的时间与操作人，"
-    "以及其他人工操作\n"
+    "以及其他人工操作；完整的日志见 guzheng log\n"
     "  --reason   原因（文号等），不得含个人信息\n"
     "  --by       操作人；配置列有经办人 (operators) 时，解除者须为其中一人\n"
     "  --key      解除者的私钥 (keygen --purpose operator)；配置列有经办人时必填\n"
@@ -164,6 +165,8 @@ static enum gz_err note(struct db *db, const struct options *o, const char *acti
                             .matter = bytes_str(m.handle),
                             .who = bytes_str(o->by),
                             .detail = bytes_str(o->reason)};
+    const enum act     act = strcmp(o->verb, "add") == 0 ? ACT_HOLD_ADD : ACT_HOLD_END;
+    TRY(audit_command(db, o->by, permission_of(act)->name, m.handle, o->reason));
     return audit_add(db, &a);
 }
 

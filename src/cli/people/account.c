@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "app/audit_entry.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/shown_text.h"
@@ -142,6 +143,8 @@ static enum gz_err note_account_change(struct db *db, const struct account_optio
                             .action = buf_bytes(&action),
                             .who = bytes_str(o->by),
                             .detail = buf_bytes(&detail)};
+    TRY(audit_command(db, o->by, "account.change", o->name == o->borrower ? NULL : o->name,
+                      o->verb));
     return audit_add(db, &a);
 }
 

@@ -10,6 +10,7 @@
 
 #include "host/file.h"
 #include "host/host.h"
+#include "store/db/commit_hook.h"
 #include "store/db/db_follower.h"
 #include "store/db/deferred_sync.h"
 #include "store/db/migration.h"
@@ -497,14 +498,24 @@ enum gz_err db_begin_early(struct db *db)
     return begin(db, true);
 }
 
+static _Thread_local const struct commit_hook *thread_hook;
+
+void db_set_commit_hook(const struct commit_hook *hook)
+{
+    thread_hook = hook;
+}
+
 /* The follower is waited for when the turn is given back, so that many share its sync. */
 enum gz_err db_commit(struct db *db)
 {
     struct db_follower *follower = db_follower(db);
     const bool          is_early = db->is_early;
-    enum gz_err         e = follower == NULL ? GZ_OK : follower->prepare(follower);
+    const bool          is_hooked = thread_hook != NULL && thread_hook->pool == db->pool;
+    enum gz_err         e = is_hooked ? thread_hook->before(db) : GZ_OK;
+    if (e == GZ_OK && follower != NULL) e = follower->prepare(follower);
     if (e == GZ_OK) e = db_is_on_server(db) ? commit_on_server(db) : commit_files(db);
     if (e != GZ_OK) db_rollback(&db);
+    else if (is_hooked) thread_hook->committed();
     return e != GZ_OK || is_early ? e : db_await_follower(db);
 }
 

@@ -782,6 +782,7 @@ static const char *const bank_steps[] = {
     schema_former_approvals, schema_settlements,
     schema_customer_phone,
     schema_procedures,
+    schema_audit_lines,
 };
 
 /* The courts' platform has records as a bank does, and filings beside them. */
@@ -793,7 +794,7 @@ static const char *const court_steps[] = {
     schema_desk_steps, schema_desk_indexes, schema_one_loan, schema_case_requests,
     schema_parties,
     schema_kept_files,
-};
+    schema_audit_lines};
 /* clang-format on */
 
 static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");

@@ -32,6 +32,7 @@ extern const char schema_former_approvals[];
 extern const char schema_mendings[], schema_look_order[];
 extern const char schema_seals[]; /* of a bank, in schema_seal.c */
 extern const char schema_reminders[];
+extern const char schema_audit_lines[];
 extern const char schema_hearing_goers[];
 extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[];
@@ -39,8 +40,8 @@ extern const char schema_waivers[];
 extern const char schema_customer_phone[], schema_kept_files[];
 extern const char schema_notice_letters[]; /* of a bank, in schema_notice.c */
 extern const char schema_procedures[];
-extern const char schema_duties[];         /* of a bank, in schema_duty.c */
-extern const char schema_change_counts[];  /* of a bank, in schema_change.c */
+extern const char schema_duties[];        /* of a bank, in schema_duty.c */
+extern const char schema_change_counts[]; /* of a bank, in schema_change.c */
 extern const char schema_settlements[];
 extern const char schema_kept_lives[];
 extern const char schema_motions[]; /* of a bank, in schema_motion.c */

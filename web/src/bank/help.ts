@@ -11,6 +11,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/filings/, 'officer.html#跟踪立案和缴费'],
   [/^\/seals/, 'officer.html#盖章'],
   [/^\/loans/, 'officer.html#查询贷款和证据'],
+  [/^\/log/, 'auditor.html#查询操作日志'],
   [/^\/notices/, 'officer.html#发送通知'],
   [/^\/settlements/, 'officer.html#与借款人和解'],
   [/^\/intake/, 'officer.html#导入批量文件'],

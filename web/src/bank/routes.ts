@@ -21,6 +21,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/intake', component: () => import('./Intake.vue') },
   { path: '/intake/:id', component: () => import('./intake/Batch.vue') },
   { path: '/alarms', component: () => import('./Alarms.vue') },
+  { path: '/log', component: () => import('../common/AuditLog.vue') },
   { path: '/restored', component: () => import('./Restored.vue') },
   { path: '/robots', component: () => import('./Robots.vue') },
   { path: '/robots/tasks/:id', component: () => import('./robots/Run.vue') },

@@ -85,10 +85,14 @@ export const saveAnswer = async (
     if (response.ok) return { response, data: await response.blob() }
     return { response, error: (await response.json().catch(() => undefined)) as unknown }
   }
-  const link = document.createElement('a')
   const file = await taken(ask())
+  saveFile(file, typeof name === 'string' ? name : name(file.type))
+}
+
+export const saveFile = (file: Blob, name: string): void => {
+  const link = document.createElement('a')
   link.href = URL.createObjectURL(file)
-  link.download = typeof name === 'string' ? name : name(file.type)
+  link.download = name
   link.click()
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
 }

@@ -10,6 +10,7 @@ export const dayOf = (today: string, iso: string): string =>
   daysBetween(today, iso) > 300 ? longDate(iso) : monthDay(iso)
 /** 2026-12-23 → 2026年12月23日 */
 export const longDate = (iso: string): string => `${iso.slice(0, 4)}年${monthDay(iso)}`
+export const longTime = (iso: string): string => `${longDate(iso)} ${iso.slice(11, 16)}`
 export const weekday = (iso: string): string =>
   '日一二三四五六'[new Date(iso + 'T00:00:00Z').getUTCDay()]!
 export const daysBetween = (from: string, to: string): number =>

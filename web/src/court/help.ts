@@ -5,6 +5,7 @@ import { may } from '../common/session'
 const CHAPTERS: [RegExp, string][] = [
   [/^\/($|filings\/)/, 'court.html#审查立案'],
   [/^\/supplements/, 'court.html#要求补正'],
+  [/^\/log/, 'auditor.html#查询操作日志'],
   [/^\/transfers/, 'court.html#移送'],
   [/^\/(approved|notices|told|accepted)/, 'court.html#案号和受理通知书'],
   [/^\/forwards/, 'court.html#送达和转送'],

@@ -11,6 +11,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/requests', component: list, props: { view: 'ruling' } },
   { path: '/accepted', component: list, props: { view: 'accepted' } },
   { path: '/closed', component: list, props: { view: 'closed' } },
+  { path: '/log', component: () => import('../common/AuditLog.vue') },
   { path: '/transfers', component: () => import('./Transfers.vue') },
   {
     path: '/filings/:organisation/:reference',

@@ -10,6 +10,7 @@
 #include "api/paper_limit.h"
 #include "api/person_request.h"
 #include "app/advice.h"
+#include "app/audit_note.h"
 #include "app/litigation/filing/file_suit.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -162,6 +163,7 @@ static enum gz_err file_one(const struct board_view *v, const struct page_call *
         e = suit_file(v->l, v->who, bytes_str(reference), request_text(call->body, "batch"), &why);
     if (e == GZ_OK)
         return json_array_append_new(filed, json_string(reference)) == 0 ? e : GZ_MEMORY;
+    audit_note_refusal(err_name(e));
     if (why.n == 0) (void)buf_add_str(&why, error_text(e));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;

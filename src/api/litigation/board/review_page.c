@@ -7,6 +7,7 @@
 #include "api/litigation/suit/suit_now.h"
 #include "api/litigation/suit/suit_view.h"
 #include "api/person_request.h"
+#include "app/audit_note.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/draft/suit_papers.h"
@@ -167,6 +168,7 @@ static enum gz_err approve_usual(const struct board_view *v, const struct review
         e = review_queue_check(r, review.reference, review.version, REVIEW_TOGETHER, &why);
     if (e == GZ_OK) e = suit_review(v->l, v->who, &review, clock_now(), &why);
     if (e == GZ_OK) return GZ_OK;
+    audit_note_refusal(err_name(e));
     if (why.n == 0) (void)buf_add_str(&why, error_text(e));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;

@@ -4,6 +4,7 @@
 
 #include "api/litigation/loan/loan_view.h"
 #include "api/litigation/record_acts.h"
+#include "app/audit_note.h"
 #include "app/evidence/print_records.h"
 #include "app/litigation/judged/recoveries.h"
 #include "app/litigation/suit/cited_records.h"
@@ -91,6 +92,7 @@ static enum gz_err find_loans(void *ctx, struct page_call *call, json_t **answer
     const struct loan_search search = {l->bank, l->db, &call->permit, &x, add_found_loan};
     TRY(loan_index_try_catch_up(l->bank, l->db, &is_behind));
     TRY(loans_find(&search, text, &has_more, &call->why));
+    audit_note_count(json_array_size(x.loans));
     TRY(loan_search_fold(text, &x.folded));
     if (has_digit(buf_bytes(&x.folded)))
         TRY(suit_board_each(p->board, &call->permit, &(struct board_look){0}, add_found_suit, &x));

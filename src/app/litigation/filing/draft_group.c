@@ -2,6 +2,7 @@
 
 #include <stdatomic.h>
 
+#include "app/audit_note.h"
 #include "app/litigation/litigation_pool.h"
 #include "host/host.h"
 #include "host/side_by_side.h"
@@ -90,5 +91,10 @@ enum gz_err draft_group_make(const struct litigation *l, const struct account *b
     side_by_side_run(&(struct side_by_side){n, &x, prove_draft, end_draft}, hands);
     if (l->turn != NULL) pthread_mutex_lock(l->turn);
     while (hands > 1) litigation_give(&taken[--hands]);
+    for (size_t i = 0; i < n; i++) { /* The other threads know nothing of the request. */
+        if (list[i].draft.loan.facts.matter_id == 0) continue;
+        audit_note_loan(list[i].draft.loan.facts.matter_id);
+        if (list[i].error != GZ_OK) audit_note_refusal(err_name(list[i].error));
+    }
     return x.end_of_all;
 }

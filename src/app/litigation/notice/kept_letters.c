@@ -141,7 +141,8 @@ enum gz_err letters_list(const struct litigation *l, const struct permit *who, s
     size_t                    i;
     TRY(unseal_listed(l, today, all));
     json_array_foreach(all, i, letter) {
-        const enum gz_err e = loan_admit(l->bank, l->db, who, letter_integer(letter, "loan_id"));
+        const enum gz_err e =
+            loan_check_reach(l->bank, l->db, who, letter_integer(letter, "loan_id"));
         if (e == GZ_MISSING) continue;
         TRY(e);
         if (letter_integer(letter, "seen") != letter_integer(letter, "records_now"))

@@ -1,0 +1,272 @@
+#include "api/audit_request.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "api/request_reason.h"
+#include "app/audit_note.h"
+#include "host/host.h"
+#include "host/http_observer.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/db/commit_hook.h"
+
+struct audited_request {
+    struct audit_note   note;
+    const struct route *route;   /* NULL: the request is no action */
+    size_t              written; /* lines that a transaction has committed */
+};
+
+static struct db_pool                       *audit_pool;
+static struct audit_queue                   *waiting_lines;
+static _Thread_local struct audited_request *current_request;
+
+/* --- kinds of actions ------------------------------------------------------------------------- */
+
+static bool is_search(enum act act)
+{
+    return act == ACT_LOAN_FIND || act == ACT_EVIDENCE_FIND || act == ACT_LOG_READ;
+}
+
+static bool reads_chosen_loans(enum act act)
+{
+    return act == ACT_SUIT_READ || act == ACT_EVIDENCE_PROVE || act == ACT_EVIDENCE_DISCLOSE;
+}
+
+/* Commands and searches read by POST. */
+static bool only_reads(const struct route *route)
+{
+    const enum act act = route->act;
+    return route->name[0] == 'G' || is_search(act) || reads_chosen_loans(act) ||
+           act == ACT_SUIT_LIST || act == ACT_DESK_READ || act == ACT_ROBOT_READ;
+}
+
+/* Records and tasks already tell of these. */
+static bool is_silent_if_done(const struct route *route)
+{
+    return route->act == ACT_EVIDENCE_ADD || route->act == ACT_ROBOT_WORK;
+}
+
+/* Such a reply is sent only once its line is on the disk. */
+static bool takes_data_out(const struct audited_request *a)
+{
+    const enum act act = a->route->act;
+    return act == ACT_REVEAL || act == ACT_LOG_TAKE ||
+           (act == ACT_EXPORT_TAKE && !a->note.is_list) ||
+           (act == ACT_EVIDENCE_DISCLOSE && a->note.entry.reason[0] != 0);
+}
+
+/* --- what the request says -------------------------------------------------------------------- */
+
+static const char *door_name(enum route_door door)
+{
+    if ((door & (AT_BANK_PAGES | AT_COURT_PAGES)) != 0) return "pages";
+    if ((door & (AT_BANK_SOCKET | AT_COURT_SOCKET)) != 0) return "command";
+    if (door == AT_PHONE) return "phone";
+    if (door == AT_PARTY_PAGES) return "party";
+    return door == AT_ROBOT_SOCKET ? "robot" : "api";
+}
+
+static void copy_if_made_of(const char *text, const char *characters, char out[AUDIT_WORD_SIZE])
+{
+    if (text[strspn(text, characters)] == 0) audit_copy_text(bytes_str(text), out, AUDIT_WORD_SIZE);
+}
+
+/* Listeners are on loopback, and the gateway appends the client's address to this header. */
+static void note_client_address(const struct http_request *r, struct audit_entry *entry)
+{
+    const char *list = http_header(r, "X-Forwarded-For");
+    if (list == NULL) return;
+    const char *comma = strrchr(list, ','), *last = comma == NULL ? list : comma + 1;
+    copy_if_made_of(last + strspn(last, " "), "0123456789abcdefABCDEF.:", entry->from);
+}
+
+static struct bytes named_thing(const struct http_request *r, const json_t *body,
+                                const struct routed *found)
+{
+    const struct bytes in_path = found->names[strstr(found->route->name, "{organisation}") ? 1 : 0];
+    const char        *in_query = http_query(r, "reference");
+    if (in_path.n > 0) return in_path;
+    return in_query != NULL ? bytes_str(in_query) : json_member_bytes(body, "reference");
+}
+
+void audit_request_routed(enum route_door door, const struct http_request *r, const json_t *body,
+                          const struct routed *found)
+{
+    struct audited_request *a = current_request;
+    const struct route     *route = found->route;
+    if (a == NULL || a->note.is_admitted || route->act == ACT_OPEN) return;
+    if (route->act == ACT_SESSION && only_reads(route)) return;
+    DEFER(buf_fini) struct buf reason = {0};
+    struct audit_entry        *x = &a->note.entry;
+    a->route = route;
+    x->act = permission_of(route->act)->name;
+    x->door = door_name(door);
+    x->route = route->name;
+    note_client_address(r, x);
+    audit_copy_text(bytes_str(r->id), x->request, sizeof x->request);
+    audit_copy_text(named_thing(r, body, found), x->thing.number, sizeof x->thing.number);
+    copy_if_made_of(json_member_str(body, "act"), "abcdefghijklmnopqrstuvwxyz_-", x->event);
+    if (permission_of(route->act)->needs_reason && request_reason(r, body, &reason) == GZ_OK &&
+        reason.n > 0)
+        audit_entry_set_reason(x, buf_bytes(&reason));
+    a->note.wants_certificates =
+        route->act == ACT_EVIDENCE_PROVE || route->act == ACT_EVIDENCE_DISCLOSE;
+    a->note.is_list =
+        only_reads(route) && x->thing.number[0] == 0 && !reads_chosen_loans(route->act);
+}
+
+void audit_request_arrived(enum route_door door, const struct http_request *r)
+{
+    struct routed found;
+    (void)!route_find(door, r, NULL, &found);
+}
+
+/* --- lines ------------------------------------------------------------------------------------ */
+
+static size_t count_request_lines(const struct audited_request *a)
+{
+    return a->note.things.n == 0 ? 1 : a->note.things.n / sizeof(struct audit_thing);
+}
+
+static struct audit_entry request_line(const struct audited_request *a, size_t i)
+{
+    struct audit_entry        entry = a->note.entry;
+    const struct audit_thing *things = (const void *)a->note.things.p;
+    if (a->note.things.n > 0) entry.thing = things[i];
+    entry.at = clock_now();
+    return entry;
+}
+
+static enum gz_err write_request_lines(struct db *db, const struct audited_request *a)
+{
+    TRY(a->note.failure);
+    for (size_t i = a->written; i < count_request_lines(a); i++) {
+        const struct audit_entry entry = request_line(a, i);
+        TRY(audit_entries_write(db, &entry, 1));
+    }
+    return GZ_OK;
+}
+
+static bool joins_transaction(const struct audited_request *a)
+{
+    return a->route != NULL && a->note.is_admitted && !only_reads(a->route) &&
+           !is_silent_if_done(a->route);
+}
+
+static enum gz_err add_lines_to_transaction(struct db *db)
+{
+    return joins_transaction(current_request) ? write_request_lines(db, current_request) : GZ_OK;
+}
+
+static void count_committed_lines(void)
+{
+    struct audited_request *a = current_request;
+    if (!joins_transaction(a)) return;
+    /* Things that are noted later must come behind the line that was written without any. */
+    if (a->note.things.n == 0) audit_note_thing(bytes_str(a->note.entry.thing.number));
+    a->written = count_request_lines(a);
+    a->note.latest = 0;
+}
+
+static void note_refusal(struct audit_entry *x, const struct http_request *r,
+                         const struct http_reply *reply)
+{
+    DEFER(json_unref) json_t *problem = json_loadb((char *)reply->body.p, reply->body.n, 0, NULL);
+    audit_copy_text(json_member_bytes(problem, "code"), x->result, sizeof x->result);
+    if (x->result[0] == 0) (void)snprintf(x->result, sizeof x->result, "%d", reply->status);
+    if (x->by[0] != 0) return;
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    audit_copy_text(json_member_bytes(body, "user"), x->claimed, sizeof x->claimed);
+}
+
+/* Reads, strangers' attempts and requests to come back later are logged once an hour. The calls of
+ * one page count as one read, but each download and each different search counts by itself. */
+static uint64_t repeat_key(const struct audited_request *a, const struct audit_entry *x,
+                           const struct http_request *r, const struct http_reply *reply)
+{
+    const bool is_stranger = reply->status == 401 && x->by[0] == 0 && x->claimed[0] == 0;
+    const bool is_file = reply->content_type != NULL && strstr(reply->content_type, "json") == NULL;
+    const char *const texts[] = {
+        x->by, x->claimed, x->act, x->door, x->from, x->result, is_stranger ? "" : x->thing.number};
+    struct hasher h;
+    if (!only_reads(a->route) && !is_stranger && reply->status != 429 && reply->status != 503)
+        return 0;
+    hasher_init(&h, SUITE_INTL);
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        hasher_add(&h, (struct bytes){(const uint8_t *)texts[i], strlen(texts[i]) + 1});
+    hasher_add(&h, (struct bytes){(const uint8_t *)&x->thing.matter_id, sizeof x->thing.matter_id});
+    if (is_file) hasher_add(&h, r->path);
+    if (is_search(a->route->act) && !is_stranger) hasher_add(&h, r->body);
+    const struct hash key = hasher_end(&h);
+    return read_be64(key.b);
+}
+
+static enum gz_err write_lines_now(const struct audited_request *a)
+{
+    DB_SESSION(db, audit_pool);
+    DB_BEGIN(db);
+    TRY(write_request_lines(db, a));
+    return db_commit(db);
+}
+
+static enum gz_err log_answered_request(void *state, const struct http_request *r,
+                                        const struct http_reply *reply)
+{
+    struct audited_request *a = state;
+    const bool              is_done = reply->status < 400;
+    enum gz_err             e = a->note.failure;
+    if (a->route == NULL || (is_done && is_silent_if_done(a->route))) return GZ_OK;
+    const size_t n = count_request_lines(a);
+    if (is_done && a->written < n && takes_data_out(a)) return write_lines_now(a);
+    if (!is_done) note_refusal(&a->note.entry, r, reply);
+    /* An action that fails after its commit gets a second line. */
+    for (size_t i = !is_done && a->written == n ? n - 1 : a->written; i < n && e == GZ_OK; i++) {
+        const struct audit_entry entry = request_line(a, i);
+        e = audit_queue_add(waiting_lines, &entry, repeat_key(a, &entry, r, reply));
+    }
+    /* A read without a line is refused, except for what operators need to find the cause. */
+    const bool is_diagnosis = a->route->act == ACT_STATUS || a->route->act == ACT_ALARM_READ;
+    return is_done && only_reads(a->route) && !is_diagnosis ? e : GZ_OK;
+}
+
+/* --- the observer ----------------------------------------------------------------------------- */
+
+static struct commit_hook line_hook = {NULL, add_lines_to_transaction, count_committed_lines};
+
+static enum gz_err enter_request(void **state)
+{
+    if (*state == NULL) {
+        struct audited_request *a = malloc(sizeof *a);
+        if (a == NULL) return GZ_MEMORY;
+        *a = (struct audited_request){.note.entry.result = AUDIT_DONE};
+        *state = a;
+    }
+    current_request = *state;
+    audit_note_use(&current_request->note);
+    db_set_commit_hook(&line_hook);
+    return GZ_OK;
+}
+
+static void leave_request(void)
+{
+    current_request = NULL;
+    audit_note_use(NULL);
+    db_set_commit_hook(NULL);
+}
+
+static void release_request(void *state)
+{
+    struct audited_request *a = state;
+    buf_fini(&a->note.things);
+    free(a);
+}
+
+void audit_requests_start(struct db_pool *pool, struct audit_queue *queue)
+{
+    static const struct http_observer observer = {enter_request, leave_request,
+                                                  log_answered_request, release_request};
+    line_hook.pool = audit_pool = pool;
+    waiting_lines = queue;
+    http_set_observer(&observer);
+}

@@ -1,0 +1,159 @@
+#include "api/people/audit_page.h"
+
+#include "api/people/audit_view.h"
+#include "api/person_request.h"
+#include "app/audit/audit_search.h"
+#include "app/audit_note.h"
+#include "app/evidence/result_file.h"
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+
+enum { LOG_PAGE_LINES = 100, LOG_EXPORT_LINES = 100000 };
+
+static json_t *log_time_json(struct time t)
+{
+    char text[TIME_TEXT_SIZE];
+    return t.s == 0 ? NULL : json_string(time_encode(t, BEIJING_MINUTES, text));
+}
+
+static json_t *published_head_json(const struct head_record *r)
+{
+    char hash[2 * HASH_SIZE + 1];
+    if (r->head.count == 0) return NULL;
+    text_to_hex(BYTES_OF(r->head.hash.b), hash);
+    return json_pack("{sI ss ss so}", "count", (json_int_t)r->head.count, "hash", hash, "record",
+                     r->uuid, "at", log_time_json(r->at));
+}
+
+static enum gz_err encode_log_state(const struct audit_page *page, json_t **answer)
+{
+    DEFER(buf_fini) struct buf says = {0};
+    const struct audit_state   s = audit_watch_state(page->watch);
+    const bool                 is_unknown = s.verdict == AUDIT_WHOLE && s.compared_at.s == 0;
+    TRY(audit_state_describe(&s, &says));
+    *answer = json_pack("{ss ss% sI so* so* so*}", "verdict",
+                        is_unknown ? "unknown" : audit_verdict_name(s.verdict), "says", says.p,
+                        says.n, "count", (json_int_t)s.seen.count, "verified_at",
+                        log_time_json(s.seen_at), "compared_at", log_time_json(s.compared_at),
+                        "head", published_head_json(&s.published));
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err get_log_state(void *ctx, struct page_call *call, json_t **answer)
+{
+    (void)call;
+    TRY(encode_log_state(ctx, answer));
+    return json_object_set_new(*answer, "actions", audit_actions_view()) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err compare_log(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct audit_page *page = ctx;
+    (void)call;
+    TRY(audit_watch_compare(page->watch));
+    return encode_log_state(page, answer);
+}
+
+struct found_lines {
+    struct db  *db;
+    size_t      n, max;
+    bool        has_more;
+    json_t     *views; /* they go here, or else into csv */
+    struct buf *csv;
+};
+
+static enum gz_err add_found_line(void *ctx, const struct audit_line *line)
+{
+    struct found_lines       *found = ctx;
+    DEFER(json_unref) json_t *view = NULL;
+    found->has_more = found->n == found->max;
+    if (found->has_more) return GZ_OK;
+    found->n++;
+    if (found->csv != NULL) return audit_csv_add_line(found->db, line, found->csv);
+    TRY(audit_line_view(found->db, line, &view));
+    return json_array_append(found->views, view) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err search_log(const struct audit_page *page, struct page_call *call,
+                              struct found_lines *found)
+{
+    struct audit_search search;
+    DB_SESSION(db, page->watch->bank->pool);
+    TRY(audit_search_read(page->watch->bank, db, call->body, &search, &call->why));
+    search.query.limit = (int64_t)found->max + 1;
+    found->db = db;
+    TRY(audit_lines_find(db, &search.query, add_found_line, found));
+    /* A term that matches nothing may be a customer's name, which must stay out of the log. */
+    if (search.is_loan || found->n > 0)
+        audit_note_thing(search.query.subject.n > 0 ? search.query.subject : search.query.actor);
+    audit_note_count(found->n);
+    return GZ_OK;
+}
+
+static enum gz_err find_in_log(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct audit_page  *page = ctx;
+    DEFER(json_unref) json_t *views = json_array();
+    struct found_lines        found = {.max = LOG_PAGE_LINES, .views = views};
+    (void)!audit_queue_flush(page->queue); /* The log stays readable on a full disk. */
+    TRY(search_log(page, call, &found));
+    *answer = json_pack("{sO sb}", "lines", views, "has_more", found.has_more);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err add_export_mark(const struct audit_page *page, const struct page_call *call,
+                                   struct buf *csv)
+{
+    DEFER(buf_fini) struct buf mark = {0};
+    const struct audit_state   state = audit_watch_state(page->watch);
+    char                       at[TIME_TEXT_SIZE];
+    TRY(buf_addf(&mark, "导出人：%s（%s）；导出时间：%s；导出编号：%s；", call->who.person,
+                 call->who.name, time_encode(call->now, BEIJING_MINUTES, at), call->request->id));
+    TRY(audit_state_describe(&state, &mark));
+    TRY(buf_add_str(csv, "\xEF\xBB\xBF"));
+    return result_file_add_cell(csv, buf_bytes(&mark), "\r\n");
+}
+
+static enum gz_err export_log(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(buf_fini) struct buf csv = {0};
+    struct found_lines         found = {.max = LOG_EXPORT_LINES, .csv = &csv};
+    TRY(add_export_mark(ctx, call, &csv));
+    TRY(audit_csv_add_header(&csv));
+    TRY(search_log(ctx, call, &found));
+    if (found.has_more) {
+        TRY(buf_addf(&call->why, "单次至多导出 %d 条：请按日期或操作分次导出", LOG_EXPORT_LINES));
+        return GZ_LIMIT;
+    }
+    *answer = json_pack("{sI ss%}", "count", (json_int_t)found.n, "csv", csv.p, csv.n);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+const struct page_route audit_page_routes[] = {
+    {"GET /api/log", get_log_state},
+    {"POST /api/log", find_in_log},
+    {"POST /api/log/check", compare_log},
+    {"POST /api/log/file", export_log},
+};
+const size_t audit_page_routes_n = COUNT_OF(audit_page_routes);
+
+enum gz_err audit_handle_control(struct audit_page *page, enum route_door door,
+                                 const struct http_request *r, struct http_reply *reply)
+{
+    static const struct page_route commands[] = {{"POST /control/log:find", find_in_log},
+                                                 {"POST /control/log:check", compare_log},
+                                                 {"POST /control/log:export", export_log}};
+    DEFER(json_unref) json_t      *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t      *answer = NULL;
+    struct page_call               call = {.request = r, .now = clock_now(), .body = body};
+    struct routed                  found;
+    TRY(route_find(door, r, body, &found));
+    DB_SESSION(db, page->watch->bank->pool);
+    enum gz_err e = request_admit(db, found.route, body, &call.who, &call.why);
+    for (size_t i = 0; i < COUNT_OF(commands) && e == GZ_OK; i++)
+        if (route_is(found.route, commands[i].route)) e = commands[i].handler(page, &call, &answer);
+    DEFER(buf_fini) struct buf why = call.why;
+    return request_answer(e, answer, &why, reply);
+}

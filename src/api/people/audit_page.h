@@ -1,0 +1,15 @@
+/* The auditor's endpoints at bank and court: the log's state, search, export and comparison. */
+#pragma once
+#include "api/page_site.h"
+#include "app/audit/audit_queue.h"
+#include "app/audit/audit_watch.h"
+
+struct audit_page {
+    struct audit_queue *queue;
+    struct audit_watch *watch;
+};
+extern const struct page_route audit_page_routes[];
+extern const size_t            audit_page_routes_n;
+/* POST /control/log, for `guzheng log`. */
+enum gz_err                    audit_handle_control(struct audit_page *page, enum route_door door,
+                                                    const struct http_request *r, struct http_reply *reply);

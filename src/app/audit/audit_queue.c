@@ -1,0 +1,102 @@
+#include "app/audit/audit_queue.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+
+#include "host/turn.h"
+
+enum { REPEAT_S = 3600, RECENT_SETS = 4096, RECENT_WAYS = 8, LINES_AT_ONCE = 500 };
+
+struct recent_read {
+    uint64_t key;
+    int64_t  at_s;
+};
+
+struct audit_queue {
+    struct db_pool    *pool;
+    pthread_mutex_t    turn;    /* keeps two threads from writing the same entries */
+    pthread_mutex_t    lock;    /* guards what follows, and is never held while writing */
+    struct buf         entries; /* struct audit_entry */
+    struct recent_read recent[RECENT_SETS][RECENT_WAYS];
+};
+
+enum gz_err audit_queue_open(struct db_pool *pool, struct audit_queue **out)
+{
+    struct audit_queue *q = calloc(1, sizeof *q);
+    if (q == NULL) return GZ_MEMORY;
+    q->pool = pool;
+    (void)pthread_mutex_init(&q->turn, NULL);
+    (void)pthread_mutex_init(&q->lock, NULL);
+    *out = q;
+    return GZ_OK;
+}
+
+void audit_queue_close(struct audit_queue **queue)
+{
+    if (*queue != NULL) buf_fini(&(*queue)->entries);
+    free(*queue);
+    *queue = NULL;
+}
+
+/* Returns the key's slot, or else the oldest of its set. Forgetting a key only costs a line. */
+static struct recent_read *find_recent_read(struct audit_queue *q, uint64_t key)
+{
+    struct recent_read *set = q->recent[key % RECENT_SETS], *oldest = set;
+    for (size_t i = 0; i < RECENT_WAYS; i++) {
+        if (set[i].key == key) return &set[i];
+        if (set[i].at_s < oldest->at_s) oldest = &set[i];
+    }
+    return oldest;
+}
+
+enum gz_err audit_queue_add(struct audit_queue *queue, const struct audit_entry *entry,
+                            uint64_t repeat_key)
+{
+    TURN_TAKE(queue->lock);
+    struct recent_read *recent = find_recent_read(queue, repeat_key);
+    if (repeat_key != 0 && recent->key == repeat_key &&
+        llabs(entry->at.s - recent->at_s) < REPEAT_S)
+        return GZ_OK;
+    if (queue->entries.n / sizeof *entry >= AUDIT_QUEUE_MAX) return GZ_BUSY;
+    TRY(buf_add(&queue->entries, (struct bytes){(const uint8_t *)entry, sizeof *entry}));
+    *recent = (struct recent_read){repeat_key, entry->at.s};
+    return GZ_OK;
+}
+
+static size_t count_waiting_entries(struct audit_queue *q)
+{
+    TURN_TAKE(q->lock);
+    return q->entries.n / sizeof(struct audit_entry);
+}
+
+static enum gz_err copy_first_entries(struct audit_queue *q, size_t n, struct buf *out)
+{
+    TURN_TAKE(q->lock);
+    return buf_add(out, (struct bytes){q->entries.p, n * sizeof(struct audit_entry)});
+}
+
+static enum gz_err write_first_entries(struct audit_queue *q, size_t n)
+{
+    DEFER(buf_fini) struct buf first = {0};
+    TRY(copy_first_entries(q, n, &first));
+    DB_SESSION(db, q->pool);
+    DB_BEGIN(db);
+    TRY(audit_entries_write(db, (const void *)first.p, n));
+    TRY(db_commit(db));
+    TURN_TAKE(q->lock);
+    q->entries.n -= first.n;
+    memmove(q->entries.p, q->entries.p + first.n, q->entries.n);
+    if (q->entries.n == 0) buf_fini(&q->entries);
+    return GZ_OK;
+}
+
+enum gz_err audit_queue_flush(struct audit_queue *queue)
+{
+    TURN_TAKE(queue->turn);
+    for (size_t left = count_waiting_entries(queue); left > 0;) {
+        const size_t n = left < LINES_AT_ONCE ? left : LINES_AT_ONCE;
+        TRY(write_first_entries(queue, n));
+        left -= n;
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,18 @@
+/* Lines of reads and refusals, which have no transaction of their own. They wait here so that a
+ * page never waits for the database's writer. Any thread may call these functions. */
+#pragma once
+#include "app/audit_entry.h"
+#include "store/db/db_pool.h"
+
+enum { AUDIT_QUEUE_MAX = 50000 };
+
+struct audit_queue;
+enum gz_err audit_queue_open(struct db_pool *pool, struct audit_queue **out);
+void        audit_queue_close(struct audit_queue **queue);
+
+/* An entry is left out if one with the same key, unless that is 0, was added within the last hour.
+ * GZ_BUSY: the queue is full. */
+enum gz_err audit_queue_add(struct audit_queue *queue, const struct audit_entry *entry,
+                            uint64_t repeat_key);
+/* Writes all that waits now. After an error the rest stays in the queue. */
+enum gz_err audit_queue_flush(struct audit_queue *queue);

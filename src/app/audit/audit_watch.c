@@ -1,0 +1,183 @@
+#include "app/audit/audit_watch.h"
+
+#include "app/record/restored_backup.h"
+#include "compliance/permission.h"
+#include "host/alarm.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/turn.h"
+#include "store/people/audit_line.h"
+
+enum { LINES_PER_READ = 2000 }; /* A longer read would hold up SQLite's checkpoints. */
+
+enum gz_err audit_state_describe(const struct audit_state *state, struct buf *out)
+{
+    const long long first = state->first_bad, last = state->last_bad;
+    switch (state->verdict) {
+    case AUDIT_WRONG: return buf_addf(out, "日志第 %lld 条被改动或删除", first);
+    case AUDIT_CUT: return buf_addf(out, "日志末尾被删除：应至少有 %lld 条", last);
+    case AUDIT_REWRITTEN: return buf_addf(out, "日志第 %lld 至 %lld 条之间被改写", first, last);
+    default: return buf_add_str(out, state->compared_at.s == 0 ? "日志尚未完成比对" : "日志完整");
+    }
+}
+
+void audit_watch_init(struct audit_watch *w)
+{
+    (void)pthread_mutex_init(&w->turn, NULL);
+    (void)pthread_mutex_init(&w->lock, NULL);
+}
+
+struct audit_state audit_watch_state(struct audit_watch *w)
+{
+    TURN_TAKE(w->lock);
+    return w->shown;
+}
+
+static void show_audit_state(struct audit_watch *w)
+{
+    TURN_TAKE(w->lock);
+    w->shown = w->work;
+}
+
+/* The first finding stands. */
+static void report_change(struct audit_state *s, enum audit_verdict verdict, int64_t first,
+                          int64_t last)
+{
+    if (verdict == AUDIT_WHOLE || s->verdict != AUDIT_WHOLE) return;
+    s->verdict = verdict;
+    s->first_bad = first;
+    s->last_bad = last;
+    alarm_pulse(ALARM_AUDIT_ALTERED, "", "audit", "the audit log is %s first=%lld last=%lld",
+                audit_verdict_name(verdict), (long long)first, (long long)last);
+}
+
+struct line_walk {
+    struct audit_state *state;
+    int64_t             last_urgent; /* the last line whose head must not wait */
+};
+
+static bool wants_head_at_once(const json_t *line)
+{
+    if (!json_member_is(line, "result", AUDIT_DONE)) return false;
+    const enum act act = permission_find(json_member_bytes(line, "act"));
+    return act == ACT_NONE ? json_member_is(line, "act", "account.rescue")
+                           : permission_of(act)->code == CODE_FRESH;
+}
+
+static enum gz_err verify_next_line(void *ctx, const struct audit_line *line)
+{
+    struct line_walk   *walk = ctx;
+    struct audit_state *s = walk->state;
+    const int64_t       expected = s->seen.count + 1;
+    if (line->n != expected || !line->is_intact) report_change(s, AUDIT_WRONG, expected, expected);
+    s->seen.count = line->n;
+    memcpy(s->seen.hash.b, line->hash.p, HASH_SIZE);
+    if (wants_head_at_once(line->json)) walk->last_urgent = line->n;
+    return GZ_OK;
+}
+
+static enum gz_err verify_new_lines(struct audit_watch *w, struct db *db, struct line_walk *walk)
+{
+    int64_t after;
+    do {
+        if (w->is_ending) return GZ_BUSY;
+        after = walk->state->seen.count;
+        walk->state->seen_at = clock_now();
+        TRY(audit_lines_after(db, after, LINES_PER_READ, verify_next_line, walk));
+    } while (walk->state->seen.count - after >= LINES_PER_READ);
+    return GZ_OK;
+}
+
+static void schedule_head(struct audit_watch *w, const struct line_walk *walk)
+{
+    if (w->work.seen.count == 0 || hash_eq(w->work.seen.hash, w->last_head.hash)) return;
+    if (w->head_due_ms == 0) w->head_due_ms = clock_monotonic_ms() + w->head_after_ms;
+    if (w->are_people_named && walk->last_urgent > w->last_head.count)
+        w->head_due_ms = clock_monotonic_ms();
+}
+
+/* The lines up to `good` are known to be unchanged. */
+static enum gz_err compare_with_head(struct db *db, struct audit_head head, int64_t good,
+                                     struct audit_state *s)
+{
+    struct hash       found;
+    const enum gz_err e = audit_line_hash(db, head.count, &found);
+    if (e != GZ_MISSING) TRY(e);
+    report_change(s, audit_compare_head(&head, e == GZ_OK ? &found : NULL), good + 1, head.count);
+    return GZ_OK;
+}
+
+/* The newest head is not enough: it may have been made from a log that was already rewritten. */
+static enum gz_err compare_with_all_heads(struct audit_watch *w, struct db *db,
+                                          struct audit_state *s)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    struct head_record         r = {0};
+    TRY(audit_head_records(db, &list));
+    const int64_t *ids = (const void *)list.p;
+    for (size_t i = 0; i < list.n / sizeof *ids; i++) {
+        const int64_t good = r.head.count;
+        if (w->is_ending) return GZ_BUSY;
+        TRY(head_record_read(w->bank, db, ids[i], &r));
+        TRY(compare_with_head(db, r.head, good, s));
+        if (r.is_published) s->published = r;
+        else w->unpublished_id = ids[i];
+    }
+    w->last_head = r.head;
+    return GZ_OK;
+}
+
+enum gz_err audit_watch_compare(struct audit_watch *w)
+{
+    TURN_TAKE(w->turn);
+    struct audit_state state = {0};
+    struct line_walk   walk = {.state = &state};
+    DB_SESSION(db, w->bank->pool);
+    TRY(verify_new_lines(w, db, &walk));
+    TRY(compare_with_all_heads(w, db, &state));
+    if (w->work.verdict == AUDIT_WHOLE)
+        TRY(compare_with_head(db, w->work.seen, w->last_head.count, &state));
+    state.compared_at = clock_now();
+    w->work = state;
+    schedule_head(w, &walk);
+    show_audit_state(w);
+    return GZ_OK;
+}
+
+/* A database that was restored from an old backup must first catch up with the chain. */
+static enum gz_err record_due_head(struct audit_watch *w, struct db *db)
+{
+    bool is_behind = false;
+    if (w->head_due_ms == 0 || clock_monotonic_ms() < w->head_due_ms) return GZ_OK;
+    TRY(store_is_behind(log_service_chain(w->bank->log), w->bank->organisation, db, &is_behind));
+    if (is_behind || !witness_clock_is_trusted(w->bank->clock)) return GZ_OK;
+    TRY(head_record_make(w->bank, db, &w->work.seen, &w->unpublished_id));
+    w->last_head = w->work.seen;
+    w->head_due_ms = 0;
+    w->recorded(w->ctx);
+    return GZ_OK;
+}
+
+static enum gz_err notice_published_head(struct audit_watch *w, struct db *db)
+{
+    struct head_record r;
+    if (w->unpublished_id == 0) return GZ_OK;
+    TRY(head_record_read(w->bank, db, w->unpublished_id, &r));
+    if (!r.is_published) return GZ_OK;
+    w->work.published = r;
+    w->unpublished_id = 0;
+    return GZ_OK;
+}
+
+enum gz_err audit_watch_follow(struct audit_watch *w)
+{
+    TURN_TAKE(w->turn);
+    struct line_walk walk = {.state = &w->work};
+    DB_SESSION(db, w->bank->pool);
+    TRY(compare_with_head(db, w->work.seen, 0, &w->work));
+    TRY(verify_new_lines(w, db, &walk));
+    schedule_head(w, &walk);
+    TRY(notice_published_head(w, db));
+    show_audit_state(w);
+    return record_due_head(w, db);
+}

@@ -1,0 +1,39 @@
+/* Verifies the audit log, puts its head on the chain and compares it with all earlier heads. */
+#pragma once
+#include <pthread.h>
+
+#include "app/audit/head_record.h"
+
+struct audit_state {
+    enum audit_verdict verdict;
+    int64_t            first_bad, last_bad; /* the change lies within these lines */
+    struct audit_head  seen;                /* the last line that was verified */
+    struct time        seen_at;
+    struct time        compared_at; /* 0 until the first full comparison has ended */
+    struct head_record published;   /* the newest cosigned head; its count is 0 if there is none */
+};
+/* Appends one Chinese sentence that gives the verdict and names the lines. */
+enum gz_err audit_state_describe(const struct audit_state *state, struct buf *out);
+
+struct audit_watch {
+    /* The owner sets these and calls audit_watch_init. */
+    const struct bank *bank;
+    int64_t            head_after_ms;
+    bool               are_people_named;
+    void              *ctx;
+    void (*recorded)(void *ctx);
+    _Atomic bool is_ending;
+
+    pthread_mutex_t    turn; /* lets one check run at a time, and guards the next four members */
+    struct audit_state work;
+    struct audit_head  last_head;
+    int64_t            unpublished_id, head_due_ms; /* 0: none */
+    pthread_mutex_t    lock;
+    struct audit_state shown;
+};
+void               audit_watch_init(struct audit_watch *w);
+struct audit_state audit_watch_state(struct audit_watch *w); /* never waits for a check */
+/* Verifies every line and every head. An altered log is no error: it raises the alarm. */
+enum gz_err        audit_watch_compare(struct audit_watch *w);
+/* Verifies the new lines, and records a head if one is due. */
+enum gz_err        audit_watch_follow(struct audit_watch *w);

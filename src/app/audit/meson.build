@@ -1,0 +1,6 @@
+app_sources += files(
+  'audit_queue.c',
+  'audit_search.c',
+  'audit_watch.c',
+  'head_record.c',
+)

@@ -1,0 +1,103 @@
+#include "app/audit_entry.h"
+
+#include <stdio.h>
+
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { REASON_DIGITS = 7, PERSONAL_NUMBER_DIGITS = 11 };
+
+void audit_copy_text(struct bytes text, char *out, size_t size)
+{
+    if (text.n >= size) text.n = size - 1;
+    text.n = text_utf8_front(text);
+    if (text.n > 0) memcpy(out, text.p, text.n);
+    out[text.n] = 0;
+}
+
+void audit_entry_set_account(struct audit_entry *entry, const struct account *who)
+{
+    entry->role = who->role;
+    if (who->role == ROLE_BORROWER) {
+        /* A customer's login name derives from an identity number. */
+        (void)snprintf(entry->by, sizeof entry->by, "customer:%lld", (long long)who->id);
+    } else {
+        audit_copy_text(bytes_str(who->name), entry->by, sizeof entry->by);
+    }
+    audit_copy_text(bytes_str(who->branch), entry->unit, sizeof entry->unit);
+}
+
+void audit_entry_set_reason(struct audit_entry *entry, struct bytes reason)
+{
+    audit_mask_text(reason, REASON_DIGITS, entry->reason, sizeof entry->reason);
+}
+
+/* A refused request may have anything in its address, such as a name or an identity number. */
+static void mask_unknown_number(struct audit_thing *thing)
+{
+    const struct audit_thing typed = *thing;
+    const struct bytes       text = bytes_str(typed.number);
+    audit_mask_text(text_is_plain(text) ? text : BYTES_LIT("****"), PERSONAL_NUMBER_DIGITS,
+                    thing->number, sizeof thing->number);
+}
+
+/* A name that no account has is left out, because people type passwords into the wrong field. */
+static enum gz_err resolve_claimed_name(struct db *db, struct audit_entry *entry)
+{
+    struct account who;
+    if (entry->claimed[0] == 0) return GZ_OK;
+    const enum gz_err e = account_get(db, bytes_str(entry->claimed), &who);
+    if (e == GZ_OK) audit_entry_set_account(entry, &who);
+    return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
+}
+
+static enum gz_err write_audit_entry(struct db *db, struct audit_entry x, struct audit_head *last)
+{
+    char        at[TIME_TEXT_SIZE], loan[AUDIT_NAME_SIZE];
+    const char *result = x.thing.refusal != NULL ? x.thing.refusal : x.result;
+    TRY(resolve_claimed_name(db, &x));
+    TRY(audit_find_loan(db, x.thing.matter_id, bytes_str(x.thing.number), loan, sizeof loan));
+    if (loan[0] == 0 && strcmp(result, AUDIT_DONE) != 0) mask_unknown_number(&x.thing);
+    const char *const         members[][2] = {{"at", time_encode(x.at, BEIJING_MINUTES, at)},
+                                              {"by", x.by},
+                                              {"role", x.role == ROLE_NOBODY ? "" : role_name(x.role)},
+                                              {"unit", x.unit},
+                                              {"act", x.act},
+                                              {"event", x.event},
+                                              {"door", x.door},
+                                              {"route", x.route},
+                                              {"from", x.from},
+                                              {"thing", x.thing.number[0] != 0 ? x.thing.number : loan},
+                                              {"loan", loan},
+                                              {"result", result},
+                                              {"reason", x.reason},
+                                              {"request", x.request}};
+    DEFER(json_unref) json_t *line = json_pack("{sI}", "n", (json_int_t)last->count + 1);
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        json_member_set(line, members[i][0], bytes_str(members[i][1]));
+    if (x.has_count) (void)json_object_set_new(line, "count", json_integer(x.count));
+    return audit_line_append(db, line, last);
+}
+
+enum gz_err audit_entries_write(struct db *db, const struct audit_entry *entries, size_t n)
+{
+    struct audit_head last;
+    if (n == 0) return GZ_OK;
+    TRY(audit_line_last(db, &last));
+    for (size_t i = 0; i < n; i++) TRY(write_audit_entry(db, entries[i], &last));
+    return GZ_OK;
+}
+
+enum gz_err audit_command(struct db *db, const char *by, const char *act, const char *thing,
+                          const char *reason)
+{
+    struct audit_entry x = {
+        .at = clock_now(), .act = act, .door = "command", .route = "", .result = AUDIT_DONE};
+    if (by != NULL) audit_copy_text(bytes_str(by), x.by, sizeof x.by);
+    if (thing != NULL) audit_copy_text(bytes_str(thing), x.thing.number, sizeof x.thing.number);
+    if (reason != NULL) audit_entry_set_reason(&x, bytes_str(reason));
+    return audit_entries_write(db, &x, 1);
+}

@@ -1,0 +1,38 @@
+/* One action on its way into the audit log (docs/dev/audit-log.md). */
+#pragma once
+#include "base/time.h"
+#include "store/people/account.h"
+#include "store/people/audit_line.h"
+
+enum { AUDIT_NAME_SIZE = 132, AUDIT_WORD_SIZE = 48, AUDIT_REASON_SIZE = 601 };
+
+/* What an action was done to. */
+struct audit_thing {
+    char        number[AUDIT_NAME_SIZE]; /* a handle or a number, never a person's name */
+    int64_t     matter_id;               /* of its loan; 0 if it has none, or the number tells */
+    const char *refusal;                 /* static; set if only this thing was refused */
+};
+/* A plain value, whose pointers are static. */
+struct audit_entry {
+    struct time        at;
+    const char        *act, *door, *route;
+    char               by[AUDIT_NAME_SIZE], unit[ACCOUNT_BRANCH_MAX + 1];
+    enum role          role;
+    char               claimed[ACCOUNT_NAME_MAX + 1]; /* the login name of a failed sign-in */
+    char               event[AUDIT_WORD_SIZE];        /* the `act` of the request's body */
+    char               from[AUDIT_WORD_SIZE], request[AUDIT_WORD_SIZE], result[AUDIT_WORD_SIZE];
+    char               reason[AUDIT_REASON_SIZE];
+    struct audit_thing thing;
+    bool               has_count;
+    int64_t            count;
+};
+void audit_entry_set_account(struct audit_entry *entry, const struct account *who);
+void audit_entry_set_reason(struct audit_entry *entry, struct bytes reason);
+/* Copies as many whole characters as fit. */
+void audit_copy_text(struct bytes text, char *out, size_t size);
+
+/* In a transaction. */
+enum gz_err audit_entries_write(struct db *db, const struct audit_entry *entries, size_t n);
+/* The same for a command that works on the database. act is static; the others may be NULL. */
+enum gz_err audit_command(struct db *db, const char *by, const char *act, const char *thing,
+                          const char *reason);

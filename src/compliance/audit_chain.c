@@ -1,0 +1,66 @@
+#include "compliance/audit_chain.h"
+
+#include "base/text.h"
+
+enum { PHONE_DIGITS = 11 };
+
+struct audit_head audit_head_after(struct audit_head before, struct bytes json)
+{
+    struct hasher hasher;
+    hasher_init(&hasher, SUITE_GM);
+    hasher_add(&hasher, BYTES_OF(before.hash.b));
+    hasher_add(&hasher, json);
+    return (struct audit_head){before.count + 1, hasher_end(&hasher)};
+}
+
+const char *audit_verdict_name(enum audit_verdict verdict)
+{
+    static const char *const names[] = {"whole", "wrong", "cut", "rewritten"};
+    return names[verdict];
+}
+
+enum audit_verdict audit_compare_head(const struct audit_head *head, const struct hash *found)
+{
+    if (head->count == 0) return AUDIT_WHOLE;
+    if (found == NULL) return AUDIT_CUT;
+    return hash_eq(head->hash, *found) ? AUDIT_WHOLE : AUDIT_REWRITTEN;
+}
+
+/* Counts the digits that start the text. *end is the position behind the last one. */
+static size_t count_leading_digits(struct bytes text, bool joins_groups, size_t *end)
+{
+    size_t n = 0;
+    for (size_t at = 0; at < text.n;) {
+        const bool     follows_digit = n > 0 && at == *end;
+        const uint32_t r = text_next_rune(text, &at);
+        if ((r >= '0' && r <= '9') || (r >= U'０' && r <= U'９')) {
+            n++;
+            *end = at;
+        } else if (!joins_groups || !follows_digit || r != ' ') {
+            break;
+        }
+    }
+    return n;
+}
+
+void audit_mask_text(struct bytes text, size_t digits, char *out, size_t size)
+{
+    size_t n = 0;
+    text.n = text_utf8_front(text);
+    while (text.n > 0) {
+        size_t       end = 0;
+        struct bytes piece = BYTES_LIT("****");
+        /* People type telephone and card numbers in groups. */
+        if (count_leading_digits(text, true, &end) < PHONE_DIGITS &&
+            count_leading_digits(text, false, &end) < digits) {
+            end = 0;
+            const bool is_hidden = text_is_hidden_rune(text_next_rune(text, &end));
+            piece = is_hidden ? BYTES_LIT(" ") : bytes_slice(text, 0, end);
+        }
+        if (n + piece.n >= size) break;
+        memcpy(out + n, piece.p, piece.n);
+        n += piece.n;
+        text = bytes_slice(text, end, text.n);
+    }
+    out[n] = 0;
+}

@@ -1,0 +1,34 @@
+#include "process/process_audit.h"
+
+#include "api/audit_request.h"
+
+static void publish_head(void *publisher)
+{
+    publish_job_wake(publisher);
+}
+
+enum gz_err process_audit_open(struct process_audit *audit, const struct config *config,
+                               const struct bank *bank, struct publish_job *publisher,
+                               struct pages *pages)
+{
+    audit->watch = (struct audit_watch){.bank = bank,
+                                        .head_after_ms = config_integer(config, "audit_head_after"),
+                                        .are_people_named =
+                                            config_row_named(config, "people") != NULL &&
+                                            strcmp(config_text(config, "people"), "named") == 0,
+                                        .ctx = publisher,
+                                        .recorded = publish_head};
+    audit_watch_init(&audit->watch);
+    TRY(audit_queue_open(bank->pool, &audit->job.queue));
+    audit->job.watch = &audit->watch;
+    audit->page = (struct audit_page){audit->job.queue, &audit->watch};
+    pages_add(pages, &audit->page, audit_page_routes, audit_page_routes_n);
+    audit_requests_start(bank->pool, audit->job.queue);
+    return audit_job_start(&audit->job);
+}
+
+void process_audit_close(struct process_audit *audit)
+{
+    audit_job_stop(&audit->job);
+    audit_queue_close(&audit->job.queue);
+}

@@ -1,0 +1,189 @@
+#include "store/people/audit_line.h"
+
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "store/db/schema.h"
+#include "store/db/statement.h"
+#include "store/loan_matters.h"
+
+/* A hash of the wrong length counts as zeros, so that a damaged line stops nobody's work. */
+static struct hash stored_hash(struct bytes column)
+{
+    struct hash hash = {0};
+    if (column.n == HASH_SIZE) memcpy(hash.b, column.p, HASH_SIZE);
+    return hash;
+}
+
+enum gz_err audit_line_last(struct db *db, struct audit_head *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    *out = (struct audit_head){0};
+    TRY(statement_read(db, "SELECT id, hash FROM audit_line ORDER BY id DESC LIMIT 1", &q));
+    const enum gz_err e = statement_row(&q);
+    if (e == GZ_OK) *out = (struct audit_head){column_i64(&q, 0), stored_hash(column_bytes(&q, 1))};
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err audit_line_hash(struct db *db, int64_t n, struct hash *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT hash FROM audit_line WHERE id = ?", &q));
+    bind_i64(&q, n);
+    TRY(statement_row(&q));
+    *out = stored_hash(column_bytes(&q, 0));
+    return GZ_OK;
+}
+
+struct search_columns {
+    int64_t      day;
+    struct bytes actor, act, subject;
+};
+
+static struct search_columns search_columns_of(const json_t *line)
+{
+    struct time at;
+    const bool  has_time = time_decode(json_member_bytes(line, "at"), &at) == GZ_OK;
+    const char *subject = json_member_is(line, "loan", "") ? "thing" : "loan";
+    return (struct search_columns){.day = has_time ? date_to_days(date_in_beijing(at)) : 0,
+                                   .actor = bytes_str(json_member_str(line, "by")),
+                                   .act = bytes_str(json_member_str(line, "act")),
+                                   .subject = bytes_str(json_member_str(line, subject))};
+}
+
+enum gz_err audit_line_append(struct db *db, const json_t *line, struct audit_head *last)
+{
+    static const char sql[] = "INSERT INTO audit_line (id, hash, json, day, actor, act, subject)"
+                              " VALUES (?, ?, ?, ?, ?, ?, ?)";
+    DEFER(buf_fini) struct buf            text = {0};
+    DEFER(statement_end) struct statement q = {0};
+    const struct search_columns           columns = search_columns_of(line);
+    TRY(json_add_text(line, &text));
+    *last = audit_head_after(*last, buf_bytes(&text));
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, last->count);
+    bind_blob(&q, BYTES_OF(last->hash.b));
+    bind_text(&q, buf_bytes(&text));
+    bind_i64(&q, columns.day);
+    bind_text(&q, columns.actor);
+    bind_text(&q, columns.act);
+    bind_text(&q, columns.subject);
+    return statement_run(&q, NULL);
+}
+
+#define SELECT_LINES                                                                               \
+    "SELECT l.id, l.hash, (SELECT p.hash FROM audit_line p WHERE p.id = l.id - 1), l.json,"        \
+    " l.day, l.actor, l.act, l.subject FROM audit_line l WHERE "
+
+static enum gz_err visit_audit_line(const struct statement *q, audit_line_visitor visit, void *ctx)
+{
+    const struct bytes          text = column_bytes(q, 3);
+    DEFER(json_unref) json_t   *json = json_loadb((const char *)text.p, text.n, 0, NULL);
+    const struct search_columns columns = search_columns_of(json);
+    const struct hash           hash = stored_hash(column_bytes(q, 1));
+    const struct audit_head     previous = {.hash = stored_hash(column_bytes(q, 2))};
+    const bool                  is_intact =
+        hash_eq(audit_head_after(previous, text).hash, hash) && columns.day == column_i64(q, 4) &&
+        bytes_eq(columns.actor, column_bytes(q, 5)) && bytes_eq(columns.act, column_bytes(q, 6)) &&
+        bytes_eq(columns.subject, column_bytes(q, 7));
+    return visit(ctx, &(struct audit_line){column_i64(q, 0), BYTES_OF(hash.b),
+                                           BYTES_OF(previous.hash.b), text, json, is_intact});
+}
+
+static enum gz_err visit_audit_lines(struct statement *q, audit_line_visitor visit, void *ctx)
+{
+    enum gz_err e;
+    while ((e = statement_row(q)) == GZ_OK) TRY(visit_audit_line(q, visit, ctx));
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err audit_lines_after(struct db *db, int64_t after, int64_t limit, audit_line_visitor visit,
+                              void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, SELECT_LINES "l.id > ? ORDER BY l.id LIMIT ?", &q));
+    bind_i64(&q, after);
+    bind_i64(&q, limit);
+    return visit_audit_lines(&q, visit, ctx);
+}
+
+#define NEWEST_FIRST                                                                               \
+    "l.day >= ?1 AND l.day <= ?2 AND (l.day < ?2 OR l.id < ?3)"                                    \
+    " ORDER BY l.day DESC, l.id DESC LIMIT ?4"
+
+/* Each combination has an index that yields its lines in order. A subject has few lines. */
+static const char *search_sql(const struct audit_query *query)
+{
+    if (query->subject.n > 0)
+        return SELECT_LINES "l.subject = ?5 AND (l.actor = ?6 OR ?6 = '')"
+                            " AND (l.act = ?7 OR ?7 = '') AND " NEWEST_FIRST;
+    if (query->actor.n > 0 && query->act.n > 0)
+        return SELECT_LINES "l.actor = ?5 AND l.act = ?6 AND " NEWEST_FIRST;
+    if (query->actor.n > 0) return SELECT_LINES "l.actor = ?5 AND " NEWEST_FIRST;
+    if (query->act.n > 0) return SELECT_LINES "l.act = ?5 AND " NEWEST_FIRST;
+    return SELECT_LINES NEWEST_FIRST;
+}
+
+static enum gz_err read_line_day(struct db *db, int64_t n, int64_t *day)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT l.day FROM audit_line l WHERE l.id = ?", &q));
+    bind_i64(&q, n);
+    TRY(statement_row(&q));
+    *day = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
+                             audit_line_visitor visit, void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    const struct bytes                    texts[] = {query->subject, query->actor, query->act};
+    int64_t                               last_day = query->last_day;
+    if (query->before > 0) TRY(read_line_day(db, query->before, &last_day));
+    TRY(statement_read(db, search_sql(query), &q));
+    bind_i64(&q, query->first_day);
+    bind_i64(&q, last_day);
+    bind_i64(&q, query->before > 0 ? query->before : INT64_MAX);
+    bind_i64(&q, query->limit);
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        if (texts[i].n > 0 || query->subject.n > 0) bind_text(&q, texts[i]);
+    return visit_audit_lines(&q, visit, ctx);
+}
+
+enum gz_err audit_head_records(struct db *db, struct buf *ids)
+{
+    static const char sql[] =
+        "SELECT id FROM record WHERE source = 'guzheng' AND number > '" AUDIT_HEAD_NUMBER "'"
+        " AND number < '" AUDIT_HEAD_NUMBER "a' AND kind = 'audit.head' ORDER BY number";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read_long(db, sql, &q));
+    while ((e = statement_row(&q)) == GZ_OK) {
+        const int64_t id = column_i64(&q, 0);
+        TRY(buf_add(ids, (struct bytes){(const uint8_t *)&id, sizeof id}));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+#define HANDLE_OF(matter) "SELECT m.handle FROM matter m WHERE m.id = " LOAN_OF(matter)
+#define MATTER_OF_NUMBER                                                                           \
+    "coalesce((SELECT h.id FROM matter h WHERE h.handle = ?1),"                                    \
+    " (SELECT s.matter_id FROM suit s WHERE s.reference = ?1),"                                    \
+    " (SELECT f.matter_id FROM filing f WHERE f.reference = ?1),"                                  \
+    " (SELECT r.matter_id FROM record r WHERE r.uuid = ?1))"
+
+enum gz_err audit_find_loan(struct db *db, int64_t matter_id, struct bytes number, char *out,
+                            size_t size)
+{
+    DEFER(statement_end) struct statement q = {0};
+    out[0] = 0;
+    if (db->schema != &schema_bank || (matter_id == 0 && number.n == 0)) return GZ_OK;
+    TRY(statement_read(db, matter_id != 0 ? HANDLE_OF("?1") : HANDLE_OF(MATTER_OF_NUMBER), &q));
+    if (matter_id != 0) bind_i64(&q, matter_id);
+    else bind_text(&q, number);
+    const enum gz_err e = statement_row(&q);
+    if (e == GZ_OK) return column_text(&q, 0, out, size);
+    return e == GZ_MISSING ? GZ_OK : e;
+}

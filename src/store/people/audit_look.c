@@ -1,0 +1,36 @@
+#include "store/people/audit_look.h"
+
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "store/people/audit_line.h"
+
+struct look_listing {
+    audit_look_visitor visit;
+    void              *ctx;
+};
+
+static enum gz_err visit_if_staff_look(void *ctx, const struct audit_line *line)
+{
+    const struct look_listing *listing = ctx;
+    struct time                at;
+    struct audit_look          look = {.unit = bytes_str(json_member_str(line->json, "unit")),
+                                       .act = permission_find(json_member_bytes(line->json, "act")),
+                                       .reason = bytes_str(json_member_str(line->json, "reason"))};
+    const bool                 is_staff =
+        role_of_account(json_member_str(line->json, "role"), &look.role) == GZ_OK &&
+        !permission_names(ACT_PHONE_READ, look.role);
+    if (!is_staff || !json_member_is(line->json, "result", AUDIT_DONE)) return GZ_OK;
+    /* The auditor's search names the loan, but shows nothing of it. */
+    if (look.act == ACT_NONE || look.act == ACT_LOG_READ || look.act == ACT_LOG_TAKE) return GZ_OK;
+    if (time_decode(json_member_bytes(line->json, "at"), &at) != GZ_OK) return GZ_OK;
+    look.on = date_in_beijing(at);
+    return listing->visit(listing->ctx, &look);
+}
+
+enum gz_err audit_looks_at_loan(struct db *db, struct bytes handle, audit_look_visitor visit,
+                                void *ctx)
+{
+    assert(handle.n > 0);
+    const struct audit_query all = {.subject = handle, .last_day = INT32_MAX, .limit = INT32_MAX};
+    return audit_lines_find(db, &all, visit_if_staff_look, &(struct look_listing){visit, ctx});
+}

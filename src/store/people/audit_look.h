@@ -1,0 +1,18 @@
+/* Which of the bank's staff opened a loan, according to the audit log. */
+#pragma once
+#include "base/date.h"
+#include "compliance/permission.h"
+#include "store/db/db.h"
+
+/* The texts live until the visitor returns. */
+struct audit_look {
+    struct date  on; /* in Beijing */
+    struct bytes unit;
+    enum role    role;
+    enum act     act;
+    struct bytes reason; /* as the person typed it, so it may name people; often empty */
+};
+typedef enum gz_err (*audit_look_visitor)(void *ctx, const struct audit_look *look);
+/* Visits the successful actions on the loan with this handle, newest first. */
+enum gz_err audit_looks_at_loan(struct db *db, struct bytes handle, audit_look_visitor visit,
+                                void *ctx);

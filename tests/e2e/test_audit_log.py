@@ -1,0 +1,241 @@
+#!/usr/bin/python3
+"""The audit log at bank and court: a line for each action on each interface, the auditor's search
+and export, and changes to the stored log, which the comparison must find and name."""
+import csv
+import json
+import sqlite3
+from urllib.parse import quote
+
+from support.audit_log import add_account, line_hash, opened, stored_lines
+from support.bank_desk import PASSWORDS, Desk, typed
+from support.consortium import Checks, free_ports
+from support.court_client import Platform
+from support.evidence_client import Api, repayment
+from support.page_client import PageClient
+from support.waiting import until
+
+PASSWORD = PASSWORDS["yu"]
+ID_NUMBER = "379999198704120115"  # invented
+
+
+class House:
+    """The bank or the courts' platform, with its auditor."""
+
+    def __init__(self, side, config):
+        self.side, self.config, self.port = side, config, free_ports(1)
+        self.command = ("court",) if side == "court" else ()
+        with open(config, "a", encoding="utf-8") as file:
+            file.write(f"pages_port: {self.port}\naudit_head_after: 0ms\n")
+
+    def open(self, unit, database, socket):
+        self.database, self.socket = database, socket
+        add_account(self.config, "fei", "费思远", "auditor", unit, PASSWORD, self.command)
+        self.auditor = self.sign_in("fei")
+
+    def sign_in(self, user):
+        client = PageClient(self.port, self.side)
+        client.start_session(user=user, password=PASSWORDS.get(user, PASSWORD))
+        return client
+
+    def find(self, **conditions):
+        status, found = self.auditor.call("POST", "log", conditions)
+        assert status == 200, found
+        return found["lines"]
+
+    def results(self, **conditions):
+        return [line["result"] for line in self.find(**conditions)]
+
+    def log(self, *arguments, user="fei"):
+        return typed(PASSWORD, *self.command, "log", *arguments, "--user", user,
+                     "--socket", self.socket)
+
+    def await_head(self):
+        wanted = self.find()[0]["n"]
+        return until(lambda: self.auditor.call("GET", "log")[1],
+                     lambda state: state.get("head", {}).get("count", 0) >= wanted)["head"]
+
+
+def check_reads(bank, desk, check):
+    yu, cao = bank.sign_in("yu"), bank.sign_in("cao")
+    drafts = desk.ask("yu", "draft", "--all")[1]["drafts"]
+    reference, contract = drafts[0]["reference"], drafts[0]["contract_no"]
+    check("an action on many loans has a line for each",
+          len({line["loan"] for line in bank.find(action="suit.draft")} - {""}) == len(drafts))
+    yu.headers["X-Forwarded-For"] = "192.0.2.99, 192.0.2.7"
+    with opened(bank.database) as writer:
+        writer.execute("BEGIN IMMEDIATE")
+        statuses = [yu.call("GET", f"suits/{reference}")[0] for _ in range(3)]
+    check("pages are read while another writer holds the database", statuses == [200] * 3, statuses)
+    cao.call("GET", f"suits/{reference}")
+    bank.auditor.call("GET", f"suits/{reference}")
+    desk.ask("feng", "show", reference)
+    lines = bank.find(thing=contract, action="suit.read")
+    check("the contract number finds who looked, once each, and who was refused",
+          [(line["by"], line["door"], line["result"]) for line in lines] ==
+          [("feng", "command", "done"), ("fei", "pages", "role"), ("cao", "pages", "reach"),
+           ("yu", "pages", "done")], lines)
+    check("a line has role, unit, thing and the address that the gateway saw",
+          [lines[-1][key] for key in ("role", "unit", "thing", "from")] ==
+          ["officer", desk.branch, reference, "192.0.2.7"], lines[-1])
+    yu.call("POST", "loans/find", {"text": drafts[1]["contract_no"]})
+    check("a search is one line, which counts the loans and names none",
+          [(line["loan"], line.get("count")) for line in bank.find(action="loan.find")] == [("", 1)])
+    for typed_text in (quote("林晓岚"), ID_NUMBER):
+        yu.call("GET", f"loans/{typed_text}")
+    bank.find(thing="林晓岚")
+    return reference
+
+
+def check_transaction(bank, reference, check):
+    yu = bank.sign_in("yu")
+    order = {"act": "drop", "reason": f"=客户{ID_NUMBER}来电 154 3000 0001，已还 123456 元"}
+    bank.find()
+    with opened(bank.database) as db:
+        db.execute("CREATE TRIGGER jam BEFORE INSERT ON audit_line WHEN new.json LIKE '%\"done\"%'"
+                   " AND new.act = 'suit.drop' BEGIN SELECT RAISE(ABORT, 'jammed'); END")
+        before = db.execute("SELECT state FROM suit ORDER BY id").fetchall()
+        status = yu.call("POST", f"suits/{reference}/review", order)[0]
+        check("an action whose line cannot be written is not done", status == 400
+              and db.execute("SELECT state FROM suit ORDER BY id").fetchall() == before, status)
+        db.execute("DROP TRIGGER jam")
+    status, said = yu.call("POST", f"suits/{reference}/review", order)
+    lines = [line for line in stored_lines(bank.database)
+             if (line["act"], line["result"]) == ("suit.drop", "done")]
+    check("otherwise its line is stored with it, with long numbers masked", status == 200 and
+          [line["reason"] for line in lines] == ["=客户****来电 ****，已还 123456 元"], (said, lines))
+
+
+def check_interfaces(chain, bank, court, check):
+    for user in ("xue", "typed-my-password-here"):
+        PageClient(bank.port).call("POST", "session", {"user": user, "password": "a wrong one"})
+    bank.sign_in("xue").call("POST", "session/end")
+    lines = [(line["act_label"], line["result"] == "done") for line in bank.find(account="xue")]
+    check("sign-ins and sign-outs", lines == [("退出", True), ("登录", True), ("登录", False)], lines)
+    PageClient(bank.port, "phone").call("GET", "home")
+    check("the phone", bank.results(action="phone.read") == ["signed_out"])
+    api = Api(chain)
+    record = api.post(repayment("A-1"))[2]["id"]
+    api.post(repayment("A-2", principal="much"))
+    api.get(f"/v1/evidence/{record}")
+    results = bank.results(action="evidence.add")
+    check("of pushed evidence, only the refusal", len(results) == 1 and results != ["done"], results)
+    check("a caller's read", bank.results(account="local", thing=record) == ["done"])
+    typed("", "hold", "add", "--config", bank.config, "--record", record, "--reason", "保全",
+          "--by", "wang")
+    check("a command on the database", bank.results(thing="HT-1", action="hold.add") == ["done"])
+    filer = chain.filer()
+    filer.put(b"%PDF-1.4\n%%EOF\n")
+    filer.send("GET", "/v1/filings")
+    lines = [(line["role"], line["result"] == "done") for line in court.find(action="filing.make")]
+    check("the court's filing API, signed and unsigned", lines[:2] == [("", False), ("filer", True)], lines)
+    court.auditor.call("GET", "inbox")
+    check("the court's pages, found by a person's name",
+          court.results(account="费思远", action="desk.read") == ["role"])
+    text = json.dumps(stored_lines(bank.database), ensure_ascii=False)
+    check("nothing personal or secret that was typed is in the log",
+          not [word for word in ("林晓岚", ID_NUMBER, "typed-my", PASSWORD) if word in text])
+
+
+def check_search_and_export(bank, folder, check):
+    yu = bank.sign_in("yu")
+    for number in range(110):
+        yu.call("GET", f"suits/none-{number}")
+    first = bank.find(account="yu")
+    found = [line["n"] for line in first + bank.find(account="yu", before=first[-1]["n"])]
+    stored = [line["n"] for line in stored_lines(bank.database) if line.get("by") == "yu"]
+    check("two pages hold each line once", len(first) == 100 and sorted(found) == stored)
+    day = first[0]["at"][:10]
+    check("days narrow a search",
+          bank.find(**{"from": day, "to": day}) and not bank.find(to="2001-01-01"))
+    status, said = bank.auditor.call("POST", "log", {"from": "yesterday"})
+    check("a wrong date is named", status == 400 and "开始日期" in said["detail"], said)
+    check("the auditor's searches are lines too", bank.find(action="log.read", thing="yu"))
+    check("nobody else reads the log", yu.call("POST", "log")[0] == 403
+          and bank.log("find", user="yu").returncode == 1)
+    check("the command searches", "hold.add" in bank.log("find", "--account", "wang").stdout)
+    path = folder / "log.csv"
+    export = ("export", "--account", "yu", "--out", path, "--reason", "季度审计")
+    done = bank.log(*export)
+    mark, *rest = path.read_text(encoding="utf-8-sig").splitlines()
+    rows = list(csv.DictReader(rest))
+    check("an export names who took it, and each row verifies by itself",
+          "费思远" in mark and len(rows) > len(stored) and all(
+              line_hash(bytes.fromhex(row["前一条哈希值"]), row["原文"]).hex() == row["哈希值"]
+              for row in rows), done.stderr)
+    check("a reason is no formula", {row["理由"][:2] for row in rows} == {"", "'="})
+    check("an export overwrites nothing", bank.log(*export).returncode == 1)
+    check("its own line is stored before it is sent",
+          [(line["reason"], line["count"]) for line in stored_lines(bank.database)
+           if line["act"] == "log.take"] == [("季度审计", len(rows))])
+
+
+def rewrite(db):
+    """Changes line 2 and recomputes all hashes, as a careful forger would."""
+    previous = bytes(32)
+    for n, text in db.execute("SELECT id, json FROM audit_line ORDER BY id").fetchall():
+        changed = text.replace('"done"', '"role"') if n == 2 else text
+        previous = line_hash(previous, changed)
+        db.execute("UPDATE audit_line SET json = ?, hash = ? WHERE id = ?", (changed, previous, n))
+
+
+def check_alterations(house, check):
+    house.await_head()
+    done = house.log("check")
+    check(f"{house.side}: the log is whole", done.returncode == 0 and "日志完整" in done.stdout, done)
+    with opened(house.database) as db:
+        try:
+            db.execute("DELETE FROM audit_line")
+            check("the database refuses to delete lines", False)
+        except sqlite3.IntegrityError:
+            db.executescript("DROP TRIGGER audit_line_stays; DROP TRIGGER audit_line_remains")
+        row = db.execute("SELECT * FROM audit_line WHERE id = 2").fetchone()
+        for what, sql in (("changed", "UPDATE audit_line SET json = json || ' '"),
+                          ("hidden from searches", "UPDATE audit_line SET actor = 'nobody'"),
+                          ("deleted", "DELETE FROM audit_line")):
+            db.execute(f"{sql} WHERE id = 2")
+            state = house.auditor.call("POST", "log/check")[1]
+            check(f"a line that was {what} is named",
+                  state["verdict"] == "wrong" and "第 2 条" in state["says"], state)
+            db.execute("INSERT OR REPLACE INTO audit_line VALUES (?, ?, ?, ?, ?, ?, ?)", row)
+
+
+def check_against_the_chain(chain, bank, court, check):
+    check("an altered log raises the alarm", chain.has_alarm("audit_altered"))
+    for house, verdict, alter in (
+            (bank, "rewritten", rewrite),
+            (court, "cut", lambda db: db.execute("DELETE FROM audit_line WHERE id > 1"))):
+        chain.stop(house.side)
+        with opened(house.database) as db:
+            alter(db)
+        chain.start(house.side)
+        until(lambda name=house.side, word=verdict: f"audit log is {word}" in chain.log(name))
+        house.auditor = house.sign_in("fei")
+    bank.await_head()
+    done = bank.log("check")
+    check("a restart finds a cut and a rewrite, and a later head does not cover it up",
+          done.returncode == 3 and "被改写" in done.stdout, done)
+
+
+def main():
+    check = Checks()
+    with Platform() as chain:
+        desk = Desk(chain)
+        desk.branch = "云汀分行"
+        bank = House("bank", desk.config)
+        court = House("court", chain.chain / "court-high/platform.yaml")
+        desk.set_up()
+        chain.open_court()
+        bank.open("云汀分行", chain.chain / "bank/bank.sqlite", chain.socket)
+        court.open("法院受理", chain.place / "platform/court.sqlite", chain.place / "court.sock")
+        add_account(desk.config, "cao", "曹文博", "officer", "远山支行", PASSWORD)
+        check_transaction(bank, check_reads(bank, desk, check), check)
+        check_interfaces(chain, bank, court, check)
+        check_search_and_export(bank, chain.folder, check)
+        for house in (bank, court):
+            check_alterations(house, check)
+        check_against_the_chain(chain, bank, court, check)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

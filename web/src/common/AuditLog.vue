@@ -1,0 +1,136 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import type { components, paths } from '../api/bank'
+import Head from '../bank/parts/Head.vue'
+import '../bank/parts/parts.css'
+import Blank from './Blank.vue'
+import DayField from './DayField.vue'
+import Mark from './Mark.vue'
+import { makeClient, saveFile, taken } from './client'
+import { longTime } from './format'
+import { useLoad } from './load'
+
+/** The auditor's page. Bank and court serve the same endpoints. */
+const api = makeClient<paths>()
+const { data: state, error: stateError } = useLoad(() => taken(api.GET('/api/log')))
+const isAltered = computed(
+  () => !!state.value && !['whole', 'unknown'].includes(state.value.verdict),
+)
+const title = computed(() => {
+  const { verdict, says = '操作日志', verified_at: at } = state.value ?? {}
+  return verdict === 'whole' && at ? `${says}，截至 ${longTime(at)}` : says
+})
+
+const typed = reactive({ account: '', action: '', thing: '', from: '', to: '' })
+/** The conditions of the lines on the screen. Further pages and the export use these. */
+let applied: Record<string, string> = {}
+const lines = ref<components['schemas']['LogLine'][]>()
+const hasMore = ref(false)
+const isBusy = ref(false)
+const error = ref('')
+const done = ref('')
+
+const run = async (work: () => Promise<void>) => {
+  isBusy.value = true
+  error.value = done.value = ''
+  await work().catch((refused: Error) => (error.value = refused.message))
+  isBusy.value = false
+}
+const load = (conditions: typeof applied, earlier: typeof lines.value = []) =>
+  run(async () => {
+    const body = { ...conditions, before: earlier[earlier.length - 1]?.n }
+    const found = await taken(api.POST('/api/log', { body }))
+    applied = conditions
+    lines.value = [...earlier, ...found.lines]
+    hasMore.value = found.has_more
+  })
+const search = () => load(Object.fromEntries(Object.entries(typed).filter(([, text]) => text)))
+const loadMore = () => load(applied, lines.value)
+const compare = () =>
+  run(async () => {
+    state.value = { ...state.value, ...(await taken(api.POST('/api/log/check'))) }
+    done.value = `比对完成，共 ${state.value.count} 条。`
+  })
+const save = () =>
+  run(async () => {
+    const { csv, count } = await taken(api.POST('/api/log/file', { body: applied }))
+    saveFile(new Blob([csv], { type: 'text/csv' }), '操作日志.csv')
+    done.value = `已导出 ${count} 条。`
+  })
+void search()
+</script>
+
+<template>
+  <Head :title="title">
+    <span v-if="isAltered" class="urgent" role="alert">请立即报告负责人，并保留数据库和此前的备份。</span>
+    <template v-else-if="state?.head">{{ longTime(state.head.at) }} 之前的 {{ state.head.count }} 条已将摘要上链。</template>
+    <template v-else-if="state">尚无摘要上链。</template>
+    <template v-if="state?.compared_at">上次全量比对：{{ longTime(state.compared_at) }}。</template>
+    <template #do>
+      <el-button :disabled="isBusy" @click="compare">立即比对</el-button>
+      <el-button :disabled="isBusy || !lines?.length" @click="save">导出查询结果</el-button>
+    </template>
+  </Head>
+  <p v-if="error || stateError" class="above urgent" role="alert">{{ error || stateError }}</p>
+  <p v-if="done" class="above" role="status">{{ done }}</p>
+  <section class="panel">
+    <form class="bar no-print" @submit.prevent="search">
+      <el-input v-model="typed.account" placeholder="姓名或登录名" aria-label="操作人" />
+      <select v-model="typed.action" aria-label="操作">
+        <option value="">全部操作</option>
+        <option v-for="one in state?.actions" :key="one.name" :value="one.name">{{ one.label }}</option>
+      </select>
+      <el-input v-model="typed.thing" placeholder="合同、案件等编号" aria-label="对象" />
+      <DayField v-model="typed.from" label="开始日期" />至<DayField v-model="typed.to" label="结束日期" />
+      <el-button type="primary" native-type="submit" :disabled="isBusy">查询</el-button>
+    </form>
+    <table v-if="lines?.length" class="sheet">
+      <thead>
+        <tr><th>序号</th><th>时间</th><th>操作人</th><th>操作</th><th>对象</th><th>结果</th></tr>
+      </thead>
+      <tbody>
+        <tr v-for="line in lines" :key="line.n">
+          <td class="num">{{ line.n }}</td>
+          <td class="num nowrap">{{ line.at.slice(0, 19).replace('T', ' ') }}</td>
+          <td>
+            {{ line.person || line.by || '未登录' }} <span class="note">{{ line.role_label }}</span>
+            <p class="note">{{ [line.unit, line.door_label, line.from].filter(Boolean).join(' · ') }}</p>
+          </td>
+          <td>
+            {{ line.act_label }} <span class="note">{{ line.event }}</span>
+            <p v-if="line.reason" class="note">理由：{{ line.reason }}</p>
+          </td>
+          <td>{{ line.thing }} <span v-if="line.count !== undefined" class="note">{{ line.count }} 条</span></td>
+          <td>
+            <Mark v-if="!line.is_intact" tone="bad" plain>本条校验不符</Mark>
+            <Mark v-else :tone="line.result === 'done' ? 'ok' : 'warn'" plain :title="line.result">{{ line.result_label }}</Mark>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+    <Blank v-else-if="lines" kind="empty" title="无符合条件的日志" says="姓名和编号须填写完整。日志不含客户姓名，请按合同编号或案件编号查询。" />
+    <Blank v-else-if="isBusy" kind="loading" />
+    <p v-if="hasMore" class="bar no-print"><el-button :disabled="isBusy" @click="loadMore">加载更早的日志</el-button></p>
+  </section>
+</template>
+
+<style scoped>
+.above {
+  margin-bottom: var(--s4);
+}
+form > .el-input,
+form :deep(.el-date-editor),
+select {
+  width: 170px;
+}
+select {
+  height: 32px;
+  border: 1px solid var(--el-border-color);
+  border-radius: var(--radius);
+  background: var(--paper);
+  font: inherit;
+}
+td {
+  overflow-wrap: anywhere;
+}
+</style>
