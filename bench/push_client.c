@@ -1,7 +1,8 @@
 /* Callers of the push API, for bench_push.py: `push_client PORT CONNECTIONS REQUESTS PREFIX BODY`.
  * Each keeps its connection and sends its next item when the one before is acknowledged. BODY is a
  * file with an item; the event number in it, @@@@@@@@@@@@, is replaced. Prints how many were
- * accepted, in how many µs, and the median and 99 % of the time that an answer took. */
+ * accepted, in how many µs, and the median and 99 % of the time that an answer took.
+ * Three more arguments, URL VKEY KEY_FILE, make it sign all requests before it starts. */
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <netinet/in.h>
@@ -12,6 +13,8 @@
 #include <unistd.h>
 
 #include "bench.h"
+#include "host/host.h"
+#include "host/http_signature.h"
 
 enum { MESSAGE_MAX = 8192, CONNECTIONS_MAX = 1024, NUMBER = 12 };
 
@@ -22,36 +25,54 @@ struct caller {
     char    in[MESSAGE_MAX];
 };
 static struct caller callers[CONNECTIONS_MAX];
-static char          message[MESSAGE_MAX];
-static size_t        message_n, number_at;
+static struct buf   *messages;
 static unsigned      sent, wanted, accepted, done;
 static const char   *prefix;
 static int64_t      *spent_us;
 
-static void read_body(const char *path)
+static void add_signature(struct signer *s, const char *url, const char *body, struct buf *m)
 {
-    char        body[MESSAGE_MAX / 2] = {0};
-    const int   fd = open(path, O_RDONLY);
-    const char *at;
-    must(fd >= 0);
-    const ssize_t n = read(fd, body, sizeof body - 1);
-    must(n > 0 && close(fd) == 0);
-    message_n = (size_t)snprintf(message, sizeof message,
-                                 "POST /v1/evidence HTTP/1.1\r\nHost: 127.0.0.1\r\n"
-                                 "Content-Type: application/json\r\nContent-Length: %zd\r\n\r\n%s",
-                                 n, body);
-    must(message_n < sizeof message && (at = strstr(message, "@@@@@@@@@@@@")) != NULL);
-    number_at = (size_t)(at - message);
+    const struct http_to_sign request = {"POST",
+                                         url,
+                                         "/v1/evidence",
+                                         "application/json",
+                                         .body = bytes_str(body),
+                                         .created_s = clock_now().s};
+    must(http_signature_make(s, &request, m) == GZ_OK);
+    must(buf_addf(m, "X-Guzheng-Caller: %s\r\n", signer_key(s)->name) == GZ_OK);
+}
+
+static void prepare_messages(const char *path, char **signing)
+{
+    DEFER(signer_free) struct signer *signer = NULL;
+    char                              body[MESSAGE_MAX / 2] = {0}, number[32];
+    const int                         fd = open(path, O_RDONLY);
+    must(fd >= 0 && read(fd, body, sizeof body - 1) > 0 && close(fd) == 0);
+    char *at = strstr(body, "@@@@@@@@@@@@");
+    messages = calloc(wanted, sizeof *messages);
+    must(at != NULL && messages != NULL);
+    if (signing != NULL) {
+        struct key key;
+        must(key_decode(bytes_str(signing[1]), &key) == GZ_OK);
+        must(signer_open(signing[2], key.suite, KEY_HTTP, bytes_str(key.name), &signer) == GZ_OK);
+    }
+    for (unsigned i = 0; i < wanted; i++) {
+        struct buf *m = &messages[i];
+        snprintf(number, sizeof number, "%s%0*u", prefix, (int)(NUMBER - strlen(prefix)), i);
+        memcpy(at, number, NUMBER);
+        must(buf_add_str(m, "POST /v1/evidence HTTP/1.1\r\nHost: 127.0.0.1\r\n") == GZ_OK);
+        if (signing != NULL) add_signature(signer, signing[0], body, m);
+        else must(buf_add_str(m, "Content-Type: application/json\r\n") == GZ_OK);
+        must(buf_addf(m, "Content-Length: %zu\r\n\r\n%s", strlen(body), body) == GZ_OK);
+    }
 }
 
 static void send_next(struct caller *c)
 {
-    char number[32];
     if (sent == wanted) return;
-    snprintf(number, sizeof number, "%s%0*u", prefix, (int)(NUMBER - strlen(prefix)), sent++);
-    memcpy(message + number_at, number, NUMBER);
+    const struct buf *m = &messages[sent++];
     c->sent_us = clock_us(CLOCK_MONOTONIC);
-    must(write(c->fd, message, message_n) == (ssize_t)message_n);
+    must(write(c->fd, m->p, m->n) == (ssize_t)m->n);
 }
 
 /* One whole answer has come. */
@@ -99,7 +120,7 @@ static int by_size(const void *a, const void *b)
 
 int main(int argc, char **argv)
 {
-    must(argc == 6);
+    must(argc == 6 || argc == 9);
     const unsigned connections = (unsigned)strtoul(argv[2], NULL, 10);
     const int      poll = epoll_create1(0);
     wanted = (unsigned)strtoul(argv[3], NULL, 10);
@@ -107,7 +128,7 @@ int main(int argc, char **argv)
     must(poll >= 0 && connections > 0 && connections <= CONNECTIONS_MAX && wanted > 0);
     spent_us = calloc(wanted, sizeof *spent_us);
     must(spent_us != NULL);
-    read_body(argv[5]);
+    prepare_messages(argv[5], argc == 9 ? argv + 6 : NULL);
     for (unsigned i = 0; i < connections; i++)
         connect_to(&callers[i], poll, (uint16_t)strtoul(argv[1], NULL, 10));
     const int64_t start = clock_us(CLOCK_MONOTONIC);

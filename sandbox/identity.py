@@ -2,23 +2,16 @@
 """A stand-in for a court's identity service. It believes any identity number and shows its "text
 message" on the page, so it must never be trusted by a court that has real cases."""
 import argparse
-import base64
-import hashlib
-import http.client
 import json
 import re
 import secrets
-import subprocess
-import tempfile
 import time
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from pathlib import Path
-from urllib.parse import urlsplit
 
 from oldsystems.web import Html, Request, Response, fill, page, redirect, serve
+from tickets import TicketClient
 
-TICKETS = "/v1/tickets"
 CODE_S = 300
 
 
@@ -27,16 +20,6 @@ class Check:
     number: str
     code: str
     ends: float
-
-
-def sign(key: Path, message: str) -> str:
-    # OpenSSL signs with Ed25519 only what it can read from a file of known size.
-    with tempfile.NamedTemporaryFile() as file:
-        file.write(message.encode())
-        file.flush()
-        done = subprocess.run(["openssl", "pkeyutl", "-sign", "-rawin", "-inkey", key, "-in",
-                               file.name], capture_output=True, check=True)
-    return base64.b64encode(done.stdout).decode()
 
 
 def form_page(about: str, fields: Html, error: str = "") -> Response:
@@ -51,34 +34,16 @@ def ask_number(about: str, error: str = "") -> Response:
 class IdentityService:
     def __init__(self, options: argparse.Namespace) -> None:
         self.options = options
-        self.key_id = "+".join(options.vkey.read_text("utf-8").split("+")[:2])
+        self.court = TicketClient(options.key, options.vkey, options.court, options.court_base)
         self.checks: dict[str, Check] = {}
-
-    def signed_headers(self, body: bytes) -> dict[str, str]:
-        """An HTTP message signature (RFC 9421), as a filer makes it."""
-        digest = base64.b64encode(hashlib.sha256(body).digest()).decode()
-        headers = {"content-digest": f"sha-256=:{digest}:", "content-type": "application/json"}
-        parts = {"@method": "POST", "@target-uri": self.options.court_base + TICKETS, **headers}
-        names = " ".join(f'"{name}"' for name in parts)
-        params = (f'({names});created={int(time.time())};nonce="{secrets.token_hex(12)}";'
-                  f'keyid="{self.key_id}"')
-        base = "".join(f'"{name}": {value}\n' for name, value in parts.items())
-        signature = sign(self.options.key, f'{base}"@signature-params": {params}')
-        return {**headers, "signature-input": f"sig={params}", "signature": f"sig=:{signature}:"}
 
     def admit(self, number: str, about: str) -> Response:
         register = self.options.firms
         firms = json.loads(register.read_text("utf-8")) if register and register.exists() else {}
-        body = json.dumps({"number": number, "firms": firms.get(number, []), "about": about,
-                           "checked_at": datetime.now(UTC).isoformat(timespec="seconds")}).encode()
-        court = http.client.HTTPConnection(urlsplit(self.options.court).netloc, timeout=30)
         try:
-            court.request("POST", TICKETS, body, self.signed_headers(body))
-            answer = json.load(court.getresponse())
+            answer = self.court.ask(number=number, firms=firms.get(number, []), about=about)
         except (OSError, ValueError):
             return ask_number(about, "无法连接法院的系统，请稍后重试。")
-        finally:
-            court.close()
         if "ticket" not in answer:
             return ask_number(about, f"法院的系统未接受本次核验：{answer.get('detail', '')}")
         return redirect(f"{self.options.party_url}#t={answer['ticket']}")

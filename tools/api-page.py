@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The reading page of an OpenAPI document: `api-page.py OPENAPI OUT`. One page of plain HTML with
-its style inside: no script, nothing from elsewhere."""
+"""The reading page of an OpenAPI document: `api-page.py OPENAPI OUT [GUIDE]`. One page of HTML
+with its style inside: no script, nothing from elsewhere. GUIDE is the HTML of a first section."""
 import html
 import json
 import sys
@@ -97,11 +97,12 @@ class Page:
             rows.append([status, html.escape(answer["description"]), what])
         self.table(["状态", "意思", "内容"], rows)
 
-    def write(self):
+    def write(self, guide):
         about = self.document["info"]
         self.say(f'<!doctype html><html lang="zh-CN"><meta charset="utf-8">'
                  f'<meta name="viewport" content="width=device-width"><title>{about["title"]}'
                  f"</title><style>{STYLE}</style><h1>{about['title']} {about['version']}</h1>")
+        self.say(guide)
         for paragraph in about["description"].split("\n\n"):
             self.say(f"<p>{html.escape(paragraph)}</p>")
         self.say('<p>程序可读的形式：<a href="/openapi.json">/openapi.json</a></p>')
@@ -122,7 +123,8 @@ class Page:
 
 def main():
     document = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
-    Path(sys.argv[2]).write_text(Page(document).write(), encoding="utf-8")
+    guide = Path(sys.argv[3]).read_text(encoding="utf-8") if len(sys.argv) > 3 else ""
+    Path(sys.argv[2]).write_text(Page(document).write(guide), encoding="utf-8")
 
 
 if __name__ == "__main__":

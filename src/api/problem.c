@@ -86,7 +86,7 @@ static enum gz_err write(const struct problem *p, struct buf *out)
     const char *code = p->code != NULL ? p->code : table[p->kind].code;
     TRY(buf_addf(out, "{\"type\":\"urn:guzheng:problem:%s\",\"status\":%d", code,
                  table[p->kind].status));
-    TRY(add_member(out, "title", bytes_str(table[p->kind].title)));
+    TRY(add_member(out, "title", bytes_str(p->title != NULL ? p->title : table[p->kind].title)));
     TRY(add_member(out, "code", bytes_str(code)));
     const char *detail = p->detail;
     if (detail == NULL && p->kind == PROBLEM_BUSY) detail = outage_sentence();

@@ -11,6 +11,11 @@
     X(MULTIPART, 400, "multipart", "请求体不是完整的 multipart/form-data", 0)                      \
     X(PARAMETER, 400, "parameter", "请求参数或首部不符合要求", 0)                                  \
     X(MALFORMED, 400, "malformed", "请求不符合要求，请对照接口说明", 0)                            \
+    X(SEALED, 400, "sealed", "请求体无法解密", 0)                                                  \
+    X(SIGNATURE, 401, "signature", "签名不符合要求", 0)                                            \
+    X(CERTIFICATE, 403, "denied", "客户端证书与签名不属于同一接入方：请核对证书的 CN", 0)          \
+    X(RIGHT, 403, "right", "接入方没有此项权限：请向银行的安全管理员申请", 0)                      \
+    X(GATEWAY, 403, "gateway", "网关转发到了不验签的端口：请改为转发到 calls_port", 0)             \
     X(DENIED, 403, "denied", "不接受网页发来的请求：请直接用本机地址调用，不带 Origin 首部", 0)    \
     X(NOT_FOUND, 404, "not_found", "该资源不存在，请核对地址与编号", 0)                            \
     X(METHOD, 405, "method_not_allowed", "该地址不支持此方法，可用方法见 Allow 首部", 0)           \
@@ -24,6 +29,7 @@
     X(REFUSED, 422, "refused", "内容无误，但依现有登记不予受理", 0)                                \
     X(KEY_TAKEN, 422, "idempotency_key_reused", "同一 Idempotency-Key 已用于内容不同的请求", 0)    \
     X(DISCLOSE, 422, "disclose", "该记录不含要求披露的字段", 0)                                    \
+    X(QUOTA, 429, "quota", "超过配额：请按 Retry-After 等待，重新签名后再发", 1)                   \
     X(IO, 500, "io", "银行一侧的磁盘或数据库出错；排除后请用原样内容重发，不会重复", 0)            \
     X(CORRUPT, 500, "corrupt", "银行一侧的数据核对不符；请通知银行运维", 0)                        \
     X(CLOCK, 503, "clock", "银行当前无法与法院核对时钟，暂不受理；请稍后用原样内容重发", 5)        \
@@ -43,6 +49,7 @@ struct problem {
     const char                 *record;     /* evidence number of what stands in the way, or NULL */
     size_t                      defects_n;
     const struct intake_defect *defects;
+    const char                 *title; /* NULL: the kind's */
 };
 int               problem_status(enum problem_kind k);
 const char       *problem_code(enum problem_kind k);

@@ -24,9 +24,9 @@ struct http_request {
     uint64_t     declared; /* Content-Length; 0: not said */
     void        *upload;   /* what the route's upload opened */
     void        *internal;
+    struct caller_pass *caller; /* set by the bank's signed port; otherwise NULL */
 };
-/* A body that is made while it is sent. A server's requests wait while next runs: pieces are short
- * work. */
+/* A body that is made while it is sent. Requests wait while next runs: pieces are short work. */
 struct http_source {
     void    *ctx;
     uint64_t size;                                       /* of all pieces */

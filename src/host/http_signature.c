@@ -94,12 +94,11 @@ static enum gz_err check_request(const struct covered *c)
 static enum gz_err add_parameters(const struct covered *c, const struct key *k, const char *created,
                                   const char *nonce, struct buf *out)
 {
-    char id[2 * KEY_ID_SIZE + 1];
-    text_to_hex(BYTES_OF(k->id), id);
+    char id[HTTP_KEYID_MAX + 1];
     for (size_t i = 0; i < COMPONENTS; i++)
         if (c->value[i] != NULL) TRY(buf_add_all(out, i == 0 ? "(\"" : " \"", names[i], "\""));
-    return buf_add_all(out, ");created=", created, ";nonce=\"", nonce, "\";keyid=\"", k->name, "+",
-                       id, "\"");
+    return buf_add_all(out, ");created=", created, ";nonce=\"", nonce, "\";keyid=\"",
+                       http_keyid_write(k, id), "\"");
 }
 
 static enum gz_err sign_covered(struct signer *s, const struct covered *c, struct bytes parameters,
@@ -268,6 +267,12 @@ static const char *read_value(struct bytes text, struct given *g)
     return bytes_eq(label, g->label) ? NULL : "the two headers have different labels";
 }
 
+const char *http_keyid_write(const struct key *k, char out[HTTP_KEYID_MAX + 1])
+{
+    text_to_hex(BYTES_OF(k->id), stpcpy(stpcpy(out, k->name), "+"));
+    return out;
+}
+
 /* --- checking --------------------------------------------------------------------------------- */
 
 static const struct {
@@ -375,14 +380,16 @@ static enum gz_err check_key(const struct http_signature_judge *j, const struct 
     return GZ_OK;
 }
 
-static enum gz_err check_value(const struct covered *c, const struct given *g,
-                               struct http_signature *s)
+static enum gz_err check_value(const struct http_signature_judge *j, const struct covered *c,
+                               const struct given *g, struct http_signature *s)
 {
     DEFER(buf_fini) struct buf base = {0};
     for (size_t i = 0; i < g->order_n; i++) TRY(add_component(c, g->order[i], &base));
     TRY(buf_add_str(&base, "\"@signature-params\": "));
     TRY(buf_add(&base, g->parameters));
-    if (g->value_n == sizeof g->value && key_verify(&s->key, buf_bytes(&base), g->value) == GZ_OK)
+    if (g->value_n == sizeof g->value &&
+        (j->verify != NULL ? j->verify(j->ctx, &s->key, buf_bytes(&base), g->value)
+                           : key_verify(&s->key, buf_bytes(&base), g->value)) == GZ_OK)
         return GZ_OK;
     TRY(buf_add_str(&s->detail, "does not verify over this base: "));
     TRY(buf_add(&s->detail, buf_bytes(&base)));
@@ -398,7 +405,7 @@ enum gz_err http_signature_check(const struct http_head *head, const struct http
     TRY(check_form(head, &c, &g, out));
     TRY(check_coverage(head, &c, &g, out));
     TRY(check_key(j, &g, out));
-    TRY(check_value(&c, &g, out));
+    TRY(check_value(j, &c, &g, out));
     const enum gz_err e =
         j->take_nonce(j->ctx, g.keyid, g.nonce, j->now_s + 2 * (int64_t)HTTP_SIGNATURE_WINDOW_S);
     if (e == GZ_CONFLICT)

@@ -15,6 +15,9 @@ enum {
     HTTP_KEYID_MAX = KEY_NAME_MAX + 1 + 2 * KEY_ID_SIZE,
 };
 
+/* Writes and returns the keyid, "organisation+ID". */
+const char *http_keyid_write(const struct key *k, char out[HTTP_KEYID_MAX + 1]);
+
 /* --- signing ---------------------------------------------------------------------------------- */
 
 struct http_to_sign {
@@ -71,6 +74,9 @@ struct http_signature_judge {
     /* Keep the nonce until until_s (Unix seconds, that second included), across restarts.
      * GZ_CONFLICT: this key has used it already. Asked only once the signature is right. */
     enum gz_err (*take_nonce)(void *ctx, struct bytes keyid, struct bytes nonce, int64_t until_s);
+    /* A faster replacement for key_verify, or NULL. */
+    enum gz_err (*verify)(void *ctx, const struct key *key, struct bytes message,
+                          const uint8_t signature[KEY_SIGNATURE_SIZE]);
 };
 struct http_signature {
     enum http_signature_rule rule;   /* the first that fails, or HTTP_SIGNATURE_FITS */

@@ -4,11 +4,10 @@ Schemathesis (PyPI, skipped where it cannot be installed), each request signed: 
 up, the platform answers as promised."""
 import os
 import subprocess
-from pathlib import Path
 
 from support import schemas
 from support.consortium import Checks
-from support.court_client import PDF, Platform, suit
+from support.court_client import BASE, PDF, Platform, suit
 from support.schemathesis_tool import EXAMPLES, LEFT_OUT, RUN_S, install
 
 DOCUMENT = schemas.api("filing").document
@@ -38,8 +37,8 @@ def made_up(chain, program):
          "--max-examples", EXAMPLES, "--exclude-checks", f"{LEFT_OUT},{NOT_WHOLE}",
          "--no-color", "--suppress-health-check", "all"],
         capture_output=True, text=True, timeout=RUN_S, cwd=chain.folder, check=False,
-        env={**os.environ, "SCHEMATHESIS_HOOKS": "court_hooks", "COURT_KEY": str(key),
-             "PYTHONPATH": f"{Path(__file__).parent}:{os.environ['PYTHONPATH']}"})
+        env={**os.environ, "SCHEMATHESIS_HOOKS": "support.schemathesis_signing",
+             "SIGNING_KEY": str(key), "SIGNING_BASE": BASE})
     print("\n".join(line[:400] for line in done.stdout.splitlines()[-80:]), done.stderr[-2000:])
     check("every answer keeps to the description", done.returncode == 0, done.returncode)
 

@@ -13,6 +13,7 @@ BANK = ["web/src/bank", "web/src/common", "src/api", "src/app", "src/litigation"
 COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
+           "callers": BANK,
            "borrower": ["web/src/phone"], "defendant": ["web/src/party"],
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR}

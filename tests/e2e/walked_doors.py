@@ -74,6 +74,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",
+                 "GET /api/callers", "POST /api/callers", "POST /api/callers/{name}/events",
                  "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
@@ -297,7 +298,7 @@ def walk_reach(doors: Doors, route: Route, answers: list[tuple[Person, Answer]])
     """What is wrong, or nothing."""
     near = [answer for who, answer in answers if reaches(route, who)]
     far = [(who, answer) for who, answer in answers if not reaches(route, who)]
-    if route.name in WITHOUT_THING:
+    if {route.name, route.name.split(":")[0]} & WITHOUT_THING:
         return ""
     if route.name in LISTS or route.path.endswith("/home"):
         leaks = [a for _, a in far if a[0] != 200 or a in near or re.search(
@@ -387,8 +388,8 @@ def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: An
         wrong.update({f"{route.door}: {route.name}": said[:600] for route in routes
                       if (said := walk_route(doors, route, people[route.door]))})
 
-    # test_party.py walks the defendants' routes.
-    walked = [r for r in ROUTES if r.door not in ("party", "tickets")]
+    # test_party.py walks the defendants' routes, and test_signed_port.py the bank's tickets.
+    walked = [r for r in ROUTES if r.door != "party" and r.path != "/v1/tickets"]
     # Signing in has been done by all; signing out comes last.
     walk([r for r in walked if r.method == "GET" or r.act.act != "session"])
     check_moved_loan(doors, officer, people["bank"][3], check)

@@ -29,8 +29,8 @@ static enum gz_err take_nonce(void *ctx, struct bytes keyid, struct bytes nonce,
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     bool                              is_taken = false;
-    const struct http_signature_judge j = {"https://court.example", NOW, &is_taken, find_key,
-                                           take_nonce};
+    const struct http_signature_judge j = {
+        "https://court.example", NOW, &is_taken, find_key, take_nonce, NULL};
     const struct bytes                target = http_target_find((struct bytes){data, size});
     static struct http_head           head;
     struct http_signature             s = {0};

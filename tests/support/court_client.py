@@ -56,8 +56,8 @@ def sm3(content):
 
 
 def signed(key, method, target, body=b"", kind=None, **changes):
-    """Headers of a request. changes: created, nonce, keyid, covered, digest."""
-    parts = {"@method": method, "@target-uri": BASE + target}
+    """Headers of a request. changes: base, created, nonce, keyid, covered, digest."""
+    parts = {"@method": method, "@target-uri": changes.get("base", BASE) + target}
     headers = {}
     if method in ("POST", "PUT"):
         digest = base64.b64encode(hashlib.sha256(changes.get("digest", body)).digest()).decode()

@@ -10,6 +10,7 @@ const MANUALS = {
   officer: '经办人员',
   reviewer: '复核人员',
   robots: 'RPA 机器人',
+  callers: '接入方',
   court: '法院',
   auditor: '审计与检查',
   borrower: '借款人',

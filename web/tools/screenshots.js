@@ -300,6 +300,12 @@ const takeContestedCase = async (suits) => {
   await takeSettlement(suit, borrower)
 }
 
+const takeCallers = async () => {
+  const operator = await openDesk(BANK, 'ren')
+  await operator.goto('/callers')
+  await take('callers', operator, ['申请登录票据'])
+}
+
 const takePublic = async () => {
   const visitor = await openPage(BANK, DESK)
   await visitor.goto('/verify')
@@ -316,6 +322,7 @@ try {
   const waiting = loans.toSorted((a, b) => a.contract_no.localeCompare(b.contract_no))
   await takeLoans(waiting[0])
   await takeIntake()
+  await takeCallers()
   const [filed, returned, judged] = [waiting[1], waiting[2], waiting[4]].map(draft)
   await takeDrafting(filed, returned)
   await takeFiling(filed)

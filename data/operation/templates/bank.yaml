@@ -42,6 +42,13 @@ inbox_done: done
 @if push
 api_port: @push_local@
 @end
+@if calls
+calls_port: @calls_local@
+calls_url: @calls@
+@end
+@if calls_loopback
+calls_gateway_header: ""
+@end
 
 # ==== 运行 ====
 daily_report: true

@@ -9,7 +9,7 @@ enum gz_err court_post_ticket(void *ctx, const struct http_request *r, struct ht
 {
     DEFER(court_call_rest) struct court_call *c = NULL;
     DEFER(buf_fini) struct buf                why = {0};
-    char                                      ticket[PARTY_TICKET_SIZE];
+    char                                      ticket[TICKET_TEXT_SIZE];
     (void)ctx;
     TRY(court_call_resume(r, reply, &c));
     if (c == NULL) return GZ_OK;
@@ -24,6 +24,5 @@ enum gz_err court_post_ticket(void *ctx, const struct http_request *r, struct ht
     if (e != GZ_OK) return court_refuse_error(r, e, reply);
     reply->status = 200;
     reply->content_type = "application/json";
-    return buf_addf(&reply->body, "{\"ticket\":\"%s\",\"expires_in\":%d}", ticket,
-                    TICKET_AGE_S_MAX);
+    return ticket_write_answer(ticket, &reply->body);
 }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/evidence/evidence_routes.h"
 #include "api/evidence/find_route.h"
 #include "api/import_route.h"
 #include "api/evidence/log_status_json.h"
@@ -219,6 +220,8 @@ static enum gz_err get_status(struct control_site *s, const struct control_call 
         json_object_set_new(answer, "version", json_string(version_own()->number)) != 0)
         return GZ_MEMORY;
     TRY(add_recognition_status(s, answer));
+    if (evidence_is_forwarded() && json_object_set_new(answer, "push_is_forwarded", json_true()))
+        return GZ_MEMORY;
     const enum gz_err e = outage_stops_reading() ? GZ_OK : add_stored_status(s, &seen.log, answer);
     if (e != GZ_OK && !outage_explains(e)) return e;
     if (outage_is_followed() && json_object_set_new(answer, "database", outage_encode()) != 0)

@@ -1,6 +1,7 @@
 /* What the interface says of itself: health, kinds, its description and the page of that. */
 #include "api/evidence/api_documents.h"
 #include "api/evidence/evidence_site.h"
+#include "app/verify/policy_history.h"
 #include "core/json.h"
 
 enum { DOCUMENT, PAGE };
@@ -27,6 +28,35 @@ enum gz_err evidence_get_docs(void *ctx, const struct http_request *r, struct ht
     reply->status = 200;
     reply->content_type = "text/html; charset=utf-8";
     return buf_add(&reply->body, api_documents[PAGE].content);
+}
+
+enum gz_err evidence_get_policy(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    const struct bank *bank = ((const struct evidence_site *)ctx)->o.bank;
+    (void)r;
+    reply->status = 200;
+    reply->content_type = "text/plain; charset=utf-8";
+    return policy_of_log_write(bank->log, bank->origin, bank->policy_text, &reply->body);
+}
+
+enum gz_err evidence_get_genesis(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    const struct evidence_site *s = ctx;
+    (void)r;
+    reply->status = 200;
+    reply->content_type = "application/json";
+    return buf_add(&reply->body, s->o.genesis);
+}
+
+enum gz_err evidence_get_seal(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    const struct evidence_site *s = ctx;
+    (void)r;
+    if (s->o.seal_key == NULL) return GZ_MISSING;
+    reply->status = 200;
+    reply->content_type = "text/plain; charset=utf-8";
+    TRY(key_encode(s->o.seal_key, &reply->body));
+    return buf_add_byte(&reply->body, '\n');
 }
 
 /* --- kinds ------------------------------------------------------------------------------------ */

@@ -86,6 +86,14 @@ enum gz_err evidence_add_record(const struct bank *bank, const struct intake_req
     return receipt.n == 0 ? GZ_OK : evidence_add_receipt(receipt, out);
 }
 
+enum gz_err evidence_add_verdict(const struct intake_request *r, struct buf *out)
+{
+    if (r->answer.result == INTAKE_ACCEPTED) TRY(buf_add_str(out, "{\"result\":\"acceptable\""));
+    else TRY(buf_add_all(out, "{\"result\":\"repeated\",\"id\":\"", r->record.uuid, "\""));
+    TRY(add_notices(r, out));
+    return buf_add_str(out, "}\n");
+}
+
 enum gz_err evidence_add_receipt(struct bytes note, struct buf *out)
 {
     TRY(buf_add_str(out, ",\"receipt\":"));

@@ -16,6 +16,8 @@ enum gz_err evidence_sign(const struct bank *bank, struct intake_request *const 
  * braces; of an empty receipt nothing. */
 enum gz_err evidence_add_record(const struct bank *bank, const struct intake_request *r,
                                 struct bytes receipt, struct buf *out);
+/* The whole answer to a dry run that found no problem. */
+enum gz_err evidence_add_verdict(const struct intake_request *r, struct buf *out);
 /* A line of a batch's answer: what became of the line of this number. */
 struct evidence_line {
     unsigned                     number;

@@ -32,7 +32,7 @@ struct line {
 };
 struct batch_upload {
     struct evidence_site         *site;
-    const char                   *request_id;
+    const struct http_request    *request;
     const struct json_item_parts *parts;
     bool                          is_multipart, with_receipts;
     bool                          is_skipping; /* the rest of a line that is too long */
@@ -113,6 +113,7 @@ static enum gz_err record_group(struct batch_upload *u)
     for (size_t i = 0; i < u->n; i++) {
         struct line *l = &u->lines[i];
         TRY(read_line(u, l, now));
+        evidence_check_source(u->request, &l->item);
         l->request = l->item.defects_n > 0 ? NULL : &u->requests[good++];
         if (l->request != NULL) *l->request = (struct intake_request){.item = &l->item};
     }
@@ -225,7 +226,7 @@ enum gz_err evidence_batch_open(void *ctx, const struct http_request *r, struct 
     struct batch_upload *u = calloc(1, sizeof *u);
     if (u == NULL) return GZ_MEMORY;
     u->site = ctx;
-    u->request_id = r->id;
+    u->request = r;
     u->file = -1;
     *state = u;
     return check(ctx, r, u, reply);
@@ -235,7 +236,7 @@ enum gz_err evidence_batch_take(void *state, struct bytes piece, struct http_rep
 {
     struct batch_upload *u = state;
     struct bytes         rest;
-    if (u->is_multipart) return evidence_body_add(u->request_id, &u->received, piece, reply);
+    if (u->is_multipart) return evidence_body_add(u->request->id, &u->received, piece, reply);
     TRY(buf_add(&u->pending, piece));
     TRY(take_lines(u, buf_bytes(&u->pending), &rest));
     return keep(u, rest);

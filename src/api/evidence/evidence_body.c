@@ -28,7 +28,7 @@ enum gz_err evidence_body_check(const struct http_request *r, const struct evide
     *is_multipart = media_type_is(type, form_data);
     const bool is_document = media_type_is(type, f->type) && media_type_is_utf8(type);
     const bool is_packed = http_header(r, "Content-Encoding") != NULL;
-    if (is_packed || !(*is_multipart || is_document))
+    if (is_packed || !(*is_multipart || is_document || evidence_is_sealed(r)))
         return refuse(r, PROBLEM_MEDIA_TYPE, f->wanted, reply);
     return GZ_OK;
 }

@@ -36,6 +36,8 @@ struct description {
     bool               is_there;
     struct hash        fingerprint;
     int64_t            received_ms;
+
+    const struct http_request *request;
 };
 
 static const char *state_of(const struct record *r, uint64_t published_size)
@@ -72,6 +74,7 @@ static enum gz_err describe(void *ctx, const struct found_record *f)
     struct description  *d = ctx;
     const struct record *r = f->record;
     const struct time    publish_by = receipt_publish_by(d->bank, r->received_ms);
+    if (!evidence_may_use_source(d->request, bytes_str(f->origin.source))) return GZ_OK;
     d->is_there = true;
     d->fingerprint = r->fingerprint;
     d->received_ms = r->received_ms;
@@ -90,25 +93,24 @@ static enum gz_err describe(void *ctx, const struct found_record *f)
     return add_time("publish_by", publish_by.s * 1000 + publish_by.ns / 1000000, d->out);
 }
 
-static enum gz_err find(struct evidence_site *s, struct bytes id, struct description *d)
+static enum gz_err find(struct evidence_site *s, const struct find_query *q, struct description *d)
 {
-    const struct find_query q = {.by = FIND_ID, .value = id};
-    struct log_status       log;
-    int64_t                 next;
+    struct log_status log;
+    int64_t           next;
     log_service_status(s->o.bank->log, &log);
     d->published_size = log.published_size;
-    const enum gz_err e = find_records(s->o.bank, d->db, &q, describe, d, &next);
+    const enum gz_err e = find_records(s->o.bank, d->db, q, describe, d, &next);
     if (e == GZ_MALFORMED) return GZ_MISSING; /* no number of ours has this form */
     return e == GZ_OK && !d->is_there ? GZ_MISSING : e;
 }
 
-enum gz_err evidence_get(void *ctx, const struct http_request *r, struct http_reply *reply)
+static enum gz_err send_record(struct evidence_site *s, const struct find_query *q,
+                               const struct http_request *r, struct http_reply *reply)
 {
     DEFER(buf_fini) struct buf receipt = {0};
-    struct evidence_site      *s = ctx;
     DB_SESSION(db, s->o.bank->pool);
-    struct description d = {.bank = s->o.bank, .db = db, .out = &reply->body};
-    TRY(find(s, id_of(r), &d));
+    struct description d = {.bank = s->o.bank, .db = db, .out = &reply->body, .request = r};
+    TRY(find(s, q, &d));
     TRY(sign_receipt(s->o.bank, d.fingerprint, d.received_ms, &receipt));
     TRY(evidence_add_receipt(buf_bytes(&receipt), &reply->body));
     reply->status = 200;
@@ -116,12 +118,32 @@ enum gz_err evidence_get(void *ctx, const struct http_request *r, struct http_re
     return buf_add_str(&reply->body, "}\n");
 }
 
+enum gz_err evidence_get(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    return send_record(ctx, &(struct find_query){.by = FIND_ID, .value = id_of(r)}, r, reply);
+}
+
+enum gz_err evidence_look_up(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    const char          *source = http_query(r, "source"), *number = http_query(r, "event_number");
+    const struct problem incomplete = {
+        PROBLEM_PARAMETER, .detail = "须同时给出 source 和 event_number", .request_id = r->id};
+    if (source == NULL || number == NULL || source[0] == 0 || number[0] == 0)
+        return problem_reply(&incomplete, reply);
+    const struct find_query q = {FIND_EVENT, bytes_str(number), .source = bytes_str(source)};
+    return send_record(ctx, &q, r, reply);
+}
+
 /* --- receipt and certificate ------------------------------------------------------------------ */
 
-static enum gz_err find_record(struct evidence_site *s, struct bytes id, struct record *out)
+static enum gz_err find_record(struct evidence_site *s, const struct http_request *r,
+                               struct record *out)
 {
+    struct record_origin origin;
     DB_SESSION(db, s->o.bank->pool);
-    TRY(record_get(db, id, out));
+    TRY(record_get(db, id_of(r), out));
+    TRY(search_origin(db, out, &origin));
+    if (!evidence_may_use_source(r, bytes_str(origin.source))) return GZ_MISSING;
     return out->has_index ? GZ_OK : db_sync(db);
 }
 
@@ -129,7 +151,7 @@ enum gz_err evidence_get_receipt(void *ctx, const struct http_request *r, struct
 {
     struct evidence_site            *s = ctx;
     DEFER(record_fini) struct record found = {0};
-    TRY(find_record(s, id_of(r), &found));
+    TRY(find_record(s, r, &found));
     TRY(sign_receipt(s->o.bank, found.fingerprint, found.received_ms, &reply->body));
     reply->status = 200;
     reply->content_type = "text/plain; charset=utf-8";
@@ -169,7 +191,7 @@ enum gz_err evidence_get_certificate(void *ctx, const struct http_request *r,
     DEFER(issued_fini) struct issued_certificate c = {0};
     const char                                  *disclose = http_query(r, "disclose"), *why = NULL;
     if (disclose != NULL && !is_choice(disclose)) return refuse(r, PROBLEM_PARAMETER, reply);
-    TRY(find_record(s, id_of(r), &found));
+    TRY(find_record(s, r, &found));
     const enum gz_err e = issue(s, id_of(r), disclose, &c, &why);
     if (e == GZ_MISSING) {
         const struct problem missing = {PROBLEM_DISCLOSE, .detail = why, .request_id = r->id};

@@ -1,4 +1,4 @@
-/* POST /v1/evidence: one item, answered when it is durable. */
+/* POST /v1/evidence: one item, answered when it is durable. Also its dry run. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +8,8 @@
 #include "api/evidence/evidence_site.h"
 #include "api/problem.h"
 #include "app/outage.h"
+#include "app/people/caller_gate.h"
+#include "app/record/make_record.h"
 #include "base/text.h"
 #include "host/host.h"
 
@@ -27,7 +29,7 @@ struct post {
     struct evidence_body       body;
     struct json_item_reader   *reader;
     struct intake_item         item;
-    bool                       is_entered;
+    bool                       is_entered, is_dry_run;
     struct request_key         key;
 };
 
@@ -38,6 +40,7 @@ static void let_go(struct post *p)
     p->reader = NULL;
     if (p->is_entered) evidence_key_leave(p->site, p->key.key);
     p->is_entered = false;
+    if (p->r->caller != NULL) caller_pass_release(p->r->caller);
 }
 
 static enum gz_err refuse(const struct post *p, enum problem_kind kind, const char *detail)
@@ -60,10 +63,14 @@ static enum gz_err take_key(struct post *p)
 {
     struct vault *vault = p->site->o.bank->identity;
     const char   *text = http_header(p->r, "Idempotency-Key");
-    if (text == NULL) return GZ_OK;
+    if (text == NULL || p->is_dry_run) return GZ_OK;
     if (!is_key(text))
         return refuse(p, PROBLEM_PARAMETER, "Idempotency-Key 须为 1 至 255 个可见的半角字符");
-    vault_keyed_hash(vault, "idempotency-key", bytes_str(text), p->key.key);
+    /* Each registered caller has its own keys. No key contains a blank. */
+    DEFER(buf_fini) struct buf scoped = {0};
+    if (p->r->caller != NULL) TRY(buf_add_all(&scoped, p->r->caller->signature.key.name, " "));
+    TRY(buf_add_str(&scoped, text));
+    vault_keyed_hash(vault, "idempotency-key", buf_bytes(&scoped), p->key.key);
     p->request.key = &p->key;
     p->is_entered = evidence_key_enter(p->site, p->key.key);
     return p->is_entered ? GZ_OK : refuse(p, PROBLEM_KEY_IN_FLIGHT, NULL);
@@ -96,8 +103,9 @@ static enum gz_err answer(const struct post *p, struct bytes receipt)
         return problem_reply(&problem, reply);
     }
     if (kind != PROBLEM_KINDS) return refuse(p, kind, NULL);
-    reply->status = p->request.answer.result == INTAKE_ACCEPTED ? 201 : 200;
+    reply->status = p->request.answer.result == INTAKE_ACCEPTED && !p->is_dry_run ? 201 : 200;
     reply->content_type = "application/json";
+    if (p->is_dry_run) return evidence_add_verdict(&p->request, &reply->body);
     (void)snprintf(reply->location, sizeof reply->location, "/v1/evidence/%s",
                    p->request.record.uuid);
     TRY(buf_reserve(&reply->body, ANSWER_USUAL));
@@ -176,6 +184,7 @@ static enum gz_err read_item(struct post *p)
     TRY(evidence_take_reader(p->site, &p->reader));
     TRY(json_item_read(p->reader, p->body.text, 0, clock_now(), evidence_body_parts(&p->body),
                        &p->item));
+    evidence_check_source(p->r, &p->item);
     if (p->item.defects_n > 0) return refuse_item(p);
     if (p->body.multipart != NULL && !multipart_is_all_used(p->body.multipart))
         return refuse(p, PROBLEM_MULTIPART, "有 files 未引用的部分，请删去，或在 files 中写明");
@@ -195,4 +204,22 @@ enum gz_err evidence_post(void *ctx, const struct http_request *r, struct http_r
     let_go(p);
     http_answer(r, e);
     return GZ_OK;
+}
+
+enum gz_err evidence_post_check(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    const struct evidence_site      *s = ctx;
+    struct post                     *p = r->upload;
+    DEFER(record_fini) struct record earlier = {0};
+    p->is_dry_run = true;
+    p->request.item = &p->item;
+    TRY(read_item(p));
+    if (reply->status != 0) return GZ_OK;
+    DB_SESSION(db, s->o.bank->pool);
+    TRY(record_dry_run(s->o.bank, db, &p->item, clock_now(), &p->request.answer));
+    if (p->request.answer.record_id != 0) {
+        TRY(record_get_id(db, p->request.answer.record_id, &earlier));
+        memcpy(p->request.record.uuid, earlier.uuid, sizeof p->request.record.uuid);
+    }
+    return answer(p, (struct bytes){0});
 }

@@ -32,7 +32,17 @@ void evidence_key_leave(struct evidence_site *s, const uint8_t key[HASH_SIZE]);
  * Anybody else is a caller, for whom the route table is asked. */
 enum gz_err evidence_check_caller(const struct http_request *r, struct http_reply *reply);
 
-/* Bodies of the two POST operations (http_upload). */
+/* Runs the operation of a request whose caller has been checked. */
+enum gz_err evidence_dispatch(struct evidence_site *s, const struct http_request *r,
+                              struct http_reply *reply);
+/* A registered caller has only its own sources. The local caller has all of them. */
+bool        evidence_may_use_source(const struct http_request *r, struct bytes source);
+/* Gives the item a defect if its source is not the caller's. */
+void        evidence_check_source(const struct http_request *r, struct intake_item *item);
+/* Did the body arrive sealed? The signed port has then opened it, and it is the usual document. */
+bool        evidence_is_sealed(const struct http_request *r);
+
+/* Bodies of the POST operations (http_upload). */
 enum gz_err evidence_post_open(void *ctx, const struct http_request *r, struct http_reply *reply,
                                void **state);
 enum gz_err evidence_post_take(void *state, struct bytes piece, struct http_reply *reply);
@@ -45,6 +55,12 @@ void        evidence_batch_close(void *state);
 /* Operations. */
 enum gz_err evidence_post(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err evidence_post_batch(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err evidence_post_check(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err evidence_post_ticket(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err evidence_look_up(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err evidence_get_policy(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err evidence_get_genesis(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err evidence_get_seal(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err evidence_get(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err evidence_get_receipt(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err evidence_get_certificate(void *ctx, const struct http_request *r,

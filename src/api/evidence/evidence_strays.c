@@ -32,6 +32,9 @@ enum gz_err evidence_get_strays(void *ctx, const struct http_request *r, struct 
                              reply);
     struct stray_query q = {.after = (int64_t)after_id,
                             .source = bytes_str(source == NULL ? "" : source)};
+    const struct problem foreign = {PROBLEM_PARAMETER, .detail = "source 须为本接入方的来源",
+                                    .request_id = r->id};
+    if (!evidence_may_use_source(r, q.source)) return problem_reply(&foreign, reply);
     DB_SESSION(db, site->o.bank->pool);
     TRY(strays_told_until(db, site->o.files_in_minute, clock_now(), &q.until_ms));
     while ((e = stray_next(db, &q, &s)) == GZ_OK && json_array_size(rows) < STRAYS_ANSWERED) {

@@ -7,6 +7,7 @@
 #include "api/person_request.h"
 #include "app/litigation/draft/link_evidence.h"
 #include "app/litigation/filing/served_papers.h"
+#include "app/people/customer_entry.h"
 #include "app/people/log_in.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
@@ -51,6 +52,8 @@ static enum gz_err sign_in_person(void *ctx, const json_t *request, struct time 
 {
     struct phone_site *s = ctx;
     const struct bytes number = request_text(request, "id_number");
+    if (json_object_get(request, "ticket") != NULL)
+        return customer_enter(s->bank, request_text(request, "ticket"), now, who, why);
     if (number.n != ID_NUMBER_SIZE &&
         identity_document_of(number, date_in_beijing(now)) == DOCUMENTS) {
         (void)buf_add_str(why, "身份证号码应当有 18 位，最后一位可能是 X。");

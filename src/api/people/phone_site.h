@@ -9,7 +9,7 @@
  *   GET settlements/LOAN                     offers and the agreed plan; POST …/events acts
  *
  * In the demonstration one signs in by identity number and password; in production the bank's app
- * says who it is. */
+ * gets a ticket (app/people/customer_entry.h). */
 #pragma once
 #include <pthread.h>
 

@@ -32,6 +32,7 @@ static const struct {
     {BACKUP_NEEDED, " vault_folder identity_folder genesis log_key witness_key submission_key"
                     " receipt_key http_key "},
     {BACKUP_OPTIONAL,
+     " calls_seal_key"
      " court_key kinds mappings flows suits policies recognition_rules signature_roots seal_roots"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
      " chat_url_file chat_secret_file object_store_roots database_password_file "},

@@ -40,3 +40,17 @@ enum gz_err record_make(const struct bank *bank, struct db *db, const struct int
     TRY(record_make_of(bank, db, item, &help, batch_id, now, out));
     return matter_session_keep(db, &matter);
 }
+
+enum gz_err record_dry_run(const struct bank *bank, struct db *db, const struct intake_item *item,
+                           struct time now, struct intake_answer *out)
+{
+    DEFER(item_disclosures_fini) struct item_disclosures made = {0};
+    TRY(item_disclosures_hash(item, &made));
+    DEFER(key_gate_leave) struct key_gate           *gate = key_gate_enter(bank->gate);
+    DEFER(matter_session_fini) struct matter_session matter = {0};
+    DEFER(record_draft_fini)
+    struct record_draft d = {.bank = bank, .item = item, .made = &made, .matter = &matter};
+    DB_BEGIN(db);
+    TRY(matter_session_find(bank, db, item, &matter));
+    return record_draft_look(&d, db, now, out);
+}

@@ -11,6 +11,10 @@
  * GZ_LIMIT: the entry would be too large. */
 enum gz_err record_make(const struct bank *bank, struct db *db, const struct intake_item *item,
                         int64_t batch_id, struct time now, struct intake_answer *out);
+/* Answers as record_make would, but in a transaction of its own that is rolled back. After
+ * INTAKE_ACCEPTED, *out names no record. */
+enum gz_err record_dry_run(const struct bank *bank, struct db *db, const struct intake_item *item,
+                           struct time now, struct intake_answer *out);
 /* What was done before, or will be done by another thread. */
 struct record_help {
     /* Of the item: made before, or (empty, or not finished for an error that then comes again) made

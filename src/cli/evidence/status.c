@@ -226,6 +226,8 @@ static unsigned print_status(const json_t *status)
     print_lost(json_object_get(status, "lost"));
     print_log(json_object_get(status, "log"), json_is_object(json_object_get(status, "comeback")));
     printf("固证    %s\n", publishing_word(status));
+    if (json_is_true(json_object_get(status, "push_is_forwarded")))
+        puts("推送    网关转发到了不验签的 api_port：请改用签名接口 (calls_port)");
     print_inbox(json_object_get(status, "inbox"));
     print_comparison(json_object_get(status, "reconciliation"));
     print_journal(json_object_get(status, "journal"));

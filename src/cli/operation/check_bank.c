@@ -12,6 +12,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/typed_json.h"
+#include "process/bank_calls.h"
 #include "process/bank_court.h"
 #include "process/bank_litigation.h"
 #include "process/expiry_watch.h"
@@ -177,6 +178,14 @@ static void check_expiries(const struct check *c)
     check_take_lines(c, CHECK_WARNING, "expires", &why, "请改正路径，否则按已经到期告警");
 }
 
+static void check_signed_port(const struct check *c)
+{
+    DEFER(bank_calls_close) struct bank_calls calls = {0};
+    DEFER(buf_fini) struct buf                why = {0};
+    check_take_error(c, "calls_port", bank_calls_configure(&calls, c->config, &why), &why,
+                     "请按 docs/ops/callers.md 改正");
+}
+
 static void check_fonts(const struct check *c)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -213,6 +222,7 @@ void check_bank(const struct check *c)
     check_listen_address(c, "listen_address");
     if (config_integer(c->config, "api_port") != 0) check_listen_address(c, "api_address");
     check_ports(c, bank_config, bank_config_n, check_own_socket(c));
+    check_signed_port(c);
     check_pages_url(c);
     check_clock(c);
     if (check_text(c, "node_url")[0] != 0) check_peer(c, "node_url", PEER_NODE, g);

@@ -15,10 +15,10 @@
 #include "process/store_engine.h"
 
 /* Ports on loopback, counted from that of --url. */
-enum { PAGES_AFTER = 1, PUSH_AFTER = 2, COURT_AFTER = 3 };
+enum { PAGES_AFTER = 1, PUSH_AFTER = 2, COURT_AFTER = 3, CALLS_AFTER = 4 };
 
 const char init_witnessed_bank_usage[] =
-    "usage: guzheng init-bank --name N --url U [--pages U] [--push U] [--origin O]\n"
+    "usage: guzheng init-bank --name N --url U [--pages U] [--calls U] [--push U] [--origin O]\n"
     "                         [--suite gm|intl] [--clock-check kernel|peers] [--folder F]\n"
     "       guzheng init-bank --join C [--folder F]\n"
     "  新建自行保存账本、由法院共签的银行。第一步生成密钥，"
@@ -28,10 +28,12 @@ const char init_witnessed_bank_usage[] =
     "  写出 config.yaml、主密钥和网关配置 nginx.conf。已有的文件都不会覆盖。\n"
     "  --name         本行的名称，如 xcrcb.yt；写入创世文件，以后不能改\n"
     "  --url          法院取账本的地址，在隧道内，如 http://10.1.0.2:18080；以后不能改。\n"
-    "                 本机回环地址上另用其后的三个端口\n"
+    "                 本机回环地址上另用其后的四个端口\n"
     "  --pages        行员和借款人打开网页的地址，如 https://suits.bank.example；"
     "默认不开放\n"
-    "  --push         推送接口的地址，须客户端证书，如 https://push.bank.example；"
+    "  --calls        签名接口的地址，供已登记的接入方调用，如 https://calls.bank.example；"
+    "默认不开放\n"
+    "  --push         不验签的推送接口的地址，仅凭客户端证书，如 https://push.bank.example；"
     "默认不开放\n"
     "  --origin       账本名，默认 guzheng/N        --suite  默认 gm (SM2、SM3)\n"
     "  --clock-check  默认 kernel；peers 只用于内核不报告校时的试验环境\n"
@@ -40,8 +42,8 @@ const char init_witnessed_bank_usage[] =
     "                 另行指定目录的，全部文件均在其中\n"
     "  写成 http://127.0.0.1:端口 的地址不经网关，供在一台机器上试用。\n";
 
-static const char *const      bank_options[] = {"name",   "url",   "pages",       "push",
-                                                "origin", "suite", "clock-check", NULL};
+static const char *const      bank_options[] = {"name",  "url",         "pages", "push", "origin",
+                                                "suite", "clock-check", "calls", NULL};
 static const struct init_form bank_form = {"init-bank", init_witnessed_bank_usage,
                                            INIT_STATE_FOLDER "/bank", bank_options};
 static const enum key_purpose bank_keys[] = {KEY_LOG, KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
@@ -54,7 +56,7 @@ static unsigned own_port(const json_t *values)
 /* What templates need, from the options of the first step. */
 static enum gz_err add_own_values(struct init_run *r, const struct init_options *o, json_t *values)
 {
-    static const char *const names[] = {"url", "pages", "push"};
+    static const char *const names[] = {"url", "pages", "push", "calls"};
     DEFER(json_unref)
     json_t *more = json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel",
                              "packaged", o->is_packaged ? json_true() : NULL);
@@ -62,6 +64,7 @@ static enum gz_err add_own_values(struct init_run *r, const struct init_options 
     TRY(init_add_address(values, "url", 0));
     TRY(init_add_address(values, "pages", own_port(values) + PAGES_AFTER));
     TRY(init_add_address(values, "push", own_port(values) + PUSH_AFTER));
+    TRY(init_add_address(values, "calls", own_port(values) + CALLS_AFTER));
     return init_check_ports(r, values, names, COUNT_OF(names));
 }
 

@@ -783,6 +783,7 @@ static const char *const bank_steps[] = {
     schema_customer_phone,
     schema_procedures,
     schema_audit_lines,
+    schema_callers,
 };
 
 /* The courts' platform has records as a bank does, and filings beside them. */

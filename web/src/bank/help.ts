@@ -14,6 +14,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/log/, 'auditor.html#查询操作日志'],
   [/^\/notices/, 'officer.html#发送通知'],
   [/^\/settlements/, 'officer.html#与借款人和解'],
+  [/^\/callers/, 'callers.html'],
   [/^\/intake/, 'officer.html#导入批量文件'],
   [/^\/settings/, 'officer.html#查看诉讼设置'],
   [/^\/(alarms|restored)/, 'officer.html#处理告警'],

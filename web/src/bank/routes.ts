@@ -18,6 +18,11 @@ export const routes: RouteRecordRaw[] = [
   { path: '/settings', component: () => import('./Settings.vue') },
   { path: '/filings', component: () => import('./Filings.vue') },
   { path: '/seals', component: () => import('./Seals.vue') },
+  {
+    path: '/callers',
+    component: () => import('./Process.vue'),
+    props: { source: '/api/callers', name: '接入方' },
+  },
   { path: '/intake', component: () => import('./Intake.vue') },
   { path: '/intake/:id', component: () => import('./intake/Batch.vue') },
   { path: '/alarms', component: () => import('./Alarms.vue') },

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { session, signedIn, type Session } from '../common/session'
+import { isFromApp, ticketRefusal } from './ticket'
 
 const number = ref('')
 const password = ref('')
@@ -33,7 +34,11 @@ const signIn = async () => {
 </script>
 
 <template>
-  <form class="card" @submit.prevent="signIn">
+  <section v-if="isFromApp" class="card">
+    <h2>请返回手机银行，重新进入</h2>
+    <p role="alert">{{ ticketRefusal || '本次登录已经结束。' }}</p>
+  </section>
+  <form v-else class="card" @submit.prevent="signIn">
     <h2>{{ session ? '您较长时间没有操作，请重新登录' : '查看我的贷款和诉讼' }}</h2>
     <label
       >身份证号码<input
@@ -58,18 +63,20 @@ const signIn = async () => {
     <button type="submit" class="button" :disabled="isBusy">
       {{ isBusy ? '正在登录' : '登录' }}
     </button>
+    <p class="small">从手机银行进入，不需要密码。</p>
     <p class="small">手机上不保存您的号码和密码。忘记密码，请带身份证到贷款的支行重设。</p>
   </form>
   <p class="safe"><b>小心诈骗</b>银行和法院不会打电话问您的密码。</p>
 </template>
 
 <style scoped>
+section,
 form {
   display: grid;
   gap: 14px;
   padding: 18px 16px;
 }
-form h2 {
+.card h2 {
   padding: 0;
 }
 label {

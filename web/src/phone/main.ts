@@ -3,11 +3,12 @@ import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
 import './phone.css'
-import { signedIn, type Session } from '../common/session'
+import { askToSignIn, signedIn, type Session } from '../common/session'
 import App from './App.vue'
 import { phone } from './client'
 import Home from './Home.vue'
 import { setSize, isLarge } from './size'
+import { presentTicket, ticketRefusal } from './ticket'
 
 const router = createRouter({
   history: createWebHistory('/phone'),
@@ -37,6 +38,9 @@ router.afterEach((to, from) => {
   if (to.path !== from.path) scrollTo(0, 0)
 })
 setSize(isLarge.value)
-// Whoever is not signed in meets the sign-in here: the call waits for it.
-void phone.GET('/phone/api/session').then(({ data }) => data && signedIn(data as Session))
-createApp(App).use(router).mount('#app')
+void presentTicket().then(() => {
+  // Whoever is not signed in meets the sign-in here: the call waits for it.
+  if (ticketRefusal.value) void askToSignIn()
+  else void phone.GET('/phone/api/session').then(({ data }) => data && signedIn(data as Session))
+  createApp(App).use(router).mount('#app')
+})

@@ -11,14 +11,13 @@
 #include "base/folded_number.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "core/base64.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "store/court/party_access.h"
 
-enum { NUMBER_MAX = 32, NUMBER_SIZE = 72, FIRMS_MAX = 100, ABOUT_MAX = 300, TICKET_BYTES = 32 };
+enum { NUMBER_SIZE = 72 };
 
 #define NO_CASE   "未找到您的案件：请核对案号，或拨打 12368 查询"
 #define NO_TICKET "身份核验已过期：请重新输入案号并核验身份"
@@ -92,14 +91,14 @@ static enum gz_err find_own_case(const struct court_desk *d, const struct entry_
 
 /* holder: {"number", "firms"?}, from which the ticket borrows. */
 static struct entry_ticket ticket_of_holder(const json_t *holder, struct time issued_at,
-                                            struct bytes firms[FIRMS_MAX])
+                                            struct bytes firms[TICKET_FIRMS_MAX])
 {
     const json_t       *list = json_object_get(holder, "firms");
     struct entry_ticket t = {.number = json_member_bytes(holder, "number"),
                              .state = TICKET_ISSUED,
                              .firms = firms,
                              .issued_at = issued_at};
-    for (; t.firms_n < json_array_size(list) && t.firms_n < FIRMS_MAX; t.firms_n++)
+    for (; t.firms_n < json_array_size(list) && t.firms_n < TICKET_FIRMS_MAX; t.firms_n++)
         firms[t.firms_n] = bytes_str(json_string_value(json_array_get(list, t.firms_n)));
     return t;
 }
@@ -143,7 +142,7 @@ enum gz_err party_visit_open(struct party_visit *v, const struct court_desk *d, 
 {
     DEFER(buf_fini) struct buf sealed = {0};
     DEFER(json_unref) json_t  *holder = NULL;
-    struct bytes               firms[FIRMS_MAX];
+    struct bytes               firms[TICKET_FIRMS_MAX];
     int64_t                    suit_id;
     *v = (struct party_visit){0};
     TRY(party_visit_get(d->db, visit_id, &suit_id, &sealed));
@@ -177,53 +176,20 @@ static enum gz_err begin_visit(const struct court_desk *d, const struct case_per
 
 /* --- tickets ---------------------------------------------------------------------------------- */
 
-static bool is_party_number(const json_t *value)
-{
-    const size_t n = json_string_length(value);
-    return n > 0 && n <= NUMBER_MAX &&
-           strspn(json_string_value(value), "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ") == n;
-}
-
-static enum gz_err check_ticket_request(const json_t *body, struct time now, struct buf *why)
-{
-    const json_t *firms = json_object_get(body, "firms"), *about = json_object_get(body, "about");
-    struct entry_event  e = {ENTRY_ISSUE, .by = {.at = now, .role = ROLE_CALLER}};
-    struct entry_ticket ticket;
-    struct entry_answer answer = {0};
-    bool fits = is_party_number(json_object_get(body, "number")) && json_is_array(firms) &&
-                json_array_size(firms) <= FIRMS_MAX;
-    for (size_t i = 0; i < json_array_size(firms); i++)
-        fits &= is_party_number(json_array_get(firms, i));
-    if (!fits)
-        return desk_refuse(
-            why, GZ_MALFORMED,
-            "number 须为 1 至 32 位数字或大写字母，firms 须为至多 100 个此类号码的列表");
-    if (about != NULL && (!json_is_string(about) || json_string_length(about) > ABOUT_MAX))
-        return desk_refuse(why, GZ_MALFORMED, "about 须为案号，至多 300 字节");
-    if (time_decode(bytes_str(json_member_str(body, "checked_at")), &e.checked_at) != GZ_OK ||
-        entry_step(&(struct entry_house){.tickets = &ticket}, &e, &answer) != STEP_ACCEPTED)
-        return desk_refuse(
-            why, GZ_MALFORMED,
-            "checked_at 须为过去 300 秒以内的时间 (RFC 3339)：请重新核验身份，并核对时钟");
-    return GZ_OK;
-}
-
 enum gz_err party_ticket_issue(const struct court_desk *d, const json_t *body,
-                               char ticket[PARTY_TICKET_SIZE], struct buf *why)
+                               char ticket[TICKET_TEXT_SIZE], struct buf *why)
 {
     DEFER(court_filer_fini) struct court_filer parties = {0};
     DEFER(wiped_buf_fini) struct buf           text = {0}, sealed = {0};
-    uint8_t                                    secret[TICKET_BYTES];
-    TRY(check_ticket_request(body, d->now, why));
+    const char                                *fault = ticket_request_fault(body, d->now);
+    if (fault != NULL) return desk_refuse(why, GZ_MALFORMED, fault);
     DEFER(json_unref)
     json_t *holder =
         json_pack("{s:O, s:O, s:O*}", "number", json_object_get(body, "number"), "firms",
                   json_object_get(body, "firms"), "about", json_object_get(body, "about"));
     if (holder == NULL) return GZ_MEMORY;
-    random_bytes(secret, sizeof secret);
-    base64_encode(BASE64_URL_BARE, BYTES_OF(secret), ticket);
-    ticket[PARTY_TICKET_SIZE - 1] = 0;
-    const struct hash name = hash_of(SUITE_GM, bytes_str(ticket));
+    ticket_generate(ticket);
+    const struct hash name = ticket_digest(bytes_str(ticket));
     TRY(party_filer_open(d->court, d->db, &parties));
     TRY(json_add_text(holder, &text));
     TRY(vault_seal(&parties.key, BYTES_OF(name.b), buf_bytes(&text), &sealed));
@@ -239,8 +205,8 @@ static enum gz_err enter_with_ticket(const struct court_desk *d, const json_t *b
 {
     DEFER(court_filer_fini) struct court_filer parties = {0};
     DEFER(wiped_buf_fini) struct buf           text = {0}, sealed = {0};
-    const struct hash  name = hash_of(SUITE_GM, bytes_str(json_member_str(body, "ticket")));
-    struct bytes       firms[FIRMS_MAX];
+    const struct hash  name = ticket_digest(bytes_str(json_member_str(body, "ticket")));
+    struct bytes       firms[TICKET_FIRMS_MAX];
     struct case_person of;
     int64_t            issued_ms;
     const enum gz_err  e = party_ticket_get(d->db, &name, &issued_ms, &sealed);

@@ -2,15 +2,16 @@
  * identity service, or with a code from the clerk (compliance/entry_step.h). */
 #pragma once
 #include "app/court/party/party_act.h"
+#include "app/ticket_request.h"
 
-enum { PARTY_TICKET_SIZE = 44, PARTY_CODE_SIZE = sizeof "0000-0000-0000" }; /* with the NUL */
+enum { PARTY_CODE_SIZE = sizeof "0000-0000-0000" }; /* with the NUL */
 
 /* The keyed hash under which a defendant or agent is found. */
 struct hash party_person_hash(const struct court *c, struct bytes number);
 
 /* body: {"number", "firms", "checked_at", "about"?}. GZ_MALFORMED, with *why. */
 enum gz_err party_ticket_issue(const struct court_desk *d, const json_t *body,
-                               char ticket[PARTY_TICKET_SIZE], struct buf *why);
+                               char ticket[TICKET_TEXT_SIZE], struct buf *why);
 /* The clerk hands a code to the defendant of o->place, or to his agent o->agent_id. The holder
  * types it with the case number and his own number (case_defendant.number or party_agent.number).
  * It is shown only now, and it ends his earlier code and session. o->body is not read. */

@@ -1,4 +1,4 @@
-"""Each request that Schemathesis makes is signed as a filer does (SCHEMATHESIS_HOOKS)."""
+"""Signs each request of Schemathesis with SIGNING_KEY, for SIGNING_BASE (SCHEMATHESIS_HOOKS)."""
 import os
 from urllib.parse import urlsplit
 
@@ -10,15 +10,16 @@ from support.schemathesis_hooks import ndjson  # noqa: F401
 
 
 class Signature(requests.auth.AuthBase):
-    key = Key(os.environ["COURT_KEY"], "ccb.sd")
+    key = Key(os.environ["SIGNING_KEY"], "ccb.sd")
 
     def __call__(self, request):
         parts = urlsplit(request.url)
         target = parts.path + ("?" + parts.query if parts.query else "")
         body = request.body or b""
         body = body.encode() if isinstance(body, str) else body
-        kind = request.headers.get("Content-Type", "application/x-ndjson")
-        request.headers.update(signed(self.key, request.method, target, body, kind))
+        kind = request.headers.get("Content-Type", "application/octet-stream")
+        request.headers.update(signed(self.key, request.method, target, body, kind,
+                                      base=os.environ["SIGNING_BASE"]))
         return request
 
 

@@ -1,0 +1,223 @@
+#include "api/people/callers_page.h"
+
+#include <inttypes.h>
+
+#include "api/page_act.h"
+#include "app/people/caller_act.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+
+enum { GROUP_WAITING, GROUP_CALLING, GROUP_IDLE, CALLER_GROUPS };
+
+struct caller_caption {
+    const char *state, *tone, *next;
+    int         group;
+};
+struct callers_view {
+    const struct callers_page *page;
+    const struct page_call    *call;
+    struct db                 *db;
+    json_t                    *groups[CALLER_GROUPS];
+    struct caller_usage        total;
+    char                       next_name[CALLER_NAME_MAX + 1]; /* whose keys end first */
+    int64_t                    next_day;
+};
+
+/* --- facts ------------------------------------------------------------------------------------ */
+
+static json_t *describe_caller_rights(const struct caller_access *a)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    for (size_t i = 0; i < COUNT_OF(caller_right_names); i++)
+        if ((a->rights & caller_right_names[i].right) != 0 &&
+            buf_add_all(&text, text.n > 0 ? "、" : "", caller_right_names[i].label) != GZ_OK)
+            return NULL;
+    return text.n == 0 ? json_string("无") : json_stringn((const char *)text.p, text.n);
+}
+
+static json_t *describe_caller_keys(const struct caller_terms *t)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       id[HTTP_KEYID_MAX + 1], first[DATE_TEXT_SIZE], last[DATE_TEXT_SIZE];
+    for (const struct http_key *k = t->keys; k < t->keys + t->keys_n; k++)
+        if (buf_add_all(&text, text.n > 0 ? "；" : "", http_keyid_write(&k->key, id), "（",
+                        date_encode(k->first, first), " 至 ", date_encode(k->last, last),
+                        "）") != GZ_OK)
+            return NULL;
+    return text.n == 0 ? json_string("无") : json_stringn((const char *)text.p, text.n);
+}
+
+/* An object of texts by their labels. */
+static json_t *describe_caller_terms(const struct caller_terms *t)
+{
+    char sources[CALLER_SOURCES_MAX + 1];
+    json_t *quota = json_sprintf("每秒 %" PRIu64 " 次，并发 %" PRIu64 " 个，每日 %" PRIu64 " MiB",
+                                 t->quota.per_second, t->quota.at_once, t->quota.mib_per_day);
+    return json_pack("{s:s, s:s, s:o, s:s, s:s, s:o, s:o}", "用途", t->purpose, "接入协议编号",
+                     t->agreement, "权限", describe_caller_rights(&t->access), "来源代号",
+                     t->access.sources[0] == 0 ? "无" : caller_sources_text(&t->access, sources),
+                     "请求体必须加密", t->access.must_seal ? "是" : "否", "配额", quota, "密钥",
+                     describe_caller_keys(t));
+}
+
+static void add_caller_fact(json_t *facts, const char *name, const char *suffix, json_t *says)
+{
+    json_array_append_new(facts, json_pack("{s:s+, s:o}", "name", name, suffix, "says", says));
+}
+
+static json_t *describe_caller_usage(struct caller_usage u)
+{
+    return json_sprintf("今日调用 %" PRIu64 " 次，其中拒绝 %" PRIu64 " 次", u.calls, u.refusals);
+}
+
+/* A proposed value stands below the one that it would replace. */
+static json_t *list_caller_facts(const struct caller *c, struct caller_usage usage)
+{
+    const bool                was_approved = c->terms.access.rights != 0;
+    DEFER(json_unref) json_t *now = describe_caller_terms(was_approved ? &c->terms : &c->proposal);
+    DEFER(json_unref) json_t *proposed = describe_caller_terms(&c->proposal);
+    json_t                   *facts = json_array(), *value;
+    const char               *label;
+    char                      day[DATE_TEXT_SIZE];
+    json_object_foreach(now, label, value) {
+        json_t *next = json_object_get(proposed, label);
+        add_caller_fact(facts, label, "", json_incref(value));
+        if (!json_equal(value, next))
+            add_caller_fact(facts, label, "（待批准）", json_incref(next));
+    }
+    if (c->assessed_day != 0)
+        add_caller_fact(facts, "安全评估日期", "",
+                        json_string(date_encode(date_of_days(c->assessed_day), day)));
+    add_caller_fact(facts, "调用情况", "", describe_caller_usage(usage));
+    return facts;
+}
+
+/* --- items ------------------------------------------------------------------------------------ */
+
+static enum gz_err add_caller_event(void *story, const struct caller_event *e)
+{
+    const struct caller_action *action = caller_action_find(e->act);
+    const char                 *detail = e->detail.n == 0 ? "" : (const char *)e->detail.p;
+    char                        at[TIME_TEXT_SIZE];
+    (void)time_encode((struct time){e->at_s, 0}, BEIJING_MINUTES, at);
+    json_t *one = json_pack("{s:s%, s:s, s:s%, s:s%}", "at", at, strlen("2026-01-01T00:00"), "what",
+                            action == NULL ? "" : action->name, "by", e->person.p, e->person.n,
+                            "says", detail, e->detail.n);
+    return json_array_append_new(story, one) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static json_t *offer_caller_actions(const struct page_call *call, const struct caller *c,
+                                    size_t revision)
+{
+    json_t *acts = json_array();
+    for (const struct caller_action *a = caller_actions; a->key != NULL; a++) {
+        if (!a->is_possible(c) || !account_may(&call->who, a->permission)) continue;
+        DEFER(form_fini) struct form form = {.today = date_in_beijing(call->now)};
+
+        const struct page_act act = {a->key, .name = a->name, .says = a->says,
+                                     .with = json_pack("{s:I}", "revision", (json_int_t)revision),
+                                     .is_main = json_array_size(acts) == 0};
+
+        json_t *offered = page_act_json(&act);
+        if (a->ask != NULL) a->ask(&form, c);
+        if (form.fields != NULL) json_object_set(offered, "fields", form.fields);
+        json_array_append_new(acts, offered);
+    }
+    return acts;
+}
+
+static struct caller_caption caption_of_caller(const struct caller *c)
+{
+    static const struct caller_caption captions[] = {
+        [CALLER_ASKED] = {"已退回", "warn", "安全管理员变更后重新提交", GROUP_IDLE},
+        [CALLER_TESTING] = {"联调中", "info", "通过安全评估后批准上线", GROUP_WAITING},
+        [CALLER_LIVE] = {"已上线", "ok", "到期前登记新密钥和安全评估", GROUP_CALLING},
+        [CALLER_STOPPED] = {"已暂停", "bad", "查明原因后重新批准上线", GROUP_IDLE},
+        [CALLER_ENDED] = {"已终止", "wait", "无", GROUP_IDLE},
+    };
+    struct caller_caption caption = captions[c->state];
+    if (!c->has_proposal) return caption;
+    if (c->state == CALLER_ASKED) caption.state = "待批准";
+    caption.next = "运维岗或负责人批准申请";
+    caption.group = GROUP_WAITING;
+    return caption;
+}
+
+/* The day on which a live caller's keys or assessment end; NULL for the others. */
+static json_t *note_caller_deadline(struct callers_view *v, const struct caller *c)
+{
+    const int64_t keys = caller_keys_last_day(&c->terms);
+    const int64_t assessment = c->assessed_day + CALLER_ASSESSMENT_DAYS;
+    char          day[DATE_TEXT_SIZE];
+    if (c->state != CALLER_LIVE || keys == 0) return NULL;
+    if (v->next_day == 0 || keys < v->next_day) {
+        v->next_day = keys;
+        memcpy(v->next_name, c->name, sizeof v->next_name);
+    }
+    return json_string(date_encode(date_of_days(keys < assessment ? keys : assessment), day));
+}
+
+static enum gz_err add_caller_item(void *ctx, const struct caller *c)
+{
+    struct callers_view        *v = ctx;
+    DEFER(json_unref) json_t   *story = json_array();
+    const struct caller_caption caption = caption_of_caller(c);
+    const struct caller_usage   usage = caller_gate_usage(v->page->gate, c->name, v->call->now.s);
+    TRY(caller_event_list(v->db, c->name, add_caller_event, story));
+    v->total.calls += usage.calls;
+    v->total.refusals += usage.refusals;
+    json_t *item =
+        json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:o*, s:o, s:o, s:O}", "key", c->name,
+                  "title", c->name, "number", c->proposal.agreement, "says", c->proposal.purpose,
+                  "state", caption.state, "tone", caption.tone, "next", caption.next, "due",
+                  note_caller_deadline(v, c), "facts", list_caller_facts(c, usage), "acts",
+                  offer_caller_actions(v->call, c, json_array_size(story)), "story", story);
+    return json_array_append_new(v->groups[caption.group], item) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static json_t *title_of_callers(const struct callers_view *v)
+{
+    const struct date day = date_of_days(v->next_day);
+    if (v->next_day == 0) return json_string("暂无可调用的接入方");
+    return json_sprintf("%s 的密钥最先到期：%d年%d月%d日", v->next_name, day.year, day.month,
+                        day.day);
+}
+
+/* --- operations ------------------------------------------------------------------------------- */
+
+static enum gz_err list_callers(void *ctx, struct page_call *call, json_t **answer)
+{
+    static const char *const   names[CALLER_GROUPS] = {"待审批", "已上线", "未在使用"};
+    const struct callers_page *p = ctx;
+    DEFER(json_unref) json_t  *groups = json_array();
+    DB_SESSION(db, p->pool);
+    struct callers_view v = {p, call, .db = db};
+    for (size_t i = 0; i < CALLER_GROUPS; i++) {
+        json_array_append_new(groups, json_pack("{s:s, s:[]}", "name", names[i], "items"));
+        v.groups[i] = json_object_get(json_array_get(groups, i), "items");
+    }
+    TRY(caller_list(db, add_caller_item, &v));
+    *answer =
+        json_pack("{s:o, s:o, s:o, s:O}", "title", title_of_callers(&v), "context",
+                  p->url == NULL ? json_string("签名接口尚未开放，请联系运维人员")
+                                 : describe_caller_usage(v.total),
+                  "begin", offer_caller_actions(call, &caller_unregistered, 0), "groups", groups);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err post_caller_event(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct callers_page *p = ctx;
+    const struct caller_order  order = {&call->who, call->now, call->names[0], call->body};
+    (void)answer;
+    DB_SESSION(db, p->pool);
+    TRY(caller_act(db, &order, &call->why));
+    return caller_gate_reload(p->gate);
+}
+
+const struct page_route callers_page_routes[] = {
+    {"GET /api/callers", list_callers},
+    {"POST /api/callers", post_caller_event},
+    {"POST /api/callers/{name}/events", post_caller_event},
+};
+const size_t callers_page_routes_n = COUNT_OF(callers_page_routes);

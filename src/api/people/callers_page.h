@@ -1,0 +1,12 @@
+/* The page /callers, a worklist of the registered callers (data/api/pages/bank/callers.json). */
+#pragma once
+#include "api/page_site.h"
+#include "app/people/caller_gate.h"
+
+struct callers_page {
+    struct db_pool     *pool;
+    struct caller_gate *gate;
+    const char         *url; /* of the signed port; NULL: it is closed */
+};
+extern const struct page_route callers_page_routes[]; /* ctx = struct callers_page * */
+extern const size_t            callers_page_routes_n;

@@ -1,0 +1,33 @@
+/* What staff do with a caller. The security administrator proposes terms and keys, which take
+ * effect when a second person approves them. Stopping a caller or a key needs no approval. */
+#pragma once
+#include "app/people/caller_form.h"
+#include "base/time.h"
+#include "store/people/account.h"
+
+struct caller_change;
+struct caller_action {
+    const char *key, *name, *says;
+    enum act    permission;
+    bool (*is_possible)(const struct caller *c);
+    void (*ask)(struct form *f, const struct caller *c); /* NULL: it has no fields */
+    enum gz_err (*apply)(struct caller_change *x);
+};
+extern const struct caller_action caller_actions[]; /* ends with {0} */
+/* NULL: no action has this key. */
+const struct caller_action       *caller_action_find(struct bytes key);
+/* A caller before its registration, with the default quota. */
+extern const struct caller        caller_unregistered;
+
+/* The number of the caller's events. An approval names it as `revision`, so that nobody approves
+ * something other than what the page showed. */
+enum gz_err caller_revision(struct db *db, const char *name, int64_t *out);
+
+struct caller_order {
+    const struct account *who;
+    struct time           now;
+    struct bytes          name; /* empty for a registration */
+    const json_t         *body; /* `act` and the form's answers */
+};
+/* GZ_MALFORMED, GZ_MISSING, GZ_CONFLICT and GZ_DENIED come with *why. */
+enum gz_err caller_act(struct db *db, const struct caller_order *o, struct buf *why);

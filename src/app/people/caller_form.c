@@ -1,0 +1,166 @@
+#include "app/people/caller_form.h"
+
+#include <stdio.h>
+
+#include "base/text.h"
+#include "host/json_member.h"
+#include "intake/item_builder.h"
+
+enum { VKEY_TEXT_MAX = 1000, KEY_USUAL_DAYS = 365 };
+
+const struct caller_right_name caller_right_names[3] = {
+    {CALLER_MAY_PUSH, "events", "推送记录"},
+    {CALLER_MAY_READ, "read", "读取记录"},
+    {CALLER_MAY_GET_TICKETS, "tickets", "申请登录票据"},
+};
+
+enum gz_err caller_refuse(struct buf *why, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_str(why, sentence));
+    return e;
+}
+
+const char *caller_sources_text(const struct caller_access *a, char out[CALLER_SOURCES_MAX + 1])
+{
+    memcpy(out, a->sources, sizeof a->sources);
+    for (char *at = strchr(out, '\n'); at != NULL; at = strchr(at, '\n'))
+        *at = at[1] == 0 ? 0 : ' ';
+    return out;
+}
+
+static bool is_list_separator(uint32_t r)
+{
+    return r == ' ' || r == ',' || r == ';' || r == U'，' || r == U'；' || r == U'、' || r == U'　';
+}
+
+/* The value becomes the stored form. */
+static enum gz_err check_sources(struct form_value *v)
+{
+    DEFER(buf_fini) struct buf lines = {0};
+    struct bytes               source;
+    for (size_t at = 0, from = 0; at < v->text.n; from = at) {
+        if (!is_list_separator(text_next_rune(v->text, &at)))
+            TRY(buf_add(&lines, bytes_slice(v->text, from, at)));
+        else if (lines.n > 0 && lines.p[lines.n - 1] != '\n') TRY(buf_add_byte(&lines, '\n'));
+    }
+    if (lines.n == 0 || lines.p[lines.n - 1] != '\n') TRY(buf_add_byte(&lines, '\n'));
+    for (struct bytes rest = buf_bytes(&lines); bytes_take_line(&rest, &source);) {
+        if (!item_is_source(source))
+            return form_refuse(v, "须由字母、数字、点、连字符或下划线组成，如 core");
+        if (bytes_eq(source, BYTES_LIT("page")))
+            return form_refuse(v, "不能是 page：该来源仅供网页登记使用");
+    }
+    return form_set(v, json_stringn((const char *)lines.p, lines.n));
+}
+
+static enum gz_err check_quota_value(struct form_value *v)
+{
+    return v->number == 0 ? form_refuse(v, "须大于 0") : form_set(v, json_integer(v->number));
+}
+
+static void ask_yes_or_no(struct form *f, const char *key, const char *label, bool known)
+{
+    const struct form_field field = {key, label, .type = TYPED_CHOICE,
+                                     .choices = FORM_CHOICES({"是", "yes"}, {"否", "no"})};
+    form_ask(f, &field, known ? "是" : "否");
+}
+
+static void ask_quota(struct form *f, const char *key, const char *label, unsigned max,
+                      uint64_t known)
+{
+    const struct form_field field = {key, label, .type = TYPED_WHOLE, .max = max,
+                                     .check = check_quota_value};
+    char                    digits[TEXT_U64_SIZE];
+    form_ask(f, &field, text_of_u64(known, digits));
+}
+
+void caller_form_ask_terms(struct form *f, const struct caller_terms *known)
+{
+    static const struct form_field purpose = {"purpose", "用途", .max = CALLER_TEXT_MAX};
+    static const struct form_field agreement = {"agreement", "接入协议编号",
+                                                .max = CALLER_TEXT_MAX};
+    static const struct form_field sources = {"sources",
+                                              "来源代号",
+                                              .is_optional = true,
+                                              .max = CALLER_SOURCES_MAX - 1,
+                                              .hint =
+                                                  "只能推送和读取这些来源的记录，多个以空格分隔",
+                                              .check = check_sources};
+    char                           text[CALLER_SOURCES_MAX + 1];
+    form_ask(f, &purpose, known->purpose);
+    form_ask(f, &agreement, known->agreement);
+    form_ask(f, &sources, caller_sources_text(&known->access, text));
+    for (size_t i = 0; i < COUNT_OF(caller_right_names); i++) {
+        const struct caller_right_name *r = &caller_right_names[i];
+        ask_yes_or_no(f, r->key, r->label, (known->access.rights & r->right) != 0);
+    }
+    ask_yes_or_no(f, "sealed", "请求体必须加密", known->access.must_seal);
+    ask_quota(f, "per_second", "每秒请求数", 100000, known->quota.per_second);
+    ask_quota(f, "at_once", "并发请求数", 64, known->quota.at_once);
+    ask_quota(f, "mib_per_day", "每日数据量（MiB）", 10000000, known->quota.mib_per_day);
+}
+
+static uint64_t read_quota(const struct form *f, const char *key)
+{
+    return (uint64_t)json_integer_value(json_object_get(f->values, key));
+}
+
+enum gz_err caller_form_read_terms(const struct form *f, struct caller_terms *t, struct buf *why)
+{
+    struct caller_access *a = &t->access;
+    *a = (struct caller_access){.must_seal = json_member_is(f->values, "sealed", "yes")};
+    (void)snprintf(t->purpose, sizeof t->purpose, "%s", json_member_str(f->values, "purpose"));
+    (void)snprintf(t->agreement, sizeof t->agreement, "%s",
+                   json_member_str(f->values, "agreement"));
+    (void)snprintf(a->sources, sizeof a->sources, "%s", json_member_str(f->values, "sources"));
+    for (size_t i = 0; i < COUNT_OF(caller_right_names); i++)
+        if (json_member_is(f->values, caller_right_names[i].key, "yes"))
+            a->rights |= caller_right_names[i].right;
+    t->quota = (struct caller_quota){read_quota(f, "per_second"), read_quota(f, "at_once"),
+                                     read_quota(f, "mib_per_day")};
+    if (a->rights == 0) return caller_refuse(why, GZ_MALFORMED, "请至少授予一项权限");
+    if ((a->rights & (CALLER_MAY_PUSH | CALLER_MAY_READ)) != 0 && a->sources[0] == 0)
+        return caller_refuse(why, GZ_MALFORMED, "授予推送或读取权限时，请填写“来源代号”");
+    return GZ_OK;
+}
+
+/* The name must pass the gateway, which reads it from the client certificate. */
+static enum gz_err check_vkey(struct form_value *v)
+{
+    struct key key;
+    if (key_decode(v->text, &key) != GZ_OK || key.purpose != KEY_HTTP)
+        return form_refuse(v, "不是用于请求签名的公钥：请完整粘贴接入方提供的一行，不要粘贴私钥");
+    const size_t n = strspn(key.name, "abcdefghijklmnopqrstuvwxyz0123456789.-");
+    if (key.name[n] != 0 || n > CALLER_NAME_MAX || key.name[0] == '.' ||
+        strcmp(key.name, "local") == 0)
+        return form_refuse(v, "中的名称须为至多 32 个小写字母、数字、点或连字符，"
+                              "且不能是 local：请接入方重新生成");
+    return GZ_OK;
+}
+
+void caller_form_ask_key(struct form *f)
+{
+    static const struct form_field key = {"key",
+                                          "公钥",
+                                          .type = TYPED_LONG,
+                                          .max = VKEY_TEXT_MAX,
+                                          .hint = "由接入方提供，以接入方的名称开头",
+                                          .check = check_vkey};
+    static const struct form_field first = {"first", "密钥生效日", .type = TYPED_ANY_DAY};
+    static const struct form_field last = {"last", "密钥到期日", .type = TYPED_ANY_DAY};
+    char                           day[DATE_TEXT_SIZE];
+    form_ask(f, &key, NULL);
+    form_ask(f, &first, date_encode(f->today, day));
+    form_ask(f, &last, date_encode(date_of_days(date_to_days(f->today) + KEY_USUAL_DAYS), day));
+}
+
+enum gz_err caller_form_read_key(const struct form *f, struct http_key *out, struct buf *why)
+{
+    TRY(key_decode(json_member_bytes(f->values, "key"), &out->key));
+    TRY(date_decode(json_member_bytes(f->values, "first"), &out->first));
+    TRY(date_decode(json_member_bytes(f->values, "last"), &out->last));
+    const int64_t last = date_to_days(out->last);
+    if (last < date_to_days(out->first) || last < date_to_days(f->today))
+        return caller_refuse(why, GZ_MALFORMED, "“密钥到期日”不能早于生效日或今天");
+    return GZ_OK;
+}

@@ -1,0 +1,17 @@
+/* POST /v1/tickets has the same form at the bank and at the court (compliance/entry_step.h). */
+#pragma once
+#include <jansson.h>
+
+#include "base/buf.h"
+#include "compliance/entry_step.h"
+#include "core/crypto/hash.h"
+
+enum { TICKET_TEXT_SIZE = 44 /* with the NUL */, TICKET_FIRMS_MAX = 100 };
+
+/* Checks {"number", "firms", "checked_at", "about"?}. Returns the refusal's sentence, or NULL. */
+const char *ticket_request_fault(const json_t *body, struct time now);
+void        ticket_generate(char ticket[TICKET_TEXT_SIZE]);
+/* A ticket is stored only under its digest. */
+struct hash ticket_digest(struct bytes ticket);
+/* Appends the JSON answer. */
+enum gz_err ticket_write_answer(const char *ticket, struct buf *out);

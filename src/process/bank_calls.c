@@ -1,0 +1,66 @@
+#include "process/bank_calls.h"
+
+#include "host/host.h"
+#include "process/process.h"
+#include "process/process_config.h"
+
+static bool is_base_url(struct bytes url)
+{
+    return (bytes_starts(url, BYTES_LIT("https://")) || bytes_starts(url, BYTES_LIT("http://"))) &&
+           !bytes_ends(url, BYTES_LIT("/"));
+}
+
+static enum gz_err open_calls_seal_key(struct bank_calls *c, const char *path, const char *owner)
+{
+    DEFER(signer_free) struct signer *pair = NULL;
+    TRY(signer_open(path, SUITE_GM, KEY_SEAL, bytes_str(owner), &pair));
+    c->seal_public_key = *signer_key(pair);
+    return unwrap_key_open(path, &c->seal_key);
+}
+
+enum gz_err bank_calls_configure(struct bank_calls *c, const struct config *config, struct buf *why)
+{
+    const char *path = config_text(config, "calls_seal_key");
+    if (config_integer(config, "calls_port") == 0) return GZ_OK;
+    c->page.url = config_text(config, "calls_url");
+    if (!is_base_url(bytes_str(c->page.url))) {
+        TRY(buf_add_str(why,
+                        "calls_url 须为网关的地址，如 https://calls.bank.example，结尾不带 /\n"));
+        return GZ_MALFORMED;
+    }
+    if (path[0] == 0) return GZ_OK;
+    const enum gz_err e = open_calls_seal_key(c, path, config_text(config, "organisation"));
+    if (e != GZ_OK) TRY(buf_add_str(why, "calls_seal_key 须为 SM2 私钥文件，权限 0600\n"));
+    return e;
+}
+
+enum gz_err bank_calls_open(struct bank_calls *c, const struct config *config, struct db_pool *pool)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    TRY(process_say("bank", "签名接口 (calls_port)", bank_calls_configure(c, config, &why), &why));
+    const struct caller_gate_options o = {pool, c->page.url, config_text(config, "folder"),
+                                          process_is_set(config, "sandbox")};
+    c->page.pool = pool;
+    return process_say("bank", "无法读取接入方 (callers)", caller_gate_open(&o, &c->page.gate),
+                       &why);
+}
+
+enum gz_err bank_calls_listen(struct bank_calls *c, const struct config *config,
+                              struct evidence_site *site)
+{
+    const uint16_t port = (uint16_t)config_integer(config, "calls_port");
+    if (port == 0) return GZ_OK;
+    c->port = (struct signed_port){site, c->page.gate, config_text(config, "calls_gateway_header"),
+                                   .seal_key = c->seal_key};
+    TRY(process_say("bank", "签名接口的端口不可用：端口须空闲 (calls_port)",
+                    signed_port_open(&c->port, port, &c->server), &(struct buf){0}));
+    log_line(LOG_INFO, "bank", "signed port open port=%u", port);
+    return GZ_OK;
+}
+
+void bank_calls_close(struct bank_calls *c)
+{
+    http_server_close(&c->server);
+    caller_gate_close(&c->page.gate);
+    unwrap_key_close(&c->seal_key);
+}

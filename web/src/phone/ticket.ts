@@ -1,0 +1,30 @@
+import { ref } from 'vue'
+
+const ticketInAddress = () => /^#t=(.+)/.exec(location.hash)?.[1]
+
+/** The bank's app opens a page with a one-time ticket. It leaves the address at once, before the
+ * router or the browser's history keeps it. */
+const ticket = ticketInAddress()
+if (ticket) history.replaceState(null, '', location.pathname + location.search)
+// An app that reuses its web view changes only the fragment.
+addEventListener('hashchange', () => ticketInAddress() && location.reload())
+
+export const isFromApp = !!ticket
+/** Why the ticket opened no session. */
+export const ticketRefusal = ref('')
+
+const post = (path: string, body: object) =>
+  fetch(`/phone/api/${path}`, { method: 'POST', body: JSON.stringify(body) })
+
+/** Nothing may be loaded before this ends, because the browser may have another person's cookie. */
+export const presentTicket = async (): Promise<void> => {
+  if (!ticket) return
+  try {
+    const answer = await post('session', { ticket })
+    if (answer.ok) return
+    ticketRefusal.value = ((await answer.json()) as { detail: string }).detail
+    await post('session/end', {})
+  } catch {
+    ticketRefusal.value = '无法连接银行。请检查手机网络。'
+  }
+}
