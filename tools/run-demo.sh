@@ -389,7 +389,18 @@ make_accounts() {
     add_account feng reviewer 冯志强 云汀分行 "${bank[@]}"
     add_account cao officer 曹文博 澜屿支行 "${bank[@]}"
     add_account ren operator 任建军 云汀分行 "${bank[@]}"
-    [ ! -f "${court[-1]}" ] || add_account clerk-9922 clerk 立案窗口 鲁9922 "${court[@]}"
+    add_account liang chief 梁振宇 云汀分行 "${bank[@]}"
+    add_account ruolan protection 徐若兰 云汀分行 "${bank[@]}"
+    add_account huimin treasurer 杜慧敏 云汀分行 "${bank[@]}"
+    add_account wanqing security 苏婉清 云汀分行 "${bank[@]}"
+    add_account zhengping auditor 严正平 云汀分行 "${bank[@]}"
+    [ -f "${court[-1]}" ] || return 0
+    add_account clerk-9922 clerk 立案窗口 鲁9922 "${court[@]}"
+    add_account court-judge judge 沈明理 鲁9922 "${court[@]}"
+    add_account court-supervisor supervisor 顾维钊 鲁 "${court[@]}"
+    add_account court-operator operator 何静 法院受理 "${court[@]}"
+    add_account court-security security 邵卫东 法院受理 "${court[@]}"
+    add_account court-auditor auditor 纪文清 法院受理 "${court[@]}"
 }
 
 as() { # name, arguments of guzheng case
@@ -444,7 +455,6 @@ contest() {
     read -r _ _ _ court judge <"$folder/contested"
     add_account judge judge "$judge" "$court" \
         court account --config "$folder/court-high/platform.yaml"
-    add_account liang chief 梁振宇 云汀分行 account --config "$folder/bank/config.yaml"
 }
 
 # The contracts that are left to whoever opens the pages.
@@ -535,6 +545,10 @@ show_pages() {
     [ -z "$borrower" ] ||
         row "借款人 · 手机 " "$desk/phone" "$borrower" "$(password_of "$borrower")"
     row "任何人 · 核验 " "$desk/verify" - -
+    echo "  其他角色的密码见 $folder/accounts："
+    echo "    银行：负责人 liang，消保岗 ruolan，财务岗 huimin，安全管理员 wanqing，审计管理员 zhengping"
+    [ ! -f "$folder/court-high/platform.yaml" ] ||
+        echo "    法院：court-judge、court-supervisor、court-operator、court-security、court-auditor"
     is_contested && [ -f "$folder/contested" ] || return 0
     local number guarantor court
     read -r number borrower guarantor court _ <"$folder/contested"

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "api/page_session.h"
 #include "api/request_reason.h"
 #include "app/audit_note.h"
 #include "host/host.h"
@@ -72,15 +73,6 @@ static void copy_if_made_of(const char *text, const char *characters, char out[A
     if (text[strspn(text, characters)] == 0) audit_copy_text(bytes_str(text), out, AUDIT_WORD_SIZE);
 }
 
-/* Listeners are on loopback, and the gateway appends the client's address to this header. */
-static void note_client_address(const struct http_request *r, struct audit_entry *entry)
-{
-    const char *list = http_header(r, "X-Forwarded-For");
-    if (list == NULL) return;
-    const char *comma = strrchr(list, ','), *last = comma == NULL ? list : comma + 1;
-    copy_if_made_of(last + strspn(last, " "), "0123456789abcdefABCDEF.:", entry->from);
-}
-
 static struct bytes named_thing(const struct http_request *r, const json_t *body,
                                 const struct routed *found)
 {
@@ -103,7 +95,7 @@ void audit_request_routed(enum route_door door, const struct http_request *r, co
     x->act = permission_of(route->act)->name;
     x->door = door_name(door);
     x->route = route->name;
-    note_client_address(r, x);
+    audit_copy_text(page_client_address(r), x->from, sizeof x->from);
     audit_copy_text(bytes_str(r->id), x->request, sizeof x->request);
     audit_copy_text(named_thing(r, body, found), x->thing.number, sizeof x->thing.number);
     copy_if_made_of(json_member_str(body, "act"), "abcdefghijklmnopqrstuvwxyz_-", x->event);

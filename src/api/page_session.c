@@ -1,122 +1,117 @@
 #include "api/page_session.h"
 
-#include <pthread.h>
-#include <stdlib.h>
-#include <string.h>
-
+#include "app/outage.h"
+#include "app/people/second_factor.h"
 #include "base/text.h"
 #include "host/host.h"
 
-/* What a cookie has in hex. */
-struct ticket {
-    uint8_t slot[2], secret[PAGE_SECRET_SIZE];
+enum { CLIENT_ADDRESS_MAX = 45, COMMAND_DOORS = AT_BANK_SOCKET | AT_COURT_SOCKET };
+
+struct session_limits {
+    int idle_s, whole_s;
 };
-struct slot {
+
+static struct session_limits session_limits_at(enum route_door door)
+{
+    if (((unsigned)door & COMMAND_DOORS) != 0) return (struct session_limits){8 * 3600, 8 * 3600};
+    if (door == AT_PARTY_PAGES || (door == AT_PHONE && people_are_named()))
+        return (struct session_limits){10 * 60, 3600};
+    return people_are_named() ? (struct session_limits){15 * 60, 8 * 3600}
+                              : (struct session_limits){30 * 60, 12 * 3600};
+}
+
+/* The stored token is the hash of the cookie's text, and the CSRF token that of its bytes, so
+ * neither follows from the other. False: the text is not one of our cookies. */
+static bool derive_tokens(struct bytes cookie, struct page_session *s)
+{
+    uint8_t secret[PAGE_SECRET_SIZE];
+    if (text_from_hex(cookie, secret, sizeof secret) != GZ_OK) return false;
+    const struct hash csrf = hash_of(SUITE_GM, BYTES_OF(secret));
+    text_to_hex(BYTES_OF(csrf.b), s->csrf);
+    s->row.token = hash_of(SUITE_GM, cookie);
+    return true;
+}
+
+enum gz_err page_session_begin(struct db *db, enum route_door door, const struct account *who,
+                               struct bytes old_cookie, struct time now,
+                               char cookie[PAGE_COOKIE_SIZE], struct page_session *out)
+{
     uint8_t             secret[PAGE_SECRET_SIZE];
-    int64_t             begun_s, seen_s; /* 0: free */
-    struct page_session session;
-};
-struct page_sessions {
-    pthread_mutex_t lock;
-    int64_t         idle_s, whole_s;
-    struct slot     slots[PAGE_SESSIONS_MAX];
-};
-
-enum gz_err page_sessions_new(struct page_sessions **out)
-{
-    struct page_sessions *s = calloc(1, sizeof *s);
-    if (s == NULL) return GZ_MEMORY;
-    (void)pthread_mutex_init(&s->lock, NULL);
-    page_sessions_limit(s, PAGE_IDLE_S_MAX, PAGE_WHOLE_S_MAX);
-    *out = s;
-    return GZ_OK;
+    struct page_session old;
+    struct assurance    known;
+    TRY(assurance_read(db, who, &known));
+    out->row = (struct session_row){.door = door,
+                                    .who = who->id,
+                                    .ends_s = now.s + session_limits_at(door).whole_s,
+                                    .seen_s = now.s,
+                                    .code_s = known.is_named ? now.s : 0};
+    random_bytes(secret, sizeof secret);
+    text_to_hex(BYTES_OF(secret), cookie);
+    (void)derive_tokens(bytes_str(cookie), out);
+    const bool is_only_one = door == AT_PHONE
+                                 ? people_are_named()
+                                 : known.is_named && ((unsigned)door & COMMAND_DOORS) == 0;
+    DB_BEGIN(db);
+    if (derive_tokens(old_cookie, &old)) TRY(session_end(db, &old.row.token));
+    if (is_only_one) TRY(session_mark_replaced(db, door, who->id));
+    TRY(session_add(db, &out->row));
+    return db_commit(db);
 }
 
-void page_sessions_limit(struct page_sessions *s, int64_t idle_s, int64_t whole_s)
+enum gz_err page_session_find(struct db *db, enum route_door door, struct bytes cookie,
+                              struct time now, struct page_session *out)
 {
-    s->idle_s = idle_s;
-    s->whole_s = whole_s;
+    struct session_row *row = &out->row;
+    if (!derive_tokens(cookie, out)) return GZ_MISSING;
+    if (outage_stops_reading()) return GZ_BUSY;
+    TRY(session_get(db, &row->token, row));
+    if (row->door != door || now.s >= row->ends_s ||
+        now.s - row->seen_s >= session_limits_at(door).idle_s)
+        return GZ_MISSING;
+    return row->is_replaced ? GZ_CONFLICT : GZ_OK;
 }
 
-void page_sessions_free(struct page_sessions **s)
+/* Nobody waits for the disk: after a crash the session only ends a little sooner. */
+static enum gz_err write_activity(struct db *db, int64_t id, struct time now)
 {
-    if (*s == NULL) return;
-    (void)pthread_mutex_destroy(&(*s)->lock);
-    explicit_bzero(*s, sizeof **s);
-    free(*s);
-    *s = NULL;
+    TRY(db_begin_early(db));
+    DEFER(db_rollback) struct db *begun = db;
+    TRY(session_note_seen(begun, id, now.s));
+    return db_commit(begun);
 }
 
-void page_session_begin(struct page_sessions *s, int64_t who, struct time now,
-                        char cookie[PAGE_COOKIE_SIZE], struct page_session *out)
+void page_session_keep_awake(struct db *db, const struct page_session *s, struct time now)
 {
-    uint8_t     csrf[PAGE_SECRET_SIZE];
-    struct slot x = {.begun_s = now.s, .seen_s = now.s, .session = {.who = who}};
-    random_bytes(x.secret, sizeof x.secret);
-    random_bytes(csrf, sizeof csrf);
-    text_to_hex((struct bytes){csrf, sizeof csrf}, x.session.csrf);
-    pthread_mutex_lock(&s->lock);
-    size_t at = 0;
-    for (size_t i = 1; i < PAGE_SESSIONS_MAX; i++)
-        if (s->slots[i].seen_s < s->slots[at].seen_s) at = i;
-    s->slots[at] = x;
-    pthread_mutex_unlock(&s->lock);
-    struct ticket t = {.slot = {(uint8_t)(at >> 8), (uint8_t)at}};
-    memcpy(t.secret, x.secret, sizeof t.secret);
-    text_to_hex((struct bytes){(const uint8_t *)&t, sizeof t}, cookie);
-    *out = x.session;
+    if (now.s - s->row.seen_s < PAGE_SEEN_EVERY_S || outage_is_on()) return;
+    const enum gz_err e = write_activity(db, s->row.id, now);
+    if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a session was not extended: %s", err_name(e));
 }
 
-/* Without a hint in its time at how much of the secret was right. */
-static bool is_secret(const uint8_t a[PAGE_SECRET_SIZE], const uint8_t b[PAGE_SECRET_SIZE])
+enum gz_err page_session_end(struct db *db, struct bytes cookie)
 {
-    uint8_t difference = 0;
-    for (size_t i = 0; i < PAGE_SECRET_SIZE; i++) difference |= a[i] ^ b[i];
-    return difference == 0;
+    struct page_session s;
+    if (!derive_tokens(cookie, &s)) return GZ_OK;
+    DB_BEGIN(db);
+    TRY(session_end(db, &s.row.token));
+    return db_commit(db);
 }
 
-/* Under the lock; NULL: no such session. */
-static struct slot *find_slot(struct page_sessions *s, struct bytes cookie)
+/* A session that began under `people: open` has had no code, and does not outlast the switch. */
+enum gz_err page_session_assurance(struct db *db, const struct page_session *s,
+                                   const struct account *who, struct assurance *out)
 {
-    struct ticket t;
-    if (text_from_hex(cookie, (uint8_t *)&t, sizeof t) != GZ_OK) return NULL;
-    const size_t at = (size_t)t.slot[0] << 8 | t.slot[1];
-    if (at >= PAGE_SESSIONS_MAX) return NULL;
-    struct slot *x = &s->slots[at];
-    return x->begun_s != 0 && is_secret(t.secret, x->secret) ? x : NULL;
+    TRY(assurance_read(db, who, out));
+    out->session = s->row.id;
+    out->code_at = (struct time){s->row.code_s, 0};
+    return out->is_named && s->row.code_s == 0 ? GZ_MISSING : GZ_OK;
 }
 
-static enum gz_err find_open(struct page_sessions *s, struct bytes cookie, struct time now,
-                             int64_t seen_s, struct page_session *out)
+struct bytes page_client_address(const struct http_request *r)
 {
-    pthread_mutex_lock(&s->lock);
-    struct slot *x = find_slot(s, cookie);
-    const bool   is_open =
-        x != NULL && now.s - x->seen_s < s->idle_s && now.s - x->begun_s < s->whole_s;
-    if (is_open) {
-        if (seen_s > x->seen_s) x->seen_s = seen_s;
-        *out = x->session;
-    }
-    pthread_mutex_unlock(&s->lock);
-    return is_open ? GZ_OK : GZ_MISSING;
-}
-
-enum gz_err page_session_find(struct page_sessions *s, struct bytes cookie, struct time now,
-                              struct page_session *out)
-{
-    return find_open(s, cookie, now, now.s, out);
-}
-
-enum gz_err page_session_look(struct page_sessions *s, struct bytes cookie, struct time now,
-                              struct page_session *out)
-{
-    return find_open(s, cookie, now, 0, out);
-}
-
-void page_session_end(struct page_sessions *s, struct bytes cookie)
-{
-    pthread_mutex_lock(&s->lock);
-    struct slot *x = find_slot(s, cookie);
-    if (x != NULL) *x = (struct slot){0};
-    pthread_mutex_unlock(&s->lock);
+    const char *list = http_header(r, "X-Forwarded-For");
+    if (list == NULL) return BYTES_LIT("");
+    const char *comma = strrchr(list, ','), *last = comma == NULL ? list : comma + 1;
+    last += strspn(last, " \t");
+    const size_t n = strspn(last, "0123456789abcdefABCDEF.:");
+    return (struct bytes){(const uint8_t *)last, n < CLIENT_ADDRESS_MAX ? n : CLIENT_ADDRESS_MAX};
 }

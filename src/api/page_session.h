@@ -1,34 +1,32 @@
-/* Who is signed in at the pages of a listener. In memory: a process that starts anew asks everybody
- * to sign in. */
+/* The sessions of pages and commands. They are rows of the database, so they outlast a restart. */
 #pragma once
-#include "base/err.h"
-#include "base/time.h"
+#include "api/route.h"
+#include "app/people/assurance.h"
+#include "store/people/account.h"
+#include "store/people/session.h"
 
 enum {
-    PAGE_SESSIONS_MAX = 16384, /* a further one ends the one that was idle the longest */
     PAGE_SECRET_SIZE = 32,
-    PAGE_COOKIE_SIZE = 2 * (2 + PAGE_SECRET_SIZE) + 1, /* with the NUL */
-    PAGE_IDLE_S_MAX = 30 * 60,
-    PAGE_WHOLE_S_MAX = 12 * 3600,
+    PAGE_COOKIE_SIZE = 2 * PAGE_SECRET_SIZE + 1, /* with the NUL */
+    PAGE_SEEN_EVERY_S = 30,                      /* activity is written no more often than this */
 };
 
 struct page_session {
-    int64_t who;                            /* of the account */
-    char    csrf[2 * PAGE_SECRET_SIZE + 1]; /* what the page says with each act, which no other site
-                                               can know */
+    struct session_row row;
+    char csrf[2 * HASH_SIZE + 1]; /* the page sends it with each action; no other site knows it */
 };
-struct page_sessions;
-enum gz_err page_sessions_new(struct page_sessions **out);
-/* Replaces the limits above, before the first session begins. */
-void        page_sessions_limit(struct page_sessions *s, int64_t idle_s, int64_t whole_s);
-void        page_sessions_free(struct page_sessions **s);
-/* cookie: the value that names it. */
-void        page_session_begin(struct page_sessions *s, int64_t who, struct time now,
+/* Begins a session for somebody who has just signed in, and ends the one that old_cookie names. */
+enum gz_err page_session_begin(struct db *db, enum route_door door, const struct account *who,
+                               struct bytes old_cookie, struct time now,
                                char cookie[PAGE_COOKIE_SIZE], struct page_session *out);
-/* GZ_MISSING: no such session, or it is over. */
-enum gz_err page_session_find(struct page_sessions *s, struct bytes cookie, struct time now,
-                              struct page_session *out);
-/* The same for a page that asks by itself: nobody is less idle by it. */
-enum gz_err page_session_look(struct page_sessions *s, struct bytes cookie, struct time now,
-                              struct page_session *out);
-void        page_session_end(struct page_sessions *s, struct bytes cookie);
+/* GZ_MISSING: the session is unknown or over. GZ_CONFLICT: a later sign-in has ended it. */
+enum gz_err page_session_find(struct db *db, enum route_door door, struct bytes cookie,
+                              struct time now, struct page_session *out);
+/* Notes that the person is active. A database that takes no writes does not fail the request. */
+void        page_session_keep_awake(struct db *db, const struct page_session *s, struct time now);
+enum gz_err page_session_end(struct db *db, struct bytes cookie);
+enum gz_err page_session_assurance(struct db *db, const struct page_session *s,
+                                   const struct account *who, struct assurance *out);
+
+/* The last entry of X-Forwarded-For, which the gateway writes. Empty without a gateway. */
+struct bytes page_client_address(const struct http_request *r);

@@ -7,12 +7,15 @@
 #include "api/page_files.h"
 #include "api/page_traffic.h"
 #include "api/released_captions.h"
+#include "api/safeguard_gate.h"
 #include "app/audit_note.h"
 #include "app/outage.h"
+#include "app/people/staff_notices.h"
 #include "base/beijing.h"
 #include "base/date.h"
 #include "host/error_text.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "litigation/working_day.h"
@@ -117,6 +120,23 @@ static json_t *session_json(const struct page_site *s, const struct account *who
                      "today", date_encode(date_in_beijing(now), day), "may", may_json(s, who));
 }
 
+static bool is_staff_site(const struct page_site *s)
+{
+    return s->door == AT_BANK_PAGES || s->door == AT_COURT_PAGES;
+}
+
+static enum gz_err write_session(const struct page_site *s, const struct account *who,
+                                 const struct page_session *session, struct time now,
+                                 struct http_reply *reply)
+{
+    DEFER(json_unref) json_t *answer = session_json(s, who, session, now), *notices = json_array();
+    DB_SESSION(db, s->pool);
+    if (answer == NULL) return GZ_MEMORY;
+    if (is_staff_site(s)) TRY(staff_notices_add(db, who, now, notices));
+    if (json_array_size(notices) > 0) json_object_set(answer, "notices", notices);
+    return page_write_json(reply, 200, answer);
+}
+
 /* A page of somebody else's may make a browser send this, with our cookie: browsers say so. */
 static bool is_from_elsewhere(const struct http_request *r)
 {
@@ -139,52 +159,76 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     struct account             who;
     char                       cookie[PAGE_COOKIE_SIZE];
     if (outage_is_on()) return refuse_in_outage(reply); /* a wrong password could not be counted */
-    const enum gz_err e = s->people.sign_in(s->people.ctx, request, now, &who, &why);
+    DB_SESSION(db, s->pool);
+    json_object_del(request, "address");
+    if (is_staff_site(s)) json_member_set(request, "address", page_client_address(r));
+    enum gz_err e = s->people.sign_in(s->people.ctx, request, now, &who, &why);
+    if (e == GZ_OK)
+        e = page_session_begin(db, s->door, &who, cookie_of(r, s->cookie), now, cookie, &session);
     if (outage_explains(e)) return refuse_in_outage(reply);
     if (e == GZ_DENIED || e == GZ_BUSY) page_traffic_count_refused_sign_in(s->door);
     if (e != GZ_OK) return page_write_error(reply, e, &why);
     audit_note_account(&who);
-    page_session_end(s->sessions, cookie_of(r, s->cookie));
-    page_session_begin(s->sessions, who.id, now, cookie, &session);
-    DEFER(json_unref) json_t *answer = session_json(s, &who, &session, now);
     TRY(set_cookie(s, cookie, reply));
     explicit_bzero(cookie, sizeof cookie);
-    return answer == NULL ? GZ_MEMORY : page_write_json(reply, 200, answer);
+    return write_session(s, &who, &session, now, reply);
 }
 
 static enum gz_err sign_out(const struct page_site *s, const struct http_request *r,
                             struct http_reply *reply)
 {
+    DB_SESSION(db, s->pool);
     struct page_session session;
     struct account      who;
-    if (page_session_look(s->sessions, cookie_of(r, s->cookie), clock_now(), &session) == GZ_OK &&
-        s->people.get(s->people.ctx, session.who, &who) == GZ_OK)
+    if (page_session_find(db, s->door, cookie_of(r, s->cookie), clock_now(), &session) == GZ_OK &&
+        s->people.get(s->people.ctx, session.row.who, &who) == GZ_OK)
         audit_note_account(&who);
-    page_session_end(s->sessions, cookie_of(r, s->cookie));
+    /* The browser forgets the cookie even if the database cannot. */
+    const enum gz_err e = outage_is_on() ? GZ_BUSY : page_session_end(db, cookie_of(r, s->cookie));
+    if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a session is left to expire: %s", err_name(e));
     TRY(set_cookie(s, "", reply));
     return page_write_json(reply, 200, NULL);
 }
 
 /* --- who asks --------------------------------------------------------------------------------- */
 
-/* GZ_DENIED: the refusal is written. */
-static enum gz_err admit_caller(const struct page_site *s, const struct http_request *r,
-                                struct time now, struct account *who, struct page_session *session,
-                                struct http_reply *reply)
+static enum gz_err identify_caller(const struct page_site *s, struct page_call *call,
+                                   struct page_session *session)
 {
-    const char *token = http_header(r, "X-Csrf-Token");
-    const bool  is_attended = http_header(r, "X-Unattended") == NULL;
-    const bool  reads = strcmp(r->method, "GET") == 0;
-    const bool  is_stopped = reads ? outage_stops_reading() : outage_is_on();
-    enum gz_err e = (is_attended ? page_session_find : page_session_look)(
-        s->sessions, cookie_of(r, s->cookie), now, session);
-    if (e == GZ_OK) e = is_stopped ? GZ_BUSY : s->people.get(s->people.ctx, session->who, who);
+    const struct http_request *r = call->request;
+    DB_SESSION(db, s->pool);
+    TRY(page_session_find(db, s->door, cookie_of(r, s->cookie), call->now, session));
+    if (strcmp(r->method, "GET") != 0 && outage_is_on()) return GZ_BUSY;
+    const enum gz_err e = s->people.get(s->people.ctx, session->row.who, &call->who);
+    if (e != GZ_OK) return e == GZ_BUSY ? e : GZ_MISSING;
+    if (http_header(r, "X-Unattended") == NULL) page_session_keep_awake(db, session, call->now);
+    return page_session_assurance(db, session, &call->who, &call->assurance);
+}
+
+static enum gz_err ask_to_sign_in(const struct page_site *s, bool is_replaced,
+                                  struct http_reply *reply)
+{
+    DEFER(json_unref)
+    json_t *problem =
+        json_pack("{si ss ss so*}", "status", 401, "code", is_replaced ? "replaced" : "signed_out",
+                  "detail", is_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录",
+                  "asks_code", is_staff_site(s) && people_are_named() ? json_true() : NULL);
+    return page_write_json(reply, 401, problem);
+}
+
+/* GZ_DENIED: the refusal is written. */
+static enum gz_err admit_caller(const struct page_site *s, struct page_call *call,
+                                struct page_session *session)
+{
+    struct http_reply *reply = call->reply;
+    const char        *token = http_header(call->request, "X-Csrf-Token");
+    const bool         reads = strcmp(call->request->method, "GET") == 0;
+    const enum gz_err  e = identify_caller(s, call, session);
     if (e != GZ_OK) {
-        TRY(e == GZ_BUSY ? refuse_in_outage(reply)
-                         : refuse_call(reply, 401, "signed_out", "请登录"));
+        TRY(e == GZ_BUSY ? refuse_in_outage(reply) : ask_to_sign_in(s, e == GZ_CONFLICT, reply));
         return GZ_DENIED;
     }
-    audit_note_account(who);
+    audit_note_account(&call->who);
     if (reads) return GZ_OK;
     if (token != NULL && strcmp(token, session->csrf) == 0) return GZ_OK;
     TRY(refuse_call(reply, 403, "csrf", "该操作不是由本页面发出的：请刷新页面后重试"));
@@ -197,7 +241,8 @@ static enum gz_err admit_role(const struct page_site *s, const struct route *rou
 {
     call->permit = account_permit(&call->who, route->act);
     call->permit.house = s->house.name(s->house.ctx, permit_unit(&call->permit));
-    if (route_admits(route, call->who.role)) return GZ_OK;
+    if (route_admits(route, call->who.role))
+        return safeguard_gate_pass(s->pool, call, &call->assurance);
     TRY(route->asks == ASKS_ROLE_WORDS
             ? refuse_call(call->reply, 403, err_name(GZ_DENIED), permission_refusal(route->act))
             : refuse_call(call->reply, 403, "role", PERMISSION_REFUSAL));
@@ -213,7 +258,7 @@ enum gz_err page_site_know_caller(const struct page_site *s, struct page_call *c
         TRY(refuse_elsewhere(call->reply));
         return GZ_DENIED;
     }
-    return admit_caller(s, call->request, call->now, &call->who, &session, call->reply);
+    return admit_caller(s, call, &session);
 }
 
 enum gz_err page_site_admit(struct page_site *s, struct page_call *call)
@@ -268,16 +313,14 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
         .request = r, .now = clock_now(), .names = found->names, .files = files, .reply = reply};
     struct page_session session;
     const bool          is_open = is_open_to_all(s, r);
-    if (!is_open) TRY(admit_caller(s, r, call.now, &call.who, &session, reply));
+    if (!is_open) TRY(admit_caller(s, &call, &session));
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     if (route_find(s->door, r, body, found) != GZ_OK)
         return refuse_call(reply, 404, "missing", "该地址不存在");
-    TRY(admit_role(s, found->route, &call));
-    if (!is_open && found->route->act == ACT_SESSION) {
-        DEFER(json_unref) json_t *answer = session_json(s, &call.who, &session, call.now);
-        return page_write_json(reply, 200, answer);
-    }
     call.body = body;
+    TRY(admit_role(s, found->route, &call));
+    if (!is_open && found->route->act == ACT_SESSION)
+        return write_session(s, &call.who, &session, call.now, reply);
     const enum gz_err e = run_handler(s, found->route, &call);
     buf_fini(&call.why);
     return e;

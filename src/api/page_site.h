@@ -2,7 +2,7 @@
  * data/api/pages/ describes the operations.
  *
  *   GET  PREFIXsession       who is signed in, and what he may do; 401: nobody
- *   POST PREFIXsession       {"user","password"} → the same, and the cookie
+ *   POST PREFIXsession       {"user","password","code"} → the same, and the cookie
  *   POST PREFIXsession/end   signs out
  *
  * Whoever changes something says the session's csrf in X-Csrf-Token: a cookie alone also comes with
@@ -14,6 +14,7 @@
 #include "api/page_session.h"
 #include "api/route.h"
 #include "host/http_server.h"
+#include "store/db/db_pool.h"
 #include "store/people/account.h"
 
 /* An operation that somebody asks for. */
@@ -21,6 +22,7 @@ struct page_call {
     const struct http_request *request;
     struct account             who;    /* as the database has him now */
     struct permit              permit; /* he, with the route's act: his role may do it */
+    struct assurance           assurance;
     struct time                now;
     const struct bytes        *names; /* what stands in the path for the braces of its template */
     const json_t              *body;  /* of a POST with JSON: the object; else NULL */
@@ -45,7 +47,7 @@ struct page_routes {
 /* Who can sign in. */
 struct page_people {
     void *ctx;
-    /* GZ_DENIED, GZ_BUSY: with *why for him. */
+    /* A request of staff also has their `address`. GZ_DENIED, GZ_BUSY: with *why for him. */
     enum gz_err (*sign_in)(void *ctx, const json_t *request, struct time now, struct account *who,
                            struct buf *why);
     /* GZ_MISSING: not any more. */
@@ -57,19 +59,19 @@ struct page_house {
     struct bytes (*name)(void *ctx, struct bytes unit);
 };
 
-enum { PAGE_PARTS_MAX = 32, PAGE_BODY_MAX = 1024 * 1024 };
+enum { PAGE_PARTS_MAX = 48, PAGE_BODY_MAX = 1024 * 1024 };
 struct page_site {
-    enum route_door       door;
-    const char           *prefix;   /* "/api/" */
-    const char           *cookie;   /* "bank_session": cookies know no ports */
-    bool                  is_https; /* the gateway's address: the cookie is for it alone */
-    struct page_people    people;
-    struct page_house     house;
-    struct page_sessions *sessions;
-    size_t                form_max;       /* bytes of a form with files (page_form.h) */
-    const char           *form_too_large; /* the refusal of a larger one */
-    size_t                parts_n;
-    struct page_routes    parts[PAGE_PARTS_MAX];
+    enum route_door    door;
+    const char        *prefix;   /* "/api/" */
+    const char        *cookie;   /* "bank_session": cookies know no ports */
+    bool               is_https; /* the gateway's address: the cookie is for it alone */
+    struct page_people people;
+    struct page_house  house;
+    struct db_pool    *pool;
+    size_t             form_max;       /* bytes of a form with files (page_form.h) */
+    const char        *form_too_large; /* the refusal of a larger one */
+    size_t             parts_n;
+    struct page_routes parts[PAGE_PARTS_MAX];
 };
 /* http_handler for GET and POST of the prefix, ctx = struct page_site *. */
 enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct http_reply *reply);

@@ -14,8 +14,10 @@ static enum gz_err sign_in_staff(void *ctx, const json_t *request, struct time n
 {
     struct page_staff *s = ctx;
     DB_SESSION(db, s->pool);
+    struct credentials given = request_credentials(request);
+    given.address = request_text(request, "address");
     TURN_TAKE(s->turn);
-    return request_log_in(db, request, now, who, why);
+    return staff_sign_in(db, &given, now, who, why);
 }
 
 static enum gz_err get_staff(void *ctx, int64_t id, struct account *who)

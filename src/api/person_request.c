@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/command_gate.h"
 #include "app/advice.h"
 #include "app/audit_note.h"
 #include "app/outage.h"
-#include "app/people/log_in.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -17,24 +17,30 @@ struct bytes request_text(const json_t *request, const char *name)
     return text == NULL ? (struct bytes){NULL, 0} : bytes_str(text);
 }
 
+struct credentials request_credentials(const json_t *request)
+{
+    return (struct credentials){.user = request_text(request, "user"),
+                                .password = request_text(request, "password"),
+                                .code = request_text(request, "code"),
+                                .invitation = request_text(request, "invitation"),
+                                .new_password = request_text(request, "new_password")};
+}
+
 enum gz_err request_log_in(struct db *db, const json_t *request, struct time now,
                            struct account *who, struct buf *why)
 {
-    int64_t     wait_s = 0;
-    enum gz_err e = log_in(db, request_text(request, "user"), request_text(request, "password"),
-                           now, who, &wait_s);
-    if (e == GZ_OK && account_may(who, ACT_PHONE_READ)) e = GZ_DENIED; /* a customer */
-    if (e == GZ_DENIED) (void)buf_add_str(why, "登录名或密码错误，或账号已停用");
-    if (e == GZ_BUSY && wait_s > 0)
-        (void)buf_addf(why, "密码连续输入错误，请 %lld 秒后重试", (long long)wait_s);
-    return e;
+    const struct credentials given = request_credentials(request);
+    if (command_gate_person() == NULL) return staff_sign_in(db, &given, now, who, why);
+    *who = *command_gate_person();
+    return GZ_OK;
 }
 
 enum gz_err request_admit(struct db *db, const struct route *route, const json_t *request,
                           struct account *who, struct buf *why)
 {
     *who = (struct account){.role = ROLE_NOBODY};
-    if (route->asks != ASKS_NOTHING) TRY(request_log_in(db, request, clock_now(), who, why));
+    if (route->asks != ASKS_NOTHING || command_gate_person() != NULL)
+        TRY(request_log_in(db, request, clock_now(), who, why));
     audit_note_account(who);
     if (route_admits(route, who->role)) {
         audit_note_admitted();

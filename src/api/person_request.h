@@ -3,9 +3,13 @@
 #include <jansson.h>
 
 #include "api/route.h"
+#include "app/people/staff_sign_in.h"
 #include "base/time.h"
 #include "host/http_server.h"
 #include "store/people/account.h"
+
+/* Borrows everything but the address from the request. */
+struct credentials request_credentials(const json_t *request);
 
 /* Empty where it is not given. */
 struct bytes request_text(const json_t *request, const char *name);

@@ -26,6 +26,17 @@ const struct route route_table[] = {
     {PAGES, "GET /api/session", ACT_SESSION, ASKS_ROLE},
     {PAGES, "POST /api/session", ACT_SESSION, ASKS_ROLE},
     {PAGES, "POST /api/session/end", ACT_SESSION, ASKS_ROLE},
+    {PAGES, "POST /api/invitation", ACT_OPEN, ASKS_ROLE},
+    {PAGES, "GET /api/me", ACT_ACCOUNT_SELF, ASKS_ROLE},
+    {PAGES, "POST /api/me", ACT_ACCOUNT_SELF, ASKS_ROLE},
+    {PAGES, "POST /api/password", ACT_ACCOUNT_SELF, ASKS_ROLE},
+    {PAGES, "GET /api/accounts", ACT_ACCOUNT_READ, ASKS_ROLE},
+    {PAGES, "GET /api/accounts/template", ACT_ACCOUNT_READ, ASKS_ROLE},
+    {PAGES, "POST /api/accounts:allow", ACT_ACCOUNT_ALLOW, ASKS_ROLE},
+    {PAGES, "POST /api/accounts", ACT_ACCOUNT_ASK, ASKS_ROLE},
+    {PAGES, "POST /api/accounts/{name}/events:allow", ACT_ACCOUNT_ALLOW, ASKS_ROLE},
+    {PAGES, "POST /api/accounts/{name}/events:deny", ACT_ACCOUNT_ALLOW, ASKS_ROLE},
+    {PAGES, "POST /api/accounts/{name}/events", ACT_ACCOUNT_ASK, ASKS_ROLE},
 
     /* The bank's pages. */
     {BANK, "GET /api/publishing", ACT_STATUS, ASKS_ROLE},
@@ -285,6 +296,8 @@ const struct route route_table[] = {
     {PARTY, "GET /party/api/papers/{number}/certificate", ACT_PARTY_ACT, ASKS_ROLE},
 
     /* The bank's socket. */
+    {SOCKETS, "POST /control/session", ACT_SESSION, ASKS_NOTHING},
+    {SOCKETS, "POST /control/session/end", ACT_SESSION, ASKS_NOTHING},
     {SOCKET, "GET /control/status", ACT_STATUS, ASKS_NOTHING},
     {SOCKETS, "GET /control/progress", ACT_STATUS, ASKS_NOTHING},
     {SOCKET, "GET /control/policy", ACT_STATUS, ASKS_NOTHING},

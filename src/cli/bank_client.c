@@ -8,9 +8,15 @@
 #include <sys/un.h>
 
 #include "base/text.h"
+#include "base/wiped_buf.h"
+#include "cli/kept_session.h"
+#include "cli/read_password.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/http_client.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
 
 enum {
     CONNECT_TIMEOUT_MS = 5000,
@@ -34,6 +40,8 @@ struct bank_client {
     const char         *socket;
     const char         *refusal; /* NULL: the usual words */
     struct patience     patience;
+    struct buf          session, reason; /* under `people: named` */
+    bool                has_signed_in;   /* the session is not the kept one */
 };
 
 static void answer_fini(struct http_answer *a)
@@ -107,6 +115,7 @@ enum gz_err bank_client_open(const char *socket, struct bank_client **out)
     struct bank_client *c = calloc(1, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
     c->socket = socket;
+    kept_session_read(&c->session);
     enum gz_err e = open_patience(socket, &c->patience);
     if (e == GZ_OK) e = http_client_new_local(socket, &c->http);
     if (e != GZ_OK) {
@@ -137,6 +146,8 @@ void bank_client_close(struct bank_client **c)
     if (*c == NULL) return;
     http_client_free(&(*c)->http);
     http_client_free(&(*c)->patience.http);
+    wiped_buf_fini(&(*c)->session);
+    buf_fini(&(*c)->reason);
     free(*c);
     *c = NULL;
 }
@@ -162,7 +173,7 @@ static void say_silent(const struct bank_client *c)
 /* The bank's refusal in its own words, the detail of the problem document, where it has some. */
 static enum gz_err say_refusal(const struct bank_client *c, const struct http_answer *a)
 {
-    const enum gz_err e = error_of_status(a->status);
+    const enum gz_err e = a->status == 401 ? GZ_DENIED : error_of_status(a->status);
     json_t           *problem = json_loadb((const char *)a->body.p, a->body.n, 0, NULL);
     const char       *detail = json_string_value(json_object_get(problem, "detail"));
     if (detail == NULL) detail = error_text(e);
@@ -191,16 +202,98 @@ static enum gz_err say_failure(const struct bank_client *c, enum gz_err e)
     return e;
 }
 
-static enum gz_err call(struct bank_client *c, const char *path, struct bytes body, bool post,
+static enum gz_err add_header(struct buf *headers, const char *name, struct bytes value)
+{
+    if (value.n == 0) return GZ_OK;
+    TRY(buf_add_all(headers, name, ": "));
+    for (size_t i = 0; i < value.n; i++)
+        TRY(buf_addf(headers, text_hex_digit(value.p[i]) >= 0 ? "%c" : "%%%02X", value.p[i]));
+    return buf_add_str(headers, "\r\n");
+}
+
+/* r has its method, and its body or file. */
+static enum gz_err send_once(struct bank_client *c, const char *path, struct http_client_request r,
+                             struct bytes code, struct http_answer *out)
+{
+    DEFER(wiped_buf_fini) struct buf headers = {0};
+    char                             url[URL_SIZE];
+    const int                        n = snprintf(url, sizeof url, "http://bank%s", path);
+    if (n < 0 || (size_t)n >= sizeof url) return GZ_LIMIT;
+    if (r.body.n > 0) TRY(buf_add_str(&headers, "Content-Type: application/json\r\n"));
+    TRY(add_header(&headers, "X-Session", buf_bytes(&c->session)));
+    TRY(add_header(&headers, "X-Reason", buf_bytes(&c->reason)));
+    TRY(add_header(&headers, "X-Code", code));
+    r.url = url;
+    r.headers = buf_bytes(&headers);
+    r.timeout_ms = CONNECT_TIMEOUT_MS;
+    r.body_max = r.has_file ? 0 : ANSWER_MAX;
+    be_patient(&c->patience);
+    http_answer_fini(out);
+    return http_client_send(c->http, &r, out);
+}
+
+/* Where the server wants a reason or a code, reads it from standard input and asks again. */
+static enum gz_err send_confirmed(struct bank_client *c, const char *path,
+                                  struct http_client_request r, struct http_answer *out)
+{
+    DEFER(wiped_buf_fini) struct buf code = {0}, unanswered = {0};
+    for (;;) {
+        TRY(send_once(c, path, r, buf_bytes(&code), out));
+        if (out->status / 100 != 4 || c->session.n == 0) return GZ_OK;
+        DEFER(json_unref) json_t *no = json_loadb((const char *)out->body.p, out->body.n, 0, NULL);
+        const bool                lacks_code = json_member_is(no, "code", "code");
+        struct buf               *lacking = lacks_code ? &code : &c->reason;
+        if ((!lacks_code && !json_member_is(no, "code", "reason")) || lacking->n > 0 ||
+            shown_input_read(lacks_code ? "动态口令" : "理由", lacking, &unanswered) != GZ_OK)
+            return GZ_OK;
+    }
+}
+
+/* A GET if there is no request. A refusal is left in *out. */
+static enum gz_err send_json(struct bank_client *c, const char *path, const json_t *request,
+                             struct http_answer *out)
+{
+    DEFER(wiped_buf_fini) struct buf body = {0};
+    if (request != NULL) TRY(say_failure(c, json_add_text(request, &body)));
+    const struct http_client_request r = {request == NULL ? "GET" : "POST",
+                                          .body = buf_bytes(&body)};
+    return say_failure(c, send_confirmed(c, path, r, out));
+}
+
+enum gz_err bank_client_sign_in(struct bank_client *c, const char *user, struct bytes password,
+                                struct bytes *token)
+{
+    DEFER(answer_fini) struct http_answer a = {0};
+    DEFER(wiped_buf_fini) struct buf      code = {0}, unanswered = {0};
+    DEFER(json_unref) json_t             *request = json_object();
+    json_member_set(request, "user", bytes_str(user));
+    json_member_set(request, "password", password);
+    /* An account from before has no code. */
+    if (shown_input_read("动态口令", &code, &unanswered) == GZ_OK)
+        json_member_set(request, "code", buf_bytes(&code));
+    TRY(send_json(c, "/control/session", request, &a));
+    if (a.status != 200) return say_refusal(c, &a);
+    DEFER(json_unref) json_t *answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    c->session.n = 0;
+    c->has_signed_in = true;
+    TRY(buf_add(&c->session, json_member_bytes(answer, "session")));
+    *token = buf_bytes(&c->session);
+    return GZ_OK;
+}
+
+/* A request that names its user never goes out under the kept session, which may be another's. */
+static enum gz_err call(struct bank_client *c, const char *path, const json_t *request,
                         struct http_answer *out)
 {
-    char      url[URL_SIZE];
-    const int n = snprintf(url, sizeof url, "http://bank%s", path);
-    if (n < 0 || (size_t)n >= sizeof url) return say_failure(c, GZ_LIMIT);
-    be_patient(&c->patience);
-    TRY(say_failure(c, post ? http_post(c->http, url, "application/json", body, CONNECT_TIMEOUT_MS,
-                                        ANSWER_MAX, out)
-                            : http_get(c->http, url, CONNECT_TIMEOUT_MS, ANSWER_MAX, out)));
+    const struct bytes password = json_member_bytes(request, "password");
+    const char        *user = json_member_str(request, "user");
+    const bool         may_sign_in = user[0] != 0 && password.n > 0 && !c->has_signed_in;
+    if (may_sign_in) c->session.n = 0;
+    TRY(send_json(c, path, request, out));
+    if (may_sign_in && out->status == 401) {
+        TRY(bank_client_sign_in(c, user, password, &(struct bytes){0}));
+        TRY(send_json(c, path, request, out));
+    }
     return out->status / 100 == 2 ? GZ_OK : say_refusal(c, out);
 }
 
@@ -216,7 +309,7 @@ static enum gz_err read_answer(const struct bank_client *c, const struct http_an
 enum gz_err bank_client_ask(struct bank_client *c, const char *path, json_t **answer)
 {
     DEFER(answer_fini) struct http_answer a = {0};
-    TRY(call(c, path, (struct bytes){0}, false, &a));
+    TRY(call(c, path, NULL, &a));
     return read_answer(c, &a, answer);
 }
 
@@ -228,29 +321,23 @@ enum gz_err bank_client_call(struct bank_client *c, const char *path, const json
         fputs("guzheng: 输入的值不是 UTF-8 文本：请检查终端的编码 (not UTF-8)\n", stderr);
         return GZ_MALFORMED;
     }
-    char *text = json_dumps(request, JSON_COMPACT);
-    if (text == NULL) return say_failure(c, GZ_MEMORY);
-    const enum gz_err e = call(c, path, bytes_str(text), true, &a);
-    free(text);
-    TRY(e);
+    TRY(call(c, path, request, &a));
     return read_answer(c, &a, answer);
 }
 
 enum gz_err bank_client_get(struct bank_client *c, const char *path, struct buf *out)
 {
     DEFER(answer_fini) struct http_answer a = {0};
-    TRY(call(c, path, (struct bytes){0}, false, &a));
+    TRY(call(c, path, NULL, &a));
     return buf_add(out, buf_bytes(&a.body));
 }
 
 enum gz_err bank_client_get_file(struct bank_client *c, const char *path, int fd)
 {
     DEFER(answer_fini) struct http_answer a = {0};
-    char                                  url[URL_SIZE];
-    const int                             n = snprintf(url, sizeof url, "http://bank%s", path);
-    if (n < 0 || (size_t)n >= sizeof url) return say_failure(c, GZ_LIMIT);
-    be_patient(&c->patience);
-    const enum gz_err e = http_get_file(c->http, url, CONNECT_TIMEOUT_MS, fd, &a);
+    const struct http_client_request      r = {"GET", .has_file = true, .file = fd};
+    const enum gz_err                     e = send_confirmed(c, path, r, &a);
+    if (e == GZ_LIMIT) return say_failure(c, e);
     if (e == GZ_BUSY) say_still(c);
     if (e == GZ_IO)
         fputs("guzheng: 原件未传完：磁盘已满、银行进程已停止，"

@@ -27,6 +27,11 @@ enum gz_err bank_client_ask(struct bank_client *c, const char *path, json_t **an
  * GZ_MALFORMED, nothing is sent. */
 enum gz_err bank_client_call(struct bank_client *c, const char *path, const json_t *request,
                              json_t **answer);
+/* Under `people: named`, calls carry the kept session (kept_session.h), or sign in with the `user`
+ * and `password` of their request. This signs in at once, with a code from standard input. The
+ * token lives as long as the client. */
+enum gz_err bank_client_sign_in(struct bank_client *c, const char *user, struct bytes password,
+                                struct bytes *token);
 /* A text of the bank's, whole. */
 enum gz_err bank_client_get(struct bank_client *c, const char *path, struct buf *out);
 /* A file of the bank's, whatever its size, into the open file fd. */

@@ -22,16 +22,17 @@ static bool show_typing(bool is_shown)
     return tcsetattr(STDIN_FILENO, TCSAFLUSH, &t) == 0;
 }
 
-enum gz_err secret_input_read(const char *what, struct buf *out, struct buf *why)
+static enum gz_err read_input_line(const char *what, bool is_secret, struct buf *out,
+                                   struct buf *why)
 {
     char       line[LINE_SIZE];
     const bool is_terminal = isatty(STDIN_FILENO) == 1;
     if (is_terminal) {
-        fprintf(stderr, "%s (不显示)：", what);
-        (void)show_typing(false);
+        fprintf(stderr, "%s%s：", what, is_secret ? " (不显示)" : "");
+        (void)show_typing(!is_secret);
     }
     const char *got = fgets(line, sizeof line, stdin);
-    if (is_terminal) {
+    if (is_terminal && is_secret) {
         (void)show_typing(true);
         fputc('\n', stderr);
     }
@@ -43,6 +44,16 @@ enum gz_err secret_input_read(const char *what, struct buf *out, struct buf *why
     const enum gz_err e = buf_add_str(out, line);
     explicit_bzero(line, sizeof line);
     return e;
+}
+
+enum gz_err secret_input_read(const char *what, struct buf *out, struct buf *why)
+{
+    return read_input_line(what, true, out, why);
+}
+
+enum gz_err shown_input_read(const char *what, struct buf *out, struct buf *why)
+{
+    return read_input_line(what, false, out, why);
 }
 
 enum gz_err password_input_read(struct buf *password, struct buf *why)

@@ -1,5 +1,6 @@
 compliance_lib = static_library('compliance',
   files(
+    'account_step.c',
     'alarm_code.c',
     'alarm_step.c',
     'alarm_turn.c',

@@ -16,19 +16,27 @@
     X(CHIEF, "chief")                                                                              \
     X(DATE, "date")                                                                                \
     X(EARLY, "early")                                                                              \
+    X(HOUSE, "house")                                                                              \
     X(IN_FLIGHT, "in_flight")                                                                      \
+    X(LAST, "last")                                                                                \
     X(LATE, "late")                                                                                \
     X(LIMIT, "limit")                                                                              \
+    X(LOCKED, "locked")                                                                            \
+    X(NEEDLESS, "needless")                                                                        \
     X(NO_CONSENT, "no_consent")                                                                    \
     X(NOT_PARTY, "not_party")                                                                      \
     X(NOTHING, "nothing")                                                                          \
+    X(OTHER, "other")                                                                              \
     X(PAST, "past")                                                                                \
+    X(PERSON_TWICE, "person_twice")                                                                \
     X(PLAN, "plan")                                                                                \
     X(POINTS, "points")                                                                            \
     X(SAME_PERSON, "same_person")                                                                  \
+    X(SELF, "self")                                                                                \
     X(SENT, "sent")                                                                                \
     X(STALE, "stale")                                                                              \
     X(TWICE, "twice")                                                                              \
+    X(TWO, "two")                                                                                  \
     X(UNDECIDED, "undecided")                                                                      \
     X(UNKNOWN, "unknown")
 

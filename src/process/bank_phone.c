@@ -14,14 +14,14 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
         .cookie = "phone_session",
         .is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0,
         .house = house,
+        .pool = bank->pool,
         .people = phone_site_people(&out->site),
         .parts_n = 1,
         .parts = {{&out->site, phone_routes_n, phone_routes}}};
-    return page_sessions_new(&out->pages.sessions);
+    return GZ_OK;
 }
 
 void bank_phone_close(struct bank_phone *p)
 {
     people_job_close(&p->job);
-    page_sessions_free(&p->pages.sessions);
 }

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "api/chain_routes.h"
+#include "api/command_gate.h"
 #include "api/court/court_desk_route.h"
 #include "api/court/court_import_route.h"
 #include "api/court/court_pages.h"
@@ -15,6 +16,7 @@
 #include "app/evidence/restore_submitted.h"
 #include "app/loan/disclosed_claim.h"
 #include "app/open_vaults.h"
+#include "app/people/second_factor.h"
 #include "app/record/restored_backup.h"
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
@@ -84,6 +86,7 @@ struct platform {
     struct court_desk_site      desk;
     struct process_backup       backup;
     struct http_server         *server, *socket;
+    struct command_gate         commands;
     struct pages                pages;
     struct party_listener       parties;
     struct sweep_job           *sweeping;
@@ -338,6 +341,14 @@ static enum gz_err handle_backup(void *desk, const struct http_request *r, struc
     return backup_handle(p->backup.desk, AT_COURT_SOCKET, r, reply);
 }
 
+static struct bytes name_court(void *ctx, struct bytes unit)
+{
+    const struct platform     *p = ctx;
+    const struct court_policy *rules = court_rules_on(p->rules, date_in_beijing(clock_now()));
+    struct court_row           row;
+    return court_policy_court(rules, unit, &row) ? row.name : BYTES_LIT(COURT_HOUSE);
+}
+
 static enum gz_err handle_log(void *desk, const struct http_request *r, struct http_reply *reply)
 {
     struct platform *p = (void *)((char *)desk - offsetof(struct platform, desk));
@@ -364,13 +375,15 @@ static enum gz_err open_desk(struct platform *p)
                                        .imported = resume_publisher};
     (void)pthread_mutex_init(&p->desk.turn, NULL);
     (void)pthread_mutex_init(&p->desk.door_turn, NULL);
+    p->commands = (struct command_gate){
+        .door = AT_COURT_SOCKET, .pool = p->records.pool, .house = {p, name_court}};
     const struct http_options o = {.socket_path = config_text(p->config, "socket"),
                                    .threads = DESK_THREADS,
                                    .ctx = &p->desk,
                                    .routes = routes,
                                    .routes_n = COUNT_OF(routes)};
-    return process_say("court", "本机套接字不可用 (socket)", http_server_open(&o, &p->socket),
-                       &none);
+    return process_say("court", "本机套接字不可用 (socket)",
+                       command_gate_open(&p->commands, &o, &p->socket), &none);
 }
 
 static enum gz_err open_server(struct platform *p)
@@ -397,14 +410,6 @@ static enum gz_err open_server(struct platform *p)
     const enum gz_err         e = http_server_open(&o, &p->server);
     if (e != GZ_OK) process_say_not_listening("court", &o, e);
     return e;
-}
-
-static struct bytes name_court(void *ctx, struct bytes unit)
-{
-    const struct platform     *p = ctx;
-    const struct court_policy *rules = court_rules_on(p->rules, date_in_beijing(clock_now()));
-    struct court_row           row;
-    return court_policy_court(rules, unit, &row) ? row.name : BYTES_LIT("法院受理");
 }
 
 /* Only where a port is set for them. */
@@ -456,6 +461,8 @@ static enum gz_err open_all(struct platform *p)
     TRY(path_join(config_text(p->config, "folder"), "parts", p->parts, sizeof p->parts));
     TRY(process_say("court", "数据目录 (folder)", folder_make(p->parts, FOLDER_MODE), &why));
     TRY(open_store(p));
+    people_configure(strcmp(config_text(p->config, "people"), "named") == 0,
+                     p->vaults[SIDE_IDENTITY]);
     TRY(claim_sender(p));
     TRY(journal_watch_seal_keys(&p->journal, "court", p->vaults));
     TRY(open_log(p));

@@ -3,6 +3,9 @@
 #include "app/court/admission.h"
 #include "process/process_config.h"
 
+/* The platform's name on its pages, and the unit of its administrators. */
+#define COURT_HOUSE "法院受理"
+
 extern const struct config_row court_config[];
 extern const size_t            court_config_n;
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/page_form.h"
+#include "api/people/accounts_page.h"
 #include "api/problem.h"
 #include "host/host.h"
 #include "process/process.h"
@@ -140,6 +141,8 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
 {
     const int64_t port = config_integer(config, "pages_port");
     if (port == 0) return GZ_OK;
+    pages_add(p, &p->staff, accounts_page_routes, accounts_page_routes_n);
+    pages_add(p, &p->staff, own_account_routes, own_account_routes_n);
     list_routes(p);
     page_staff_init(&p->people, owner->bank->pool);
     p->staff.door = owner->door;
@@ -153,7 +156,7 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
     p->staff.cookie = owner->cookie;
     p->staff.is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0;
     p->staff.people = page_staff_people(&p->people);
-    TRY(page_sessions_new(&p->staff.sessions));
+    p->staff.pool = owner->bank->pool;
     TRY(open_pages_open(&p->public, owner->bank, owner->name, config_text(config, "folder")));
     const struct http_options o = {.address = "127.0.0.1",
                                    .port = (uint16_t)port,
@@ -176,5 +179,4 @@ void pages_close(struct pages *p)
 {
     http_server_close(&p->server);
     open_pages_close(&p->public);
-    page_sessions_free(&p->staff.sessions);
 }

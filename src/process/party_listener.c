@@ -7,7 +7,7 @@
 #include "process/pages.h"
 #include "process/process.h"
 
-enum { PARTY_THREADS = 8, PARTY_IDLE_S = 10 * 60, PARTY_WHOLE_S = 60 * 60 };
+enum { PARTY_THREADS = 8 };
 #define API_PREFIX  "/party/api/"
 #define FORM_PREFIX API_PREFIX "with-files/"
 
@@ -57,13 +57,12 @@ enum gz_err party_listener_open(struct party_listener *l, const struct court *co
                                                     BYTES_LIT("https://")),
                            .people = party_site_people(&l->site),
                            .house = house,
+                           .pool = court->records->pool,
                            .form_max = (size_t)PARTY_FILE_MAX + PAGE_BODY_MAX,
                            .form_too_large = PARTY_FILE_TOO_LARGE,
                            .parts_n = 1,
                            .parts = {{&l->site, party_page_routes_n, party_page_routes}}};
     pages_assert_routed(&(struct page_uploads){0}, &l->api);
-    TRY(page_sessions_new(&l->api.sessions));
-    page_sessions_limit(l->api.sessions, PARTY_IDLE_S, PARTY_WHOLE_S);
     const struct http_options o = {.address = "127.0.0.1",
                                    .port = (uint16_t)port,
                                    .threads = PARTY_THREADS,
@@ -84,5 +83,4 @@ enum gz_err party_listener_open(struct party_listener *l, const struct court *co
 void party_listener_close(struct party_listener *l)
 {
     http_server_close(&l->server);
-    page_sessions_free(&l->api.sessions);
 }

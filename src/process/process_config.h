@@ -19,6 +19,12 @@ enum {
 
 /* Of the pages of a bank and of a court alike. */
 #define PAGES_ROWS                                                                                 \
+    {.name = "people",                                                                             \
+     .type = CONFIG_CHOICE,                                                                        \
+     .choices = "open|named",                                                                      \
+     .preset = "open",                                                                             \
+     .sentence = "named 为实名管理：账号须双人开立，登录须动态口令；" \
+                 "由 guzheng people begin 写入"}, \
     {.name = "pages_port",                                                                         \
      .type = CONFIG_INTEGER,                                                                       \
      .max = 65535,                                                                                 \

@@ -31,7 +31,8 @@ static_assert(sizeof(struct constants) + VAULT_OVERHEAD <= VAULT_STATE_SEALED_MA
 
 /* Of vault_keyed_hash. */
 static const char *const purposes[] = {"matter",          "event",  "file", "batch",  "suit",
-                                       "idempotency-key", "person", "loan", "sought", "case_event"};
+                                       "idempotency-key", "person", "loan", "sought", "case_event",
+                                       "totp"};
 
 struct vault {
     char                 folder[VAULT_PATH_MAX];

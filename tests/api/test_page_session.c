@@ -1,112 +1,80 @@
 /* Sessions of the pages: how long they last, and what does not open one. */
 #include "api/page_session.h"
-#include "check.h"
 
-static const struct time nine = {1797858000, 0};
+#include "app/people/second_factor.h"
+#include "store/store_fixture.h"
+
+static char cookie[PAGE_COOKIE_SIZE];
 
 static struct time time_later(int64_t seconds)
 {
-    return (struct time){nine.s + seconds, 0};
+    return (struct time){1797858000 + seconds, 0};
 }
 
-static struct page_sessions *sessions;
-
-static int open_sessions(void **state)
-{
-    (void)state;
-    return page_sessions_new(&sessions);
-}
-
-static int close_sessions(void **state)
-{
-    (void)state;
-    page_sessions_free(&sessions);
-    return 0;
-}
-
-static void test_lasts_while_used(void **state)
+static void begin_session_at(enum route_door door)
 {
     struct page_session s;
-    char                cookie[PAGE_COOKIE_SIZE];
-    (void)state;
-    page_session_begin(sessions, 7, nine, cookie, &s);
-    int64_t at = 0;
-    for (; at < PAGE_WHOLE_S_MAX; at += PAGE_IDLE_S_MAX - 1) {
-        assert_ok(page_session_find(sessions, bytes_str(cookie), time_later(at), &s));
-        assert_int_equal(s.who, 7);
-    }
-    assert_err(page_session_find(sessions, bytes_str(cookie), time_later(at), &s), GZ_MISSING);
+    assert_ok(page_session_begin(db, door, &(struct account){.id = 7}, BYTES_LIT(""), time_later(0),
+                                 cookie, &s));
 }
 
-static void test_ends_when_idle_or_asked(void **state)
+static enum gz_err find_after(enum route_door door, int64_t seconds, bool is_attended)
 {
     struct page_session s;
-    char                idle[PAGE_COOKIE_SIZE], ended[PAGE_COOKIE_SIZE];
-    (void)state;
-    page_session_begin(sessions, 1, nine, idle, &s);
-    page_session_begin(sessions, 2, nine, ended, &s);
-    page_session_end(sessions, bytes_str(ended));
-    assert_err(page_session_find(sessions, bytes_str(ended), nine, &s), GZ_MISSING);
-    assert_ok(page_session_find(sessions, bytes_str(idle), nine, &s));
-    assert_err(page_session_find(sessions, bytes_str(idle), time_later(PAGE_IDLE_S_MAX), &s),
-               GZ_MISSING);
+    TRY(page_session_find(db, door, bytes_str(cookie), time_later(seconds), &s));
+    assert_int_equal(s.row.who, 7);
+    if (is_attended) page_session_keep_awake(db, &s, time_later(seconds));
+    return GZ_OK;
 }
 
-/* A page that asks by itself does not keep its session open. */
-static void test_looking_is_idle(void **state)
+static void assert_limits(enum route_door door, int64_t idle_minutes, int64_t hours)
 {
-    struct page_session s;
-    char                cookie[PAGE_COOKIE_SIZE];
-    (void)state;
-    page_session_begin(sessions, 3, nine, cookie, &s);
-    assert_ok(page_session_look(sessions, bytes_str(cookie), time_later(PAGE_IDLE_S_MAX - 1), &s));
-    assert_int_equal(s.who, 3);
-    assert_err(page_session_look(sessions, bytes_str(cookie), time_later(PAGE_IDLE_S_MAX), &s),
-               GZ_MISSING);
+    const int64_t idle_s = idle_minutes * 60, whole_s = hours * 3600;
+    begin_session_at(door);
+    assert_ok(find_after(door, idle_s - 1, false));
+    assert_err(find_after(door, idle_s, false), GZ_MISSING);
+    for (int64_t at = 0; at < whole_s; at += idle_s - 1) assert_ok(find_after(door, at, true));
+    assert_ok(find_after(door, whole_s - 1, true));
+    assert_err(find_after(door, whole_s, true), GZ_MISSING);
 }
 
-static void test_no_other_cookie(void **state)
+static void each_listener_and_mode_has_its_limits(void **state)
 {
-    struct page_session s;
-    char                cookie[PAGE_COOKIE_SIZE];
     (void)state;
-    page_session_begin(sessions, 1, nine, cookie, &s);
+    people_configure(true, NULL);
+    assert_limits(AT_BANK_PAGES, 15, 8);
+    assert_limits(AT_COURT_PAGES, 15, 8);
+    assert_limits(AT_PHONE, 10, 1);
+    assert_limits(AT_BANK_SOCKET, 480, 8);
+    people_configure(false, NULL);
+    assert_limits(AT_BANK_PAGES, 30, 12);
+    assert_limits(AT_PHONE, 30, 12);
+    assert_limits(AT_PARTY_PAGES, 10, 1);
+}
+
+static void only_its_own_cookie_and_listener_open_a_session(void **state)
+{
+    (void)state;
+    begin_session_at(AT_PHONE);
+    assert_err(find_after(AT_BANK_PAGES, 1, true), GZ_MISSING);
     for (size_t i = 0; i < PAGE_COOKIE_SIZE - 1; i++) {
-        const char was = cookie[i];
-        cookie[i] = was == '0' ? '1' : '0';
-        assert_err(page_session_find(sessions, bytes_str(cookie), nine, &s), GZ_MISSING);
-        cookie[i] = was;
+        const char right = cookie[i];
+        cookie[i] = right == '0' ? '1' : '0';
+        assert_err(find_after(AT_PHONE, 1, true), GZ_MISSING);
+        cookie[i] = 0;
+        assert_err(find_after(AT_PHONE, 1, true), GZ_MISSING);
+        cookie[i] = right;
     }
-    assert_err(page_session_find(sessions, bytes_str(""), nine, &s), GZ_MISSING);
-    assert_err(page_session_find(sessions, bytes_slice(bytes_str(cookie), 0, 8), nine, &s),
-               GZ_MISSING);
-}
-
-/* One too many ends the one that was idle the longest. */
-static void test_full_table(void **state)
-{
-    struct page_session s;
-    char                first[PAGE_COOKIE_SIZE], second[PAGE_COOKIE_SIZE], more[PAGE_COOKIE_SIZE];
-    (void)state;
-    page_session_begin(sessions, 1, nine, first, &s);
-    page_session_begin(sessions, 2, time_later(1), second, &s);
-    for (size_t i = 2; i < PAGE_SESSIONS_MAX; i++)
-        page_session_begin(sessions, 3, time_later(3), more, &s);
-    assert_ok(page_session_find(sessions, bytes_str(first), time_later(4), &s));
-    page_session_begin(sessions, 3, time_later(5), more, &s);
-    assert_ok(page_session_find(sessions, bytes_str(first), time_later(5), &s));
-    assert_err(page_session_find(sessions, bytes_str(second), time_later(5), &s), GZ_MISSING);
+    assert_ok(find_after(AT_PHONE, 1, true));
+    assert_ok(page_session_end(db, bytes_str(cookie)));
+    assert_err(find_after(AT_PHONE, 1, true), GZ_MISSING);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(test_lasts_while_used, open_sessions, close_sessions),
-        cmocka_unit_test_setup_teardown(test_ends_when_idle_or_asked, open_sessions,
-                                        close_sessions),
-        cmocka_unit_test_setup_teardown(test_looking_is_idle, open_sessions, close_sessions),
-        cmocka_unit_test_setup_teardown(test_no_other_cookie, open_sessions, close_sessions),
-        cmocka_unit_test_setup_teardown(test_full_table, open_sessions, close_sessions),
+        STORE_TEST(each_listener_and_mode_has_its_limits),
+        STORE_TEST(only_its_own_cookie_and_listener_open_a_session),
     };
     RUN_TESTS(tests);
 }

@@ -50,7 +50,7 @@ class People(unittest.TestCase):
         lines = [vector | {"events": [event for event, step in zip(
             vector["events"], vector["steps"], strict=True) if "refused" not in step]}
             for vector in SEQUENCES]
-        for vector, got in zip(SEQUENCES, ask(*lines)[1], strict=True):
+        for vector, got in zip(SEQUENCES, ask(HEADING, *lines)[1], strict=True):
             self.assertEqual(got["steps"], [s for s in vector["steps"] if "refused" not in s])
 
     def test_every_member_of_every_event_is_checked(self):
@@ -58,15 +58,16 @@ class People(unittest.TestCase):
         for vector, index in accepted_events():
             event = vector["events"][index]
             changes = [({name: wrong}, "form") for name in event for wrong in (None, -1, "", [{}])]
-            changes += [({"colour": "red"}, "form"), ({"role": "visitor"}, "role"),
-                        ({"at": "2026-03-05T01:00:00Z"}, "form")]
+            changes += [({"colour": "red"}, "form"), ({"at": "2026-03-05T01:00:00Z"}, "form")]
+            if (vector["machine"], event["event"]) != ("account", "accept"):  # open to anybody
+                changes.append(({"role": "visitor"}, "role"))
             for change, code in changes:
                 line = copy.deepcopy(vector)
                 line["events"][index:] = [event | change]
                 lines.append(line)
                 wanted.append({"refused": code})
-        self.assertEqual(len(accepted_events()), 29)
-        for line, got, refusal in zip(lines, ask(*lines)[1], wanted, strict=True):
+        self.assertEqual(len(accepted_events()), 43)
+        for line, got, refusal in zip(lines, ask(HEADING, *lines)[1], wanted, strict=True):
             self.assertEqual(got["steps"][-1], refusal, line["events"][-1])
 
     def test_a_defendant_has_at_most_500_papers(self):

@@ -15,6 +15,7 @@ TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
            "callers": BANK,
            "borrower": ["web/src/phone"], "defendant": ["web/src/party"],
+           "accounts": BANK,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR}
 HAN = "[一-鿿]"

@@ -70,6 +70,7 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
          "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
+                 *(route.name for route in ROUTES if route.path.startswith("/api/accounts")),
                  "GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
@@ -251,6 +252,8 @@ class Doors:
 
 
 def is_admitted(route: Route, who: Person) -> bool:
+    if route.act.act == "account.self":
+        return who.role != "nobody"
     if route.name.startswith("GET") and route.path.endswith("/session"):
         return who.role != "nobody"
     if route.asks == "name" and route.door != "robot socket" and who.role != "operator":

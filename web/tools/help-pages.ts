@@ -12,6 +12,7 @@ const MANUALS = {
   robots: 'RPA 机器人',
   callers: '接入方',
   court: '法院',
+  accounts: '账号',
   auditor: '审计与检查',
   borrower: '借款人',
   defendant: '被告',

@@ -300,6 +300,15 @@ const takeContestedCase = async (suits) => {
   await takeSettlement(suit, borrower)
 }
 
+const takeAccounts = async () => {
+  const security = await openDesk(BANK, 'wanqing')
+  const newcomer = { person: '林晓楠', number: '20671', role: 'officer', unit: '澜屿支行' }
+  await call(security, 'accounts', { act: 'invite', ...newcomer })
+  const approver = await openDesk(BANK, 'ren')
+  await approver.goto('/accounts')
+  await take('accounts', approver, [newcomer.person])
+}
+
 const takeCallers = async () => {
   const operator = await openDesk(BANK, 'ren')
   await operator.goto('/callers')
@@ -329,6 +338,7 @@ try {
   await takePhone()
   await takeCourse(suits[1])
   await takeJudgment(judged)
+  await takeAccounts()
   await takePublic()
   await takeContestedCase(suits)
 } finally {

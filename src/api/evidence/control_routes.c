@@ -14,6 +14,7 @@
 #include "api/evidence/voucher_route.h"
 #include "api/route.h"
 #include "app/outage.h"
+#include "app/people/assurance.h"
 #include "app/verify/policy_history.h"
 #include "app/evidence/issue_receipt.h"
 #include "app/evidence/look_batch.h"
@@ -217,6 +218,7 @@ static enum gz_err get_status(struct control_site *s, const struct control_call 
         compared.has_last ? reconcile_result_json(&compared.last) : json_null(), "differing",
         compared.has_differing ? reconcile_result_json(&compared.differing) : json_null());
     if (json_object_set_new(answer, "alarms", alarm_encode_standing()) != 0 ||
+        json_object_set_new(answer, "people", json_string(people_are_named() ? "named" : "open")) ||
         json_object_set_new(answer, "version", json_string(version_own()->number)) != 0)
         return GZ_MEMORY;
     TRY(add_recognition_status(s, answer));

@@ -52,6 +52,7 @@ static const struct machine {
     const char *name;
     enum gz_err (*run)(const json_t *line, struct arena *arena, json_t *steps);
 } machines[] = {
+    {"account", account_line_answer},
     {"entry", entry_line_answer},
     {"party", party_line_answer},
     {"settlement", settlement_line_answer},
@@ -86,14 +87,19 @@ static enum gz_err refuse_line(const char *code, const char *message, struct buf
 
 enum gz_err people_line_answer(struct bytes text, struct buf *out)
 {
+    static json_t *heading; /* Later lines of the command inherit its members. */
+    if (heading == NULL) heading = json_object();
     if (text.n > PEOPLE_LINE_MAX) return refuse_line("length", "一行至多 1 MiB。", out);
     DEFER(json_unref) json_t *answer = NULL;
     DEFER(json_unref)
     json_t *line = json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, NULL);
     if (!json_is_object(line)) return refuse_line("json", "每行须为一个 JSON 对象。", out);
     const char *name = json_string_value(json_object_get(line, "machine"));
-    if (name == NULL && json_object_get(line, "calendar") != NULL) return GZ_OK;
+    if (name == NULL && json_object_get(line, "calendar") != NULL)
+        return json_object_update(heading, line) == 0 ? GZ_OK : GZ_MEMORY;
+    if (json_object_update_missing(line, heading) != 0) return GZ_MEMORY;
     enum gz_err e = GZ_MISSING;
+    if (name != NULL && strcmp(name, "totp") == 0) e = totp_line_answer(line, &answer);
     if (name != NULL && strcmp(name, "sealed") == 0) e = answer_sealed(line, &answer);
     if (name != NULL && strcmp(name, "log") == 0) e = audit_vector_answer(line, &answer);
     for (size_t i = 0; name != NULL && i < COUNT_OF(machines); i++)

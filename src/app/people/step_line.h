@@ -40,8 +40,11 @@ json_t *step_refusal_json(enum step_refusal refusal);
 json_t *step_acts_json(const struct step_acts *acts);
 json_t *step_date_json(struct date day); /* null for the year 0 */
 
+/* GZ_MALFORMED: a member is wrong. */
+enum gz_err totp_line_answer(const json_t *line, json_t **out);
 /* Each machine appends the answer of every event of the line to steps. GZ_MALFORMED: the line's
  * other members are wrong. */
+enum gz_err account_line_answer(const json_t *line, struct arena *arena, json_t *steps);
 enum gz_err entry_line_answer(const json_t *line, struct arena *arena, json_t *steps);
 enum gz_err party_line_answer(const json_t *line, struct arena *arena, json_t *steps);
 enum gz_err settlement_line_answer(const json_t *line, struct arena *arena, json_t *steps);

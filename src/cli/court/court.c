@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/kept_session.h"
 #include "cli/read_password.h"
 #include "core/base64.h"
 #include "host/error_text.h"
@@ -50,6 +51,7 @@ static const char usage[] =
     "       guzheng court enter|reject REFERENCE [--entry N] --user NAME\n"
     "       guzheng court backup …                         (--help: back up while it runs)\n"
     "       guzheng court account …                        (--help: accounts of staff)\n"
+    "       guzheng court people …                         (--help: first administrators)\n"
     "  受理平台与立案窗口。用户仅可见本院的申请；密码从标准输入读取。"
     "案号仅由办案系统分配。\n"
     "  --reason   补正理由的代码（受理规则的 reasons），须一次列全\n"
@@ -139,8 +141,8 @@ static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
     o->name = optind + 1 < argc ? argv[optind + 1] : NULL;
     if (o->days > DAYS_MAX && strcmp(o->verb, "docket") != 0) return false;
     const bool is_list = strcmp(o->verb, "list") == 0;
-    return o->help || (optind + 2 >= argc && o->verb[0] != 0 && o->user != NULL &&
-                       (is_list || o->name != NULL));
+    return o->help || (optind + 2 >= argc && o->verb[0] != 0 &&
+                       (o->user != NULL || kept_session_exists()) && (is_list || o->name != NULL));
 }
 
 static enum gz_err add_paper(const char *path, json_t *request)
@@ -159,7 +161,7 @@ static enum gz_err add_paper(const char *path, json_t *request)
 static json_t *desk_request(const struct desk_options *o, struct bytes password)
 {
     const char *member = strcmp(o->verb, "list") == 0 ? "state" : "reference";
-    return json_pack("{s:s, s:s, s:s%, s:s*, s:s*, s:s*, s:s*, s:O, s:I, s:I, s:I, s:O, s:b}",
+    return json_pack("{s:s, s:s*, s:s%, s:s*, s:s*, s:s*, s:s*, s:O, s:I, s:I, s:I, s:O, s:b}",
                      "act", o->verb, "user", o->user, "password", password.p, password.n, member,
                      o->name, "text", o->text, "court", o->court, "case", o->case_number, "reasons",
                      o->reasons, "days", (json_int_t)o->days, "entry", (json_int_t)o->entry,
@@ -231,7 +233,8 @@ static enum gz_err run_desk_order(const struct desk_options *o)
     DEFER(password_input_fini) struct buf        password = {0};
     DEFER(buf_fini) struct buf                   why = {0};
     DEFER(json_unref) json_t                    *answer = NULL;
-    const enum gz_err                            e = password_input_read(&password, &why);
+    const enum gz_err e = o->user == NULL ? GZ_OK : password_input_read(&password, &why);
+    TRY(buf_reserve(&password, 1)); /* with a kept session, it is sent empty */
     if (e != GZ_OK) fprintf(stderr, "guzheng court: %.*s", (int)why.n, (const char *)why.p);
     TRY(e);
     DEFER(json_unref) json_t *request = desk_request(o, buf_bytes(&password));
@@ -251,6 +254,7 @@ int command_court(int argc, char **argv)
     if (argc > 1 && strcmp(argv[1], "--config") == 0) return command_court_process(argc, argv);
     if (argc > 1 && strcmp(argv[1], "log") == 0) return command_court_log(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "backup") == 0) return command_court_backup(argc - 1, argv + 1);
+    if (argc > 1 && strcmp(argv[1], "people") == 0) return command_court_people(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "account") == 0)
         return command_court_account(argc - 1, argv + 1);
     if (!parse_desk_options(argc, argv, &o)) {

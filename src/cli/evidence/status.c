@@ -232,6 +232,9 @@ static unsigned print_status(const json_t *status)
     print_comparison(json_object_get(status, "reconciliation"));
     print_journal(json_object_get(status, "journal"));
     print_recognition(json_object_get(status, "recognition"));
+    const char *people = json_string_value(json_object_get(status, "people"));
+    if (people != NULL && strcmp(people, "open") == 0)
+        puts("人员    未启用实名管理，登录无须动态口令 (people: open)");
     return status_print_advice(status);
 }
 

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/kept_session.h"
 #include "cli/litigation/case_files.h"
 #include "cli/litigation/case_text.h"
 #include "cli/read_password.h"
@@ -119,7 +120,8 @@ static const struct case_verb {
 
 static bool is_case_order(const struct case_options *o)
 {
-    if (o->user == NULL || (o->site && strcmp(o->verb, "file") != 0)) return false;
+    if (o->user == NULL && !kept_session_exists()) return false;
+    if (o->site && strcmp(o->verb, "file") != 0) return false;
     if ((o->again || o->scan != NULL) && strcmp(o->verb, "seal") != 0) return false;
     if ((o->paper == NULL) != (o->scan == NULL) || (o->scan != NULL && o->names_n != 1))
         return false;
@@ -200,7 +202,7 @@ static enum gz_err read_paper(const char *path, json_t **out)
 static json_t *case_request(const struct case_options *o, struct bytes password,
                             const json_t *answers)
 {
-    json_t *r = json_pack("{s:s, s:s, s:s%}", "act", o->verb, "user", o->user, "password",
+    json_t *r = json_pack("{s:s, s:s*, s:s%}", "act", o->verb, "user", o->user, "password",
                           password.p, password.n);
     if (r == NULL) return NULL;
     if (answers != NULL) json_object_set(r, "answers", (json_t *)(uintptr_t)answers);
@@ -260,7 +262,8 @@ static enum gz_err run_case_order(const struct case_options *o, bool *stopped)
     DEFER(buf_fini) struct buf                   why = {0};
     DEFER(json_unref) json_t                    *answers = NULL;
     TRY(read_answers(o->answers, &answers));
-    const enum gz_err e = password_input_read(&password, &why);
+    const enum gz_err e = o->user == NULL ? GZ_OK : password_input_read(&password, &why);
+    TRY(buf_reserve(&password, 1)); /* with a kept session, it is sent empty */
     if (e != GZ_OK) fprintf(stderr, "guzheng case: %.*s", (int)why.n, (const char *)why.p);
     TRY(e);
     TRY(bank_client_open(o->socket, &bank));

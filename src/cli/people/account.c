@@ -18,12 +18,14 @@
 #include "process/process_store.h"
 #include "store/evidence/audit.h"
 #include "store/people/account.h"
+#include "store/people/session.h"
+#include "store/people/staff.h"
 
 enum { STATUS_REFUSED = 1 };
 
 static const char usage[] =
     "usage: guzheng account add --config F --name LOGIN --person NAME --branch SUB-BRANCH\n"
-    "                       --role officer|reviewer|operator|chief --by NAME\n"
+    "                       --role officer|reviewer|operator|chief|… --by NAME\n"
     "                       (password on standard input)\n"
     "       guzheng account password --config F --name LOGIN --by NAME    (likewise)\n"
     "       guzheng account disable|enable --config F --name LOGIN --by NAME\n"
@@ -34,6 +36,9 @@ static const char usage[] =
     "密码至少 12 个字符，从标准输入读取。\n"
     "  运维岗 (operator) 处理告警，不可查看贷款；负责人 (chief) 可查看全部诉讼与告警。"
     "两者的 --branch 填写分行。\n"
+    "  消保岗 (protection)、财务岗 (treasurer)、安全管理员 (security)、审计管理员 (auditor) "
+    "同样属于分行。\n"
+    "  启用实名管理后，行员账号改在页面办理；本命令只能列出账号、停用尚未转为实名的账号。\n"
     "  借款人、保证人 (borrower) 在手机页面以身份证号码登录；号码不保存，"
     "只存带密钥的哈希值。\n"
     "  每次改动都记入只增不减的操作日志；账号不删除，只停用。\n"
@@ -41,10 +46,11 @@ static const char usage[] =
 
 static const char court_usage[] =
     "usage: guzheng court account add --config F --name LOGIN --person NAME --branch COURT\n"
-    "                       --role clerk|judge --by NAME           (password on standard input)\n"
+    "                       --role clerk|judge|… --by NAME         (password on standard input)\n"
     "       guzheng court account password|disable|enable --config F --name LOGIN --by NAME\n"
     "       guzheng court account list --config F [--json]\n"
     "  法院人员账号。--branch 为所在法院的代字，如 鲁9902：用户仅可见本院的申请。\n"
+    "  另有审判管理 (supervisor)，以及 operator、security、auditor（--branch 法院受理）。\n"
     "退出码：0 完成，1 被拒绝（未作改动），2 参数错误\n";
 
 /* Whose staff: that of the bank, or of the courts at their platform. */
@@ -222,6 +228,7 @@ static enum gz_err store_account(struct db *db, const struct account_options *o,
     }
     DB_BEGIN(db);
     TRY(say_account_error(is_new ? account_add(db, &a) : account_set(db, &a), o, why));
+    if (strcmp(o->verb, "enable") != 0) TRY(session_end_all(db, a.id));
     TRY(note_account_change(db, o));
     TRY(db_commit(db));
     printf("%s：%s，%s，%s%s\n", a.name, a.person, a.branch, role_label(a.role),
@@ -255,12 +262,27 @@ static enum gz_err list_accounts(struct db *db, const struct account_options *o)
     return failed || putchar('\n') == EOF ? GZ_IO : GZ_OK;
 }
 
+/* One person at the machine must not get round the second approver. */
+static enum gz_err check_named_order(struct db *db, const struct account_options *o,
+                                     struct buf *why)
+{
+    struct staff s;
+    if (is_of_borrower(o) || strcmp(o->verb, "list") == 0) return GZ_OK;
+    if (strcmp(o->verb, "disable") == 0) {
+        TRY(say_account_error(staff_get(db, bytes_str(o->name), &s), o, why));
+        if (s.life.state <= ACCOUNT_ASKED) return GZ_OK;
+    }
+    (void)buf_add_str(why, "已启用实名管理 (people: named)：请在“人员与权限”页面办理\n");
+    return GZ_DENIED;
+}
+
 static enum gz_err run_account_order(struct account_options *o, struct buf *why)
 {
     DEFER(config_free) struct config *config = NULL;
     DEFER(db_close) struct db        *db = NULL;
     TRY(config_read(o->config, o->place->rows, *o->place->rows_n, &config, why));
     TRY(o->place->open(config, &db, why));
+    if (strcmp(config_text(config, "people"), "named") == 0) TRY(check_named_order(db, o, why));
     if (is_of_borrower(o)) {
         TRY(borrower_name_read(config, db, o->borrower, why));
         o->name = o->borrower;

@@ -12,16 +12,12 @@
 
 static_assert(2 * PERSON_HASH_SIZE <= ACCOUNT_NAME_MAX, "the hash is a name");
 
-struct opened_vaults {
-    struct vault *list[SIDES];
-};
-static void opened_vaults_fini(struct opened_vaults *v)
+void opened_vaults_fini(struct opened_vaults *v)
 {
     for (size_t i = 0; i < SIDES; i++) vault_close(&v->list[i]);
 }
 
-/* A bank that runs has them too, and alone may change them. */
-static enum gz_err open_vaults(const struct config *config, struct db *db, struct opened_vaults *v,
+enum gz_err opened_vaults_init(const struct config *config, struct db *db, struct opened_vaults *v,
                                struct buf *why)
 {
     struct vault_options options[SIDES];
@@ -43,7 +39,7 @@ enum gz_err borrower_name_read(const struct config *config, struct db *db,
                           "不是有效的证件号码：身份证号码为 18 位，校验位须相符，字母为大写\n");
         return GZ_MALFORMED;
     }
-    TRY(open_vaults(config, db, &vaults, why));
+    TRY(opened_vaults_init(config, db, &vaults, why));
     const struct bank bank = {.identity = vaults.list[SIDE_IDENTITY]};
     lookup_hash_person(&bank, buf_bytes(&number), person);
     text_to_hex(BYTES_OF(person), name);

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/kept_session.h"
 #include "cli/read_password.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
@@ -86,8 +87,9 @@ static bool parse_order(int argc, char **argv, struct order_options *o)
     o->names_n = argc - optind;
     for (size_t i = 0; i < COUNT_OF(verbs); i++)
         if (strcmp(verbs[i].name, o->verb) == 0)
-            return o->help || (o->names_n >= verbs[i].least && o->names_n <= verbs[i].most &&
-                               (verbs[i].is_staff ? o->user : o->by) != NULL);
+            return o->help ||
+                   (o->names_n >= verbs[i].least && o->names_n <= verbs[i].most &&
+                    (verbs[i].is_staff ? o->user != NULL || kept_session_exists() : o->by != NULL));
     return false;
 }
 
@@ -151,10 +153,11 @@ static enum gz_err staff_request(const struct order_options *o, json_t **r)
 {
     DEFER(password_input_fini) struct buf password = {0};
     DEFER(buf_fini) struct buf            why = {0};
-    const enum gz_err                     e = password_input_read(&password, &why);
+    const enum gz_err e = o->user == NULL ? GZ_OK : password_input_read(&password, &why);
+    TRY(buf_reserve(&password, 1)); /* with a kept session, it is sent empty */
     if (e != GZ_OK) fprintf(stderr, "guzheng robot: %.*s", (int)why.n, (const char *)why.p);
     TRY(e);
-    *r = json_pack("{s:s, s:s%}", "user", o->user, "password", password.p, password.n);
+    *r = json_pack("{s:s*, s:s%}", "user", o->user, "password", password.p, password.n);
     if (strcmp(o->verb, "collect") == 0) {
         json_t *contracts = json_array();
         for (int i = 0; i < o->names_n; i++)
@@ -218,7 +221,7 @@ int robot_order(int argc, char **argv)
         return STATUS_USAGE;
     }
     if (o.help) return fputs(usage, stdout) < 0;
-    enum gz_err e = o.user != NULL                      ? staff_request(&o, &request)
+    enum gz_err e = o.user != NULL || o.by == NULL      ? staff_request(&o, &request)
                     : strcmp(o.verb, "permission") == 0 ? permission_request(&o, &request)
                                                         : account_request(&o, &request);
     if (e != GZ_OK || request == NULL) return STATUS_REFUSED;

@@ -780,6 +780,7 @@ static const char *const bank_steps[] = {
     schema_look_order,
     schema_change_counts,
     schema_former_approvals, schema_settlements,
+    schema_staff,
     schema_customer_phone,
     schema_procedures,
     schema_audit_lines,
@@ -794,6 +795,7 @@ static const char *const court_steps[] = {
     schema_filings_2, schema_filings_3, schema_filings_4, version_22,       schema_compared_suits,
     schema_desk_steps, schema_desk_indexes, schema_one_loan, schema_case_requests,
     schema_parties,
+    schema_staff,
     schema_kept_files,
     schema_audit_lines};
 /* clang-format on */

@@ -24,6 +24,7 @@ extern const char schema_filings_1[], schema_filings_2[], schema_filings_3[], sc
 extern const char schema_desk_steps[], schema_desk_indexes[];
 extern const char schema_compared_suits[];
 extern const char schema_case_requests[]; /* in schema_case.c */
+extern const char schema_staff[];
 extern const char schema_parties[];
 /* Of both, in schema_loan.c: one loan for one number, whatever the source. */
 extern const char schema_one_loan[];

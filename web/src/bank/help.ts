@@ -4,6 +4,8 @@ import { may } from '../common/session'
 /** The first pattern that matches the path names the chapter. */
 const CHAPTERS: [RegExp, string][] = [
   [/^\/today/, 'officer.html#待办事项'],
+  [/^\/accounts/, 'accounts.html#开立账号'],
+  [/^\/me$/, 'accounts.html#我的账号'],
   [/^\/hearings/, 'officer.html#安排出庭'],
   [/^\/review/, 'reviewer.html#复核起诉材料'],
   [/^\/suits\/./, 'officer.html#核对和修改案件'],

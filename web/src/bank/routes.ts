@@ -16,6 +16,8 @@ export const routes: RouteRecordRaw[] = [
     props: { source: '/api/settlements', name: '和解' },
   },
   { path: '/settings', component: () => import('./Settings.vue') },
+  { path: '/accounts', component: () => import('./Accounts.vue') },
+  { path: '/me', component: () => import('./Me.vue') },
   { path: '/filings', component: () => import('./Filings.vue') },
   { path: '/seals', component: () => import('./Seals.vue') },
   {

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import HelpLink from './HelpLink.vue'
+import Mark from './Mark.vue'
 import Outage from './Outage.vue'
 import Safeguard from './Safeguard.vue'
 import Seal from './Seal.vue'
@@ -89,7 +90,11 @@ const signOut = async () => {
         /><kbd>/</kbd>
       </form>
       <div v-if="session" class="who">
-        <span class="place">{{ session.place }}</span><b>{{ session.person }}</b
+        <span class="place">{{ session.place }}</span><RouterLink
+          class="me"
+          to="/me"
+          title="我的账号"
+          ><b>{{ session.person }}</b></RouterLink
         ><span class="role">{{ session.role_label }}</span>
         <HelpLink :chapter="chapter" />
         <button type="button" class="out no-print" @click="signOut">退出</button>
@@ -131,6 +136,9 @@ const signOut = async () => {
         title="数据库暂不可用，正在等待恢复"
         says="无需刷新或重新登录。已填写的内容仍保留，恢复后将自动继续刚才的操作。"
       />
+      <p v-for="notice in session?.notices" :key="notice" class="account-notice no-print">
+        <Mark tone="warn">{{ notice }}</Mark>
+      </p>
       <slot v-if="session" />
     </main>
   </div>
@@ -139,6 +147,13 @@ const signOut = async () => {
 </template>
 
 <style scoped>
+.me {
+  color: inherit;
+  text-decoration: underline;
+}
+.account-notice {
+  margin-bottom: 10px;
+}
 .desk {
   display: grid;
   grid-template: 52px 1fr / 184px minmax(0, 1fr);

@@ -1,15 +1,35 @@
 <script setup lang="ts">
-import { nextTick, ref, watch } from 'vue'
+import { computed, nextTick, reactive, ref, watch } from 'vue'
+import type { components } from '../api/bank'
 import Seal from './Seal.vue'
-import { isAsked, session, signedIn, type Session } from './session'
+import { isAsked, session, signedIn, signedOut, type Session } from './session'
 
-/** Above the page, so that what was typed below stays. */
+/** Above the page, so that what was typed below stays. An account is activated in two steps: the
+ * activation code, then the QR code with the new password. */
 defineProps<{ house: string }>()
+type Step = 'sign-in' | 'renew' | 'invitation' | 'enrol'
+const BUTTONS = {
+  'sign-in': '登录',
+  renew: '修改密码并登录',
+  invitation: '下一步',
+  enrol: '激活并登录',
+}
+const NO_SECRETS = { password: '', code: '', invitation: '', new_password: '' }
+const PASSWORD_EXPIRED = 409
+
+const step = ref<Step>('sign-in')
 const user = ref('')
-const password = ref('')
+const secrets = reactive({ ...NO_SECRETS })
+const repeated = ref('')
+const enrolment = ref<components['schemas']['Enrolment']>()
 const why = ref('')
 const isBusy = ref(false)
 const box = ref<HTMLDialogElement>()
+const isActivating = computed(() => step.value === 'invitation' || step.value === 'enrol')
+const setsPassword = computed(() => step.value === 'renew' || step.value === 'enrol')
+const asksCode = computed(
+  () => setsPassword.value || (step.value === 'sign-in' && signedOut.value.asks_code),
+)
 
 watch(
   isAsked,
@@ -21,46 +41,115 @@ watch(
   { immediate: true },
 )
 
-const signIn = async () => {
-  isBusy.value = true
-  why.value = ''
-  try {
-    const answer = await fetch('/api/session', {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ user: user.value.trim(), password: password.value }),
-    })
-    const said = await answer.json()
-    if (answer.ok) signedIn(said as Session)
-    else why.value = said.detail
-  } catch {
-    why.value = '无法连接服务器，请稍后重试。'
+const startOver = (at: Step) => {
+  step.value = at
+  enrolment.value = undefined
+  why.value = repeated.value = ''
+  Object.assign(secrets, NO_SECRETS)
+}
+const send = async () => {
+  const answer = await fetch(step.value === 'invitation' ? '/api/invitation' : '/api/session', {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ user: user.value.trim().toLowerCase(), ...secrets }),
+  })
+  const said = await answer.json()
+  if (answer.status === PASSWORD_EXPIRED) {
+    step.value = 'renew'
+    secrets.code = ''
+  } else if (!answer.ok) why.value = said.detail
+  else if (step.value === 'invitation') {
+    enrolment.value = said
+    step.value = 'enrol'
+  } else {
+    signedIn(said as Session)
+    startOver('sign-in')
   }
+}
+const submit = async () => {
+  why.value = secrets.new_password === repeated.value ? '' : '两次输入的新密码不一致。'
+  if (why.value) return
+  isBusy.value = true
+  await send().catch(() => (why.value = '无法连接服务器，请稍后重试。'))
   isBusy.value = false
-  password.value = ''
+  if (step.value === 'sign-in') Object.assign(secrets, NO_SECRETS)
 }
 </script>
 
 <template>
   <dialog ref="box" aria-labelledby="sign-in" @cancel.prevent>
-    <form @submit.prevent="signIn">
+    <form @submit.prevent="submit">
       <p class="house"><Seal :size="28" />{{ house }}</p>
-      <h1 id="sign-in">{{ session ? '请重新登录' : '登录' }}</h1>
-      <p v-if="session" class="soft">长时间未操作，登录已过期。本页已填写的内容仍保留。</p>
-      <label
+      <h1 id="sign-in">{{ isActivating ? '激活账号' : session ? '请重新登录' : '登录' }}</h1>
+      <template v-if="enrolment">
+        <p class="soft">请用手机上的动态口令应用扫码，再设置密码。</p>
+        <svg
+          class="qr"
+          role="img"
+          aria-label="二维码"
+          :viewBox="`-4 -4 ${enrolment.width + 8} ${enrolment.width + 8}`"
+        >
+          <path :d="enrolment.path" />
+        </svg>
+        <p class="note">
+          无法扫码时，手动输入密钥：<code>{{ enrolment.secret }}</code>
+        </p>
+      </template>
+      <p v-else-if="step === 'renew'" class="soft">密码已使用满 90 天，请设置新密码。</p>
+      <p v-else-if="signedOut.code === 'replaced'" class="soft">
+        本账号已在其他设备登录。如非本人操作，请立即联系安全管理员。
+      </p>
+      <p v-else-if="session" class="soft">长时间未操作，登录已过期。本页已填写的内容仍保留。</p>
+      <label v-if="!setsPassword"
         >登录名<input v-model="user" name="user" autocomplete="username" required autofocus
       /></label>
-      <label
+      <label v-if="step === 'sign-in'"
         >密码<input
-          v-model="password"
+          v-model="secrets.password"
           name="password"
           type="password"
           autocomplete="current-password"
           required
       /></label>
+      <label v-if="step === 'invitation'"
+        >激活码<input v-model="secrets.invitation" name="invitation" autocomplete="off" required
+      /></label>
+      <template v-if="setsPassword">
+        <label
+          >新密码<input
+            v-model="secrets.new_password"
+            name="new_password"
+            type="password"
+            autocomplete="new-password"
+            placeholder="至少 12 个字符，可以是一句话"
+            required
+        /></label>
+        <label
+          >确认新密码<input
+            v-model="repeated"
+            name="repeated"
+            type="password"
+            autocomplete="new-password"
+            required
+        /></label>
+      </template>
+      <label v-if="asksCode"
+        >动态口令<input
+          v-model="secrets.code"
+          name="code"
+          inputmode="numeric"
+          autocomplete="one-time-code"
+          placeholder="手机显示的 6 位数字，每个限用一次"
+          :required="setsPassword"
+      /></label>
       <p v-if="why" class="why" role="alert">{{ why }}</p>
-      <button type="submit" :disabled="isBusy">登录</button>
-      <p class="note">如忘记密码，请联系本单位账号管理员重置。</p>
+      <button type="submit" :disabled="isBusy">{{ BUTTONS[step] }}</button>
+      <p v-if="step === 'sign-in'" class="note">
+        忘记密码，请联系安全管理员重置。<a href="#" @click.prevent="startOver('invitation')"
+          >激活账号</a
+        >
+      </p>
+      <p v-else class="note"><a href="#" @click.prevent="startOver('sign-in')">返回登录</a></p>
     </form>
   </dialog>
 </template>
@@ -111,6 +200,16 @@ button {
 }
 button:disabled {
   opacity: 0.6;
+}
+.qr {
+  width: 196px;
+  height: 196px;
+  margin: 0 auto;
+  background: #fff;
+  shape-rendering: crispEdges;
+}
+a {
+  text-decoration: underline;
 }
 .why {
   color: var(--bad);

@@ -1,7 +1,7 @@
 import createClient, { type Client } from 'openapi-fetch'
 import { sendWithSafeguards } from './safeguards'
 import { waitOutOutage } from './outage'
-import { askToSignIn, session } from './session'
+import { askToSignIn, session, signedOut } from './session'
 
 /** What the server refused, in its words for people. */
 export class Refusal extends Error {
@@ -44,6 +44,7 @@ const fetchInSession = async (
       if (await waitOutOutage(await copy.json().catch(() => undefined))) continue
     }
     if (answer.status !== 401) return answer
+    signedOut.value = await answer.json().catch(() => ({}))
     await askToSignIn()
   }
 }

@@ -14,12 +14,16 @@ export interface Session {
   today: string
   /** The acts that his role may do, as the documents name them (x-act). */
   may: string[]
+  /** Sentences about accounts, for the top of every page. */
+  notices?: string[]
 }
 
 export const session = shallowRef<Session | null>(null)
 export const may = (act: string): boolean => !!session.value?.may.includes(act)
 /** The sign-in stands above the page, which keeps what was typed. */
 export const isAsked = ref(false)
+/** The server's last 401: why the session ended, and whether signing in takes a one-time code. */
+export const signedOut = shallowRef<{ code?: string; asks_code?: boolean }>({})
 const waiting: (() => void)[] = []
 
 /** Resolves once somebody has signed in. */

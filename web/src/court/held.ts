@@ -16,7 +16,7 @@ export interface Seen extends Named {
   version: number
   name: string
 }
-export type Order = Omit<Schemas['Act'], 'version'>
+export type Order = Omit<Schemas['FilingAct'], 'version'>
 export type Correction = Omit<Schemas['Correction'], 'version'>
 export type PaperOrder = 'refuse' | 'withdraw' | 'deem-withdrawn' | 'grant' | 'dismiss' | 'notice'
 

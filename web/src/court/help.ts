@@ -5,6 +5,8 @@ import { may } from '../common/session'
 const CHAPTERS: [RegExp, string][] = [
   [/^\/($|filings\/)/, 'court.html#审查立案'],
   [/^\/supplements/, 'court.html#要求补正'],
+  [/^\/accounts/, 'accounts.html#开立账号'],
+  [/^\/me$/, 'accounts.html#我的账号'],
   [/^\/log/, 'auditor.html#查询操作日志'],
   [/^\/transfers/, 'court.html#移送'],
   [/^\/(approved|notices|told|accepted)/, 'court.html#案号和受理通知书'],

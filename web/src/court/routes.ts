@@ -18,6 +18,8 @@ export const routes: RouteRecordRaw[] = [
     component: () => import('./Review.vue'),
     props: true,
   },
+  { path: '/accounts', component: () => import('../bank/Accounts.vue') },
+  { path: '/me', component: () => import('../bank/Me.vue') },
   { path: '/cases', component: () => import('./Cases.vue') },
   { path: '/cases/:organisation/:reference', component: () => import('./Case.vue'), props: true },
   {

@@ -4,6 +4,8 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/loan/loan_reach.h"
+#include "base/beijing.h"
+#include "host/host.h"
 #include "host/json_member.h"
 #include "store/litigation/suit.h"
 
@@ -45,6 +47,11 @@ static enum gz_err find_drafter(struct db *db, int64_t loan_id, const json_t *ro
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
+enum gz_err duty_absences_read(struct db *db, struct stand_ins *out)
+{
+    return stand_ins_read(db, date_to_days(date_in_beijing(clock_now())), out);
+}
+
 enum gz_err duty_holder_get(const struct duty_place *at, int64_t loan_id, const json_t *row,
                             struct duty_holder *out)
 {
@@ -59,6 +66,12 @@ enum gz_err duty_holder_get(const struct duty_place *at, int64_t loan_id, const 
     if (look.account != 0) {
         TRY(account_get_id(db, look.account, &a));
         if (!duty_suits_account(look.code, &lent_by, &a, at->house)) look.account = 0;
+    }
+    if (look.account != 0) {
+        DEFER(stand_ins_fini) struct stand_ins absences = {0};
+        TRY(duty_absences_read(db, &absences));
+        TRY(account_get_id(db, stand_ins_deputy(&absences, look.account), &a));
+        if (duty_suits_account(look.code, &lent_by, &a, at->house)) look.account = a.id;
     }
     out->account = look.account;
     return duty_look_find(db, &look, &out->has_looked);

@@ -1,5 +1,6 @@
 /* Who has a duty: the one to whom it was handed, else whoever has drafted the loan's suit. Nobody
- * has it if that person is disabled, may not do it, or no longer reaches the loan. */
+ * has it if that person is disabled, may not do it, or no longer reaches the loan. While the person
+ * is absent, a deputy who may do it has it. */
 #pragma once
 #include <jansson.h>
 
@@ -7,6 +8,7 @@
 #include "store/litigation/duty.h"
 #include "store/people/account.h"
 #include "store/people/loan_branch.h"
+#include "store/people/stand_in.h"
 
 /* house: the bank's name as its pages have it, for loans whose contract names no lender. */
 struct duty_place {
@@ -24,6 +26,9 @@ struct duty_holder {
  * behind a visit of the board than within. GZ_MISSING: the loan was destroyed. */
 enum gz_err duty_holder_get(const struct duty_place *at, int64_t loan_id, const json_t *row,
                             struct duty_holder *out);
+
+/* Reads the absences as of today. */
+enum gz_err duty_absences_read(struct db *db, struct stand_ins *out);
 
 /* Could he be given the duty of this code? */
 bool              duty_suits_account(const char *code, const struct loan_branch *lent_by,

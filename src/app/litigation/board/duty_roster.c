@@ -7,12 +7,14 @@
 
 enum gz_err duty_roster_read(struct duty_roster *r)
 {
+    TRY(duty_absences_read(r->at.db, &r->absences));
     return duty_handover_list(r->at.db, &r->handovers);
 }
 
 void duty_roster_fini(struct duty_roster *r)
 {
     buf_fini(&r->handovers);
+    stand_ins_fini(&r->absences);
     wiped_buf_fini(&r->accounts);
 }
 
@@ -31,14 +33,10 @@ static const struct account *find_account(const struct duty_roster *r, int64_t i
     return NULL;
 }
 
-enum gz_err duty_roster_owner(struct duty_roster *r, const struct duty_claim *c, int64_t *account)
+/* Sets *account to id if that person could be given the duty. */
+static enum gz_err give_if_suited(struct duty_roster *r, const struct duty_claim *c, int64_t id,
+                                  int64_t *account)
 {
-    const size_t                n = r->handovers.n / sizeof(struct duty_handover);
-    const struct duty_handover *h =
-        n == 0 ? NULL : bsearch(c, r->handovers.p, n, sizeof *h, compare_claim);
-    const int64_t id = h != NULL ? h->account : c->drafter;
-    *account = 0;
-    if (id == 0) return GZ_OK;
     const struct account *known = find_account(r, id);
     struct account        read;
     if (known == NULL) {
@@ -48,6 +46,19 @@ enum gz_err duty_roster_owner(struct duty_roster *r, const struct duty_claim *c,
     }
     if (duty_suits_account(c->code, c->lent_by, known, r->at.house)) *account = id;
     return GZ_OK;
+}
+
+enum gz_err duty_roster_owner(struct duty_roster *r, const struct duty_claim *c, int64_t *account)
+{
+    const size_t                n = r->handovers.n / sizeof(struct duty_handover);
+    const struct duty_handover *h =
+        n == 0 ? NULL : bsearch(c, r->handovers.p, n, sizeof *h, compare_claim);
+    const int64_t id = h != NULL ? h->account : c->drafter;
+    *account = 0;
+    if (id == 0) return GZ_OK;
+    TRY(give_if_suited(r, c, id, account));
+    const int64_t deputy = stand_ins_deputy(&r->absences, *account);
+    return deputy == *account ? GZ_OK : give_if_suited(r, c, deputy, account);
 }
 
 const char *duty_roster_person(const struct duty_roster *r, int64_t account)

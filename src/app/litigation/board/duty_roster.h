@@ -6,6 +6,7 @@
 struct duty_roster {
     struct duty_place at;
     struct buf        handovers, accounts; /* arrays of their structs */
+    struct stand_ins  absences;
 };
 /* r->at is set, and the rest is zero. */
 enum gz_err duty_roster_read(struct duty_roster *r);

@@ -2,7 +2,7 @@ import { reactive } from 'vue'
 import type { components } from '../../api/bank'
 import { Refusal, refusalOf, taken } from '../../common/client'
 import { waitOutOutage } from '../../common/outage'
-import { askToSignIn, session } from '../../common/session'
+import { askToSignIn, session, signedOut } from '../../common/session'
 import { bank } from '../client'
 import { findFault, leftOut, nameOf, sortOut, type Chosen } from './files'
 
@@ -57,6 +57,7 @@ const sendFile = async (file: File, query: Record<string, string>): Promise<void
     sending.sent = before + (answer.status === 200 ? file.size : 0)
     if (answer.status === 200) return
     if (answer.status === 401) {
+      signedOut.value = answer.response ?? {}
       await askToSignIn()
       continue
     }

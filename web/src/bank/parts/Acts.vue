@@ -187,6 +187,7 @@ form {
   padding-left: 116px;
 }
 .refusal {
+  white-space: pre-line;
   color: var(--bad);
 }
 .quiet :deep(.el-button.is-link) {

@@ -68,7 +68,7 @@ const take = (files?: FileList | null) => {
           :id="id"
           type="file"
           multiple
-          accept=".pdf,.jpg,.jpeg,.png"
+          :accept="field.accept ?? '.pdf,.jpg,.jpeg,.png'"
           @change="take(($event.target as HTMLInputElement).files)"
         />
         <span>{{ value || '拖入文件，或点击选择' }}</span>
@@ -92,7 +92,7 @@ const take = (files?: FileList | null) => {
         v-else
         :id="id"
         v-model="value"
-        :type="field.kind === 'long' ? 'textarea' : 'text'"
+        :type="field.kind === 'long' ? 'textarea' : (field.kind ?? 'text')"
         :autosize="{ minRows: 2, maxRows: 12 }"
         :aria-invalid="isRefused"
       />

@@ -1,0 +1,163 @@
+#include "api/command_gate.h"
+
+#include "api/person_request.h"
+#include "api/safeguard_gate.h"
+#include "app/audit_note.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+
+static _Thread_local const struct account *admitted_person;
+
+const struct account *command_gate_person(void)
+{
+    return admitted_person;
+}
+
+static struct bytes command_session_token(const struct http_request *r)
+{
+    const char *token = http_header(r, "X-Session");
+    return bytes_str(token == NULL ? "" : token);
+}
+
+static enum gz_err begin_command_session(const struct command_gate *g, const struct http_request *r,
+                                         json_t **answer, struct buf *why)
+{
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    const struct time         now = clock_now();
+    struct page_session       session;
+    struct account            who;
+    char                      token[PAGE_COOKIE_SIZE];
+    TRY(route_find(g->door, r, body, &(struct routed){0}));
+    if (!people_are_named()) {
+        TRY(buf_add_str(why, "尚未启用实名管理，无须登录：请在各命令中使用 --user"));
+        return GZ_CONFLICT;
+    }
+    DB_SESSION(db, g->pool);
+    TRY(request_log_in(db, body, now, &who, why));
+    audit_note_account(&who);
+    TRY(page_session_begin(db, g->door, &who, BYTES_LIT(""), now, token, &session));
+    *answer = json_pack("{ss ss}", "session", token, "person", who.person);
+    return GZ_OK;
+}
+
+static enum gz_err sign_in_command(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply)
+{
+    DEFER(json_unref) json_t  *answer = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    const enum gz_err          e = begin_command_session(ctx, r, &answer, &why);
+    return request_answer(e, answer, &why, reply);
+}
+
+static enum gz_err sign_out_command(void *ctx, const struct http_request *r,
+                                    struct http_reply *reply)
+{
+    DB_SESSION(db, ((const struct command_gate *)ctx)->pool);
+    TRY(page_session_end(db, command_session_token(r)));
+    return page_write_json(reply, 200, NULL);
+}
+
+static enum gz_err refuse_command(struct http_reply *reply, int status, const char *code,
+                                  const char *detail)
+{
+    DEFER(json_unref)
+    json_t *problem = json_pack("{si ss ss}", "status", status, "code", code, "detail", detail);
+    TRY(page_write_json(reply, status, problem));
+    return GZ_DENIED;
+}
+
+static enum gz_err identify_command(const struct command_gate *g, struct db *db,
+                                    struct page_call *call)
+{
+    struct page_session session;
+    TRY(page_session_find(db, g->door, command_session_token(call->request), call->now, &session));
+    TRY(account_get_id(db, session.row.who, &call->who));
+    if (call->who.is_disabled) return GZ_MISSING;
+    return page_session_assurance(db, &session, &call->who, &call->assurance);
+}
+
+static enum gz_err admit_named_person(const struct command_gate *g, const struct route *route,
+                                      struct page_call *call)
+{
+    DB_SESSION(db, g->pool);
+    const enum gz_err e = identify_command(g, db, call);
+    if (e == GZ_MISSING)
+        return refuse_command(call->reply, 401, "signed_out", "请先用 guzheng sign-in 登录");
+    TRY(e);
+    audit_note_account(&call->who);
+    call->permit = account_permit(&call->who, route->act);
+    call->permit.house = g->house.name(g->house.ctx, permit_unit(&call->permit));
+    if (!account_may(&call->who, route->act))
+        return refuse_command(call->reply, 403, "role", permission_refusal(route->act));
+    /* The handlers of these routes do not narrow their answers to a sub-branch. */
+    if (route->asks == ASKS_NOTHING && !permit_reaches(&call->permit, &(struct thing){0}))
+        return refuse_command(call->reply, 403, "role",
+                              "本命令涉及全部机构的数据：支行人员请在页面办理");
+    return safeguard_gate_pass(g->pool, call, &call->assurance);
+}
+
+/* GZ_DENIED: the refusal is written. Robots and the status, which monitors poll, need no person. */
+static enum gz_err admit_command(const struct command_gate *g, struct page_call *call)
+{
+    const struct http_request *r = call->request;
+    DEFER(json_unref) json_t  *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    struct routed              found;
+    if (route_find(g->door, r, body, &found) != GZ_OK)
+        return people_are_named() ? GZ_MISSING : GZ_OK;
+    const enum act act = found.route->act;
+    call->body = body;
+    if (people_are_named() && act != ACT_ROBOT_WORK && act != ACT_STATUS)
+        TRY(admit_named_person(g, found.route, call));
+    /* Other routes are admitted by request_admit. A backup's transaction must write nothing. */
+    if (found.route->asks == ASKS_NOTHING && act != ACT_BACKUP) audit_note_admitted();
+    return GZ_OK;
+}
+
+/* Chooses as the server does: an exact path, or else the longest prefix. */
+static http_handler inner_handler(const struct http_options *o, const struct http_request *r)
+{
+    http_handler best = NULL;
+    size_t       longest = 0;
+    for (size_t i = 0; i < o->routes_n; i++) {
+        const struct bytes prefix = bytes_str(o->routes[i].prefix);
+        const bool         fits = bytes_ends(prefix, BYTES_LIT("/")) ? bytes_starts(r->path, prefix)
+                                                                     : bytes_eq(r->path, prefix);
+        if (!fits || prefix.n < longest || strcmp(o->routes[i].method, r->method) != 0) continue;
+        best = o->routes[i].handler;
+        longest = prefix.n;
+    }
+    return best;
+}
+
+static enum gz_err handle_command(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    const struct command_gate *g = ctx;
+    const http_handler         handler = inner_handler(&g->inner, r);
+    struct page_call           call = {.request = r, .now = clock_now(), .reply = reply};
+    if (handler == NULL) return GZ_MISSING;
+    enum gz_err e = admit_command(g, &call);
+    if (e != GZ_OK) return reply->status != 0 ? GZ_OK : request_answer(e, NULL, &call.why, reply);
+    admitted_person = call.who.id == 0 ? NULL : &call.who;
+    e = handler(g->inner.ctx, r, reply);
+    admitted_person = NULL;
+    return e;
+}
+
+enum gz_err command_gate_open(struct command_gate *g, const struct http_options *o,
+                              struct http_server **out)
+{
+    struct http_options outer = *o;
+    assert(o->routes_n + 2 <= COMMAND_ROUTES_MAX && o->uploads_n == 0);
+    g->inner = *o;
+    for (size_t i = 0; i < o->routes_n; i++) {
+        g->routes[i] = o->routes[i];
+        g->routes[i].handler = handle_command;
+    }
+    g->routes[outer.routes_n++] =
+        (struct http_route){"POST", "/control/session", sign_in_command, 0};
+    g->routes[outer.routes_n++] =
+        (struct http_route){"POST", "/control/session/end", sign_out_command, 0};
+    outer.routes = g->routes;
+    outer.ctx = g;
+    return http_server_open(&outer, out);
+}

@@ -1,0 +1,171 @@
+#include "api/people/accounts_page.h"
+
+#include "api/page_form.h"
+#include "api/people/accounts_view.h"
+#include "api/request_reason.h"
+#include "app/people/staff_file.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+
+/* One request to the page. Whoever may ask it belongs to the house, and so names it. */
+struct accounts_request {
+    struct page_call   *call;
+    struct staff_site   site;
+    struct staff_office office;
+    struct buf          reason, says;
+};
+
+static struct accounts_request accounts_request_of(const struct page_site *s, struct db *db,
+                                                   struct page_call *call)
+{
+    const struct bytes house = permit_unit(&call->permit);
+    return (struct accounts_request){
+        .call = call,
+        .site = {s->door == AT_COURT_PAGES, house, s->house.name, s->house.ctx},
+        .office = {.db = db, .now = call->now, .by = &call->who, .house.name = house}};
+}
+
+static void accounts_request_fini(struct accounts_request *x)
+{
+    staff_office_fini(&x->office);
+    buf_fini(&x->reason);
+    buf_fini(&x->says);
+}
+
+static enum gz_err show_accounts(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct page_site *s = ctx;
+    DB_SESSION(db, s->pool);
+    DEFER(accounts_request_fini) struct accounts_request x = accounts_request_of(s, db, call);
+    TRY(staff_office_read(&x.office));
+    return accounts_view(&x.office, &x.site, answer);
+}
+
+static enum gz_err send_staff_template(void *ctx, struct page_call *call, json_t **answer)
+{
+    (void)ctx;
+    (void)answer;
+    TRY(staff_file_template(&call->reply->body));
+    call->reply->status = 200;
+    call->reply->content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+    return GZ_OK;
+}
+
+/* An approval covers only the requests that the approver's page has shown. */
+static bool was_request_seen(const struct accounts_request *x, const struct staff *s)
+{
+    return s->asked_event <= json_integer_value(json_object_get(x->call->body, "seen"));
+}
+
+static enum gz_err approve_all_invitations(struct accounts_request *x)
+{
+    DEFER(wiped_buf_fini) struct buf list = {0};
+    TRY(staff_list(x->office.db, &list));
+    struct staff *all = (void *)list.p;
+    for (size_t i = 0; i < list.n / sizeof *all; i++)
+        if (all[i].life.asked == REQUESTED_INVITE && was_request_seen(x, &all[i]) &&
+            accounts_offer(&x->office, &all[i], ACCOUNT_ALLOW))
+            TRY(staff_apply(&x->office, &all[i], (struct account_event){.kind = ACCOUNT_ALLOW},
+                            &x->call->why));
+    return buf_addf(&x->says, "已通过 %zu 项申请。",
+                    x->office.invitations.n / sizeof(struct invitation));
+}
+
+static enum gz_err import_staff(struct accounts_request *x)
+{
+    struct staff_file_result n = {0};
+    struct bytes             content = {0}, second;
+    if (!page_call_file(x->call, "file", 2, &second))
+        (void)page_call_file(x->call, "file", 1, &content);
+    TRY(staff_file_take(&x->office, &x->site, content, &n, &x->call->why));
+    return buf_addf(&x->says, "申请开立 %u 人，更新培训 %u 人，%u 人已有账号或申请，未作改动。",
+                    n.invited, n.trained, n.unchanged);
+}
+
+static enum gz_err invite_one(struct accounts_request *x)
+{
+    struct staff_answers answers;
+    TRY(staff_form_read(&x->site, ACCOUNT_INVITE, x->call->body, &answers, &x->call->why));
+    TRY(staff_invite(&x->office, &answers, &x->call->why));
+    return buf_add_str(&x->says, "已提交，待审批。");
+}
+
+static enum gz_err refuse_account_act(struct accounts_request *x)
+{
+    TRY(buf_add_str(&x->call->why, "没有此项操作：请刷新页面"));
+    return GZ_MALFORMED;
+}
+
+static enum gz_err act_on_list(struct accounts_request *x)
+{
+    if (json_member_is(x->call->body, "act", "allow")) return approve_all_invitations(x);
+    if (json_member_is(x->call->body, "act", "import")) return import_staff(x);
+    return json_member_is(x->call->body, "act", "invite") ? invite_one(x) : refuse_account_act(x);
+}
+
+static enum gz_err act_on_account(struct accounts_request *x)
+{
+    struct page_call       *call = x->call;
+    struct staff_answers    answers;
+    struct staff            s;
+    enum account_event_kind kind = ACCOUNT_INVITE;
+    TRY(staff_get(x->office.db, call->names[0], &s));
+    while (kind <= ACCOUNT_LEAVE && !json_member_is(call->body, "act", account_rows[kind].name))
+        kind++;
+    if (kind > ACCOUNT_LEAVE) return refuse_account_act(x);
+    if (kind == ACCOUNT_INVITE) return invite_one(x);
+    if (kind == ACCOUNT_ALLOW && !was_request_seen(x, &s)) {
+        TRY(buf_add_str(&call->why, "申请内容已变更：请刷新页面，核对后再审批"));
+        return GZ_CONFLICT;
+    }
+    TRY(staff_form_read(&x->site, kind, call->body, &answers, &call->why));
+    TRY(staff_apply(&x->office, &s, answers.event, &call->why));
+    const bool waits = kind == ACCOUNT_MOVE || kind == ACCOUNT_RESET;
+    return buf_add_str(&x->says, waits ? "已提交，待审批。" : "已办理。");
+}
+
+static json_t *invitations_json(const struct buf *invitations)
+{
+    const struct invitation *all = (const void *)invitations->p;
+    json_t                  *list = json_array();
+    char                     day[DATE_TEXT_SIZE];
+    for (size_t i = 0; i < invitations->n / sizeof *all; i++)
+        json_array_append_new(list, json_pack("{ss ss ss ss ss}", "user", all[i].account.name,
+                                              "person", all[i].account.person, "unit",
+                                              all[i].account.branch, "code", all[i].code, "until",
+                                              date_encode(date_of_days(all[i].last_day), day)));
+    return list;
+}
+
+static enum gz_err change_accounts(const struct page_site *s, struct page_call             *call,
+                                   enum gz_err (*act)(struct accounts_request *x), json_t **answer)
+{
+    DB_SESSION(db, s->pool);
+    DEFER(accounts_request_fini) struct accounts_request x = accounts_request_of(s, db, call);
+    TRY(request_reason(call->request, call->body, &x.reason));
+    x.office.reason = buf_bytes(&x.reason);
+    DB_BEGIN(db);
+    TRY(staff_office_read(&x.office));
+    TRY(act(&x));
+    *answer = json_pack("{ss% so}", "says", x.says.p, x.says.n, "invitations",
+                        invitations_json(&x.office.invitations));
+    return *answer == NULL ? GZ_MEMORY : db_commit(db);
+}
+
+static enum gz_err post_to_accounts(void *ctx, struct page_call *call, json_t **answer)
+{
+    return change_accounts(ctx, call, act_on_list, answer);
+}
+
+static enum gz_err post_to_account(void *ctx, struct page_call *call, json_t **answer)
+{
+    return change_accounts(ctx, call, act_on_account, answer);
+}
+
+const struct page_route accounts_page_routes[] = {
+    {"GET /api/accounts", show_accounts},
+    {"GET /api/accounts/template", send_staff_template},
+    {"POST /api/accounts", post_to_accounts},
+    {"POST /api/accounts/{name}/events", post_to_account},
+};
+const size_t accounts_page_routes_n = COUNT_OF(accounts_page_routes);

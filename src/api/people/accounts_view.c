@@ -1,0 +1,230 @@
+#include "api/people/accounts_view.h"
+
+#include "api/page_act.h"
+#include "app/people/second_factor.h"
+#include "base/wiped_buf.h"
+
+enum { UNUSED_WARNING_DAYS = 60, TRAINING_WARNING_DAYS = 30, TO_THE_MINUTE = 16 };
+enum staff_group { STAFF_WAITING, STAFF_WATCHED, STAFF_PRESENT, STAFF_GONE, STAFF_GROUPS };
+
+/* Each event's name on its button and in the history, and what its form says. */
+static const struct {
+    const char *name, *says;
+} account_event_texts[] = {
+    [ACCOUNT_BEGIN] = {"首次启用", NULL},
+    [ACCOUNT_INVITE] = {"申请开立账号", "审批通过后，本人须在 7 日内凭激活码设置密码和动态口令。"},
+    [ACCOUNT_MOVE] = {"申请调岗", "审批通过后生效，本人须重新登录；无权继续办理的待办转为待分配。"},
+    [ACCOUNT_RESET] = {"申请重置", "审批通过后，原密码和动态口令失效，本人凭新的激活码重新设置。"},
+    [ACCOUNT_RESCUE] = {"应急重置", NULL},
+    [ACCOUNT_ALLOW] = {"审批通过", "请核对姓名、角色和机构。开立或重置的激活码只显示一次。"},
+    [ACCOUNT_DENY] = {"不予通过", "申请作废，安全管理员可更正后重新申请。"},
+    [ACCOUNT_ACCEPT] = {"激活账号", NULL},
+    [ACCOUNT_WRONG] = {"锁定", NULL},
+    [ACCOUNT_RIGHT] = {"登录", NULL},
+    [ACCOUNT_UNLOCK] = {"解锁", "请先向本人核实，确认连续输入错误的是其本人。"},
+    [ACCOUNT_TRAIN] = {"登记培训", "培训在有效期内，方可办理需要动态口令的操作。"},
+    [ACCOUNT_SLEEP] = {"休眠", NULL},
+    [ACCOUNT_LEAVE] = {"离职注销", "账号立即停用且不能恢复，名下待办转为待分配，办理记录保留。"},
+};
+
+bool accounts_offer(const struct staff_office *o, const struct staff *s,
+                    enum account_event_kind kind)
+{
+    struct account_house       house = o->house;
+    struct account_life        life = s->life;
+    const struct account_event trial = {
+        .kind = kind, .by = {o->now, bytes_str(o->by->name), o->by->role}, .until = INT64_MAX};
+    return account_step(&house, &life, &trial, &(struct step_acts){0}) == STEP_ACCEPTED;
+}
+
+static json_t *account_act_json(const struct staff_site *site, const struct staff *s,
+                                enum account_event_kind kind)
+{
+    DEFER(form_fini) struct form form = {0};
+    const bool                   converts = kind == ACCOUNT_INVITE && s != NULL;
+    json_t                      *act = page_act_json(&(struct page_act){
+                             .key = account_rows[kind].name,
+                             .with =
+            kind == ACCOUNT_ALLOW ? json_pack("{sI}", "seen", (json_int_t)s->asked_event) : NULL,
+                             .name = converts ? "转为实名账号" : account_event_texts[kind].name,
+                             .says = account_event_texts[kind].says,
+                             .is_main = kind == ACCOUNT_ALLOW || kind == ACCOUNT_INVITE});
+    staff_form_ask(&form, site, kind, s);
+    if (form.fields != NULL) json_object_set(act, "fields", form.fields);
+    return act;
+}
+
+struct staff_standing {
+    enum staff_group group;
+    const char      *state, *tone, *next;
+};
+
+static struct staff_standing standing_in_use(const struct staff *s, struct time now)
+{
+    const int64_t today = date_to_days(date_in_beijing(now)), trained = s->life.trained_until;
+    const bool needs_training = role_is_staff(s->account.role) || s->account.role == ROLE_AUDITOR;
+    if (s->account.is_disabled) return (struct staff_standing){STAFF_GONE, "已停用", "wait", "无"};
+    if (s->life.state == ACCOUNT_NONE && people_are_named())
+        return (struct staff_standing){STAFF_WATCHED, "待转实名", "warn",
+                                       "须在启用实名管理后 30 日内转为实名账号，逾期停用。"};
+    if (!people_are_named()) return (struct staff_standing){STAFF_PRESENT, "在用", "ok", "无"};
+    if (staff_is_locked(s, now))
+        return (struct staff_standing){STAFF_WATCHED, "已锁定", "bad",
+                                       "锁定 30 分钟后可再次登录，也可由安全管理员解锁。"};
+    if (today - s->life.used_on >= UNUSED_WARNING_DAYS)
+        return (struct staff_standing){STAFF_WATCHED, "60 天以上未登录", "warn",
+                                       "满 90 天未登录的账号将休眠；已离职的请注销。"};
+    if (needs_training && trained <= today + TRAINING_WARNING_DAYS)
+        return (struct staff_standing){STAFF_WATCHED, trained < today ? "待培训" : "培训即将到期",
+                                       "warn", "完成培训后，由安全管理员登记。"};
+    return (struct staff_standing){STAFF_PRESENT, "在用", "ok", "无"};
+}
+
+static struct staff_standing standing_of_staff(const struct staff *s, struct time now)
+{
+    static const char *const requests[] = {NULL, "开立待审批", "调岗待审批", "重置待审批"};
+    if (s->life.asked != REQUESTED_NOTHING)
+        return (struct staff_standing){STAFF_WAITING, requests[s->life.asked], "warn",
+                                       "由申请人和本人以外的运维岗或负责人审批。"};
+    if (s->life.state == ACCOUNT_INVITED)
+        return (struct staff_standing){STAFF_PRESENT, "待激活", "info",
+                                       "本人在登录页面凭激活码激活；激活码遗失或过期的须重置。"};
+    if (s->life.state == ACCOUNT_ASLEEP)
+        return (struct staff_standing){STAFF_WATCHED, "已休眠", "wait", "继续使用须申请重置。"};
+    if (s->life.state == ACCOUNT_LEFT)
+        return (struct staff_standing){STAFF_GONE, "已注销", "wait", "无"};
+    return standing_in_use(s, now);
+}
+
+static json_t *post_text(const struct account_post *post)
+{
+    return json_sprintf("%s，%s", role_label(post->role), post->unit);
+}
+
+static void add_staff_fact(json_t *facts, const char *name, json_t *says)
+{
+    json_array_append_new(facts, json_pack("{ss so}", "name", name, "says", says));
+}
+
+static json_t *staff_day_text(int64_t days)
+{
+    const struct date day = date_of_days(days);
+    return json_sprintf("%d年%d月%d日", day.year, day.month, day.day);
+}
+
+static json_t *staff_facts(const struct account_life *a)
+{
+    json_t *facts = json_array();
+    add_staff_fact(facts, "登录名", json_string(a->name));
+    add_staff_fact(facts, "角色与机构", post_text(&a->post));
+    if (a->asked == REQUESTED_MOVE) add_staff_fact(facts, "申请调至", post_text(&a->asked_post));
+    if (a->trained_until != 0)
+        add_staff_fact(facts, "培训有效期", staff_day_text(a->trained_until));
+    if (a->used_on != 0 && people_are_named())
+        add_staff_fact(facts, "最近登录", staff_day_text(a->used_on));
+    return facts;
+}
+
+static enum gz_err add_staff_event(void *story, const struct staff_event *e)
+{
+    char at[TIME_TEXT_SIZE];
+    (void)time_encode((struct time){e->at_s, 0}, BEIJING_MINUTES, at);
+    json_t *row = json_pack("{ss# ss ss% ss%}", "at", at, TO_THE_MINUTE, "what",
+                            account_event_texts[e->kind].name, "by", e->actor.p, e->actor.n, "says",
+                            e->detail.n == 0 ? "" : (const char *)e->detail.p, e->detail.n);
+    return json_array_insert_new(story, 0, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_staff_item(const struct staff_office *o, const struct staff_site *site,
+                                  const struct staff *s, json_t *groups)
+{
+    const struct account_life  *a = &s->life;
+    const struct staff_standing is = standing_of_staff(s, o->now);
+    char                        day[DATE_TEXT_SIZE];
+    json_t                     *item = json_pack(
+                            "{ss ss ss ss ss ss so so s[] s[] ss*}", "key", a->name, "number",
+        a->number[0] != 0 ? a->number : a->name, "title", s->account.person, "state", is.state,
+                            "tone", is.tone, "next", is.next, "says",
+                            post_text(a->asked == REQUESTED_MOVE ? &a->asked_post : &a->post), "facts", staff_facts(a),
+                            "acts", "story", "due",
+        a->state == ACCOUNT_INVITED ? date_encode(date_of_days(a->invited_until), day) : NULL);
+    if (json_array_append_new(json_object_get(json_array_get(groups, is.group), "items"), item) !=
+        0)
+        return GZ_MEMORY;
+    for (enum account_event_kind kind = ACCOUNT_INVITE; kind <= ACCOUNT_LEAVE; kind++)
+        if (accounts_offer(o, s, kind))
+            json_array_append_new(json_object_get(item, "acts"), account_act_json(site, s, kind));
+    return staff_events_of(o->db, s->account.id, add_staff_event, json_object_get(item, "story"));
+}
+
+static json_t *accounts_begin_acts(const struct staff_office *o, const struct staff_site *site,
+                                   const struct staff *all, size_t n)
+{
+    static const struct act_field file = {"file", "人员名单", .kind = "file",
+                                          .hint = "Excel 或 CSV，表头须有工号、姓名、角色、机构。"};
+    json_t                       *acts = json_array();
+    json_int_t                    seen = 0, approvable = 0;
+    if (account_may(o->by, ACT_ACCOUNT_ASK)) {
+        json_t *import = page_act_json(&(struct page_act){
+            .key = "import",
+            .name = "导入人员名单",
+            .fields = &file,
+            .fields_n = 1,
+            .says = "已有账号的人员只更新培训有效期。任一行有误时，整份名单均不导入。"});
+        json_object_set_new(json_array_get(json_object_get(import, "fields"), 0), "accept",
+                            json_string(".xlsx,.csv,.txt"));
+        json_array_append_new(acts, account_act_json(site, NULL, ACCOUNT_INVITE));
+        json_array_append_new(acts, import);
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (all[i].asked_event > seen) seen = all[i].asked_event;
+        approvable +=
+            all[i].life.asked == REQUESTED_INVITE && accounts_offer(o, &all[i], ACCOUNT_ALLOW);
+    }
+    if (approvable > 1)
+        json_array_append_new(
+            acts,
+            page_act_json(&(struct page_act){
+                .key = "allow",
+                .with = json_pack("{sI}", "seen", seen),
+                .name = "通过全部开立申请",
+                .says =
+                    "请先核对清单中“开立待审批”的全部人员。激活码只显示一次，请打印后交给本人。"}));
+    return acts;
+}
+
+static enum gz_err write_accounts_context(const struct account_house *house, struct buf *out)
+{
+    const char *between = "";
+    TRY(buf_add_str(out, "账号由安全管理员申请，另一人审批。"));
+    if (!people_are_named()) return buf_add_str(out, "尚未启用实名管理，登录无须动态口令。");
+    for (size_t i = 0; i < house->n; i++) {
+        if (!account_is_last_administrator(house, &house->all[i])) continue;
+        TRY(buf_add_all(out, between, role_label(house->all[i].post.role)));
+        between = "、";
+    }
+    return between[0] == 0 ? GZ_OK : buf_add_str(out, "仅有一人，建议增设备岗。");
+}
+
+enum gz_err accounts_view(const struct staff_office *o, const struct staff_site *site, json_t **out)
+{
+    static const char *const names[STAFF_GROUPS] = {"待审批", "需关注", "其他人员", "已停用"};
+    DEFER(wiped_buf_fini) struct buf list = {0}, context = {0};
+    TRY(staff_list(o->db, &list));
+    TRY(write_accounts_context(&o->house, &context));
+    const struct staff *all = (const void *)list.p;
+    const size_t        n = list.n / sizeof *all;
+    size_t              waiting = 0;
+    *out = json_pack("{ss% so s[]}", "context", context.p, context.n, "begin",
+                     accounts_begin_acts(o, site, all, n), "groups");
+    json_t *groups = json_object_get(*out, "groups");
+    for (size_t i = 0; i < STAFF_GROUPS; i++)
+        json_array_append_new(groups, json_pack("{ss s[]}", "name", names[i], "items"));
+    for (size_t i = 0; i < n; i++) {
+        if (all[i].life.state == ACCOUNT_NONE && !staff_has_password(&all[i])) continue;
+        TRY(add_staff_item(o, site, &all[i], groups));
+        waiting += all[i].life.asked != REQUESTED_NOTHING;
+    }
+    json_t *title = waiting > 0 ? json_sprintf("%zu 人待审批", waiting) : json_string("人员与权限");
+    return json_object_set_new(*out, "title", title) == 0 ? GZ_OK : GZ_MEMORY;
+}

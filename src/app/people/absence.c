@@ -1,0 +1,77 @@
+#include "app/people/absence.h"
+
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/people/stand_in.h"
+
+struct deputies {
+    const struct absence_desk *desk;
+    json_t                    *ids; /* by the text that the form offers */
+    json_t                    *options;
+};
+
+static enum gz_err collect_deputy(void *ctx, const struct account *a)
+{
+    const struct deputies *found = ctx;
+    const struct account  *absent = found->desk->who;
+    const struct permit    own = account_permit(absent, ACT_SUIT_ENTER);
+    struct permit          other = account_permit(a, ACT_SUIT_ENTER);
+    other.house = found->desk->house;
+    if (a->is_disabled || a->id == absent->id || account_role_bit(a) != account_role_bit(absent) ||
+        permit_ask(&other, &(struct thing){.unit = permit_unit(&own)}) != VERDICT_ALLOWED)
+        return GZ_OK;
+    json_t *text = json_sprintf("%s（%s）", a->person, a->name);
+    if (json_array_append_new(found->options, text) != 0) return GZ_MEMORY;
+    return json_object_set_new(found->ids, json_string_value(text), json_integer(a->id)) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+static enum gz_err ask_absence(const struct absence_desk *d, struct form *form, int64_t *deputy)
+{
+    DEFER(json_unref) json_t *ids = json_object(), *options = json_array();
+    char                      today[DATE_TEXT_SIZE];
+    TRY(account_list(d->db, collect_deputy, &(struct deputies){d, ids, options}));
+    if (json_array_size(options) == 0) return GZ_MISSING;
+    form_ask(form, &(struct form_field){"from", "开始日期", .type = TYPED_ANY_DAY},
+             date_encode(d->today, today));
+    form_ask(form, &(struct form_field){"to", "结束日期", .type = TYPED_ANY_DAY}, NULL);
+    form_ask(form, &(struct form_field){"deputy", "代办人", TYPED_CHOICE, .options = options},
+             NULL);
+    *deputy = json_integer_value(json_object_get(ids, json_member_str(form->values, "deputy")));
+    return GZ_OK;
+}
+
+enum gz_err absence_offer(const struct absence_desk *d, struct form *form)
+{
+    return ask_absence(d, form, &(int64_t){0});
+}
+
+static enum gz_err store_absence(struct db *db, const struct stand_in *s)
+{
+    DB_BEGIN(db);
+    TRY(stand_in_put(db, s));
+    return db_commit(db);
+}
+
+enum gz_err absence_begin(const struct absence_desk *d, const json_t *body, struct buf *why)
+{
+    DEFER(form_fini) struct form form = {.body = body};
+    struct stand_in              s = {.account = d->who->id};
+    struct date                  from, to;
+    TRY(ask_absence(d, &form, &s.deputy));
+    TRY(form_finish(&form, why));
+    TRY(date_decode(json_member_bytes(form.values, "from"), &from));
+    TRY(date_decode(json_member_bytes(form.values, "to"), &to));
+    s.first_day = date_to_days(from);
+    s.last_day = date_to_days(to);
+    if (s.last_day >= s.first_day && s.last_day >= date_to_days(d->today))
+        return store_absence(d->db, &s);
+    TRY(buf_add_str(why, "“结束日期”不能早于开始日期或今日"));
+    return GZ_MALFORMED;
+}
+
+enum gz_err absence_end(const struct absence_desk *d)
+{
+    return store_absence(d->db, &(struct stand_in){.account = d->who->id, .deputy = d->who->id});
+}

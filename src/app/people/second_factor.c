@@ -1,0 +1,114 @@
+#include "app/people/second_factor.h"
+
+#include "app/people/staff_office.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "store/people/session.h"
+
+static bool                are_people_named;
+static const struct vault *vault_of_secrets;
+
+void people_configure(bool are_named, const struct vault *identity)
+{
+    are_people_named = are_named;
+    vault_of_secrets = identity;
+}
+
+bool people_are_named(void)
+{
+    return are_people_named;
+}
+
+static struct totp_secret secret_of_staff(const struct staff *s)
+{
+    struct totp_secret secret;
+    uint8_t            hash[HASH_SIZE];
+    vault_keyed_hash(vault_of_secrets, "totp", BYTES_OF(s->seed.b), hash);
+    memcpy(secret.b, hash, sizeof secret.b);
+    return secret;
+}
+
+enum gz_err second_factor_enrol(struct staff *s, struct enrolment *out)
+{
+    DEFER(wiped_buf_fini) struct buf address = {0};
+    random_bytes(s->seed.b, sizeof s->seed.b);
+    s->last_step = 0;
+    const struct totp_secret secret = secret_of_staff(s);
+    totp_secret_encode(&secret, out->secret);
+    TRY(buf_add_all(&address, "otpauth://totp/Guzheng:", s->account.name, "?secret=", out->secret,
+                    "&issuer=Guzheng"));
+    return qr_encode(buf_bytes(&address), &out->qr);
+}
+
+/* Apps show a code as "123 456", and an input method may type full-width digits. */
+enum totp_verdict second_factor_check(struct staff *s, struct bytes typed, struct time now)
+{
+    const struct totp_secret secret = secret_of_staff(s);
+    uint8_t                  digits[8];
+    size_t                   n = 0;
+    if (!text_is_utf8(typed)) return TOTP_FORM;
+    for (size_t at = 0; at < typed.n && n < sizeof digits;) {
+        uint32_t rune = text_next_rune(typed, &at);
+        if (rune >= U'０' && rune <= U'９') rune = rune - U'０' + '0';
+        if (rune != ' ') digits[n++] = rune <= '9' ? (uint8_t)rune : '?';
+    }
+    return totp_check(&secret, (struct bytes){digits, n}, now, &s->last_step);
+}
+
+bool staff_is_locked(const struct staff *s, struct time now)
+{
+    return s->life.state == ACCOUNT_LOCKED && now.s < s->life.locked_until_s;
+}
+
+bool staff_is_named(const struct staff *s)
+{
+    return are_people_named && s->life.state > ACCOUNT_ASKED;
+}
+
+enum gz_err staff_count_attempt(struct db *db, struct staff *s, bool is_right, struct time now)
+{
+    DEFER(staff_office_fini) struct staff_office o = {.db = db, .now = now};
+    DEFER(buf_fini) struct buf                   why = {0};
+    const struct account_event event = {.kind = is_right ? ACCOUNT_RIGHT : ACCOUNT_WRONG};
+    const enum gz_err          e = staff_apply(&o, s, event, &why);
+    return e == GZ_CONFLICT ? GZ_OK : e;
+}
+
+enum gz_err assurance_read(struct db *db, const struct account *who, struct assurance *out)
+{
+    struct staff s = {.account = *who};
+    *out = (struct assurance){.account = who->id};
+    if (!are_people_named) return GZ_OK;
+    TRY(staff_read(db, &s));
+    out->is_named = staff_is_named(&s);
+    if (s.life.trained_until != 0) out->trained = date_of_days(s.life.trained_until);
+    return GZ_OK;
+}
+
+static enum gz_err refuse_code(struct buf *why, const char *sentence)
+{
+    TRY(buf_add_str(why, sentence));
+    return GZ_DENIED;
+}
+
+enum gz_err assurance_take_code(struct db *db, struct assurance *a, struct bytes code,
+                                struct time now, struct buf *why)
+{
+    struct staff s;
+    DB_BEGIN(db);
+    TRY(account_get_id(db, a->account, &s.account));
+    TRY(staff_read(db, &s));
+    if (!account_is_in_use(&s.life) || staff_is_locked(&s, now))
+        return refuse_code(why, "账号已锁定：请 30 分钟后重试，或联系安全管理员解锁");
+    const enum totp_verdict verdict = second_factor_check(&s, code, now);
+    if (verdict == TOTP_FORM) return refuse_code(why, "动态口令为 6 位数字");
+    if (verdict == TOTP_USED) return refuse_code(why, "该动态口令已使用：请等待手机显示下一个");
+    TRY(staff_count_attempt(db, &s, verdict == TOTP_GOOD, now));
+    if (verdict == TOTP_GOOD) TRY(session_note_code(db, a->session, now.s));
+    TRY(db_commit(db));
+    if (verdict != TOTP_GOOD) return refuse_code(why, "动态口令错误：连续错误 5 次将锁定账号");
+    a->has_code = true;
+    a->code_at = now;
+    return GZ_OK;
+}

@@ -1,0 +1,86 @@
+#include "app/people/staff_password.h"
+
+#include <ctype.h>
+
+#include "app/people/staff_office.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+
+enum { PASSWORD_PIECES_MIN = 6, KNOWN_PIECE_MIN = 3 };
+
+/* Common passwords of twelve characters are made of these runs, keyboard walks and words. */
+static const char common_pieces[] =
+    "01234567890 09876543210 abcdefghijklmnopqrstuvwxyz zyxwvutsrqponmlkjihgfedcba "
+    "qwertyuiop[] asdfghjkl;' zxcvbnm,./ poiuytrewq lkjhgfdsa mnbvcxz ~!@#$%^&*()_+ "
+    "1qaz2wsx3edc4rfv5tgb !qaz@wsx#edc$rfv qazwsxedcrfvtgb zaq1xsw2cde3vfr4 1q2w3e4r5t6y7u8i9o0p "
+    "1a2b3c4d5e6f7g 11223344556677889900 111222333444555666777888999000 aabbccddeeff 147258369 "
+    "159357 741852963 5201314520 password passw0rd p@ssword p@ssw0rd passwd administrator root "
+    "welcome letmein changeme iloveyou woaini nihao mima test user login china zhongguo shandong "
+    "yinhang bank fayuan guzheng sunshine princess football dragon monkey superman "
+    "2020 2021 2022 2023 2024 2025 2026 2027 2028 2029 2030 ";
+
+/* Counts the pieces of the text behind `known_n`. A piece is a run that occurs earlier in the text,
+ * or else one character. */
+static size_t count_password_pieces(struct bytes text, size_t known_n)
+{
+    size_t pieces = 0;
+    for (size_t at = known_n; at < text.n; pieces++) {
+        size_t longest = 0;
+        for (size_t from = 0; from < at; from++) {
+            size_t n = 0;
+            while (at + n < text.n && text.p[from + n] == text.p[at + n]) n++;
+            if (n > longest) longest = n;
+        }
+        const size_t end = at + (longest >= KNOWN_PIECE_MIN ? longest : 1);
+        while (at < end) (void)text_next_rune(text, &at);
+    }
+    return pieces;
+}
+
+static enum gz_err refuse_password(struct buf *why, const char *sentence)
+{
+    TRY(buf_add_all(why, "“新密码”", sentence));
+    return GZ_MALFORMED;
+}
+
+static enum gz_err check_uncommon(const struct staff *s, struct bytes password, struct buf *why)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(buf_add_all(&text, common_pieces, s->account.name, " ", s->life.number, " "));
+    const size_t known_n = text.n;
+    TRY(buf_add(&text, password));
+    for (size_t i = 0; i < text.n; i++) text.p[i] = (uint8_t)tolower(text.p[i]);
+    if (count_password_pieces(buf_bytes(&text), known_n) >= PASSWORD_PIECES_MIN) return GZ_OK;
+    return refuse_password(why, "容易被猜到：请避免常见词、登录名、连续或重复的字符，可使用一句话");
+}
+
+static enum gz_err check_unused(struct bytes password, const char *hash, struct buf *why)
+{
+    const enum gz_err e = password_verify(password, hash);
+    if (e == GZ_OK) return refuse_password(why, "不能与最近 5 次使用的密码相同");
+    return e == GZ_DENIED ? GZ_OK : e;
+}
+
+enum gz_err staff_password_prepare(struct db *db, const struct staff *s, struct bytes password,
+                                   char hash[PASSWORD_HASH_SIZE], struct buf *why)
+{
+    struct former_passwords former;
+    if (password_check(password) != GZ_OK)
+        return refuse_password(why, "须有 12 至 128 个可以输入的字符");
+    TRY(check_uncommon(s, password, why));
+    TRY(check_unused(password, s->account.password, why));
+    TRY(former_passwords_get(db, s->account.id, &former));
+    for (size_t i = 0; i < former.n; i++) TRY(check_unused(password, former.hash[i], why));
+    return password_hash(password, hash);
+}
+
+enum gz_err staff_password_store(struct db *db, struct staff *s,
+                                 const char hash[PASSWORD_HASH_SIZE], struct time now)
+{
+    if (staff_has_password(s)) TRY(former_password_add(db, &s->account));
+    memcpy(s->account.password, hash, PASSWORD_HASH_SIZE);
+    s->account.failures = 0;
+    s->password_on = date_to_days(date_in_beijing(now));
+    TRY(account_set(db, &s->account));
+    return staff_put(db, s);
+}

@@ -1,0 +1,13 @@
+/* The rules for a password that staff choose themselves. */
+#pragma once
+#include "store/people/staff.h"
+
+enum { PASSWORD_DAYS = 90 };
+
+/* Checks and hashes a new password. This is slow, so call it before the transaction. GZ_MALFORMED
+ * with *why: the password is too short, easy to guess, or one of the last five. */
+enum gz_err staff_password_prepare(struct db *db, const struct staff *s, struct bytes password,
+                                   char hash[PASSWORD_HASH_SIZE], struct buf *why);
+/* Stores the hash and *s, in the caller's transaction. */
+enum gz_err staff_password_store(struct db *db, struct staff *s,
+                                 const char hash[PASSWORD_HASH_SIZE], struct time now);

@@ -1,0 +1,65 @@
+/* guzheng sign-in: one sign-in for the commands of a working day. */
+#include <getopt.h>
+#include <stdio.h>
+
+#include "cli/bank_client.h"
+#include "cli/commands.h"
+#include "cli/kept_session.h"
+#include "cli/read_password.h"
+#include "host/json_ref.h"
+
+static const char sign_in_usage[] =
+    "usage: guzheng sign-in --user NAME [--socket PATH]\n"
+    "       guzheng sign-in --end [--socket PATH]\n"
+    "  启用实名管理 (people: named) 后登录命令行，8 小时内的命令无须再输入 --user 和密码。\n"
+    "  密码、动态口令从标准输入读取，每项一行。--end 退出登录。法院人员须指明受理平台的套接字。\n"
+    "  登录状态保存在 $GUZHENG_SESSION 所指的文件中，默认为 ~/.guzheng-session。\n"
+    "退出码：0 完成，1 被拒绝，2 参数错误\n";
+
+/* Without a user, it signs out. */
+static enum gz_err renew_kept_session(const char *socket, const char *user, struct buf *why)
+{
+    DEFER(bank_client_close) struct bank_client *client = NULL;
+    DEFER(password_input_fini) struct buf        password = {0};
+    DEFER(json_unref) json_t                    *empty = json_object(), *answer = NULL;
+    struct bytes                                 token = {0};
+    TRY(bank_client_open(socket, &client));
+    bank_client_word_refusals(client, "未能登录或退出");
+    if (kept_session_exists())
+        TRY(bank_client_call(client, "/control/session/end", empty, &answer));
+    if (user != NULL) {
+        TRY(password_input_read(&password, why));
+        TRY(bank_client_sign_in(client, user, buf_bytes(&password), &token));
+    }
+    const enum gz_err e = kept_session_write(token);
+    if (e != GZ_OK)
+        TRY(buf_add_str(why, "无法保存登录状态：请用 GUZHENG_SESSION 指定可写的文件\n"));
+    return e;
+}
+
+int command_sign_in(int argc, char **argv)
+{
+    static const struct option longs[] = {{"user", required_argument, NULL, 'u'},
+                                          {"socket", required_argument, NULL, 's'},
+                                          {"end", no_argument, NULL, 'e'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
+    DEFER(buf_fini) struct buf why = {0};
+    const char                *user = NULL, *socket = NULL;
+    bool                       ends = false, is_wrong = false;
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 'h') return fputs(sign_in_usage, stdout) < 0;
+        if (c == 'u') user = optarg;
+        else if (c == 's') socket = optarg;
+        else if (c == 'e') ends = true;
+        else is_wrong = true;
+    }
+    if (is_wrong || optind != argc || ends == (user != NULL)) {
+        fputs(sign_in_usage, stderr);
+        return STATUS_USAGE;
+    }
+    const enum gz_err e = renew_kept_session(socket, user, &why);
+    if (why.n > 0) fprintf(stderr, "guzheng sign-in: %.*s", (int)why.n, (const char *)why.p);
+    if (e == GZ_OK) puts(ends ? "已退出。" : "已登录，8 小时内有效。");
+    return e != GZ_OK;
+}

@@ -1,0 +1,63 @@
+#include "host/totp.h"
+
+#include <openssl/hmac.h>
+#include <openssl/sha.h>
+
+enum { TOTP_STEP_S = 30, TOTP_DIGITS = 6, TOTP_MODULUS = 1000000, BASE32_BITS = 5 };
+static const char base32_letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+
+void totp_secret_encode(const struct totp_secret *secret, char out[TOTP_TEXT_SIZE])
+{
+    uint32_t held = 0, bits = 0;
+    for (size_t i = 0; i < TOTP_SECRET_SIZE; i++) {
+        held = (held & 0xff) << 8 | secret->b[i];
+        for (bits += 8; bits >= BASE32_BITS; bits -= BASE32_BITS)
+            *out++ = base32_letters[held >> (bits - BASE32_BITS) & 31];
+    }
+    *out = 0;
+}
+
+enum gz_err totp_secret_decode(struct bytes text, struct totp_secret *out)
+{
+    uint32_t held = 0, bits = 0;
+    if (text.n != TOTP_TEXT_SIZE - 1) return GZ_MALFORMED;
+    for (size_t i = 0, n = 0; i < text.n; i++) {
+        const char *letter = memchr(base32_letters, text.p[i], sizeof base32_letters - 1);
+        if (letter == NULL) return GZ_MALFORMED;
+        held = (held & 0xff) << BASE32_BITS | (uint32_t)(letter - base32_letters);
+        bits += BASE32_BITS;
+        if (bits < 8) continue;
+        bits -= 8;
+        out->b[n++] = (uint8_t)(held >> bits);
+    }
+    return GZ_OK;
+}
+
+static bool is_code_of_step(const struct totp_secret *secret, int64_t step, uint32_t code)
+{
+    uint8_t counter[8], mac[SHA_DIGEST_LENGTH];
+    write_be64(counter, (uint64_t)step);
+    if (HMAC(EVP_sha1(), secret->b, sizeof secret->b, counter, sizeof counter, mac, NULL) == NULL)
+        return false;
+    return (read_be32(mac + (mac[sizeof mac - 1] & 15)) & INT32_MAX) % TOTP_MODULUS == code;
+}
+
+enum totp_verdict totp_check(const struct totp_secret *secret, struct bytes code, struct time now,
+                             int64_t *last_step)
+{
+    enum totp_verdict verdict = TOTP_WRONG;
+    uint32_t          number = 0;
+    if (code.n != TOTP_DIGITS) return TOTP_FORM;
+    for (size_t i = 0; i < code.n; i++) {
+        if (code.p[i] < '0' || code.p[i] > '9') return TOTP_FORM;
+        number = number * 10 + (uint32_t)(code.p[i] - '0');
+    }
+    for (int64_t step = now.s / TOTP_STEP_S - 1; step <= now.s / TOTP_STEP_S + 1; step++) {
+        if (!is_code_of_step(secret, step, number)) continue;
+        verdict = TOTP_USED;
+        if (step <= *last_step) continue;
+        *last_step = step;
+        return TOTP_GOOD;
+    }
+    return verdict;
+}

@@ -1,0 +1,209 @@
+#include "store/people/staff.h"
+
+#include "store/db/statement.h"
+
+static_assert((int)STAFF_LOGIN_MAX == (int)ACCOUNT_NAME_MAX, "one name in two structs");
+
+#define STAFF_COLUMNS                                                                              \
+    "number, state, asked, asked_by, asked_role, asked_unit, asked_event, invited_until, used_on," \
+    " trained_until, wrong, locked_until_s, invitation, seed, last_step, password_on"
+
+static enum gz_err read_staff_columns(const struct statement *q, struct staff *s)
+{
+    TRY(column_text(q, 0, s->life.number, sizeof s->life.number));
+    s->life.state = (enum account_state)column_i64(q, 1);
+    s->life.asked = (enum account_request)column_i64(q, 2);
+    TRY(column_text(q, 3, s->life.asked_by, sizeof s->life.asked_by));
+    s->life.asked_post.role = (enum role)column_i64(q, 4);
+    TRY(column_text(q, 5, s->life.asked_post.unit, sizeof s->life.asked_post.unit));
+    s->asked_event = column_i64(q, 6);
+    s->life.invited_until = column_i64(q, 7);
+    s->life.used_on = column_i64(q, 8);
+    s->life.trained_until = column_i64(q, 9);
+    s->life.wrong = column_i64(q, 10);
+    s->life.locked_until_s = column_i64(q, 11);
+    TRY(column_hash(q, 12, s->invitation.b));
+    TRY(column_hash(q, 13, s->seed.b));
+    s->last_step = column_i64(q, 14);
+    s->password_on = column_i64(q, 15);
+    if (s->life.state > ACCOUNT_LEFT || s->life.asked > REQUESTED_RESET) return GZ_CORRUPT;
+    if (s->life.state == ACCOUNT_ASKED) s->life.post = s->life.asked_post;
+    return GZ_OK;
+}
+
+enum gz_err staff_read(struct db *db, struct staff *s)
+{
+    DEFER(statement_end) struct statement q = {0};
+    *s = (struct staff){.account = s->account, .life.post.role = s->account.role};
+    memcpy(s->life.name, s->account.name, sizeof s->life.name);
+    memcpy(s->life.post.unit, s->account.branch, sizeof s->life.post.unit);
+    TRY(statement_read(db, "SELECT " STAFF_COLUMNS " FROM staff WHERE account_id = ?", &q));
+    bind_i64(&q, s->account.id);
+    const enum gz_err e = statement_row(&q);
+    if (e == GZ_OK) return read_staff_columns(&q, s);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err staff_get(struct db *db, struct bytes name, struct staff *out)
+{
+    TRY(account_get(db, name, &out->account));
+    return staff_read(db, out);
+}
+
+static enum gz_err collect_staff(void *list, const struct account *a)
+{
+    const struct staff s = {.account = *a};
+    if (a->role == ROLE_BORROWER) return GZ_OK;
+    return buf_add(list, (struct bytes){(const uint8_t *)&s, sizeof s});
+}
+
+enum gz_err staff_list(struct db *db, struct buf *out)
+{
+    TRY(account_list(db, collect_staff, out));
+    struct staff *all = (void *)out->p;
+    for (size_t i = 0; i < out->n / sizeof *all; i++) TRY(staff_read(db, &all[i]));
+    return GZ_OK;
+}
+
+static enum gz_err write_staff_rows(struct db *db, const char *sql, int64_t value)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, value);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err staff_put(struct db *db, const struct staff *s)
+{
+    static const char sql[] = "INSERT INTO staff (account_id, " STAFF_COLUMNS ")"
+                              " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(write_staff_rows(db, "DELETE FROM staff WHERE account_id = ?", s->account.id));
+    if (s->life.state == ACCOUNT_NONE) return GZ_OK;
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, s->account.id);
+    bind_text(&q, bytes_str(s->life.number));
+    bind_i64(&q, s->life.state);
+    bind_i64(&q, s->life.asked);
+    bind_text(&q, bytes_str(s->life.asked_by));
+    bind_i64(&q, s->life.asked_post.role);
+    bind_text(&q, bytes_str(s->life.asked_post.unit));
+    bind_i64(&q, s->asked_event);
+    bind_i64(&q, s->life.invited_until);
+    bind_i64(&q, s->life.used_on);
+    bind_i64(&q, s->life.trained_until);
+    bind_i64(&q, s->life.wrong);
+    bind_i64(&q, s->life.locked_until_s);
+    bind_blob(&q, BYTES_OF(s->invitation.b));
+    bind_blob(&q, BYTES_OF(s->seed.b));
+    bind_i64(&q, s->last_step);
+    bind_i64(&q, s->password_on);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err staff_count(struct db *db, int64_t now_s, struct staff_counts *out)
+{
+    static const char sql[] =
+        "SELECT count(CASE WHEN asked <> 0 THEN 1 END),"
+        " count(CASE WHEN state = ? AND locked_until_s > ? THEN 1 END) FROM staff";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, ACCOUNT_LOCKED);
+    bind_i64(&q, now_s);
+    TRY(statement_row(&q));
+    *out = (struct staff_counts){column_i64(&q, 0), column_i64(&q, 1)};
+    return GZ_OK;
+}
+
+enum gz_err staff_event_add(struct db *db, struct staff_event *e)
+{
+    static const char sql[] =
+        "INSERT INTO staff_event (account_id, at_s, kind, actor, detail) VALUES (?, ?, ?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, e->account);
+    bind_i64(&q, e->at_s);
+    bind_i64(&q, e->kind);
+    bind_text(&q, e->actor);
+    bind_text(&q, e->detail);
+    return statement_insert(&q, &e->id);
+}
+
+static enum gz_err visit_staff_events(struct statement *q, staff_event_visitor visit, void *ctx)
+{
+    enum gz_err e;
+    while ((e = statement_row(q)) == GZ_OK) {
+        const struct staff_event event = {.id = column_i64(q, 0),
+                                          .account = column_i64(q, 1),
+                                          .at_s = column_i64(q, 2),
+                                          .kind = (enum account_event_kind)column_i64(q, 3),
+                                          .actor = column_bytes(q, 4),
+                                          .detail = column_bytes(q, 5)};
+        if (event.kind <= ACCOUNT_LEAVE) TRY(visit(ctx, &event));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err staff_events_of(struct db *db, int64_t account, staff_event_visitor visit, void *ctx)
+{
+    static const char sql[] = "SELECT id, account_id, at_s, kind, actor, detail FROM staff_event"
+                              " WHERE account_id = ? ORDER BY id DESC LIMIT 20";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, account);
+    return visit_staff_events(&q, visit, ctx);
+}
+
+enum gz_err staff_rescues_since(struct db *db, int64_t since_s, staff_event_visitor visit,
+                                void *ctx)
+{
+    static const char sql[] = "SELECT id, account_id, at_s, kind, actor, detail FROM staff_event"
+                              " WHERE kind = ? AND at_s > ? ORDER BY at_s DESC, id DESC LIMIT 20";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, ACCOUNT_RESCUE);
+    bind_i64(&q, since_s);
+    return visit_staff_events(&q, visit, ctx);
+}
+
+enum gz_err staff_sweep_get(struct db *db, struct staff_sweep *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    *out = (struct staff_sweep){0};
+    TRY(statement_read(db, "SELECT first_day, last_day FROM staff_sweep WHERE id = 1", &q));
+    const enum gz_err e = statement_row(&q);
+    if (e == GZ_OK) *out = (struct staff_sweep){column_i64(&q, 0), column_i64(&q, 1)};
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err staff_sweep_note(struct db *db, int64_t today)
+{
+    static const char sql[] = "INSERT INTO staff_sweep (id, first_day, last_day) VALUES (1, ?1, ?1)"
+                              " ON CONFLICT (id) DO UPDATE SET last_day = excluded.last_day";
+    return write_staff_rows(db, sql, today);
+}
+
+enum gz_err former_password_add(struct db *db, const struct account *a)
+{
+    static const char forget[] =
+        "DELETE FROM former_password WHERE account_id = ?1 AND id NOT IN"
+        " (SELECT id FROM former_password WHERE account_id = ?1 ORDER BY id DESC LIMIT 3)";
+    static_assert(FORMER_PASSWORDS_MAX == 3 + 1, "the statement leaves room for one");
+    DEFER(statement_end) struct statement q = {0};
+    TRY(write_staff_rows(db, forget, a->id));
+    TRY(statement_write(db, "INSERT INTO former_password (account_id, hash) VALUES (?, ?)", &q));
+    bind_i64(&q, a->id);
+    bind_text(&q, bytes_str(a->password));
+    return statement_run(&q, NULL);
+}
+
+enum gz_err former_passwords_get(struct db *db, int64_t account, struct former_passwords *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e = GZ_OK;
+    TRY(statement_read(db, "SELECT hash FROM former_password WHERE account_id = ?", &q));
+    bind_i64(&q, account);
+    for (out->n = 0; out->n < FORMER_PASSWORDS_MAX && (e = statement_row(&q)) == GZ_OK; out->n++)
+        TRY(column_text(&q, 0, out->hash[out->n], PASSWORD_HASH_SIZE));
+    return e == GZ_MISSING ? GZ_OK : e;
+}

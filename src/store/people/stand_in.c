@@ -1,0 +1,64 @@
+#include "store/people/stand_in.h"
+
+#include "store/db/statement.h"
+#include "store/people/account.h"
+
+enum gz_err stand_in_put(struct db *db, const struct stand_in *s)
+{
+    static const char sql[] =
+        "INSERT INTO stand_in (account_id, deputy_id, first_day, last_day) VALUES (?, ?, ?, ?)"
+        " ON CONFLICT (account_id) DO UPDATE SET deputy_id = excluded.deputy_id,"
+        " first_day = excluded.first_day, last_day = excluded.last_day";
+    DEFER(statement_end) struct statement q = {0};
+    struct account                        a;
+    /* Writing the account counts a change of duties, so cached to-do lists are built again. */
+    TRY(account_get_id(db, s->account, &a));
+    TRY(account_set(db, &a));
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, s->account);
+    bind_i64(&q, s->deputy);
+    bind_i64(&q, s->first_day);
+    bind_i64(&q, s->last_day);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err stand_ins_read(struct db *db, int64_t today, struct stand_ins *out)
+{
+    static const char sql[] =
+        "SELECT account_id, deputy_id, first_day, last_day FROM stand_in WHERE last_day >= ?";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    out->today = today;
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, today);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        const struct stand_in s = {column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2),
+                                   column_i64(&q, 3)};
+        TRY(buf_add(&out->rows, (struct bytes){(const uint8_t *)&s, sizeof s}));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+void stand_ins_fini(struct stand_ins *s)
+{
+    buf_fini(&s->rows);
+}
+
+const struct stand_in *stand_ins_find(const struct stand_ins *s, int64_t account)
+{
+    const struct stand_in *all = (const void *)s->rows.p;
+    for (size_t i = 0; i < s->rows.n / sizeof *all; i++)
+        if (all[i].account == account) return &all[i];
+    return NULL;
+}
+
+int64_t stand_ins_deputy(const struct stand_ins *s, int64_t account)
+{
+    int64_t next = account;
+    for (size_t hops = 0; hops <= s->rows.n / sizeof(struct stand_in); hops++) {
+        const struct stand_in *absence = stand_ins_find(s, next);
+        if (absence == NULL || absence->first_day > s->today) return next;
+        next = absence->deputy;
+    }
+    return account;
+}

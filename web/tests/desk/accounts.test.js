@@ -1,0 +1,114 @@
+// Under `people: named`, a newcomer is invited, approved and enrolled, and then stands in for a
+// colleague. The QR code is read from the screen, as a phone would read it.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { after, test } from 'node:test'
+import { bankCase } from '../cases.js'
+import {
+  BANK,
+  COURT,
+  FOLDER,
+  checkPage,
+  closeBrowser,
+  openBrowser,
+  openPage,
+  signIn,
+} from '../world.js'
+
+const { PASSWORD } = process.env
+const SECRETS = JSON.parse(process.env.SECRETS)
+const NEXT_STEP_S = 30
+const browser = await openBrowser()
+after(() => closeBrowser(browser))
+
+const output = (program, ...words) => execFileSync(program, words, { encoding: 'utf8' }).trim()
+const codeOf = (secret, ahead = 0) =>
+  output(
+    '/usr/bin/python3',
+    '-c',
+    `from support.named import totp; print(totp('${secret}', ${Date.now() / 1000 + ahead}))`,
+  )
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const openAccounts = async (site, name, secret) => {
+  const page = await openPage(browser, `${site}/accounts`)
+  await page.fill('input[name=code]', codeOf(secret))
+  await signIn(page, name, PASSWORD)
+  return page
+}
+const confirm = async (page, name, text) => {
+  await page.fill(`dialog[aria-label=操作确认] input[name=${name}]`, text)
+  await press(page, '确认')
+}
+
+test('a newcomer gets an account from two people and activates it', async () => {
+  const security = await openAccounts(BANK, 'sec', SECRETS.sec)
+  await press(security, '导入人员名单')
+  const buffer = Buffer.from('工号,姓名,角色,机构\n20671,林晓楠,经办,云汀分行\n')
+  await security.setInputFiles('input[type=file]', {
+    name: '名单.csv',
+    mimeType: 'text/csv',
+    buffer,
+  })
+  await press(security, '导入人员名单')
+  await confirm(security, 'reason', '新员工入职')
+  await confirm(security, 'code', codeOf(SECRETS.sec, NEXT_STEP_S))
+  await security.getByText('申请开立 1 人').waitFor()
+  await press(security, '申请开立账号')
+  await checkPage(security, 'accounts-invite')
+
+  const approver = await openAccounts(BANK, 'ops', SECRETS.ops)
+  await approver.getByText('新员工入职').waitFor()
+  await checkPage(approver, 'accounts')
+  await press(approver, '审批通过')
+  await press(approver, '审批通过')
+  await confirm(approver, 'code', codeOf(SECRETS.ops, NEXT_STEP_S))
+  const invitation = await approver.locator('.codes code').innerText()
+  await checkPage(approver, 'accounts-codes')
+
+  const newcomer = await openPage(browser, `${BANK}/me`)
+  await newcomer.getByRole('link', { name: '激活账号' }).click()
+  await newcomer.fill('input[name=user]', '20671')
+  await newcomer.fill('input[name=invitation]', invitation)
+  await press(newcomer, '下一步')
+  await newcomer.getByRole('img', { name: '二维码' }).screenshot({ path: `${FOLDER}/qr.png` })
+  const address = new URL(output('zbarimg', '--nodbus', '-q', '--raw', `${FOLDER}/qr.png`))
+  await checkPage(newcomer, 'accounts-enrol')
+  await newcomer.fill('input[name=new_password]', PASSWORD)
+  await newcomer.fill('input[name=repeated]', PASSWORD)
+  await newcomer.fill('input[name=code]', codeOf(address.searchParams.get('secret')))
+  await press(newcomer, '激活并登录')
+  await newcomer.getByText('登录名 20671').waitFor()
+})
+
+test('duties go to the deputy and come back', async () => {
+  const page = await openPage(browser, `${BANK}/me`)
+  const read = async (path) => (await page.request.get(`${BANK}/api/${path}`)).json()
+  const owners = async () => {
+    const { duties } = await read('today?duties=all')
+    return [...new Set(duties.map(({ owner }) => owner).filter(Boolean))]
+  }
+  await signIn(page, 'yu')
+  await press(page, '指定代办人')
+  bankCase('yu', 'draft', bankCase('yu', 'list').loans[0].contract_no)
+  assert.deepEqual(await owners(), ['于雅静'])
+  await page.getByLabel('结束日期').first().fill('2099-01-01')
+  await page.getByLabel('林晓楠（20671）').check()
+  assert.equal(await page.getByRole('radio').count(), 1, 'nobody with less access is offered')
+  await checkPage(page, 'me')
+  await press(page, '指定代办人')
+  await page.getByText('由林晓楠代办').waitFor()
+  assert.deepEqual(await owners(), ['林晓楠'])
+  await press(page, '取消代办')
+  await page.getByText('在岗').waitFor()
+  assert.deepEqual(await owners(), ['于雅静'])
+})
+
+test('the courts have the same pages', async () => {
+  const page = await openAccounts(COURT, 'sec', SECRETS.court)
+  await press(page, '登记培训')
+  await checkPage(page, 'accounts-court')
+  await page.getByRole('link', { name: '苏婉清' }).click()
+  await press(page, '全部退出')
+  await press(page, '全部退出')
+  await page.getByRole('heading', { name: '登录', exact: true }).waitFor()
+})
