@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""New code, checked by the usual tools: clang-format, clang-tidy, ruff, mypy, shellcheck, and the
-workspace web/ by its own scripts `lint` and `types`.
+"""New code, checked by the usual tools: clang-format, clang-tidy, ruff, mypy, shellcheck,
+Checkstyle, and the workspace web/ by its own scripts `lint` and `types`.
 
 `lint.py [ROOT [BUILD]]` passes on what the tools say. Status 1: a defect; 2: a tool is not to be
 had. Files from before this check stand in tools/lint-exempt.txt and are left alone.
@@ -18,7 +18,7 @@ from pathlib import Path
 
 from tidy import tracked
 
-SUFFIXES = (".c", ".h", ".py", ".sh")
+SUFFIXES = (".c", ".h", ".py", ".sh", ".java")
 EXEMPT = "tools/lint-exempt.txt"
 PYTHON_TOOLS = ["ruff==0.17.8", "mypy==2.5.0"]
 ANALYZER_STEPS = 25000  # in a function; with its default, 225,000, C takes four times as long
@@ -131,6 +131,10 @@ def check_shell(root: Path, files: list[Path]) -> bool:
     return not files or passes(root, [program("shellcheck"), "--format=gcc", *files])
 
 
+def check_java(root: Path, files: list[Path]) -> bool:
+    return not files or passes(root / "clients/java", [program("mvn"), "-B", "checkstyle:check"])
+
+
 def check_web(root: Path) -> bool:
     web = root / "web"
     if not (web / "package.json").exists():
@@ -160,6 +164,7 @@ def main() -> int:
                 check_c(root, build, [path for path in new if path.suffix in (".c", ".h")]),
                 check_python(root, build, [path for path in new if path.suffix == ".py"]),
                 check_shell(root, [path for path in new if path.suffix == ".sh"]),
+                check_java(root, [path for path in new if path.suffix == ".java"]),
                 not with_web or check_web(root)]
     except MissingToolError as missing:
         print(f"lint: {missing}", file=sys.stderr)

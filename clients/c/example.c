@@ -1,0 +1,118 @@
+/* Pushes a repayment, files a suit or verifies a callback. It ends at the first failure. */
+#include <err.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+
+#include "guzheng_client.h"
+
+static struct gzc_client *connect_to(const char *url)
+{
+    const char              *why;
+    const struct gzc_options options = {.base_url = url,
+                                        .key_file = getenv("SIGNING_KEY"),
+                                        .vkey = getenv("VKEY"),
+                                        .tls_cert = getenv("TLS_CERT"),
+                                        .tls_key = getenv("TLS_KEY"),
+                                        .tls_ca = getenv("TLS_CA"),
+                                        .retry_s = 60};
+    struct gzc_client       *c = gzc_open(&options, &why);
+    if (c == NULL) errx(1, "%s", why);
+    return c;
+}
+
+static const struct gzc_answer *require(const struct gzc_client *c, bool succeeded)
+{
+    const struct gzc_answer *a = gzc_last(c);
+    if (!succeeded) errx(1, "%ld %s: %s", a->status, a->code, a->body == NULL ? "" : a->body);
+    return a;
+}
+
+static json_t *read_json(const char *path)
+{
+    json_error_t error;
+    json_t      *value = json_load_file(path, 0, &error);
+    if (value == NULL) errx(1, "%s: %s", path, error.text);
+    return value;
+}
+
+static void *read_file(const char *path, size_t *size)
+{
+    struct stat about;
+    FILE       *file = fopen(path, "rbe");
+    if (file == NULL || fstat(fileno(file), &about) != 0) err(1, "%s", path);
+    *size = (size_t)about.st_size;
+    void *content = malloc(*size + 1);
+    if (content == NULL || fread(content, 1, *size, file) != *size) err(1, "%s", path);
+    (void)fclose(file);
+    return content;
+}
+
+static void push(const char *event_number)
+{
+    struct gzc_client *bank = connect_to(getenv("BANK_URL"));
+    json_t            *item = read_json("repayment.json");
+    json_object_set_new(item, "event_number", json_string(event_number));
+    const struct gzc_answer *a = require(bank, gzc_push(bank, item));
+    const char              *id = json_string_value(json_object_get(a->json, "id"));
+    puts(id);
+    a = require(bank, gzc_certificate(bank, id, "principal,occurred_at"));
+    FILE *out = fopen("repayment.gzcert", "wbe");
+    if (out == NULL || fwrite(a->body, 1, a->size, out) != a->size || fclose(out) != 0)
+        err(1, "repayment.gzcert");
+    json_decref(item);
+    gzc_close(bank);
+}
+
+static void file_suit(const char *reference)
+{
+    struct gzc_client *court = connect_to(getenv("COURT_URL"));
+    json_t            *suit = read_json("suit.json");
+    char               sm3[GZC_SM3_TEXT_SIZE];
+    size_t             size;
+    void              *complaint = read_file("complaint.pdf", &size);
+    require(court, gzc_upload(court, complaint, size, sm3));
+    json_object_set_new(suit, "reference", json_string(reference));
+    json_object_set_new(suit, "subject", json_pack("[s]", reference));
+    json_object_set_new(json_array_get(json_object_get(suit, "documents"), 0), "sm3",
+                        json_string(sm3));
+    const json_t *status = json_object_get(require(court, gzc_file(court, suit))->json, "status");
+    fputs(json_string_value(json_object_get(status, "receipt")), stdout);
+    free(complaint);
+    json_decref(suit);
+    gzc_close(court);
+}
+
+static const char *find_header(void *headers, const char *wanted)
+{
+    const char *name;
+    json_t     *value;
+    json_object_foreach(headers, name, value) {
+        if (strcasecmp(name, wanted) == 0) return json_string_value(value);
+    }
+    return NULL;
+}
+
+static void check_callback(void)
+{
+    const char               *code;
+    size_t                    size;
+    void                     *body = read_file("callback-body.json", &size);
+    json_t                   *headers = read_json("callback-headers.json");
+    const struct gzc_callback callback = {getenv("CALLBACK_URL"), find_header, headers, body, size};
+    if (!gzc_verify_callback(getenv("COURT_VKEY"), &callback, &code)) errx(1, "%s", code);
+    json_t *event = json_loadb(body, size, 0, NULL);
+    puts(json_string_value(json_object_get(event, "type")));
+    json_decref(event);
+    json_decref(headers);
+    free(body);
+}
+
+int main(int argc, char **argv)
+{
+    if (argc == 3 && strcmp(argv[1], "push") == 0) push(argv[2]);
+    else if (argc == 3 && strcmp(argv[1], "file") == 0) file_suit(argv[2]);
+    else if (argc == 2 && strcmp(argv[1], "callback") == 0) check_callback();
+    else errx(2, "push EVENT_NUMBER | file REFERENCE | callback");
+    return 0;
+}

@@ -1,0 +1,239 @@
+#!/usr/bin/python3
+"""Each client is installed in an empty folder and run by the commands of its README, against a bank
+and a court behind nginx with mutual TLS. Arguments select languages."""
+import base64
+import hashlib
+import http.client
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import threading
+import time
+from collections import defaultdict
+from contextlib import closing
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from support.bank_desk import typed
+from support.callers import PASSWORD, TEMPLATES, Gateway, SignedPort
+from support.consortium import ROOT, Checks, free_ports
+from support.court_client import Platform
+from support.waiting import is_listening, until
+
+CALLER = "core.bank"
+POLICY = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
+
+
+class Handler(BaseHTTPRequestHandler):
+    def log_message(self, *_):
+        pass
+
+    def serve(self):
+        body = self.rfile.read(int(self.headers.get("content-length", 0)))
+        if answer := self.server.answer(self, body):
+            status, headers, content = answer
+            self.send_response(status)
+            for name, value in {**headers, "Content-Length": len(content)}.items():
+                self.send_header(name, value)
+            self.end_headers()
+            self.wfile.write(content)
+
+    do_GET = do_POST = do_PUT = serve  # noqa: N815
+
+
+class Server(ThreadingHTTPServer):
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), Handler)
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+class BadLine(Server):
+    """Stands behind nginx. It answers the first attempt of each POST with 429, and loses the answer
+    to the first one that succeeds."""
+
+    def __init__(self, port):
+        super().__init__()
+        self.port, self.attempts = port, defaultdict(list)
+
+    def answer(self, request, body):
+        attempts = self.attempts[body] if request.command == "POST" else []
+        attempts.append(time.monotonic())
+        if request.command == "POST" and len(attempts) == 1:
+            return 429, {"Retry-After": "1"}, b""
+        headers = dict(request.headers) | {"Host": f"127.0.0.1:{self.port}"}
+        with closing(http.client.HTTPConnection("127.0.0.1", self.port)) as link:
+            link.request(request.command, request.path, body or None, headers)
+            answer = link.getresponse()
+            whole = answer.status, {"Content-Type": answer.getheader("Content-Type")}, answer.read()
+        return None if len(attempts) == 2 and answer.status < 300 else whole
+
+    def attempts_of(self, number):
+        (attempts,) = (times for body, times in self.attempts.items() if number.encode() in body)
+        return attempts
+
+
+class Receiver(Server):
+    def __init__(self):
+        super().__init__()
+        self.url, self.callbacks = f"http://127.0.0.1:{self.server_port}/calls", {}
+
+    def answer(self, request, body):
+        self.callbacks[json.loads(body)["data"]["reference"]] = dict(request.headers), body
+        return 200, {}, b""
+
+
+def court_gateway(folder, port, behind):
+    template = (TEMPLATES / "court-nginx.conf").read_text("utf-8")
+    text = "".join(re.findall(r"@if platform(?:_tls)?\n(.*?)@end", template, re.S))
+    text = re.sub(r"@use (\S+)", lambda m: (TEMPLATES / m[1]).read_text("utf-8"), text)
+    for old, new in {"@platform_port@": f"127.0.0.1:{port}", "@platform_host@": "localhost",
+                     "@platform_local@": behind, "/etc/guzheng/tls": folder,
+                     "/var/log/nginx": folder, "filers.crt": "callers.crt"}.items():
+        text = text.replace(old, str(new))
+    return text
+
+
+class World:
+    def __init__(self, chain):
+        self.chain, self.receiver, port = chain, Receiver(), free_ports(1)
+        calls = SignedPort(chain, behind_gateway=True)
+        chain.start_all()
+        caller = calls.admit(CALLER, "gm")
+        self.open_court(f"https://localhost:{port}", caller.vkey)
+        self.bank_line, self.court_line = BadLine(calls.port), BadLine(chain.court_port)
+        self.gateway = Gateway(chain.folder / "gateway")
+        self.gateway.certificate("localhost")
+        config = self.gateway.write_config(calls.port + 1, self.bank_line.server_port)
+        config.write_text(config.read_text("utf-8").removesuffix("}\n") + court_gateway(
+            self.gateway.folder, port, self.court_line.server_port) + "}\n", "utf-8")
+        chain.children["nginx"] = subprocess.Popen(
+            [shutil.which("nginx") or "/usr/sbin/nginx", "-e", config.with_suffix(".log"), "-c",
+             config])
+        until(lambda: is_listening(port) and is_listening(chain.court_port))
+        self.environment = os.environ | self.identity(CALLER, caller.key_file, caller.vkey) | {
+            "CLIENTS": ROOT / "clients", "TLS_CA": self.gateway.ca, "BANK_URL": calls.url,
+            "COURT_URL": f"https://localhost:{port}", "CALLBACK_URL": self.receiver.url,
+            "COURT_VKEY": (chain.place / "http.vkey").read_text("utf-8"),
+            "JAVA_TOOL_OPTIONS": os.environ.get("JAVA_TOOL_OPTIONS", "")
+            + " -XX:TieredStopAtLevel=1"}
+
+    def open_court(self, url, vkey):
+        config = self.chain.place / "platform.yaml"
+        config.write_text(config.read_text("utf-8").replace("https://court.example", url)
+                          + f"  - key: {vkey}\n    call_back: {self.receiver.url}\n"
+                          "gateway_header: X-Guzheng-Filer\n", "utf-8")
+        self.chain.start("court")
+        until(lambda: is_listening(self.chain.court_port))
+        typed(PASSWORD, "court", "account", "add", "--config", config, "--name", "clerk",
+              "--person", "clerk", "--branch", "鲁9902", "--role", "clerk", "--by", "test")
+
+    def identity(self, name, key_file, vkey):
+        certificate, key = self.gateway.certificate(name)
+        return {"SIGNING_KEY": key_file, "VKEY": vkey, "TLS_CERT": certificate, "TLS_KEY": key}
+
+
+class Readme:
+    def __init__(self, world, language):
+        text = (ROOT / "clients" / language / "README.md").read_text("utf-8")
+        self.install, calls, self.callback = re.findall(r"```sh\n(.*?)```", text, re.S)
+        self.push, self.file = calls.splitlines()
+        self.world, self.folder = world, world.chain.folder / language
+        self.event, self.reference = re.findall(r"[A-Z]+-[A-Z]+-0001", calls)
+        self.folder.mkdir()
+
+    def run(self, commands, **changes):
+        return subprocess.run(["bash", "-ec", commands], cwd=self.folder, capture_output=True,
+                              text=True, env=self.world.environment | changes, check=False)
+
+    def verify(self, headers, body, **changes):
+        (self.folder / "callback-headers.json").write_text(json.dumps(headers), "utf-8")
+        (self.folder / "callback-body.json").write_bytes(body)
+        return self.run(self.callback, **changes)
+
+
+def is_refused(done, word):
+    return done.returncode == 1 and word in done.stderr
+
+
+def check_push(check, world, readme):
+    done = readme.run(readme.push)
+    status, report = world.chain.verify(readme.folder / "repayment.gzcert")
+    check("the pushed record's certificate verifies", done.returncode == 0 and status == 0
+          and report["entry"]["id"] == done.stdout.strip()
+          and report["disclosed"]["principal"] == "1000.00", (done, report))
+    attempts = world.bank_line.attempts_of(readme.event)
+    check("it obeyed Retry-After, and resent the same bytes after a lost answer",
+          len(attempts) == 3 and attempts[1] - attempts[0] >= 1, attempts)
+    sample = readme.folder / "repayment.json"
+    sample.write_bytes(sample.read_bytes().replace(b'"10.00"', b'"17.53"'))
+    world.bank_line.attempts.clear()
+    done = readme.run(readme.push)
+    check("a conflict is reported and not retried", is_refused(done, "409 conflict")
+          and len(world.bank_line.attempts_of(readme.event)) == 2, done)
+
+
+def check_filing(check, world, readme):
+    complaint = readme.folder / "complaint.pdf"
+    two_chunks = readme.reference.encode().ljust(POLICY["limits"]["chunk_bytes"])
+    complaint.write_bytes(complaint.read_bytes().replace(b"placeholder", two_chunks))
+    done = readme.run(readme.file)
+    receipt = (readme.folder / "receipt.txt").read_text("utf-8")
+    check("the suit has its receipt after a lost answer", done.returncode == 0
+          and f"\n{CALLER}\n{readme.reference}\n" in receipt and "\n— court.sd " in receipt
+          and len(world.court_line.attempts_of(readme.reference)) >= 3, (done, receipt))
+    key, sample = world.chain.keys[1], readme.folder / "suit.json"
+    sample.write_bytes(sample.read_bytes().replace(b"530978.61", b"much"))
+    other = world.identity("other.sd", world.chain.folder / "other.sd.pem", key.vkey)
+    done = readme.run(readme.file, **other)
+    check("an Ed25519 key signs too, and a filing's defects are an error",
+          is_refused(done, "200 defects") and "/amount" in done.stderr, done)
+
+
+def sign_callback(key, url, body, created):
+    digest = base64.b64encode(hashlib.sha256(body).digest()).decode()
+    headers = {"webhook-id": "X:1", "webhook-timestamp": str(created),
+               "content-type": "application/json", "content-digest": f"sha-256=:{digest}:"}
+    covered = headers | {"@method": "POST", "@target-uri": url}
+    names = " ".join(f'"{name}"' for name in covered)
+    parameters = f'({names});keyid="{key.keyid}";nonce="{"n" * 16}";created={created}'
+    covered["@signature-params"] = parameters
+    base = "\n".join(f'"{name}": {value}' for name, value in covered.items())
+    signature = base64.b64encode(key.sign(base.encode())).decode()
+    return headers | {"signature-input": f"x={parameters}", "signature": f"x=:{signature}:"}
+
+
+def check_callbacks(check, world, readme):
+    done = typed(PASSWORD, "court", "supplement", readme.reference, "--reason", "identity_unclear",
+                 "--user", "clerk", "--socket", world.chain.place / "court.sock")
+    assert done.returncode == 0, done
+    headers, body = until(lambda: world.receiver.callbacks.get(readme.reference))
+    done = readme.verify(headers, body)
+    check("the court's callback verifies", done.stdout == "filing.changed\n", done)
+    key, url, now = world.chain.keys[1], world.receiver.url, int(time.time())
+    done = readme.verify(sign_callback(key, url, body, now), body, COURT_VKEY=key.vkey)
+    check("so does one with Ed25519 in another order", done.stdout == "filing.changed\n", done)
+    for code, done in {
+            "content_digest": readme.verify(headers, body + b" "),
+            "signature_wrong": readme.verify(headers, body, CALLBACK_URL=url + "/other"),
+            "signature_time": readme.verify(sign_callback(key, url, body, now - 400), body,
+                                            COURT_VKEY=key.vkey)}.items():
+        check(f"a false callback is refused as {code}", is_refused(done, code), done)
+
+
+def main():
+    check = Checks()
+    with Platform() as chain:
+        world = World(chain)
+        for language in sys.argv[1:] or ["c", "python", "java"]:
+            readme = Readme(world, language)
+            done = readme.run(readme.install)
+            if check(f"{language}: the client installs", done.returncode == 0, done):
+                for step in (check_push, check_filing, check_callbacks):
+                    step(check, world, readme)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
