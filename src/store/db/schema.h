@@ -30,6 +30,7 @@ extern const char schema_parties[];
 extern const char schema_one_loan[];
 extern const char schema_strays[], schema_former_suits[]; /* of a bank, likewise */
 extern const char schema_former_approvals[];
+extern const char schema_loan_branches[], schema_loan_changes[], schema_loan_looks[];
 extern const char schema_mendings[], schema_look_order[];
 extern const char schema_seals[]; /* of a bank, in schema_seal.c */
 extern const char schema_reminders[];

@@ -1,0 +1,68 @@
+/* The bank's tables that background jobs derive from a loan's records. */
+#include "store/db/schema.h"
+
+/* Whose loan it is within the bank (loan_branch.h). record_id: the newest record that it has taken
+ * into account. The job that fills it begins with the oldest. */
+const char schema_loan_branches[] = "CREATE TABLE loan_branch ("
+                                    " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+                                    " record_id INTEGER NOT NULL CHECK (record_id > 0),"
+                                    " lender TEXT NOT NULL,"
+                                    " sub_branch TEXT NOT NULL,"
+                                    " row_sum BLOB NOT NULL CHECK (length(row_sum) = 32)"
+                                    ") STRICT;"
+                                    "CREATE TABLE branch_feed ("
+                                    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+                                    " after_record INTEGER NOT NULL CHECK (after_record >= 0)"
+                                    ") STRICT;"
+                                    "INSERT INTO branch_feed VALUES (1, 0);"
+                                    "CREATE INDEX record_branch ON record (id, matter_id)"
+                                    " WHERE kind IN ('loan.contract', 'evidence.correction');"
+                                    "CREATE INDEX record_branch_matter ON record (matter_id, id)"
+                                    " WHERE kind IN ('loan.contract', 'evidence.correction');";
+
+/* Loans at which something has changed that lists show (loan_change.h). Triggers note it, so that
+ * nobody who writes can forget to. State 5: a first draft is under way. An overview of the basis 0
+ * was forgotten; a wrapped key of one byte is that of a loan that was destroyed. */
+#define NOTE_CHANGE(name, event, loan)                                                             \
+    "CREATE TRIGGER " name " AFTER " event " BEGIN INSERT INTO loan_change (place, matter_id)"     \
+    " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), " loan                         \
+    " ON CONFLICT (matter_id) DO UPDATE SET place = excluded.place; END;"
+#define OF_ROW          "NEW.matter_id WHERE true"
+#define OF_TASK(of_row) "matter_id FROM filing WHERE id = " of_row ".filing_id"
+// clang-format off
+const char schema_loan_changes[] =
+    "CREATE TABLE loan_change ("
+    " place INTEGER PRIMARY KEY,"
+    " matter_id INTEGER NOT NULL UNIQUE REFERENCES matter (id)"
+    ") STRICT;"
+    NOTE_CHANGE("suit_added", "INSERT ON suit WHEN NEW.state <> 5", OF_ROW)
+    NOTE_CHANGE("suit_set", "UPDATE ON suit", OF_ROW)
+    NOTE_CHANGE("filing_added", "INSERT ON filing", OF_ROW)
+    NOTE_CHANGE("filing_set", "UPDATE ON filing", OF_ROW)
+    NOTE_CHANGE("task_added", "INSERT ON filing_task", OF_TASK("NEW"))
+    NOTE_CHANGE("task_set", "UPDATE ON filing_task", OF_TASK("NEW"))
+    NOTE_CHANGE("task_done", "DELETE ON filing_task", OF_TASK("OLD"))
+    NOTE_CHANGE("overview_forgotten", "INSERT ON overview WHEN NEW.basis = 0", OF_ROW)
+    NOTE_CHANGE("matter_destroyed", "UPDATE OF wrapped_key ON matter"
+                " WHEN length(NEW.wrapped_key) = 1", "NEW.id WHERE true");
+// clang-format on
+
+/* When each loan is looked at next (loan_look.h). All matters are due once; the first look tells
+ * which of them are loans. */
+const char schema_loan_looks[] =
+    "CREATE TABLE loan_look ("
+    " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+    " due_ms INTEGER NOT NULL,"
+    " turn INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO loan_look SELECT id, 1, 1 FROM matter;"
+    "CREATE INDEX loan_look_due ON loan_look (due_ms);"
+    "CREATE TABLE look_feed ("
+    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " after_record INTEGER NOT NULL,"
+    " after_change INTEGER NOT NULL,"
+    " terms INTEGER NOT NULL,"
+    " settings INTEGER NOT NULL,"
+    " day INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO look_feed SELECT 1, coalesce(max(id), 0), 0, 0, 0, 0 FROM record;";
