@@ -10,6 +10,8 @@
 #include "api/safeguard_gate.h"
 #include "app/audit_note.h"
 #include "app/outage.h"
+#include "app/people/export_approval.h"
+#include "app/people/reveal_limit.h"
 #include "app/people/staff_notices.h"
 #include "base/beijing.h"
 #include "base/date.h"
@@ -125,6 +127,15 @@ static bool is_staff_site(const struct page_site *s)
     return s->door == AT_BANK_PAGES || s->door == AT_COURT_PAGES;
 }
 
+static enum gz_err add_bank_notices(const struct page_site *s, struct db *db,
+                                    const struct account *who, struct time now, json_t *list)
+{
+    struct permit decider = account_permit(who, ACT_EXPORT_ALLOW);
+    decider.house = s->house.name(s->house.ctx, permit_unit(&decider));
+    if (account_may(who, ACT_ACCOUNT_ASK)) TRY(reveal_notices_add(db, now, list));
+    return account_may(who, ACT_EXPORT_ALLOW) ? export_notice_add(db, &decider, now, list) : GZ_OK;
+}
+
 static enum gz_err write_session(const struct page_site *s, const struct account *who,
                                  const struct page_session *session, struct time now,
                                  struct http_reply *reply)
@@ -133,6 +144,7 @@ static enum gz_err write_session(const struct page_site *s, const struct account
     DB_SESSION(db, s->pool);
     if (answer == NULL) return GZ_MEMORY;
     if (is_staff_site(s)) TRY(staff_notices_add(db, who, now, notices));
+    if (s->door == AT_BANK_PAGES) TRY(add_bank_notices(s, db, who, now, notices));
     if (json_array_size(notices) > 0) json_object_set(answer, "notices", notices);
     return page_write_json(reply, 200, answer);
 }

@@ -5,6 +5,7 @@
 #include "app/evidence/destroy_order.h"
 #include "app/litigation/board/send_reminders.h"
 #include "app/litigation/filing/court_client.h"
+#include "compliance/closed_units.h"
 #include "consortium/outside_witnesses.h"
 #include "core/submission.h"
 #include "process/alarm_watch.h"
@@ -73,6 +74,11 @@ enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
         .name = row, .type = CONFIG_STRING, .min = 5, .max = 5, .preset = default_time,            \
         .sentence = says                                                                           \
     }
+
+static const struct config_row closed_branch_fields[] = {
+    {.name = "name", .type = CONFIG_STRING, .min = 1, .max = 96, .sentence = "已撤并支行的名称"},
+    {.name = "successor", .type = CONFIG_STRING, .min = 1, .max = 96, .sentence = "承接支行的名称"},
+};
 
 static const struct config_row mailbox_fields[] = {
     {.name = "account", .type = CONFIG_STRING, .min = 1, .max = 32, .sentence = "行员的登录名"},
@@ -187,6 +193,13 @@ const struct config_row bank_config[] = {
      .max = PROCESS_PATH_MAX,
      .preset = "",
      .sentence = "所信任的电子签名根证书目录（*.pem, *.crt, *.cer）；留空则均不信任"},
+    {.name = "closed_branches",
+     .type = CONFIG_MAPS,
+     .max = CLOSED_UNITS_MAX,
+     .preset = "",
+     .sentence = "已撤并的支行，每个一项；其贷款改由承接支行办理",
+     .fields = closed_branch_fields,
+     .fields_n = COUNT_OF(closed_branch_fields)},
     {.name = "suits",
      .type = CONFIG_PATH,
      .max = PROCESS_PATH_MAX,

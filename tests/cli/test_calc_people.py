@@ -70,6 +70,14 @@ class People(unittest.TestCase):
         for line, got, refusal in zip(lines, ask(HEADING, *lines)[1], wanted, strict=True):
             self.assertEqual(got["steps"][-1], refusal, line["events"][-1])
 
+    def test_the_vectors_of_permissions_and_groups(self):
+        lines = (Path(sys.argv[2]) / "permissions.jsonl").read_bytes().splitlines()
+        vectors = [json.loads(line) for line in lines]
+        status, answers = ask(HEADING, *vectors)
+        self.assertEqual((status, len(answers)), (0, 104))
+        for vector, got in zip(vectors, answers, strict=True):
+            self.assertEqual(got, {"answer": vector["answer"]}, vector["about"])
+
     def test_a_defendant_has_at_most_500_papers(self):
         events = [party_event("serve", "timer", on="2026-03-05")]
         events += [party_event("hand_in", "party", sm3=f"{i:064x}") for i in range(501)]

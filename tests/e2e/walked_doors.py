@@ -28,6 +28,7 @@ NEVER = 999999  # a version that nobody has seen, so that no act is carried out
 # The thing that a name in a template stands for, by the segment before it.
 NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit", "papers": "suit",
          "recognitions": "scan", "tasks": "stopped", "pictures": "picture", "questions": "question",
+         "exports": "flow",  # names none; web/test_permissions.py checks who reaches an export
          "records": "record", "notices": "letter", "motions": "motion", "settlements": "loan",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
@@ -36,6 +37,8 @@ PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page
 SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},
     "POST /api/reviews": {"suits": [{"reference": "$suit", "version": NEVER}]},
+    "POST /api/reveal": {"loan": "$loan", "field": "borrower.name", "reason": "核对身份"},
+    "POST /api/exports": {"contracts": "$contract", "kind": "存证证书", "reason": "监管检查"},
     "POST /api/loans/find": {"text": "$contract"},
     "POST /api/notices/write": {"loans": ["$loan"], "kind": "demand"},
     "POST /api/notices/print": {"numbers": ["$letter"]},
@@ -72,6 +75,7 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
 WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  *(route.name for route in ROUTES if route.path.startswith("/api/accounts")),
                  "GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
+                 "GET /api/exports", "POST /api/exports/{id}/events", "POST /api/exports/{id}/file",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",

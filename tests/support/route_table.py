@@ -9,7 +9,7 @@ from pathlib import Path
 
 PRINTER = os.environ.get("PRINT_OPERATIONS") or Path(
     os.environ["GUZHENG"]).parent / "tests/print_operations"
-NAME = re.compile(r"(\w+) ([^:(]+)(?::([\w-]+))?(?:\((\w+)\))?")
+NAME = re.compile(r"(\w+) ([^:(]+)(?::([\w.-]+))?(?:\((\w+)\))?")
 
 
 @dataclass

@@ -120,6 +120,13 @@ const takeLoans = async (loan) => {
   await take('loan', officer, [loan.borrower, officer.locator('main tbody tr')])
   await officer.goto(`/notices?loans=${loan.id}&kind=demand`)
   await take('notices', officer, [loan.borrower, officer.locator('main .acts button')])
+  await call(officer, 'exports', {
+    contracts: loan.contract_no,
+    kind: '存证证书',
+    reason: '监管检查',
+  })
+  await reviewer.goto('/exports')
+  await take('exports', reviewer, ['所含信息'])
   await reviewer.goto('/settings')
   await take('settings', reviewer, [reviewer.locator('main .pairs')])
 }

@@ -13,6 +13,7 @@
 #include "api/evidence/reconcile_route.h"
 #include "api/evidence/voucher_route.h"
 #include "api/route.h"
+#include "api/permit_route.h"
 #include "app/outage.h"
 #include "app/people/assurance.h"
 #include "app/verify/policy_history.h"
@@ -613,6 +614,13 @@ static enum gz_err get_policy(struct control_site *s, const struct control_call 
     return GZ_OK;
 }
 
+static enum gz_err post_permit(struct control_site *s, const struct control_call *call,
+                               struct http_reply *reply)
+{
+    DB_SESSION(db, s->o.bank->pool);
+    return permit_route_answer(db, call->r, reply);
+}
+
 static enum gz_err post_import(struct control_site *s, const struct control_call *call,
                                struct http_reply *reply)
 {
@@ -634,6 +642,7 @@ static const struct {
     {"POST /control/import", post_import},
     {"POST /control/reconcile", compare},
     {"POST /control/vouchers", post_vouchers},
+    {"POST /control/permit", post_permit},
     {"POST /control/destroy", destroy},
     {"POST /control/find", find},
     {"POST /control/certificates", post_certificates},

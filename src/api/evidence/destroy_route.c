@@ -1,5 +1,6 @@
 #include "api/evidence/destroy_route.h"
 
+#include "api/permit_route.h"
 #include "app/evidence/destroy_matter.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -18,6 +19,7 @@ enum gz_err destroy_route(const struct destroy_site *s, struct bytes body, struc
     TRY(destroy_choose_keepers(bank.keepers, keys_to == NULL ? "" : keys_to, &keepers, why));
     bank.keepers = &keepers;
     DB_SESSION(db, bank.pool);
+    TRY(permit_check_order(db, text, why));
     TRY(destroy_matter(&bank, db, s->operators, s->operators_n, text, clock_now(), why));
     reply->status = 200;
     reply->content_type = "application/json";

@@ -86,6 +86,14 @@ static enum gz_err prove_record(const struct record_printing *p, struct bytes id
     return refuse_print(why, e, "有记录或其原件与存证时不一致，无法出具：请通知运维人员核查");
 }
 
+enum gz_err record_certificate_print(const struct record_printing *p, struct bytes id,
+                                     struct buf *out, struct buf *why)
+{
+    DEFER(proved_record_free) struct proved_record *r = NULL;
+    TRY(prove_record(p, id, &r, why));
+    return buf_add(out, buf_bytes(&r->pdf));
+}
+
 /* --- what is chosen --------------------------------------------------------------------------- */
 
 /* The PDFs of a print, or the packages of a ZIP. */

@@ -23,5 +23,8 @@ struct record_printing {
  * One PDF: of each record its originals and its certificate. Drawdowns that have no original get
  * the voucher 借据, and PRINT_REPAYMENTS is the voucher 还款明细. */
 enum gz_err records_print(const struct record_printing *p, struct buf *out, struct buf *why);
+/* The certificate of one record, without its originals. */
+enum gz_err record_certificate_print(const struct record_printing *p, struct bytes id,
+                                     struct buf *out, struct buf *why);
 /* The evidence package of one record; of several a ZIP of their packages. */
 enum gz_err records_pack(const struct record_printing *p, struct buf *out, struct buf *why);

@@ -237,7 +237,8 @@ static enum gz_err say_found(const struct loan_facts *f, const struct voucher_re
 }
 
 /* Nothing is appended where the loan does not have it. */
-static enum gz_err find_in_loan(const struct loan_facts *f, struct bytes sought, struct buf *in)
+static enum gz_err find_in_loan(const struct loan_facts *f, struct bytes sought, struct buf *in,
+                                struct loan_match *match)
 {
     for (const struct sought_field *s = sought_fields; s < sought_fields + COUNT_OF(sought_fields);
          s++)
@@ -246,7 +247,11 @@ static enum gz_err find_in_loan(const struct loan_facts *f, struct bytes sought,
             bool                         has = false;
             if (record_holds(f, r, s->kind))
                 TRY(value_has(s, loan_fact(f, r, s->field), sought, &has));
-            if (has) return say_found(f, r, s, in);
+            if (!has) continue;
+            TRY(say_found(f, r, s, in));
+            *match =
+                (struct loan_match){buf_bytes(in), r->id, s->mask == MASK_NONE ? NULL : s->field};
+            return GZ_OK;
         }
     return GZ_OK;
 }
@@ -311,9 +316,10 @@ enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has
         if (c.opened_n == OPENED_MAX) return GZ_OK;
         const enum gz_err e = open_candidate(s, c.ids[i], &c, &f);
         if (e != GZ_OK && e != GZ_MISSING) return e;
-        TRY(find_in_loan(&f, sought, &in));
+        struct loan_match match = {0};
+        TRY(find_in_loan(&f, sought, &in, &match));
         if (in.n > 0 && c.found_n++ == FIND_LOANS_MAX) return GZ_OK;
-        if (in.n > 0) TRY(s->found(s->ctx, &f, buf_bytes(&in)));
+        if (in.n > 0) TRY(s->found(s->ctx, &f, &match));
     }
     *has_more = c.n == CANDIDATES_MAX;
     return GZ_OK;

@@ -17,13 +17,19 @@ enum {
 /* Appends the text as it is compared. */
 enum gz_err loan_search_fold(struct bytes text, struct buf *out);
 
+/* Where a loan has what was sought. */
+struct loan_match {
+    struct bytes says;         /* "保证人罗春燕，电话 154****0418" */
+    struct bytes record;       /* its evidence number */
+    const char  *masked_field; /* NULL if says has the whole value */
+};
 struct loan_search {
     const struct bank   *bank;
     struct db           *db;
     const struct permit *permit; /* he finds what he reaches */
     void                *ctx;
-    /* f: its contracts, parties and drawdowns. in: in what, "保证人罗春燕，电话 154****0418". */
-    enum gz_err (*found)(void *ctx, const struct loan_facts *f, struct bytes in);
+    /* f: its contracts, parties and drawdowns. */
+    enum gz_err (*found)(void *ctx, const struct loan_facts *f, const struct loan_match *match);
 };
 /* At most FIND_LOANS_MAX, the newest first, those with the whole text before others. *has_more:
  * there may be further ones. GZ_MALFORMED, with *why: the text is too short to tell anything. */

@@ -5,6 +5,7 @@
 #include "app/loan/loan_stranger.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
+#include "store/people/account_units.h"
 
 /* Of a longer name the end is kept, which is what names the branch. */
 static void keep_name(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
@@ -42,7 +43,8 @@ bool loan_is_reached(const struct permit *p, const struct loan_branch *b)
 {
     const struct thing loan = {.house = bytes_str(b->lender),
                                .unit = bytes_str(b->sub_branch),
-                               .is_of_all_units = b->sub_branch[0] == 0};
+                               .is_of_all_units = b->sub_branch[0] == 0 &&
+                                                  !account_units()->hides_unassigned_loans};
     return permit_reaches(p, &loan);
 }
 

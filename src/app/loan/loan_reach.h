@@ -9,7 +9,7 @@
  * was destroyed by order, or its contract cannot be read. */
 enum gz_err loan_branch_of(const struct bank *bank, struct db *db, int64_t matter_id,
                            struct loan_branch *out);
-/* A loan that names no sub-branch is that of all. */
+/* A loan that names no sub-branch is that of all, and under `people: named` the house's. */
 bool        loan_is_reached(const struct permit *p, const struct loan_branch *b);
 /* GZ_MISSING, as above, and where he does not reach it. */
 enum gz_err loan_check_reach(const struct bank *bank, struct db *db, const struct permit *p,

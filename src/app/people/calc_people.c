@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/people/audit_vector.h"
+#include "app/people/permission_line.h"
 #include "app/people/sealed_file.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -99,16 +100,22 @@ enum gz_err people_line_answer(struct bytes text, struct buf *out)
         return json_object_update(heading, line) == 0 ? GZ_OK : GZ_MEMORY;
     if (json_object_update_missing(line, heading) != 0) return GZ_MEMORY;
     enum gz_err e = GZ_MISSING;
+    if (name != NULL && strcmp(name, "allow") == 0) e = allow_line_answer(line, &answer);
+    if (name != NULL && strcmp(name, "groups") == 0) e = groups_line_answer(line, &answer);
     if (name != NULL && strcmp(name, "totp") == 0) e = totp_line_answer(line, &answer);
     if (name != NULL && strcmp(name, "sealed") == 0) e = answer_sealed(line, &answer);
     if (name != NULL && strcmp(name, "log") == 0) e = audit_vector_answer(line, &answer);
     for (size_t i = 0; name != NULL && i < COUNT_OF(machines); i++)
         if (strcmp(name, machines[i].name) == 0) e = answer_events(&machines[i], line, &answer);
     if (e == GZ_MISSING)
-        return refuse_line("enum", "machine 须为 entry、log、party、settlement 或 sealed。", out);
+        return refuse_line("enum",
+                           "machine 须为 account、allow、entry、groups、log、"
+                           "party、sealed、settlement 或 totp。",
+                           out);
     if (e == GZ_MALFORMED)
         return refuse_line("type",
-                           "请核对成员：sealed 须有 key、id 和 file；其余须有 events，"
+                           "请核对成员：allow 须有 at 和 who；groups 须有 groups；"
+                           "sealed 须有 key、id 和 file；其余须有 events，"
                            "entry 还须有 parties。",
                            out);
     TRY(e);

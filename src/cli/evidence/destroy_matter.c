@@ -1,6 +1,7 @@
 /* guzheng destroy-matter: carries out an order that two operators have signed. */
 #include <getopt.h>
 #include <stdio.h>
+#include <string.h>
 #include <stdlib.h>
 
 #include "app/evidence/destroy_matter.h"
@@ -110,7 +111,9 @@ static int run(const char *config, const char *order_path, const char *keys_to)
     if (say(config_read(config, bank_config, bank_config_n, &o.config, &why), &why) != GZ_OK)
         return STATUS_REFUSED;
     const char *socket = config_text(o.config, "socket");
-    if (bank_client_is_answered(socket)) return ask_bank(socket, buf_bytes(&order), keys_to);
+    /* Only the running bank knows who is signed in. */
+    if (strcmp(config_text(o.config, "people"), "named") == 0 || bank_client_is_answered(socket))
+        return ask_bank(socket, buf_bytes(&order), keys_to);
     if (open_all(&o, keys_to) != GZ_OK) return STATUS_REFUSED;
     const struct bank bank = {.organisation = bytes_str(config_text(o.config, "organisation")),
                               .catalog = o.catalog,

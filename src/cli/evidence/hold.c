@@ -7,6 +7,7 @@
 #include "app/audit_entry.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "cli/command_permit.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
 #include "host/host.h"
@@ -37,6 +38,7 @@ struct options {
     const char *verb, *config, *matter, *record, *reason, *by, *key;
     uint64_t    hold;
     bool        help;
+    char        user[ACCOUNT_NAME_MAX + 1]; /* who is signed in; empty under `people: open` */
 };
 
 static bool take(struct options *o, int c)
@@ -200,6 +202,7 @@ static enum gz_err lift(struct db *db, const struct options *o, struct buf *why)
     const int64_t                 at_ms = now_ms();
     struct hold                   h;
     TRY(say_missing(hold_get(db, (int64_t)o->hold, &h), "该编号的留存要求不存在", why));
+    if (strcmp(h.by, o->user) == 0) return refuse_who("本人登记的留存要求须由他人解除", why);
     TRY(db_begin(db));
     open = db;
     TRY(hold_remove(db, h.id, at_ms));
@@ -292,13 +295,22 @@ static enum gz_err show_log(struct db *db, int64_t matter_id)
     return audit_list_matter(db, bytes_str(m.handle), show_audit, NULL);
 }
 
-static enum gz_err run(const struct options *o, struct buf *why)
+static enum act act_of_verb(const char *verb)
+{
+    if (strcmp(verb, "add") == 0) return ACT_HOLD_ADD;
+    if (strcmp(verb, "remove") == 0) return ACT_HOLD_END;
+    return strcmp(verb, "log") == 0 ? ACT_LOG_READ : ACT_HOLD_READ;
+}
+
+static enum gz_err run(struct options *o, struct buf *why)
 {
     DEFER(config_free) struct config *config = NULL;
     DEFER(db_close) struct db        *db = NULL;
     int64_t                           matter_id = 0;
     TRY(config_read(o->config, bank_config, bank_config_n, &config, why));
     if (strcmp(o->verb, "remove") == 0) TRY(check_lifter(config, o, why));
+    TRY(command_permit(config, act_of_verb(o->verb), o->reason, o->user));
+    if (o->user[0] != 0) o->by = o->user;
     TRY(process_open_database(config, &db, why));
     if (strcmp(o->verb, "add") == 0) return add(db, o, why);
     if (strcmp(o->verb, "remove") == 0) return lift(db, o, why);

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "app/evidence/destroy_order.h"
+#include "cli/command_permit.h"
 #include "cli/commands.h"
 #include "cli/evidence/order_words.h"
 #include "host/error_text.h"
@@ -122,6 +123,7 @@ static enum gz_err run(const struct options *o)
     TRY(add_signature(s, &note, &out));
     if (note_decode(buf_bytes(&out), &made) != GZ_OK)
         return refuse(o, GZ_MALFORMED, "内容含有换行以外的控制字符，不能签名");
+    TRY(command_permit_order(o->socket, buf_bytes(&out), order.reason));
     const enum gz_err e = file_replace(o->file, buf_bytes(&out), ORDER_MODE);
     if (e != GZ_OK) return refuse(o, e, error_text(e));
     printf("已签名：%s\n", o->name);

@@ -720,6 +720,7 @@ static const char *const bank_steps[] = {
     schema_procedures,
     schema_audit_lines,
     schema_callers,
+    schema_exports,
 };
 
 /* The courts' platform has records as a bank does, and filings beside them. */

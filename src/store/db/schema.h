@@ -39,6 +39,7 @@ extern const char schema_hearing_goers[];
 extern const char schema_callers[];
 extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[];
+extern const char schema_exports[];
 extern const char schema_waivers[];
 extern const char schema_customer_phone[], schema_kept_files[];
 extern const char schema_notice_letters[]; /* of a bank, in schema_notice.c */

@@ -2,13 +2,21 @@
 
 #include "host/alarm.h"
 #include "store/db/row_sum.h"
+#include "store/people/account_units.h"
 
 #define COLUMNS "id, name, person, branch, role, password, disabled, failures, failed_ms, row_sum"
+
+struct account_units *account_units(void)
+{
+    static struct account_units units;
+    return &units;
+}
 
 struct permit account_permit(const struct account *a, enum act act)
 {
     struct permit p = {.act = act, .role = a->role, .account = a->id};
     p.is_of_house = role_needs_house(a->role);
+    p.closed = &account_units()->closed;
     memcpy(p.unit, a->branch, sizeof p.unit);
     return p;
 }

@@ -5,8 +5,10 @@
 
 #define OF(number, event) ((struct sent){"core", event, number})
 
-static enum gz_err note_found(void *text, const struct loan_facts *f, struct bytes in)
+static enum gz_err note_found(void *text, const struct loan_facts *f,
+                              const struct loan_match *match)
 {
+    const struct bytes in = match->says;
     const struct bytes number = loan_fact(f, loan_first_contract(f), "contract_no");
     return buf_addf(text, "%.*s:%.*s;", (int)number.n, (const char *)number.p, (int)in.n,
                     (const char *)in.p);

@@ -9,6 +9,7 @@ import { useLoad } from '../common/load'
 import { bank } from './client'
 import { loanState, owedCell, principalOf } from './loan/owed'
 import Head from './parts/Head.vue'
+import Reveal from './parts/Reveal.vue'
 
 /** Any loan, healthy or not, by whatever the customer at the counter can say. What he says stands in
  * the history's state and in no address: addresses are logged. */
@@ -60,7 +61,10 @@ useKeys({
 <template>
   <Head :title="title">
     可查询本机构权限范围内的全部贷款，含已结清贷款。
-    <template #do><RouterLink to="/notices">查看已起草的通知</RouterLink></template>
+    <template #do>
+      <RouterLink to="/exports">批量导出</RouterLink>
+      <RouterLink to="/notices">查看已起草的通知</RouterLink>
+    </template>
   </Head>
   <form class="panel find no-print" role="search" aria-label="查询贷款" @submit.prevent="find">
     <el-input
@@ -104,6 +108,7 @@ useKeys({
                 ><b v-if="k">{{ found.asked }}</b
                 >{{ part }}</template
               >
+              <Reveal v-if="loan.reveal" :key="found.asked" :field="loan.reveal" />
             </td>
             <td class="num soft">{{ loan.contract_no }}</td>
             <td class="right num">{{ principalOf(loan) }}</td>

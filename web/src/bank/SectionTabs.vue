@@ -17,7 +17,7 @@ const tabs = computed(() => tabsAt(route.path))
 .section-tabs {
   display: flex;
   flex-wrap: wrap;
-  margin: -8px 0 var(--s4);
+  margin-bottom: var(--s4);
   border-bottom: 1px solid var(--line);
 }
 a {

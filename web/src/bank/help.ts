@@ -12,6 +12,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/suits/, 'officer.html#起诉逾期贷款'],
   [/^\/filings/, 'officer.html#跟踪立案和缴费'],
   [/^\/seals/, 'officer.html#盖章'],
+  [/^\/exports/, 'personal-data.html#批量导出'],
   [/^\/loans/, 'officer.html#查询贷款和证据'],
   [/^\/log/, 'auditor.html#查询操作日志'],
   [/^\/notices/, 'officer.html#发送通知'],

@@ -8,6 +8,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/suits', component: () => import('./Suits.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },
   { path: '/loans', component: () => import('./Loans.vue') },
+  { path: '/exports', component: () => import('./Exports.vue') },
   { path: '/loans/:id', component: () => import('./Loan.vue') },
   { path: '/notices', component: () => import('./Notices.vue') },
   {

@@ -36,7 +36,7 @@ const submit = () => {
             required
             autofocus
         /></label>
-        <p class="note">请输入手机上的 6 位数字。每个口令只能使用一次。</p>
+        <p class="note">请输入手机上的 6 位数字，每个口令限用一次。</p>
       </template>
       <template v-else>
         <label

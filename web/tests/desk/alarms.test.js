@@ -24,7 +24,14 @@ test('the operator has alarms and indicators, and no way to a loan', async () =>
   const headers = { 'Content-Type': 'application/json' }
   const body = JSON.stringify(item)
   await fetch(`${process.env.PUSH}/v1/evidence`, { method: 'POST', headers, body })
-  assert.deepEqual(await entries(page), ['告警', '数据接入', 'RPA 机器人'])
+  assert.deepEqual(await entries(page), [
+    '告警',
+    '数据接入',
+    'RPA 机器人',
+    '工单',
+    '人员与权限',
+    '合规对照',
+  ])
   assert.equal(await page.getByRole('search').count(), 0)
   await page.getByRole('region', { name: '运行指标' }).getByText('用户数').waitFor()
   await checkPage(page, 'alarms')
@@ -38,7 +45,15 @@ test('a link leads the chief to its alarm, which his note ends', async () => {
   await signIn(chief, 'lu')
   const one = chief.getByRole('article')
   await one.getByRole('heading', { name: REFUSED }).waitFor()
-  assert.deepEqual(await entries(chief), ['待办事项', '贷款与证据', '诉讼案件', '告警', '设置'])
+  assert.deepEqual(await entries(chief), [
+    '待办事项',
+    '贷款与证据',
+    '诉讼案件',
+    '工单',
+    '告警',
+    '人员与权限',
+    '设置',
+  ])
   await press(one, '登记处理情况')
   await one.getByLabel('处理情况', { exact: true }).fill('已请核心系统去掉这一列')
   await press(one, '登记处理情况')

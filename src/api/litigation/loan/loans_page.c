@@ -34,7 +34,8 @@ static void finding_loans_fini(struct finding_loans *x)
 }
 
 /* One that cannot be read whole is listed all the same. */
-static enum gz_err add_found_loan(void *ctx, const struct loan_facts *named, struct bytes in)
+static enum gz_err add_found_loan(void *ctx, const struct loan_facts *named,
+                                  const struct loan_match *match)
 {
     const struct finding_loans              *x = ctx;
     DEFER(loan_facts_fini) struct loan_facts all = {0};
@@ -42,7 +43,12 @@ static enum gz_err add_found_loan(void *ctx, const struct loan_facts *named, str
     const bool is_whole = loan_facts_read_all(x->l->bank, x->l->db, false, bytes_str(named->matter),
                                               &all, &why) == GZ_OK;
     json_t    *row = loan_row_json(x->l, is_whole ? &all : named, is_whole, x->today);
-    json_object_set_new(row, "found_in", json_stringn((const char *)in.p, in.n));
+    json_member_set(row, "found_in", match->says);
+    if (match->masked_field != NULL)
+        json_object_set_new(row, "reveal",
+                            json_pack("{ss ss% ss}", "loan", named->matter, "record",
+                                      match->record.p, match->record.n, "field",
+                                      match->masked_field));
     return json_array_append_new(x->loans, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -1,4 +1,7 @@
 api_sources += files(
+  'disclosure_page.c',
+  'export_content.c',
+  'export_view.c',
   'loan_view.c',
   'loans_page.c',
   'notice_view.c',

@@ -1,0 +1,221 @@
+#include "api/litigation/loan/export_content.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/evidence/print_records.h"
+#include "app/litigation/judged/recoveries.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/loan/loan_reach.h"
+#include "app/record/loan_number.h"
+#include "base/beijing.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "document/package_write.h"
+#include "document/pdf_watermark.h"
+#include "store/evidence/search.h"
+
+static struct bytes take_until(struct bytes *rest, uint8_t separator)
+{
+    const size_t       end = bytes_find(*rest, separator);
+    const struct bytes front = bytes_slice(*rest, 0, end);
+    *rest = bytes_slice(*rest, end + (end < rest->n), rest->n);
+    return front;
+}
+
+struct bytes export_next_loan(struct bytes *selection, struct bytes *records)
+{
+    *records = take_until(selection, '\n');
+    return take_until(records, ',');
+}
+
+/* --- the kinds -------------------------------------------------------------------------------- */
+
+/* Files are named by the loan's place in the request, since a file name shows no personal data. */
+struct export_archive {
+    struct buf              watermark, *why;
+    size_t                  loan_place, n, size;
+    struct buf              contents[EXPORT_ROWS_MAX];
+    char                    names[EXPORT_ROWS_MAX][200];
+    struct package_original files[EXPORT_ROWS_MAX];
+};
+
+static void export_archive_free(struct export_archive **a)
+{
+    if (*a == NULL) return;
+    for (size_t i = 0; i < (*a)->n; i++) wiped_buf_fini(&(*a)->contents[i]);
+    buf_fini(&(*a)->watermark);
+    free(*a);
+}
+
+static enum gz_err add_marked_pdf(struct export_archive *a, struct bytes label, struct bytes pdf)
+{
+    if (a->n == EXPORT_ROWS_MAX || a->size + pdf.n > PRINT_SIZE_MAX) {
+        TRY(buf_add_str(a->why, "导出文件超过 256 MiB：请减少贷款笔数，分批申请"));
+        return GZ_LIMIT;
+    }
+    const size_t at = a->n++;
+    a->size += pdf.n;
+    (void)snprintf(a->names[at], sizeof a->names[at], "第%02zu笔-%03zu-%.*s.pdf", a->loan_place,
+                   a->n, (int)label.n, (const char *)label.p);
+    TRY(pdf_watermark_apply(pdf, buf_bytes(&a->watermark), &a->contents[at]));
+    a->files[at] =
+        (struct package_original){.name = a->names[at], .content = buf_bytes(&a->contents[at])};
+    return GZ_OK;
+}
+
+static enum gz_err add_certificates(struct export_archive *a, const struct record_printing *p)
+{
+    for (struct bytes rest = p->chosen; rest.n > 0;) {
+        DEFER(wiped_buf_fini) struct buf pdf = {0};
+        const struct voucher_record     *r = cited_record_of(p->facts, take_until(&rest, ','));
+        if (r == NULL) return GZ_MISSING;
+        TRY(record_certificate_print(p, r->id, &pdf, a->why));
+        TRY(add_marked_pdf(a, r->kind_label, buf_bytes(&pdf)));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_prints(struct export_archive *a, const struct record_printing *p)
+{
+    DEFER(wiped_buf_fini) struct buf pdf = {0};
+    TRY(records_print(p, &pdf, a->why));
+    return add_marked_pdf(a, BYTES_LIT("证据打印件"), buf_bytes(&pdf));
+}
+
+/* The loan's own course. Records about its suit, and what its customer has kept, stay out. */
+static bool is_loan_record(struct bytes kind)
+{
+    return (bytes_starts(kind, BYTES_LIT("loan.")) &&
+            !bytes_eq(kind, BYTES_LIT("loan.settlement"))) ||
+           bytes_eq(kind, BYTES_LIT("identity.check")) ||
+           bytes_eq(kind, BYTES_LIT("evidence.correction"));
+}
+
+static bool is_loan_paper(struct bytes kind)
+{
+    return bytes_eq(kind, BYTES_LIT("loan.contract")) ||
+           bytes_eq(kind, BYTES_LIT("loan.drawdown")) || bytes_eq(kind, BYTES_LIT("loan.notice"));
+}
+
+static const struct export_format {
+    const char *label, *fields;
+    bool (*includes)(struct bytes record_kind);
+    enum gz_err (*add_loan)(struct export_archive *a, const struct record_printing *p);
+} export_formats[EXPORT_KINDS] = {
+    [EXPORT_CERTIFICATES] = {"存证证书", "姓名、证件号码、电话、住址、账号、合同和还款数据",
+                             is_loan_record, add_certificates},
+    [EXPORT_PRINTS] = {"证据打印件",
+                       "合同、借据、通知的原件及证书，含姓名、证件号码、电话、住址、账号",
+                       is_loan_paper, add_prints},
+};
+
+const char *export_kind_label(enum export_kind kind)
+{
+    return export_formats[kind].label;
+}
+
+const char *export_kind_fields(enum export_kind kind)
+{
+    return export_formats[kind].fields;
+}
+
+/* --- selecting -------------------------------------------------------------------------------- */
+
+/* Lines, cells and both kinds of comma separate contract numbers. A number may contain blanks. */
+static struct bytes take_contract_number(struct bytes *rest)
+{
+    size_t at = 0, from = 0, until = 0;
+    while (at < rest->n) {
+        const uint32_t c = text_next_rune(*rest, &at);
+        const bool     separates =
+            c < ' ' || c == ',' || c == ';' || c == U'，' || c == U'、' || c == U'；';
+        if (separates && until > from) break;
+        if (!separates && c != ' ' && c != 0x3000) until = at;
+        else if (until == from) from = until = at;
+    }
+    const struct bytes number = bytes_slice(*rest, from, until);
+    *rest = bytes_slice(*rest, at, rest->n);
+    return number;
+}
+
+static enum gz_err select_loan(const struct export_work *w, struct bytes number,
+                               struct export_request *x, struct buf *selection)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const int64_t                            rows_before = x->rows_n;
+    const char                              *why;
+    int64_t                                  id;
+    TRY(loan_number_search(w->l->bank, w->l->db, (struct bytes){0}, number, &id));
+    TRY(loan_admit(w->l->bank, w->l->db, w->permit, id));
+    TRY(loan_facts_read(w->l->bank, w->l->db, true, number, &f, &why));
+    for (struct bytes rest = buf_bytes(selection), records; rest.n > 0;)
+        if (bytes_eq(export_next_loan(&rest, &records), bytes_str(f.matter))) return GZ_OK;
+    TRY(buf_add_str(selection, f.matter));
+    for (size_t i = 0; i < f.rows.records_n; i++) {
+        if (!export_formats[x->kind].includes(f.rows.records[i].kind)) continue;
+        TRY(buf_add_byte(selection, ','));
+        TRY(buf_add(selection, f.rows.records[i].id));
+        x->rows_n++;
+    }
+    x->loans_n++;
+    TRY(buf_add_byte(selection, '\n'));
+    return x->rows_n > rows_before ? GZ_OK : GZ_MISSING;
+}
+
+enum gz_err export_select(const struct export_work *w, struct bytes contracts,
+                          struct export_request *x, struct buf *selection)
+{
+    size_t place = 0;
+    for (struct bytes number; (number = take_contract_number(&contracts)).n > 0;) {
+        const enum gz_err e =
+            ++place > EXPORT_LOANS_MAX ? GZ_LIMIT : select_loan(w, number, x, selection);
+        if (e == GZ_LIMIT || x->rows_n > EXPORT_ROWS_MAX) {
+            w->why->n = 0;
+            TRY(buf_addf(w->why, "单次至多 %d 笔贷款、%d 条记录：请将第 %zu 笔起的贷款另行申请",
+                         EXPORT_LOANS_MAX, EXPORT_ROWS_MAX, place));
+            return GZ_LIMIT;
+        }
+        if (e != GZ_MISSING && e != GZ_ERASED) TRY(e);
+        else TRY(buf_addf(w->why, "%s%zu", w->why->n == 0 ? "第 " : "、", place));
+    }
+    if (place > 0 && w->why->n == 0) return GZ_OK;
+    TRY(buf_add_str(w->why, place == 0 ? "请填写合同编号，每行一个"
+                                       : " 个合同不存在、属于其他支行或尚未完成存证：请核对"));
+    return GZ_MALFORMED;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static enum gz_err open_selected_loan(const struct export_work *w, struct bytes handle,
+                                      struct loan_facts *f)
+{
+    const char *why;
+    int64_t     id;
+    TRY(search_matter(w->l->db, handle, &id));
+    TRY(loan_admit(w->l->bank, w->l->db, w->permit, id));
+    return loan_facts_read(w->l->bank, w->l->db, false, handle, f, &why);
+}
+
+enum gz_err export_write(const struct export_work *w, enum export_kind kind, struct bytes selection,
+                         struct bytes watermark, struct buf *out)
+{
+    DEFER(export_archive_free) struct export_archive *a = calloc(1, sizeof *a);
+    if (a == NULL) return GZ_MEMORY;
+    a->why = w->why;
+    TRY(pdf_watermark_draw(w->l->fonts, watermark, &a->watermark));
+    for (a->loan_place = 1; selection.n > 0; a->loan_place++) {
+        DEFER(loan_facts_fini) struct loan_facts f = {0};
+        struct bytes                             records;
+        const enum gz_err e = open_selected_loan(w, export_next_loan(&selection, &records), &f);
+        if (e == GZ_MISSING)
+            TRY(buf_addf(w->why, "第 %zu 笔贷款已销毁或不再属于本机构：请重新申请", a->loan_place));
+        TRY(e);
+        const struct recovered_loan  loan = {w->l, f.matter_id, date_in_beijing(w->now)};
+        const struct record_printing p = {w->l->bank, w->l->db, w->l->fonts,
+                                          &f,         records,  recoveries_closing(&loan)};
+        TRY(export_formats[kind].add_loan(a, &p));
+    }
+    return package_bundle(a->files, a->n, out);
+}

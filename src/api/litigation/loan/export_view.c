@@ -1,0 +1,185 @@
+#include "api/litigation/loan/export_view.h"
+
+#include <stdio.h>
+
+#include "api/page_act.h"
+#include "app/loan/loan_facts.h"
+#include "app/people/export_approval.h"
+#include "base/beijing.h"
+#include "compliance/masking.h"
+#include "host/json_ref.h"
+
+enum { EXPORTS_LISTED_S = 90 * 86400 };
+
+const char *const export_purposes[] = {"办理诉讼", "监管检查", "内外部审计", "有权机关调取",
+                                       "债权转让", "客户要求", NULL};
+
+static const struct {
+    const char *label, *tone, *next;
+} export_states[] = {
+    [EXPORT_ASKED] = {"待审批", "warn", "由另一名复核人或负责人审批"},
+    [EXPORT_ALLOWED] = {"待下载", "info", "申请人在批准后 24 小时内下载，限一次"},
+    [EXPORT_DENIED] = {"已退回", "bad", "无"},
+    [EXPORT_TAKEN] = {"已下载", "ok", "无"},
+    [EXPORT_WITHDRAWN] = {"已撤回", "wait", "无"},
+    [EXPORT_LAPSED] = {"已过期", "wait", "如仍需导出，请重新申请"},
+};
+
+const char *export_time_text(int64_t at_s, char out[EXPORT_TIME_SIZE])
+{
+    char text[TIME_TEXT_SIZE];
+    (void)time_encode((struct time){.s = at_s}, BEIJING_MINUTES, text);
+    (void)snprintf(out, EXPORT_TIME_SIZE, "%.10s %.5s", text, text + 11);
+    return out;
+}
+
+static bool may_move_export(const struct export_work *w, const struct export_request *x,
+                            enum export_state to)
+{
+    const char *why;
+    return export_check_move(x, w->permit, to, w->now, &why) == GZ_OK;
+}
+
+static json_t *export_acts_json(const struct export_work *w, const struct export_request *x)
+{
+    static const struct page_act acts[] = {
+        [EXPORT_ALLOWED] = {.key = "allow",
+                            .name = "批准",
+                            .says = "批准后，申请人可下载所列贷款的未脱敏资料。",
+                            .done = "已批准。",
+                            .is_main = true},
+        [EXPORT_DENIED] = {.key = "deny", .name = "退回", .done = "已退回。"},
+        [EXPORT_WITHDRAWN] = {.key = "withdraw", .name = "撤回申请", .done = "已撤回。"}};
+    json_t *list = json_array();
+    for (enum export_state to = EXPORT_ASKED; to < COUNT_OF(acts); to++)
+        if (acts[to].key != NULL && may_move_export(w, x, to))
+            json_array_append_new(list, page_act_json(&acts[to]));
+    return list;
+}
+
+static enum gz_err add_export_event(struct db *db, json_t *story, const char *what, int64_t by,
+                                    int64_t at_s)
+{
+    struct account person;
+    char           at[EXPORT_TIME_SIZE];
+    if (at_s == 0) return GZ_OK;
+    TRY(account_get_id(db, by, &person));
+    json_t *event = json_pack("{ss ss ss ss}", "at", export_time_text(at_s, at), "what", what, "by",
+                              person.person, "says", "");
+    return json_array_insert_new(story, 0, event) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_masked_loan(const struct export_work *w, struct bytes handle, size_t place,
+                                   json_t *facts)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(buf_fini) struct buf               says = {0};
+    const enum gz_err e = loan_facts_read_contract(w->l->bank, w->l->db, false, handle, &f);
+    if (e != GZ_OK) return e == GZ_ERASED || e == GZ_MISSING ? GZ_OK : e;
+    /* A firm's name is no personal data, but a sole trader's is. */
+    const bool is_firm =
+        bytes_ends(loan_fact(&f, loan_first_contract(&f), "borrower.kind"), BYTES_LIT("企业"));
+    TRY(mask_add(is_firm ? MASK_NONE : MASK_NAME,
+                 loan_fact(&f, loan_first_contract(&f), "borrower.name"), &says));
+    TRY(buf_add_str(&says, "，合同 "));
+    TRY(mask_add(MASK_LAST6, loan_fact(&f, loan_first_contract(&f), "contract_no"), &says));
+    json_t *fact = json_pack("{so ss% s{ss ss}}", "name", json_sprintf("第 %zu 笔", place), "says",
+                             says.p, says.n, "reveal", "loan", f.matter, "field", "borrower.name");
+    if (is_firm) json_object_del(fact, "reveal");
+    return json_array_append_new(facts, fact) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Only an open request lists its loans, because each of them has to be decrypted. */
+static enum gz_err add_open_details(const struct export_work *w, const struct export_request *x,
+                                    json_t *item)
+{
+    DEFER(buf_fini) struct buf selection = {0};
+    char                       due[DATE_TEXT_SIZE];
+    size_t                     place = 0;
+    json_object_set_new(item, "due",
+                        json_string(date_encode(date_in_beijing(export_deadline(x)), due)));
+    if (may_move_export(w, x, EXPORT_TAKEN)) json_object_set_new(item, "has_file", json_true());
+    TRY(export_request_get(w->l->db, x->id, &(struct export_request){0}, &selection));
+    for (struct bytes rest = buf_bytes(&selection), records; rest.n > 0;)
+        TRY(add_masked_loan(w, export_next_loan(&rest, &records), ++place,
+                            json_object_get(item, "facts")));
+    return GZ_OK;
+}
+
+static json_t *export_facts_json(const struct export_request *x, const struct account *asker)
+{
+    const bool is_known = (uint64_t)x->purpose < COUNT_OF(export_purposes) - 1;
+    return json_pack("[{ss so} {ss ss} {ss so} {ss ss}]", "name", "申请人", "says",
+                     json_sprintf("%s（%s）", asker->person, x->unit), "name", "用途", "says",
+                     is_known ? export_purposes[x->purpose] : "其他", "name", "数量", "says",
+                     json_sprintf("%d 笔贷款，%d 条记录", (int)x->loans_n, (int)x->rows_n), "name",
+                     "所含信息", "says", export_kind_fields(x->kind));
+}
+
+static enum gz_err add_export_item(const struct export_work *w, const struct export_request *x,
+                                   json_t *items)
+{
+    const enum export_state state = export_state_at(x, w->now);
+    struct db              *db = w->l->db;
+    struct account          asker;
+    char                    number[EXPORT_NUMBER_SIZE];
+    TRY(account_get_id(db, x->asked_by, &asker));
+    (void)export_number(x, number);
+    json_t *item =
+        json_pack("{ss ss so ss ss ss ss so so s[]}", "key", number, "number", number, "title",
+                  json_sprintf("%d 笔贷款的%s", (int)x->loans_n, export_kind_label(x->kind)),
+                  "says", asker.person, "state", export_states[state].label, "tone",
+                  export_states[state].tone, "next", export_states[state].next, "facts",
+                  export_facts_json(x, &asker), "acts", export_acts_json(w, x), "story");
+    if (json_array_append_new(items, item) != 0) return GZ_MEMORY;
+    json_t *story = json_object_get(item, "story");
+    TRY(add_export_event(db, story, "申请", x->asked_by, x->asked_s));
+    TRY(add_export_event(db, story, state == EXPORT_DENIED ? "退回" : "批准", x->decided_by,
+                         x->decided_s));
+    TRY(add_export_event(db, story, state == EXPORT_TAKEN ? "下载" : "撤回", x->asked_by,
+                         x->ended_s));
+    return state <= EXPORT_ALLOWED ? add_open_details(w, x, item) : GZ_OK;
+}
+
+static json_t *export_form_json(void)
+{
+    const char *kinds[EXPORT_KINDS + 1] = {0};
+    for (enum export_kind k = 0; k < EXPORT_KINDS; k++) kinds[k] = export_kind_label(k);
+    const struct act_field fields[] = {
+        {.key = "contracts",
+         .label = "合同编号",
+         .kind = "long",
+         .hint = "每行一个，可从 Excel 整列粘贴。"},
+        {.key = "kind", .label = "导出内容", .kind = "choice", .choices = kinds},
+        {.key = "reason", .label = "用途", .kind = "choice", .choices = export_purposes}};
+    return page_act_json(&(struct page_act){.key = "ask",
+                                            .name = "申请导出",
+                                            .done = "已提交，等待审批。",
+                                            .is_main = true,
+                                            .fields = fields,
+                                            .fields_n = COUNT_OF(fields)});
+}
+
+enum gz_err export_worklist(const struct export_work *w, json_t **out)
+{
+    DEFER(buf_fini) struct buf all = {0};
+    DEFER(json_unref) json_t  *mine = json_array(), *others = json_array(), *ended = json_array();
+    TRY(export_requests_since(w->l->db, w->now.s - EXPORTS_LISTED_S, &all));
+    for (size_t at = 0; at < all.n; at += sizeof(struct export_request)) {
+        const struct export_request *x = (const void *)(all.p + at);
+        if (x->asked_by != w->permit->account &&
+            export_ask_decider(x, w->permit) != VERDICT_ALLOWED)
+            continue;
+        const bool is_mine =
+            may_move_export(w, x, EXPORT_ALLOWED) || may_move_export(w, x, EXPORT_TAKEN);
+        const bool is_open = export_state_at(x, w->now) <= EXPORT_ALLOWED;
+        TRY(add_export_item(w, x, is_mine ? mine : is_open ? others : ended));
+    }
+    const size_t n = json_array_size(mine);
+    *out = json_pack("{so ss s[o] s[{ss sO} {ss sO} {ss sO}]}", "title",
+                     n == 0 ? json_string("暂无待办理的导出") : json_sprintf("%zu 项导出待办理", n),
+                     "context", "批量导出须经他人批准，每页均有水印。", "begin", export_form_json(),
+                     "groups", "name", "待我办理", "items", mine, "name", "待他人办理", "items",
+                     others, "name", "已结束", "items", ended);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

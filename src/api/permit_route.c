@@ -1,0 +1,76 @@
+#include "api/permit_route.h"
+
+#include "api/command_gate.h"
+#include "api/page_site.h"
+#include "app/evidence/destroy_order.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/people/guarded_act.h"
+
+enum { ORDER_DIGEST_SIZE = 2 * HASH_SIZE + 1 };
+
+/* The digest covers the text alone, so it is the same after each signature. */
+static enum gz_err digest_order(struct bytes order, char out[ORDER_DIGEST_SIZE])
+{
+    DEFER(buf_fini) struct buf wire = {0};
+    struct note                note;
+    const char                *why;
+    TRY(destroy_order_clean(order, &wire, &why));
+    TRY(note_decode(buf_bytes(&wire), &note));
+    const struct hash digest = hash_of(SUITE_GM, note.text);
+    text_to_hex(BYTES_OF(digest.b), out);
+    return GZ_OK;
+}
+
+enum gz_err permit_route_answer(struct db *db, const struct http_request *r,
+                                struct http_reply *reply)
+{
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    const struct account     *who = command_gate_person();
+    DEFER(json_unref) json_t *answer = json_pack("{ss}", "user", who == NULL ? "" : who->name);
+    if (who != NULL && json_member_is(body, "act", permission_of(ACT_LOAN_ORDER)->name)) {
+        char digest[ORDER_DIGEST_SIZE];
+        TRY(digest_order(bytes_str(json_member_str(body, "order")), digest));
+        DB_BEGIN(db);
+        TRY(guarded_act_add(db,
+                            &(struct guarded_act){ACT_LOAN_ORDER, digest, who->id, clock_now()}));
+        TRY(db_commit(db));
+    }
+    return page_write_json(reply, 200, answer);
+}
+
+struct order_signers {
+    struct permit destroyer;
+    int64_t       last_account;
+    size_t        n;
+    bool          has_destroyer;
+};
+
+static enum gz_err count_order_signer(void *ctx, int64_t account, struct time at)
+{
+    struct order_signers *signers = ctx;
+    (void)at;
+    signers->n += account != signers->last_account;
+    signers->last_account = account;
+    signers->has_destroyer |=
+        permit_is_same_person(&signers->destroyer, &(struct thing){.did = account});
+    return GZ_OK;
+}
+
+enum gz_err permit_check_order(struct db *db, struct bytes order, struct buf *why)
+{
+    const struct account *who = command_gate_person();
+    char                  digest[ORDER_DIGEST_SIZE];
+    if (who == NULL) return GZ_OK;
+    struct order_signers signers = {.destroyer = account_permit(who, ACT_LOAN_DESTROY)};
+    if (digest_order(order, digest) == GZ_OK)
+        TRY(guarded_acts_since(db, &(struct guarded_act){.act = ACT_LOAN_ORDER, .thing = digest},
+                               count_order_signer, &signers));
+    if (signers.n >= DESTROY_OPERATORS && !signers.has_destroyer) return GZ_OK;
+    TRY(buf_add_str(why, signers.has_destroyer
+                             ? "签署人不能执行本指令：请由运维岗执行\n"
+                             : "销毁指令须由两人分别登录 (guzheng sign-in) 后签署\n"));
+    return GZ_DENIED;
+}

@@ -1,0 +1,87 @@
+#include "app/people/export_approval.h"
+
+#include <stdio.h>
+
+const char *export_number(const struct export_request *x, char out[EXPORT_NUMBER_SIZE])
+{
+    (void)snprintf(out, EXPORT_NUMBER_SIZE, "DC%06lld", (long long)x->id);
+    return out;
+}
+
+struct time export_deadline(const struct export_request *x)
+{
+    return (struct time){.s = x->state == EXPORT_ASKED ? x->asked_s + EXPORT_DECIDE_S
+                                                       : x->decided_s + EXPORT_TAKE_S};
+}
+
+enum export_state export_state_at(const struct export_request *x, struct time now)
+{
+    const bool is_open = x->state == EXPORT_ASKED || x->state == EXPORT_ALLOWED;
+    return is_open && now.s > export_deadline(x).s ? EXPORT_LAPSED : x->state;
+}
+
+enum verdict export_ask_decider(const struct export_request *x, const struct permit *p)
+{
+    struct permit deciding = *p;
+    deciding.act = ACT_EXPORT_ALLOW;
+    return permit_ask(&deciding, &(struct thing){.unit = bytes_str(x->unit), .did = x->asked_by});
+}
+
+static bool is_export_decision(enum export_state to)
+{
+    return to == EXPORT_ALLOWED || to == EXPORT_DENIED;
+}
+
+enum gz_err export_check_move(const struct export_request *x, const struct permit *p,
+                              enum export_state to, struct time now, const char **why)
+{
+    static const char *const obstacles[] = {
+        [EXPORT_ASKED] = "导出申请尚未批准：请等待复核人或负责人审批",
+        [EXPORT_ALLOWED] = "导出申请已批准，无须再次审批",
+        [EXPORT_DENIED] = "导出申请已退回：如仍需导出，请重新申请",
+        [EXPORT_TAKEN] = "文件只能下载一次：如仍需导出，请重新申请",
+        [EXPORT_WITHDRAWN] = "导出申请已撤回：如仍需导出，请重新申请",
+        [EXPORT_LAPSED] = "导出申请已过期：如仍需导出，请重新申请"};
+    const bool              is_own = x->asked_by == p->account;
+    const enum export_state state = export_state_at(x, now);
+    if (!is_own && export_ask_decider(x, p) != VERDICT_ALLOWED) return GZ_MISSING;
+    if (is_own == is_export_decision(to)) {
+        *why = is_own ? "本人的导出申请须由他人审批" : "仅申请人本人可以下载或撤回";
+        return GZ_DENIED;
+    }
+    if (state == (to == EXPORT_TAKEN ? EXPORT_ALLOWED : EXPORT_ASKED)) return GZ_OK;
+    if (state == EXPORT_ALLOWED && to == EXPORT_WITHDRAWN) return GZ_OK;
+    *why = obstacles[state];
+    return GZ_CONFLICT;
+}
+
+enum gz_err export_move(struct db *db, int64_t id, const struct permit *p, enum export_state to,
+                        struct time now, const char **why)
+{
+    struct export_request x;
+    DB_BEGIN(db);
+    TRY(export_request_get(db, id, &x, NULL));
+    TRY(export_check_move(&x, p, to, now, why));
+    x.state = to;
+    if (is_export_decision(to)) {
+        x.decided_by = p->account;
+        x.decided_s = now.s;
+    } else {
+        x.ended_s = now.s;
+    }
+    TRY(export_request_set(db, &x));
+    return db_commit(db);
+}
+
+enum gz_err export_notice_add(struct db *db, const struct permit *p, struct time now, json_t *list)
+{
+    DEFER(buf_fini) struct buf all = {0};
+    const char                *why;
+    size_t                     n = 0;
+    TRY(export_requests_since(db, now.s - EXPORT_DECIDE_S, &all));
+    for (size_t at = 0; at < all.n; at += sizeof(struct export_request))
+        n += export_check_move((const void *)(all.p + at), p, EXPORT_ALLOWED, now, &why) == GZ_OK;
+    if (n == 0) return GZ_OK;
+    json_t *sentence = json_sprintf("“工单”中有 %zu 项导出申请待审批。", n);
+    return json_array_append_new(list, sentence) == 0 ? GZ_OK : GZ_MEMORY;
+}

@@ -1,0 +1,8 @@
+/* The lines `allow` and `groups` of `guzheng calc people`. GZ_MALFORMED: a member is wrong. */
+#pragma once
+#include <jansson.h>
+
+#include "base/err.h"
+
+enum gz_err allow_line_answer(const json_t *line, json_t **out);
+enum gz_err groups_line_answer(const json_t *line, json_t **out);

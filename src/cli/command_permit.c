@@ -1,0 +1,38 @@
+#include "cli/command_permit.h"
+
+#include <stdio.h>
+
+#include "cli/bank_client.h"
+#include "cli/kept_session.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static enum gz_err ask_for_permit(const char *socket, const json_t *request, json_t **answer)
+{
+    DEFER(bank_client_close) struct bank_client *client = NULL;
+    TRY(bank_client_open(socket, &client));
+    return bank_client_call(client, "/control/permit", request, answer);
+}
+
+enum gz_err command_permit(const struct config *config, enum act act, const char *reason,
+                           char user[ACCOUNT_NAME_MAX + 1])
+{
+    user[0] = 0;
+    if (strcmp(config_text(config, "people"), "named") != 0) return GZ_OK;
+    DEFER(json_unref) json_t *answer = NULL;
+    DEFER(json_unref)
+    json_t *request = json_pack("{ss ss*}", "act", permission_of(act)->name, "reason", reason);
+    TRY(ask_for_permit(config_text(config, "socket"), request, &answer));
+    (void)snprintf(user, ACCOUNT_NAME_MAX + 1, "%s", json_member_str(answer, "user"));
+    return GZ_OK;
+}
+
+enum gz_err command_permit_order(const char *socket, struct bytes order, struct bytes reason)
+{
+    if (!kept_session_exists()) return GZ_OK;
+    DEFER(json_unref) json_t *answer = NULL;
+    DEFER(json_unref)
+    json_t *request = json_pack("{ss ss% ss%}", "act", permission_of(ACT_LOAN_ORDER)->name, "order",
+                                order.p, order.n, "reason", reason.p, reason.n);
+    return ask_for_permit(socket, request, &answer);
+}

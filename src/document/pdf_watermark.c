@@ -1,0 +1,126 @@
+#include "document/pdf_watermark.h"
+
+#include <qpdf/qpdf-c.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "document/page.h"
+#include "document/pdf_surface.h"
+#include "document/text_lines.h"
+
+enum { WATERMARK_FOOT_PT = PAGE_HEIGHT_PT - 24, WATERMARK_ROWS = 3, PAGE_SIDE_MAX_PT = 100000 };
+
+static void draw_watermark_lines(const struct text_lines *lines, cairo_t *cr, int x_pt, int y_pt)
+{
+    const int n = (int)text_lines_n(lines);
+    for (int i = 0; i < n; i++)
+        text_lines_draw(lines, (size_t)i, cr, x_pt * PT,
+                        y_pt * PT - (n - 1 - i) * text_lines_height(LINE_SMALL));
+}
+
+enum gz_err pdf_watermark_draw(struct fonts *fonts, struct bytes text, struct buf *out)
+{
+    DEFER(buf_fini) struct buf               printable = {0};
+    DEFER(text_lines_fini) struct text_lines lines = {.glyphs = fonts_glyphs(fonts)};
+    TRY(fonts_add_text(fonts, text, &printable));
+    const struct paragraph words = {
+        .text = buf_bytes(&printable), .style = LINE_SMALL, .align = LINE_CENTER};
+    TRY(text_lines_add(&lines, &words, PAGE_TEXT_PT * PT));
+    cairo_surface_t *page = pdf_surface_new(out, PAGE_WIDTH_PT, PAGE_HEIGHT_PT);
+    cairo_t         *cr = cairo_create(page);
+    draw_watermark_lines(&lines, cr, PAGE_MARGIN_PT, WATERMARK_FOOT_PT);
+    cairo_set_source_rgba(cr, 0.4, 0.4, 0.4, 0.25);
+    for (int row = 1; row <= WATERMARK_ROWS; row++) {
+        /* The top stays free for a certificate's QR code. */
+        const int x = PAGE_WIDTH_PT / 2, y = PAGE_HEIGHT_PT * (row + 1) / (WATERMARK_ROWS + 2);
+        cairo_identity_matrix(cr);
+        cairo_translate(cr, x, y);
+        cairo_rotate(cr, -0.5);
+        cairo_scale(cr, 2, 2);
+        draw_watermark_lines(&lines, cr, -PAGE_TEXT_PT / 2, 0);
+    }
+    cairo_destroy(cr);
+    return pdf_surface_end(page, GZ_OK);
+}
+
+static void close_marked_pdf(qpdf_data *q)
+{
+    if (qpdf_has_error(*q)) (void)qpdf_get_error(*q);
+    qpdf_cleanup(q);
+}
+
+static enum gz_err read_marked_pdf(qpdf_data q, struct bytes pdf)
+{
+    qpdf_set_suppress_warnings(q, QPDF_TRUE);
+    qpdf_silence_errors(q);
+    if ((qpdf_read_memory(q, "paper", (const char *)pdf.p, pdf.n, NULL) & QPDF_ERRORS) != 0)
+        return GZ_MALFORMED;
+    return (qpdf_push_inherited_attributes_to_page(q) & QPDF_ERRORS) != 0 ? GZ_MALFORMED : GZ_OK;
+}
+
+static qpdf_oh new_content_stream(qpdf_data q, struct bytes content)
+{
+    const qpdf_oh stream = qpdf_oh_new_stream(q), none = qpdf_oh_new_null(q);
+    qpdf_oh_replace_stream_data(q, stream, content.p, content.n, none, none);
+    return stream;
+}
+
+/* Turns the watermark's page into a form that fills the unit square. */
+static qpdf_oh watermark_as_form(qpdf_data q)
+{
+    const qpdf_oh page = qpdf_get_page_n(q, 0), form = qpdf_oh_get_key(q, page, "/Contents");
+    const qpdf_oh entries = qpdf_oh_get_dict(q, form);
+    qpdf_oh_replace_key(q, entries, "/Subtype", qpdf_oh_new_name(q, "/Form"));
+    qpdf_oh_replace_key(q, entries, "/BBox", qpdf_oh_get_key(q, page, "/MediaBox"));
+    qpdf_oh_replace_key(q, entries, "/Resources", qpdf_oh_get_key(q, page, "/Resources"));
+    qpdf_oh_replace_key(q, entries, "/Matrix", qpdf_oh_parse(q, "[0.00168067 0 0 0.00118765 0 0]"));
+    return form;
+}
+
+static qpdf_oh ensure_dictionary(qpdf_data q, qpdf_oh parent, const char *key)
+{
+    if (!qpdf_oh_is_dictionary(q, qpdf_oh_get_key(q, parent, key)))
+        qpdf_oh_replace_key(q, parent, key, qpdf_oh_new_dictionary(q));
+    return qpdf_oh_get_key(q, parent, key);
+}
+
+static int page_box_number(qpdf_data q, qpdf_oh page, int at)
+{
+    const char   *box = qpdf_oh_has_key(q, page, "/CropBox") ? "/CropBox" : "/MediaBox";
+    const qpdf_oh number = qpdf_oh_get_array_item(q, qpdf_oh_get_key(q, page, box), at);
+    const long    value = strtol(qpdf_oh_unparse_resolved(q, number), NULL, 10);
+    return value < -PAGE_SIDE_MAX_PT || value > PAGE_SIDE_MAX_PT ? 0 : (int)value;
+}
+
+static void overlay_page(qpdf_data q, qpdf_oh page, qpdf_oh form)
+{
+    const int     x = page_box_number(q, page, 0), y = page_box_number(q, page, 1);
+    const qpdf_oh own = qpdf_oh_get_key(q, page, "/Contents"), all = qpdf_oh_new_array(q);
+    char          drawing[128];
+    (void)snprintf(drawing, sizeof drawing, "\nQ q %d 0 0 %d %d %d cm /GuzhengWatermark Do Q\n",
+                   page_box_number(q, page, 2) - x, page_box_number(q, page, 3) - y, x, y);
+    qpdf_oh_append_item(q, all, new_content_stream(q, BYTES_LIT("q\n")));
+    if (qpdf_oh_is_stream(q, own)) qpdf_oh_append_item(q, all, own);
+    for (int i = 0; qpdf_oh_is_array(q, own) && i < qpdf_oh_get_array_n_items(q, own); i++)
+        qpdf_oh_append_item(q, all, qpdf_oh_get_array_item(q, own, i));
+    qpdf_oh_append_item(q, all, new_content_stream(q, bytes_str(drawing)));
+    qpdf_oh_replace_key(q, page, "/Contents", all);
+    const qpdf_oh resources = ensure_dictionary(q, page, "/Resources");
+    qpdf_oh_replace_key(q, ensure_dictionary(q, resources, "/XObject"), "/GuzhengWatermark", form);
+}
+
+enum gz_err pdf_watermark_apply(struct bytes pdf, struct bytes watermark, struct buf *out)
+{
+    DEFER(close_marked_pdf) qpdf_data mark = qpdf_init(), q = qpdf_init();
+    TRY(read_marked_pdf(mark, watermark));
+    TRY(read_marked_pdf(q, pdf));
+    const qpdf_oh form = qpdf_oh_copy_foreign_object(q, mark, watermark_as_form(mark));
+    for (int i = 0; i < qpdf_get_num_pages(q); i++)
+        overlay_page(q, qpdf_get_page_n(q, (size_t)i), form);
+    if (qpdf_has_error(mark) || qpdf_has_error(q)) return GZ_MALFORMED;
+    if ((qpdf_init_write_memory(q) & QPDF_ERRORS) != 0) return GZ_MEMORY;
+    qpdf_set_deterministic_ID(q, QPDF_TRUE);
+    qpdf_set_newline_before_endstream(q, QPDF_TRUE);
+    if ((qpdf_write(q) & QPDF_ERRORS) != 0) return GZ_MALFORMED;
+    return buf_add(out, (struct bytes){qpdf_get_buffer(q), qpdf_get_buffer_length(q)});
+}

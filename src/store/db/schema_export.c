@@ -1,0 +1,30 @@
+#include "store/db/schema.h"
+
+// clang-format off
+/* store/people/export_request.h and store/people/guarded_act.h */
+const char schema_exports[] =
+    "CREATE TABLE export_request ("
+    " id INTEGER PRIMARY KEY,"
+    " kind INTEGER NOT NULL,"
+    " purpose INTEGER NOT NULL,"
+    " state INTEGER NOT NULL,"
+    " loans_n INTEGER NOT NULL,"
+    " rows_n INTEGER NOT NULL,"
+    " asked_by INTEGER NOT NULL,"
+    " asked_s INTEGER NOT NULL,"
+    " decided_by INTEGER NOT NULL DEFAULT 0,"
+    " decided_s INTEGER NOT NULL DEFAULT 0,"
+    " ended_s INTEGER NOT NULL DEFAULT 0,"
+    " unit TEXT NOT NULL,"
+    " selection TEXT NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX export_request_asked ON export_request (asked_s);"
+    "CREATE TABLE guarded_act ("
+    " id INTEGER PRIMARY KEY,"
+    " act TEXT NOT NULL,"
+    " account_id INTEGER NOT NULL,"
+    " thing TEXT NOT NULL,"
+    " at_s INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX guarded_act_thing ON guarded_act (act, thing, at_s);";
+// clang-format on

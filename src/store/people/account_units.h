@@ -1,0 +1,10 @@
+/* What this process knows about the sub-branches, for every permit that it makes. */
+#pragma once
+#include "compliance/closed_units.h"
+
+struct account_units {
+    struct closed_units closed;
+    bool hides_unassigned_loans; /* only the house reaches a loan without a sub-branch */
+};
+/* The process fills it from its configuration before it starts any thread that reads it. */
+struct account_units *account_units(void);

@@ -1,0 +1,83 @@
+#include "store/people/export_request.h"
+
+#include "store/db/statement.h"
+
+#define EXPORT_COLUMNS                                                                             \
+    "id, kind, state, purpose, loans_n, rows_n, asked_by, asked_s,"                                \
+    " decided_by, decided_s, ended_s, unit"
+
+enum gz_err export_request_add(struct db *db, struct export_request *x, struct bytes selection)
+{
+    static const char sql[] =
+        "INSERT INTO export_request (kind, state, purpose, loans_n, rows_n, asked_by, asked_s,"
+        " unit, selection) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    const int64_t numbers[] = {x->kind,   x->state,    x->purpose, x->loans_n,
+                               x->rows_n, x->asked_by, x->asked_s};
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) bind_i64(&q, numbers[i]);
+    bind_text(&q, bytes_str(x->unit));
+    bind_text(&q, selection);
+    return statement_insert(&q, &x->id);
+}
+
+enum gz_err export_request_set(struct db *db, const struct export_request *x)
+{
+    static const char sql[] = "UPDATE export_request SET state = ?, decided_by = ?,"
+                              " decided_s = ?, ended_s = ? WHERE id = ?";
+    const int64_t     numbers[] = {x->state, x->decided_by, x->decided_s, x->ended_s, x->id};
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) bind_i64(&q, numbers[i]);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err read_export_request(const struct statement *q, struct export_request *out)
+{
+    *out = (struct export_request){.id = column_i64(q, 0),
+                                   .kind = (enum export_kind)column_i64(q, 1),
+                                   .state = (enum export_state)column_i64(q, 2),
+                                   .purpose = column_i64(q, 3),
+                                   .loans_n = column_i64(q, 4),
+                                   .rows_n = column_i64(q, 5),
+                                   .asked_by = column_i64(q, 6),
+                                   .asked_s = column_i64(q, 7),
+                                   .decided_by = column_i64(q, 8),
+                                   .decided_s = column_i64(q, 9),
+                                   .ended_s = column_i64(q, 10)};
+    if (out->state >= EXPORT_LAPSED) return GZ_CORRUPT;
+    return column_text(q, 11, out->unit, sizeof out->unit);
+}
+
+/* Both queries leave out the kinds of a later release. */
+enum gz_err export_request_get(struct db *db, int64_t id, struct export_request *out,
+                               struct buf *selection)
+{
+    static const char sql[] =
+        "SELECT " EXPORT_COLUMNS ", selection FROM export_request WHERE id = ? AND kind < ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, id);
+    bind_i64(&q, EXPORT_KINDS);
+    TRY(statement_row(&q));
+    TRY(read_export_request(&q, out));
+    return selection == NULL ? GZ_OK : buf_add(selection, column_bytes(&q, 12));
+}
+
+enum gz_err export_requests_since(struct db *db, int64_t since_s, struct buf *out)
+{
+    static const char                     sql[] = "SELECT " EXPORT_COLUMNS " FROM export_request"
+                                                  " WHERE asked_s >= ? AND kind < ?"
+                                                  " ORDER BY asked_s DESC, id DESC";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, since_s);
+    bind_i64(&q, EXPORT_KINDS);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        struct export_request x;
+        TRY(read_export_request(&q, &x));
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&x, sizeof x}));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}

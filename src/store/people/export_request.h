@@ -1,0 +1,35 @@
+/* Requests to export personal data. A request holds no personal data itself: it names its rows by
+ * handles and evidence numbers, and the file is made when it is taken. */
+#pragma once
+#include "compliance/permission.h"
+#include "store/db/db.h"
+
+/* Both are stored by number. EXPORT_LAPSED is only derived from the time. */
+enum export_kind { EXPORT_CERTIFICATES, EXPORT_PRINTS, EXPORT_KINDS };
+enum export_state {
+    EXPORT_ASKED,
+    EXPORT_ALLOWED,
+    EXPORT_DENIED,
+    EXPORT_TAKEN,
+    EXPORT_WITHDRAWN,
+    EXPORT_LAPSED
+};
+
+struct export_request {
+    int64_t           id;
+    enum export_kind  kind;
+    enum export_state state;
+    int64_t           purpose, loans_n, rows_n;
+    int64_t           asked_by, asked_s, decided_by, decided_s, ended_s;
+    char              unit[PERMIT_UNIT_MAX + 1]; /* of the person who asked */
+};
+
+/* In a transaction; fills the id. */
+enum gz_err export_request_add(struct db *db, struct export_request *x, struct bytes selection);
+/* In a transaction: stores the state, the decision and the end. */
+enum gz_err export_request_set(struct db *db, const struct export_request *x);
+/* selection may be NULL. */
+enum gz_err export_request_get(struct db *db, int64_t id, struct export_request *out,
+                               struct buf *selection);
+/* Appends a struct export_request for each request since that time, the newest first. */
+enum gz_err export_requests_since(struct db *db, int64_t since_s, struct buf *out);
