@@ -45,7 +45,9 @@ struct hash ticket_digest(struct bytes ticket)
     return hash_of(SUITE_GM, ticket);
 }
 
-enum gz_err ticket_write_answer(const char *ticket, struct buf *out)
+enum gz_err ticket_write_answer(const char *ticket, const char *customer, struct buf *out)
 {
-    return buf_addf(out, "{\"ticket\":\"%s\",\"expires_in\":%d}", ticket, TICKET_AGE_S_MAX);
+    TRY(buf_addf(out, "{\"ticket\":\"%s\",\"expires_in\":%d", ticket, TICKET_AGE_S_MAX));
+    if (customer != NULL) TRY(buf_addf(out, ",\"customer\":\"%s\"", customer));
+    return buf_add_byte(out, '}');
 }

@@ -14,4 +14,5 @@ void        ticket_generate(char ticket[TICKET_TEXT_SIZE]);
 /* A ticket is stored only under its digest. */
 struct hash ticket_digest(struct bytes ticket);
 /* Appends the JSON answer. */
-enum gz_err ticket_write_answer(const char *ticket, struct buf *out);
+/* customer is the name by which messages to the bank's app address him, or NULL. */
+enum gz_err ticket_write_answer(const char *ticket, const char *customer, struct buf *out);

@@ -55,7 +55,8 @@ static enum gz_err make_key(const struct demo *d, const struct member *m, enum k
     char file[32], path[DEMO_PATH];
     snprintf(file, sizeof file, "%s.pem", process_purpose_word(purpose));
     TRY(path_of(d, m->folder, file, path));
-    return signer_create(path, d->suite, purpose, bytes_str(name), out);
+    return signer_create(path, purpose == KEY_SEAL ? SUITE_GM : d->suite, purpose, bytes_str(name),
+                         out);
 }
 
 /* With its public half beside it, to be registered with the other side. */
@@ -79,6 +80,7 @@ static enum gz_err make_filing_keys(struct demo *d)
     struct key of_court;
     TRY(make_shown_key(d, &members[BANK], KEY_HTTP, &d->filer));
     TRY(make_shown_key(d, &members[HIGH_COURT], KEY_HTTP, &of_court));
+    TRY(make_key(d, &members[HIGH_COURT], KEY_SEAL, members[HIGH_COURT].name, &of_court));
     return make_shown_key(d, &members[HIGH_COURT], KEY_RECEIPT, &of_court);
 }
 
@@ -225,6 +227,7 @@ static enum gz_err platform_text(const struct demo *d, struct buf *out)
                  "submission_key: submission.pem\n"
                  "receipt_key: receipt.pem\n"
                  "http_key: http.pem\n"
+                 "seal_key: seal.pem\n"
                  "folder: platform\n"
                  "vault_folder: platform/vault\n"
                  "master_key: platform-master.key\n"

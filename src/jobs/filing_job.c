@@ -6,6 +6,7 @@
 #include "app/litigation/filing/fetch_court_papers.h"
 #include "app/litigation/filing/read_court_list.h"
 #include "app/litigation/filing/send_filings.h"
+#include "app/litigation/filing/send_kept.h"
 #include "app/litigation/motion/motion_work.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -32,6 +33,7 @@ static enum gz_err work_once(struct filing_job *j)
     TRY(court_list_read(&j->sender, asked != j->done));
     j->done = asked;
     TRY(court_papers_fetch(&j->sender));
+    TRY(kept_evidence_send(&j->sender));
     j->read_at_ms = clock_monotonic_ms() + j->o.read_every_ms;
     return GZ_OK;
 }

@@ -55,6 +55,8 @@ struct platform {
     struct config              *config;
     struct process_genesis      genesis;
     struct signer              *submission_signer, *receipt_signer, *http_signer;
+    struct unwrap_key          *seal_secret;
+    struct key                  seal_key;
     struct admission           *admissions;
     size_t                      admissions_n;
     struct identity_keys        identity_keys;
@@ -123,6 +125,7 @@ static void platform_fini(struct platform *p)
     court_rules_close(&p->rules);
     catalog_close(&p->catalog);
     free(p->admissions);
+    unwrap_key_close(&p->seal_secret);
     signer_free(&p->http_signer);
     signer_free(&p->receipt_signer);
     signer_free(&p->submission_signer);
@@ -132,6 +135,18 @@ static void platform_fini(struct platform *p)
 }
 
 /* --- opening ---------------------------------------------------------------------------------- */
+
+static enum gz_err open_seal_key(struct platform *p, const char *organisation)
+{
+    DEFER(signer_free) struct signer *checked = NULL;
+    const char                       *path = config_text(p->config, "seal_key");
+    if (path[0] == 0) return GZ_OK;
+    TRY(process_say("court", "seal_key 不可用：须是 SM2 私钥，权限 0600",
+                    signer_open(path, SUITE_GM, KEY_SEAL, bytes_str(organisation), &checked),
+                    &(struct buf){0}));
+    p->seal_key = *signer_key(checked);
+    return unwrap_key_open(path, &p->seal_secret);
+}
 
 /* The genesis names the receipt's key where it can; an older one has none of a court's, and then
  * the key counts that was agreed at admission. */
@@ -145,6 +160,7 @@ static enum gz_err open_keys(struct platform *p)
         &p->submission_signer));
     TRY(process_open_any_signer(g, KEY_RECEIPT, organisation, config_text(p->config, "receipt_key"),
                                 &p->receipt_signer));
+    TRY(open_seal_key(p, organisation));
     return process_open_any_signer(g, KEY_HTTP, organisation, config_text(p->config, "http_key"),
                                    &p->http_signer);
 }
@@ -270,6 +286,8 @@ static enum gz_err open_court(struct platform *p)
                               .batches = &p->batches,
                               .kept = p->kept,
                               .recalculate = disclosed_claim_make,
+                              .seal_secret = p->seal_secret,
+                              .seal_key = p->seal_key,
                               .ctx = p,
                               .recorded = wake_publisher,
                               .changed = wake_teller};

@@ -76,6 +76,8 @@ const struct config_row court_config[] = {
     PATH_ROW("submission_key", NULL, "链上交易私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("receipt_key", NULL, "回执私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("http_key", NULL, "通知申请人所用的签名私钥，PKCS#8 PEM，权限 0600"),
+    PATH_ROW("seal_key", "",
+             "解密借款人诉前留存证据的私钥 (keygen --purpose seal)，不可更换；留空则不开通留存"),
     PATH_ROW("folder", "data", "数据目录"),
     PATH_ROW("vault_folder", "data/vault", "业务库：加密保存回执、报告等的目录"),
     PATH_ROW("master_key", "master.key", "业务库主密钥文件，权限 0600；须另行备份"),

@@ -9,6 +9,8 @@
 #include "host/host.h"
 #include "process/process.h"
 
+#define PHONE_FORM "/phone" PAGE_FORM_PREFIX
+
 void pages_add(struct pages *p, void *ctx, const struct page_route *routes, size_t n)
 {
     assert(p->staff.parts_n < PAGE_PARTS_MAX);
@@ -56,6 +58,18 @@ static enum gz_err handle_phone(void *ctx, const struct http_request *r, struct 
     return phone == NULL ? GZ_MISSING : page_site_handle(phone, r, reply);
 }
 
+static enum gz_err open_phone_form(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply, void **state)
+{
+    struct page_site *phone = ((struct pages *)ctx)->phone;
+    return phone == NULL ? GZ_MISSING : page_form_open(phone, r, reply, state);
+}
+
+static enum gz_err end_phone_form(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    return page_form_end(((struct pages *)ctx)->phone, r, reply);
+}
+
 static enum gz_err handle_public(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     return open_pages_handle(&((struct pages *)ctx)->public, r, reply);
@@ -72,6 +86,7 @@ static void list_routes(struct pages *p)
                                                  {"POST", "/api/", handle_staff, PAGE_BODY_MAX},
                                                  {"GET", "/phone/api/", handle_phone, 0},
                                                  {"POST", "/phone/api/", handle_phone, 0},
+                                                 {"POST", PHONE_FORM, end_phone_form, SIZE_MAX},
                                                  {"GET", "/open/api/", handle_public, 0},
                                                  {"GET", "/", handle_files, 0},
                                                  {"POST", PAGE_FORM_PREFIX, end_form, SIZE_MAX}};
@@ -90,6 +105,10 @@ static void list_routes(struct pages *p)
                                                      .open = open_form,
                                                      .take = page_form_take,
                                                      .close = page_form_close};
+    p->received[p->uploads.n + 1] = (struct http_upload){.prefix = PHONE_FORM,
+                                                         .open = open_phone_form,
+                                                         .take = page_form_take,
+                                                         .close = page_form_close};
 }
 
 /* --- each operation has its row, and each row its handler ------------------------------------- */
@@ -166,7 +185,7 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
                                    .routes = p->routes,
                                    .routes_n = PAGES_ROUTES + p->uploads.n,
                                    .uploads = p->received,
-                                   .uploads_n = p->uploads.n + 1,
+                                   .uploads_n = p->uploads.n + 2,
                                    .write_refusal = problem_write_refusal};
     const enum gz_err         e = http_server_open(&o, &p->server);
     if (e != GZ_OK) process_say_not_listening(owner->process, &o, e);

@@ -7,7 +7,7 @@
 #include "api/page_upload.h"
 #include "host/config.h"
 
-enum { PAGES_THREADS = 16, PAGES_ROUTES = 7 };
+enum { PAGES_THREADS = 16, PAGES_ROUTES = 8 };
 
 struct pages {
     struct page_staff people;
@@ -17,7 +17,7 @@ struct pages {
     struct page_entries entries;
     struct page_uploads uploads;
     struct http_route   routes[PAGES_ROUTES + PAGE_UPLOADS_MAX]; /* for the server */
-    struct http_upload  received[PAGE_UPLOADS_MAX + 1];          /* and forms with files */
+    struct http_upload  received[PAGE_UPLOADS_MAX + 2];          /* and forms with files */
     struct http_server *server;                                  /* NULL: no port is set */
 };
 /* What staff can do here, before pages_open. ctx: of the handlers. */

@@ -69,7 +69,7 @@ const routesOf = memoized((side) =>
     .map((template) => [template, new RegExp(`^${template.replace(/\{\w+\}/g, '[^/]+')}$`)]),
 )
 const operationOf = (side, method, path) => {
-  const plain = path.replace(/^(\/party)?\/api\/with-files\//, '$1/api/')
+  const plain = path.replace(/^(\/party|\/phone)?\/api\/with-files\//, '$1/api/')
   for (const [template, pattern] of routesOf(side)) {
     const operation = pattern.test(plain) && documentOf(side).paths[template][method.toLowerCase()]
     if (operation) return operation

@@ -253,6 +253,11 @@ const takePhone = async () => {
   await phone.goto(await evidence.first().getAttribute('href'))
   await phone.locator('.check button').click()
   await take('phone-evidence', phone, [phone.locator('.check .when')])
+  await phone.goto('/phone')
+  await phone.locator('.loan a').first().click()
+  await take('phone-loan', phone, [phone.locator('#first .body')])
+  await phone.click('a[href$="/keep"]')
+  await take('phone-keep', phone, [phone.locator('.pick')])
 }
 
 /** The guarantor goes from the bank's app to the court's page, and answers the complaint. */

@@ -112,6 +112,7 @@ static json_t *exhibits_json(const struct contest_evidence *e, const struct issu
                       "name", x->name, "purpose", x->purpose, "sm3", x->sm3, "result",
                       gate_result_name(x->result), "result_label", gate_result_word(x->result),
                       "fixing", gate_result_proves(x->result) ? fixing_json(&x->fixing) : NULL);
+        if (x->is_kept) (void)json_object_set_new(one, "is_kept", json_true());
         if (x->defendant != NULL)
             (void)json_object_set_new(one, "defendant",
                                       json_pack("{s:i, s:s, s:b}", "place", x->defendant->place,

@@ -31,15 +31,21 @@ enum gz_err court_get_docs(void *ctx, const struct http_request *r, struct http_
     return reply_with(reply, "text/html; charset=utf-8", court_documents[PAGE].content);
 }
 
-/* The file as it is; the next version and the page for defendants are added in front. */
+/* The file as it is; the next version and the page and key for defendants are added in front. */
 static enum gz_err write_policy(const struct court_policy *p, const struct court_policy *next,
-                                const char *party_url, struct http_reply *reply)
+                                const struct court_options *o, struct http_reply *reply)
 {
     const size_t brace = bytes_find(p->text, '{') + 1;
     TRY(reply_with(reply, "application/json", bytes_slice(p->text, 0, brace)));
     if (next != NULL)
         TRY(buf_addf(&reply->body, "\"next_version\":%llu,", (unsigned long long)next->version));
-    if (party_url[0] != 0) TRY(buf_add_all(&reply->body, "\"party_page\":\"", party_url, "\","));
+    if (o->party_url[0] != 0)
+        TRY(buf_add_all(&reply->body, "\"party_page\":\"", o->party_url, "\","));
+    if (o->party_url[0] != 0 && o->court->seal_secret != NULL) {
+        TRY(buf_add_str(&reply->body, "\"seal_key\":\""));
+        TRY(key_encode(&o->court->seal_key, &reply->body));
+        TRY(buf_add_str(&reply->body, "\","));
+    }
     return buf_add(&reply->body, bytes_slice(p->text, brace, p->text.n));
 }
 
@@ -56,5 +62,5 @@ enum gz_err court_get_policy(void *ctx, const struct http_request *r, struct htt
         return court_refuse(r, COURT_PARAMETER, "version 须为 1 至 999999 的整数", reply);
     if (text != NULL) p = court_rules_version(rules, version);
     if (p == NULL) return court_refuse(r, COURT_NOT_FOUND, "该版本的受理规则不存在", reply);
-    return write_policy(p, p == now ? court_rules_next(rules, today) : NULL, s->o.party_url, reply);
+    return write_policy(p, p == now ? court_rules_next(rules, today) : NULL, &s->o, reply);
 }

@@ -24,5 +24,5 @@ enum gz_err court_post_ticket(void *ctx, const struct http_request *r, struct ht
     if (e != GZ_OK) return court_refuse_error(r, e, reply);
     reply->status = 200;
     reply->content_type = "application/json";
-    return ticket_write_answer(ticket, &reply->body);
+    return ticket_write_answer(ticket, NULL, &reply->body);
 }

@@ -9,9 +9,11 @@
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_draft.h"
 #include "app/court/party/party_file.h"
+#include "app/court/party/party_kept.h"
 #include "app/court/party/served_papers.h"
 #include "base/content_type.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -267,6 +269,48 @@ static enum gz_err get_preview(void *ctx, struct page_call *call, json_t **answe
     return send_body(call, answer);
 }
 
+/* --- what he has kept in the bank's app ------------------------------------------------------- */
+
+static enum gz_err get_kept(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    DEFER(json_unref) json_t *list = json_array();
+    TRY(party_kept_list(&p.visit.of, p.defendant, list));
+    *answer = json_pack("{s:O}", "kept", list);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err find_own_kept(const struct party_call *p, int64_t id, struct kept_exhibit *out)
+{
+    const enum gz_err e = kept_exhibit_find(&p->visit.of, p->defendant, id, out);
+    return e != GZ_MISSING ? e : desk_refuse(&p->call->why, e, "没有这份留存的证据：请刷新页面");
+}
+
+static enum gz_err get_kept_certificate(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    DEFER(kept_exhibit_fini) struct kept_exhibit k = {0};
+    TRY(find_own_kept(&p, number_in_path(call), &k));
+    TRY(buf_add(&call->reply->body, buf_bytes(&k.certificate.wire)));
+    return send_body(call, answer);
+}
+
+/* Opens the kept file that the body names, if any, as the order's file. */
+static enum gz_err attach_kept(const struct party_call *p, struct party_order *order,
+                               struct buf *opened)
+{
+    DEFER(kept_exhibit_fini) struct kept_exhibit k = {0};
+    const json_t                                *id = json_object_get(order->body, "kept");
+    if (id == NULL) return GZ_OK;
+    if (order->file.n > 0 || !json_member_is(order->body, "act", "hand_in"))
+        return desk_refuse(&p->call->why, GZ_MALFORMED, "留存的证据须单独作为证据提交");
+    order->kept_id = json_integer_value(id);
+    TRY(find_own_kept(p, order->kept_id, &k));
+    TRY(kept_exhibit_open(p->desk.court, &k, opened, &p->call->why));
+    order->file = buf_bytes(opened);
+    return GZ_OK;
+}
+
 /* --- his papers ------------------------------------------------------------------------------- */
 
 static enum gz_err find_own_paper(const struct party_call *p, int64_t number,
@@ -302,6 +346,8 @@ static enum gz_err post_paper(void *ctx, struct page_call *call, json_t **answer
     (void)page_call_file(call, "file", 1, &order.file);
     if (call->files != NULL && !multipart_is_all_used(call->files))
         return desk_refuse(&call->why, GZ_MALFORMED, "每份证据只能有一个文件：请逐个提交");
+    DEFER(wiped_buf_fini) struct buf opened = {0};
+    TRY(attach_kept(&p, &order, &opened));
     TRY(party_act(&p.desk, &order, &number, &call->why));
     TRY(choose_seat(&p));
     TRY(find_own_paper(&p, number, &paper));
@@ -371,6 +417,8 @@ const struct page_route party_page_routes[] = {
     {"GET /party/api/draft", get_draft},
     {"POST /party/api/draft", post_draft},
     {"GET /party/api/draft/answer", get_preview},
+    {"GET /party/api/kept", get_kept},
+    {"GET /party/api/kept/{number}/certificate", get_kept_certificate},
     {"GET /party/api/papers", get_papers},
     {"POST /party/api/papers", post_paper},
     {"POST /party/api/papers/{number}/take-back", post_take_back},

@@ -3,6 +3,8 @@
 #include "api/media_type.h"
 #include "api/problem.h"
 #include "app/people/customer_entry.h"
+#include "app/record/lookup_hash.h"
+#include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -17,7 +19,8 @@ enum gz_err evidence_post_ticket(void *ctx, const struct http_request *r, struct
 {
     const struct evidence_site *s = ctx;
     const struct time           now = clock_now();
-    char                        ticket[TICKET_TEXT_SIZE];
+    char                        ticket[TICKET_TEXT_SIZE], customer[2 * PERSON_HASH_SIZE + 1];
+    uint8_t                     person[PERSON_HASH_SIZE];
     if (r->caller == NULL)
         return refuse_ticket(r, PROBLEM_RIGHT, "登录票据只能通过签名接口申请", reply);
     if (!evidence_is_sealed(r) &&
@@ -29,7 +32,9 @@ enum gz_err evidence_post_ticket(void *ctx, const struct http_request *r, struct
     const char *fault = ticket_request_fault(body, now);
     if (fault != NULL) return refuse_ticket(r, PROBLEM_PARAMETER, fault, reply);
     TRY(customer_ticket_issue(s->o.bank, json_member_bytes(body, "number"), now, ticket));
+    lookup_hash_person(s->o.bank, json_member_bytes(body, "number"), person);
+    text_to_hex(BYTES_OF(person), customer);
     reply->status = 200;
     reply->content_type = "application/json";
-    return ticket_write_answer(ticket, &reply->body);
+    return ticket_write_answer(ticket, customer, &reply->body);
 }

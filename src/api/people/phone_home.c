@@ -107,9 +107,11 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
     TRY(my_loan_read(&f, suit_settings_terms(h->s->suit_settings, &f), h->today, &loan));
     json_t *row = loan_json(h, &loan, phone_role_name(me.role), debtor_json(&f, &me));
     if (json_array_append_new(h->loans, row) != 0) return GZ_MEMORY;
+    if (json_object_set_new(row, "id", json_string(f.matter)) != 0) return GZ_MEMORY;
     if (phone_may_settle(&f, &me))
         TRY(phone_add_settlement(h->s, &f, loan.overdue_since.year != 0, row));
     TRY(add_suit(h, &f, &me, &p));
+    if (p.served.suit != NULL) json_object_set_new(row, "suit", json_string(p.served.reference));
     if (!is_judged_on_merits(&p.served.standing)) return GZ_OK;
     /* After a decision the principal in the bank's books is no longer what he owes. */
     json_t *judged = json_pack("{s:O?}", "owed", json_path_get(p.debt, "owed/today"));

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/people/phone_loan.h"
 #include "api/people/phone_operations.h"
 #include "api/person_request.h"
 #include "app/litigation/draft/link_evidence.h"
@@ -192,6 +193,12 @@ static enum gz_err get_decision(void *ctx, struct page_call *call, json_t **answ
 
 const struct page_route phone_routes[] = {
     {"GET /phone/api/home", get_home},
+    {"GET /phone/api/loans/{id}", phone_get_loan},
+    {"GET /phone/api/loans/{id}/records", phone_get_records},
+    {"GET /phone/api/loans/{id}/records/{record}/certificate", phone_get_record_certificate},
+    {"GET /phone/api/loans/{id}/records/{record}/files/{number}", phone_get_record_file},
+    {"GET /phone/api/loans/{id}/kept", phone_get_kept},
+    {"POST /phone/api/loans/{id}/kept", phone_post_kept},
     {"GET /phone/api/suits/{reference}", get_suit},
     {"GET /phone/api/suits/{reference}/steps", get_steps},
     {"GET /phone/api/suits/{reference}/evidence/{number}/original", get_original},

@@ -2,6 +2,7 @@
  * gets the few fields that it shows. data/api/pages/phone/ describes the answers.
  *
  *   GET home                                 my loans, and whether I am sued
+ *   GET loans/LOAN                           one loan; below it its records and kept evidence
  *   GET suits/REFERENCE                      a suit that was served on me
  *   GET suits/REFERENCE/steps                how its claim is calculated, step by step
  *   GET suits/REFERENCE/evidence/N/original  the file; also /certificate, which proves it
@@ -20,6 +21,8 @@ struct phone_site {
     const struct bank      *bank;
     struct settings_shelf  *shelf;       /* for the lender's terms; may be NULL */
     struct litigation_pool *litigations; /* for settlements; may be NULL */
+    void                   *ctx;
+    void (*recorded)(void *ctx); /* wakes the publisher; may be NULL */
     pthread_mutex_t turn; /* to sign in: a wrong password is counted before the next is tried */
 };
 void                           phone_site_init(struct phone_site *s, const struct bank *bank);

@@ -50,6 +50,21 @@ static json_t *earlier_json(const struct served_suit *s)
                      party_stage_name(s->earlier_stage));
 }
 
+/* The court's own date of service, if it lay in the future when it was entered. Deadlines then
+ * count from the day of entry. */
+static json_t *served_ahead_json(const struct served_suit *s)
+{
+    DOCKET_EACH(e, &s->course.docket) {
+        const bool may_be_his = e->party == 0 || docket_names_party(e, s->places);
+        if (e->code != DOCKET_SERVED || !may_be_his || e->on.year == 0 || e->when_day.year == 0)
+            continue;
+        if (date_to_days(e->on) == date_to_days(s->standing.served_on) &&
+            date_to_days(e->when_day) > date_to_days(e->on))
+            return json_day(e->when_day);
+    }
+    return json_null();
+}
+
 json_t *phone_standing_json(const struct phone_suit *p)
 {
     const struct served_suit    *s = &p->served;
@@ -66,6 +81,7 @@ json_t *phone_standing_json(const struct phone_suit *p)
         "judgment", phone_text(bytes_str(judgment)), "is_decided", at->is_decided, "has_decision",
         at->has_decision, "earlier", earlier_json(s));
     if (json_object_update(all, s->news) != 0 || json_object_update(all, p->debt) != 0) return NULL;
+    json_object_set_new(all, "served_ahead", served_ahead_json(s));
     json_object_del(all, "steps"); /* the suit's page alone has them */
     return json_incref(all);
 }

@@ -38,15 +38,6 @@ static bool is_filled_and_equal(struct bytes a, struct bytes b)
     return a.n > 0 && bytes_eq(a, b);
 }
 
-static struct served_person served_person_of(const struct loan_facts  *f,
-                                             const struct loan_person *me)
-{
-    static const char *const roles[] = {"", "borrower", "borrower", "guarantor", "owner"};
-    return (struct served_person){.id_number = me->id_number,
-                                  .sued_as = roles[me->role],
-                                  .credit_code = loan_fact(f, me->party, "credit_code")};
-}
-
 enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct loan_facts *facts,
                           const struct loan_person *me, struct phone_suit *out)
 {
@@ -207,6 +198,30 @@ static json_t *penalty_from_json(const json_t *suit)
     return first == NULL ? json_null() : json_copy((json_t *)(uintptr_t)first);
 }
 
+/* The day since which each day has added `daily` to the penalty interest. It is null if the last
+ * counted day added another amount, as it does when an instalment falls due at the cutoff. */
+static json_t *daily_from_json(const json_t *suit)
+{
+    const char   *cutoff = json_member_str(json_object_get(suit, "claim"), "cutoff"), *since = "";
+    const json_t *result = json_object_get(suit, "result"), *step, *note;
+    const json_t *notes = json_object_get(result, "notes");
+    size_t        i;
+    int64_t       overdue = 0, bearing = 0;
+    json_array_foreach(notes, i, note) overdue += money_fen(money_of(note, "overdue"));
+    json_array_foreach(json_object_get(result, "steps"), i, step) {
+        if (!json_member_is(step, "kind", "penalty")) continue;
+        const json_t *parts = json_object_get(step, "parts");
+        const json_t *last = json_array_get(parts, json_array_size(parts) - 1);
+        const bool    is_running = json_member_is(last, "to", cutoff);
+        const char   *change = json_member_str(last, is_running ? "from" : "to");
+        if (strcmp(change, since) > 0) since = change;
+        note = json_array_get(notes, (size_t)json_integer_value(json_object_get(step, "note")) - 1);
+        if (is_running && json_member_is(last, "rate", json_member_str(note, "penalty_rate")))
+            bearing += money_fen(money_of(last, "base"));
+    }
+    return bearing > 0 && bearing == overdue ? json_string(since) : json_null();
+}
+
 static enum gz_err claim_json(const json_t *suit, json_t **out)
 {
     static const char *const parts[] = {"principal", "interest", "penalty",
@@ -221,6 +236,7 @@ static enum gz_err claim_json(const json_t *suit, json_t **out)
     TRY(claim_daily(suit, &daily));
     TRY(add_lent(suit, claim));
     json_object_set_new(claim, "daily", json_money(daily));
+    json_object_set_new(claim, "daily_from", daily_from_json(suit));
     json_object_set_new(claim, "daily_all",
                         claim_daily_all(suit, &daily) == GZ_OK ? json_money(daily) : json_null());
     json_object_set_new(claim, "until",

@@ -5,6 +5,7 @@
 
 #include "app/bank.h"
 #include "app/court/court_rules.h"
+#include "host/key_wrap.h"
 #include "store/db/db.h"
 
 /* The claim that these records give up to the cutoff. The process hands in the bank's own way of
@@ -21,6 +22,8 @@ struct court {
     _Atomic int              *batches; /* whose lines are committed and not all synced yet */
     struct kept_texts        *kept;    /* for the desks' lists */
     claim_recalculator        recalculate;
+    const struct unwrap_key  *seal_secret; /* opens kept evidence; NULL: there is none */
+    struct key                seal_key;    /* its public half */
     void                     *ctx;
     void (*recorded)(void *ctx); /* something waits for the chain */
     void (*changed)(void *ctx);  /* somebody has to be told of a filing */

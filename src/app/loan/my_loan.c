@@ -1,6 +1,7 @@
 #include "app/loan/my_loan.h"
 
 #include "app/loan/loan_claim.h"
+#include "litigation/loan/loan_count.h"
 
 /* Year 0 is no day. */
 static void take_earlier(struct date *day, int32_t other)
@@ -65,4 +66,46 @@ enum gz_err my_loan_read(const struct loan_facts *f, const json_t *terms, struct
     if (!loan.is_drawn) loan.borrowed_on = date_of_days(a->contract->day);
     *out = loan;
     return GZ_OK;
+}
+
+static int64_t at_least_zero(int64_t amount)
+{
+    return amount > 0 ? amount : 0;
+}
+
+/* n is counted to the end of the day and `morning` to its beginning, because the day of payment
+ * bears no interest. */
+static struct loan_sums arrears_of_note(const struct loan_note   *n,
+                                        const struct loan_answer *morning, int32_t day)
+{
+    struct loan_sums claimed = {0}, paid = {0};
+    for (size_t i = 0; i < morning->notes_n; i++)
+        if (bytes_eq(morning->notes[i].no, n->no)) claimed = morning->notes[i].claimed;
+    for (size_t i = 0; i < n->payments_n; i++)
+        if (n->payments[i]->day == day) paid = loan_sums_add(paid, loan_sums_of(n->payments[i]));
+    const struct note_arrears due = note_arrears_on(n, n->called_on, day);
+    const bool                is_all_claimed =
+        loan_sums_total(claimed) > 0 && (n->called_on <= day || n->moved_maturity <= day);
+    return (struct loan_sums){
+        at_least_zero(is_all_claimed ? claimed.principal - paid.principal : due.principal),
+        at_least_zero(is_all_claimed ? claimed.interest - paid.interest : due.interest),
+        at_least_zero(claimed.penalty - paid.penalty),
+        at_least_zero(claimed.compound - paid.compound)};
+}
+
+enum gz_err my_loan_arrears(const struct loan_facts *f, const json_t *terms, struct date day,
+                            struct loan_sums *out)
+{
+    DEFER(loan_claim_fini) struct loan_claim morning = {0}, evening = {0};
+    TRY(loan_claim_count(f, terms, day, &morning));
+    TRY(loan_claim_count(f, terms, date_of_days(date_to_days(day) + 1), &evening));
+    *out = (struct loan_sums){0};
+    for (size_t i = 0; i < evening.counted.notes_n; i++) {
+        const struct loan_note *n = &evening.counted.notes[i];
+        if (n->overdue_since == LOAN_NEVER) continue;
+        if (loan_sums_total(n->claimed) == 0) return GZ_MISSING;
+        *out =
+            loan_sums_add(*out, arrears_of_note(n, &morning.counted, (int32_t)date_to_days(day)));
+    }
+    return loan_sums_total(*out) > 0 ? GZ_OK : GZ_MISSING;
 }

@@ -5,6 +5,7 @@
 #include "app/loan/loan_facts.h"
 #include "base/date.h"
 #include "base/money.h"
+#include "litigation/loan/loan_note.h"
 
 struct my_loan {
     struct date  borrowed_on; /* the first drawdown; else the signature */
@@ -21,3 +22,7 @@ struct my_loan {
  * no use; GZ_LIMIT: the loan is too large. */
 enum gz_err my_loan_read(const struct loan_facts *f, const json_t *terms, struct date today,
                          struct my_loan *out);
+/* What must be paid on this day to leave nothing overdue. Unlike a claim, it excludes principal and
+ * interest that are not due yet. GZ_MISSING: the records do not give such a sum. */
+enum gz_err my_loan_arrears(const struct loan_facts *f, const json_t *terms, struct date day,
+                            struct loan_sums *out);

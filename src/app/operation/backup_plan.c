@@ -34,6 +34,7 @@ static const struct {
     {BACKUP_OPTIONAL,
      " calls_seal_key"
      " court_key kinds mappings flows suits policies recognition_rules signature_roots seal_roots"
+     " app_key seal_key"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
      " chat_url_file chat_secret_file object_store_roots database_password_file "},
     /* `submitted` is made anew from the database: an old one would lack what the journal brings. */

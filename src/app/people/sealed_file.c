@@ -73,20 +73,34 @@ static enum gz_err decrypt_content(const uint8_t key[SM4_KEY_SIZE], struct bytes
     return GZ_OK;
 }
 
+/* Takes the three lines from the front of *body. */
+static enum gz_err take_head(struct bytes *body, const uint8_t id[KEY_ID_SIZE],
+                             struct sealed_box *box)
+{
+    struct bytes version, reader, base64;
+    uint8_t      reader_id[KEY_ID_SIZE];
+    if (!bytes_take_line(body, &version) || !bytes_eq(version, BYTES_LIT("guzheng/sealed/v1")) ||
+        !bytes_take_line(body, &reader) || !bytes_take_line(body, &base64) ||
+        !decode_box(base64, box) || body->n < SM4_GCM_TAG_SIZE)
+        return GZ_MALFORMED;
+    TRY(text_from_hex(reader, reader_id, sizeof reader_id));
+    if (memcmp(reader_id, id, sizeof reader_id) != 0) return GZ_DENIED;
+    return is_on_curve(box) ? GZ_OK : GZ_MISMATCH;
+}
+
+enum gz_err sealed_file_check(struct bytes file, const uint8_t id[KEY_ID_SIZE])
+{
+    struct sealed_box box;
+    return take_head(&file, id, &box);
+}
+
 enum gz_err sealed_file_open(struct bytes file, const struct unwrap_key *key,
                              const uint8_t id[KEY_ID_SIZE], struct buf *plain)
 {
     DEFER(wiped_buf_fini) struct buf secret = {0};
-    struct bytes                     body = file, version, reader, base64;
+    struct bytes                     body = file;
     struct sealed_box                box;
-    uint8_t                          reader_id[KEY_ID_SIZE];
-    if (!bytes_take_line(&body, &version) || !bytes_eq(version, BYTES_LIT("guzheng/sealed/v1")) ||
-        !bytes_take_line(&body, &reader) || !bytes_take_line(&body, &base64) ||
-        !decode_box(base64, &box) || body.n < SM4_GCM_TAG_SIZE)
-        return GZ_MALFORMED;
-    TRY(text_from_hex(reader, reader_id, sizeof reader_id));
-    if (memcmp(reader_id, id, sizeof reader_id) != 0) return GZ_DENIED;
-    if (!is_on_curve(&box)) return GZ_MISMATCH;
+    TRY(take_head(&body, id, &box));
     TRY(buf_reserve(&secret, SM4_KEY_SIZE));
     TRY(key_unwrap(key, (struct bytes){box.der, box.n}, secret.p, SM4_KEY_SIZE));
     return decrypt_content(secret.p, bytes_slice(file, 0, file.n - body.n), body, plain);

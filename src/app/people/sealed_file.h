@@ -14,3 +14,5 @@
  * key; GZ_MISMATCH: it was altered. They are checked in this order. */
 enum gz_err sealed_file_open(struct bytes file, const struct unwrap_key *key,
                              const uint8_t id[KEY_ID_SIZE], struct buf *plain);
+/* The same checks, as far as they need no private key. */
+enum gz_err sealed_file_check(struct bytes file, const uint8_t id[KEY_ID_SIZE]);

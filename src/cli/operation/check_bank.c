@@ -15,6 +15,7 @@
 #include "process/bank_calls.h"
 #include "process/bank_court.h"
 #include "process/bank_litigation.h"
+#include "process/bank_phone.h"
 #include "process/expiry_watch.h"
 #include "process/process_store.h"
 #include "process/reminder_ways.h"
@@ -133,6 +134,14 @@ static void check_suit_settings(const struct check *c)
     check_take_lines(c, CHECK_HINT, "suits", &why, "请补填");
 }
 
+static void check_app(const struct check *c, const struct genesis *g)
+{
+    const char *url = check_text(c, "app_url");
+    if (url[0] == 0) return;
+    if (!bank_phone_is_app_url(url)) check_say(c, CHECK_DEFECT, "app_url", APP_URL_ADVICE);
+    check_key(c, g, (struct checked_key){"app_key", KEY_HTTP, KEY_IS_AGREED}, NULL);
+}
+
 static void check_filing(const struct check *c, const struct genesis *g)
 {
     DEFER(signer_free) struct signer *signer = NULL;
@@ -229,5 +238,6 @@ void check_bank(const struct check *c)
     else if (g != NULL) check_witnesses(c, "genesis", g->policy, g);
     else check_note_skipped(c, "各法院的响应（须先有创世文件）");
     check_filing(c, g);
+    check_app(c, g);
     check_stamping(c, g);
 }

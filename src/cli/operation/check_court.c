@@ -109,6 +109,8 @@ void check_court(const struct check *c)
     check_key(c, g, (struct checked_key){"submission_key", KEY_SUBMISSION, rule}, NULL);
     check_key(c, g, (struct checked_key){"receipt_key", KEY_RECEIPT, KEY_IS_AGREED}, NULL);
     check_key(c, g, (struct checked_key){"http_key", KEY_HTTP, KEY_IS_AGREED}, NULL);
+    if (check_text(c, "seal_key")[0] != 0)
+        check_key(c, g, (struct checked_key){"seal_key", KEY_SEAL, KEY_IS_AGREED}, NULL);
     check_stores(c, DB_OF_COURT);
     check_party_entry(c);
     check_filers(c);

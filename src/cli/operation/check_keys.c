@@ -103,11 +103,12 @@ void check_key(const struct check *c, const struct genesis *g, struct checked_ke
     }
     check_note_done(c, "私钥");
     const struct bytes name = key.purpose == KEY_LOG ? g->origin : bytes_str(organisation);
-    if (signer_open(path, g->suite, key.purpose, name, &s) != GZ_OK) {
+    const enum suite   suite = key.purpose == KEY_SEAL ? SUITE_GM : g->suite;
+    if (signer_open(path, suite, key.purpose, name, &s) != GZ_OK) {
         check_say(c, CHECK_DEFECT, key.row,
                   "%s 中没有 %s 套件的私钥，或 organisation 不能作密钥的名称："
                   "请用 guzheng keygen --suite %s 写出的文件",
-                  path, suite_name(g->suite), suite_name(g->suite));
+                  path, suite_name(suite), suite_name(suite));
         return;
     }
     compare_with_genesis(c, g, key, signer_key(s));

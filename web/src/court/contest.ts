@@ -37,6 +37,8 @@ export const silenceOf = (issue: Issue): string =>
 
 /** A defendant's file is recorded when he submits it, so it has no delay to speak of. */
 export const exhibitMark = (x: ContestExhibit): { tone: Tone; short: string } => {
+  if (x.is_kept && x.fixing?.fixed)
+    return { tone: 'wait', short: `${longDate(x.fixing.fixed)}留存` }
   if (x.fixing) return x.defendant ? { tone: 'wait', short: '提交后存证' } : fixedWords(x.fixing)
   const tones: Record<string, Tone> = { uncertified: 'warn', pending: 'info' }
   return { tone: tones[x.result] ?? 'bad', short: x.result_label }

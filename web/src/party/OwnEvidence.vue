@@ -1,12 +1,17 @@
 <script setup lang="ts">
-import { onUnmounted, ref, shallowRef } from 'vue'
+import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import { taken } from '../common/client'
+import { longDate } from '../common/format'
+import { useLoad } from '../common/load'
 import Action from './Action.vue'
+import Choose from './Choose.vue'
+import { party } from './client'
 import Deadline from './Deadline.vue'
 import { useTyped } from './draft'
 import LongText from './LongText.vue'
 import PaperList from './PaperList.vue'
-import { papersOf, served, submit } from './suit'
+import { forSeat, papersOf, served, submit } from './suit'
 
 const router = useRouter()
 /** A question or an objection that leads here says what the evidence concerns. */
@@ -18,22 +23,45 @@ const preview = ref('')
 const megabytes = (bytes: number) => `${Math.ceil((bytes * 10) / 2 ** 20) / 10} MB`
 const limit = megabytes(served.value.file_bytes)
 
+const { data: kept, error: keptError } = useLoad(
+  async () => (await taken(party.GET('/party/api/kept', forSeat()))).kept,
+)
+const keptId = ref<string>()
+const keptChoices = computed(() =>
+  (kept.value ?? []).map(({ id, number, title, on }) => ({
+    key: String(id),
+    says: `第 ${number} 份 ${title}`,
+    note: `${longDate(on)}留存`,
+  })),
+)
+/** The certificates number his files, so a gap shows that the bank has held one back. */
+const hasGap = computed(() => kept.value?.some((one, _, all) => Number(one.number) > all.length))
+const keptTitle = (id?: string) => kept.value?.find((one) => String(one.id) === id)?.title ?? ''
+watch(keptId, (id, before) => {
+  if (!typed.value.name || typed.value.name === keptTitle(before)) typed.value.name = keptTitle(id)
+  if (id) file.value = undefined
+})
+
 const pick = (event: Event) => {
   const chosen = (event.target as HTMLInputElement).files?.[0]
   if (!chosen) return
   file.value = chosen
+  keptId.value = undefined
   URL.revokeObjectURL(preview.value)
   preview.value = /^image\/(jpeg|png)$/.test(chosen.type) ? URL.createObjectURL(chosen) : ''
 }
 onUnmounted(() => URL.revokeObjectURL(preview.value))
 
 const send = async () => {
-  if (!file.value) throw new Error('请先拍照，或者选一个文件。')
-  if (file.value.size > served.value.file_bytes)
+  if (!file.value && !keptId.value) throw new Error('请先拍照，或者选一个文件。')
+  if (file.value && file.value.size > served.value.file_bytes)
     throw new Error(
       `这个文件有 ${megabytes(file.value.size)}，最大只能交 ${limit}。请分成几份，或者交到法院窗口。`,
     )
-  const path = await submit({ act: 'hand_in', ...about, ...typed.value }, file.value)
+  const path = await submit(
+    { act: 'hand_in', ...about, ...typed.value, kept: Number(keptId.value) || undefined },
+    file.value,
+  )
   clear()
   await router.replace({ path, query: { next } })
 }
@@ -44,6 +72,16 @@ const send = async () => {
     <h2 class="title">有什么能证明您说的？</h2>
     <div class="body">
       <Deadline v-if="served.proof_by" label="最晚在这天交证据（举证期限）" :on="served.proof_by" />
+      <template v-if="keptChoices.length">
+        <p>您在银行的手机页面留存过这些证据。您不交，法官和银行都看不到里面的内容。</p>
+        <Choose v-model="keptId" label="以前留存的证据" :choices="keptChoices" />
+        <p :class="hasGap ? 'partial' : 'small'">
+          {{
+            hasGap ? '序号不连续，有的银行还没有转来。' : ''
+          }}如果比您留的少，请把留存时的证书给法院看。
+        </p>
+      </template>
+      <p v-else-if="keptError" class="partial">暂时查不到您以前留存的证据。请稍后刷新页面。</p>
       <label class="button quiet pick">
         <input
           class="sr"
@@ -53,7 +91,7 @@ const send = async () => {
         />
         {{ file ? '换一个文件' : '拍照，或选照片和文件' }}
       </label>
-      <img v-if="preview" :src="preview" alt="您选的照片" @error="preview = ''" />
+      <img v-if="file && preview" :src="preview" alt="您选的照片" @error="preview = ''" />
       <p class="small" role="status">
         {{ file ? `已选：${file.name}` : `一次交一份：JPG、PNG 照片或 PDF，最大 ${limit}。` }}
       </p>

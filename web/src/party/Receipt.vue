@@ -62,7 +62,15 @@ const takeBack = async () => {
     <section v-if="paper.check" class="card">
       <h2>存证</h2>
       <div v-if="isVerified(paper.check) && paper.check.fixed" class="body">
-        <p>
+        <template v-if="paper.check.kept">
+          <p>这是您 {{ longDate(paper.check.fixed) }}留存的。法院打开核对过，从那天起没有改过。</p>
+          <Download
+            :url="seatUrl(`kept/${paper.check.kept}/certificate`)"
+            :name="`被告证据${number}留存证书.gzcert`"
+            >保存留存时的证书</Download
+          >
+        </template>
+        <p v-else>
           法院在
           {{
             longDate(paper.check.fixed)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useRoute } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { isAsked, session } from '../common/session'
 import { longDate } from '../common/format'
 import Outage from '../common/Outage.vue'
@@ -8,8 +8,18 @@ import { isLarge, setSize } from './size'
 import SignIn from './SignIn.vue'
 
 const route = useRoute()
-/** A route's `up` may name its parameters, as in `/suits/:reference`. */
+const router = useRouter()
+/** A route's `up` may name its parameters, as in `/suits/:reference`. A page of a loan
+ * returns to the page above it from which it was opened. */
 const up = computed(() => {
+  const from = router.options.history.state.back
+  if (
+    route.path.startsWith('/loans/') &&
+    typeof from === 'string' &&
+    route.path.startsWith(from) &&
+    from !== route.path
+  )
+    return from
   const path = String(route.meta.up ?? (route.path === '/' ? '' : '/'))
   return path.replace(/:(\w+)/g, (_, name: string) => String(route.params[name]))
 })

@@ -9,7 +9,7 @@ import { phone } from './client'
 import NoNews from './NoNews.vue'
 import Stage from './Stage.vue'
 import State from './State.vue'
-import { type MyLoan } from './words'
+import { BANK_PHONE, type MyLoan } from './words'
 
 const { data: home, error, reload } = useLoad(() => taken(phone.GET('/phone/api/home')))
 const today = computed(() => session.value?.today ?? '')
@@ -25,6 +25,8 @@ const isFine = computed(() => {
   return h.loans.length > 0 && h.loans.every((loan) => loan.reaches_today && !loan.overdue_days)
 })
 const nextDue = computed(() => home.value?.loans.flatMap((loan) => loan.next_due ?? []).sort()[0])
+const nextLoan = computed(() => home.value?.loans.find((loan) => loan.next_due === nextDue.value))
+const overdue = computed(() => home.value?.loans.find((loan) => loan.overdue_days && !loan.suit))
 
 const stateOf = (loan: MyLoan): { tone: Tone; word: string; clock?: boolean } => {
   if (loan.judged) return { tone: 'wait', word: '法院已有结果' }
@@ -67,6 +69,9 @@ const signOut = async () => {
         {{ nextDue ? `下一次还款是 ${dayOf(today, nextDue)}` : '现在没有要还的' }}
       </h2>
       <p>按银行到今天的记录，没有逾期。</p>
+      <RouterLink v-if="nextLoan" class="button" :to="`/loans/${nextLoan.id}`"
+        >查看要还多少</RouterLink
+      >
     </section>
     <section v-else id="first" class="card first">
       <p class="asks">有人起诉我吗？</p>
@@ -87,9 +92,14 @@ const signOut = async () => {
       </template>
       <template v-else>
         <h2 class="answer">还没有收到法院送达</h2>
-        <p>法院把起诉状送给您以后，这里会显示。如有疑问，请拨 12368 咨询。</p>
-        <a class="button quiet" href="tel:12368">拨 12368</a>
+        <p>
+          法院把起诉状送给您以后，这里会显示。如有疑问，请拨 <a href="tel:12368">12368</a> 咨询。
+        </p>
+        <a v-if="!overdue" class="button quiet" href="tel:12368">拨 12368</a>
       </template>
+      <RouterLink v-if="overdue && !home.suits.length" class="button" :to="`/loans/${overdue.id}`"
+        >查看要还多少</RouterLink
+      >
     </section>
 
     <section class="card">
@@ -104,23 +114,27 @@ const signOut = async () => {
         没有查到和您有关的贷款。刚签的合同，几分钟后会显示在这里。
       </p>
       <ul>
-        <li v-for="(loan, i) in home.loans" :key="i" class="loan">
-          <span>
-            <b>{{ monthOf(loan.borrowed_on) }}{{ loan.is_drawn ? '借款' : '签约' }}</b>
-            <i v-if="whoseOf(loan)" class="small">{{ whoseOf(loan) }}</i>
-            <Mark :tone="stateOf(loan).tone" :clock="stateOf(loan).clock" plain>{{
-              stateOf(loan).word
-            }}</Mark>
-          </span>
-          <span v-if="loan.judged" class="sum"
-            ><b v-if="loan.judged.owed" class="num">{{ yuan(loan.judged.owed) }}</b
-            ><i class="small">{{
-              loan.judged.owed ? '按法院文书还欠（元）' : '以法院文书为准'
-            }}</i></span
-          >
-          <span v-else class="sum"
-            ><b class="num">{{ yuan(loan.left) }}</b
-            ><i class="small">还欠本金（元）</i></span
+        <li v-for="loan in home.loans" :key="loan.id" class="loan">
+          <RouterLink class="link" :to="`/loans/${loan.id}`"
+            ><span class="both">
+              <span>
+                <b>{{ monthOf(loan.borrowed_on) }}{{ loan.is_drawn ? '借款' : '签约' }}</b>
+                <i v-if="whoseOf(loan)" class="small">{{ whoseOf(loan) }}</i>
+                <Mark :tone="stateOf(loan).tone" :clock="stateOf(loan).clock" plain>{{
+                  stateOf(loan).word
+                }}</Mark>
+              </span>
+              <span v-if="loan.judged" class="sum"
+                ><b v-if="loan.judged.owed" class="num">{{ yuan(loan.judged.owed) }}</b
+                ><i class="small">{{
+                  loan.judged.owed ? '按法院文书还欠（元）' : '以法院文书为准'
+                }}</i></span
+              >
+              <span v-else class="sum"
+                ><b class="num">{{ yuan(loan.left) }}</b
+                ><i class="small">还欠本金（元）</i></span
+              >
+            </span></RouterLink
           >
         </li>
       </ul>
@@ -134,9 +148,24 @@ const signOut = async () => {
           >{{ one.says }}<i v-if="home.loans.length > 1" class="small">{{ one.of }}</i></span
         >
       </RouterLink>
+      <a class="link line" :href="`tel:${BANK_PHONE}`"
+        ><span>拨银行客服 {{ BANK_PHONE }}</span></a
+      >
     </section>
 
     <section id="more" class="card no-print">
+      <RouterLink
+        v-for="loan in home.loans"
+        :key="loan.id"
+        class="link"
+        :to="`/loans/${loan.id}/keep`"
+      >
+        <span
+          >留存我的证据<i v-if="home.loans.length > 1" class="small"
+            >{{ monthOf(loan.borrowed_on) }}的贷款</i
+          ></span
+        >
+      </RouterLink>
       <a v-if="isFine" class="link" href="tel:12368"
         ><span
           >诉讼<i class="small"
@@ -178,23 +207,23 @@ const signOut = async () => {
 .first .partial {
   margin: 14px 0 0;
 }
-.loan {
+.both {
   display: flex;
+  flex-wrap: wrap;
   justify-content: space-between;
-  gap: 12px;
-  padding: 10px 16px;
+  gap: 0 12px;
 }
 .loan + .loan {
   border-top: 1px solid var(--line);
 }
-.loan > span {
+.both > span {
   display: grid;
   align-content: start;
   justify-items: start;
 }
-.loan .sum {
-  flex: none;
-  justify-items: end;
+/* The label comes first, so that nobody reads the principal as the next instalment. */
+.sum i {
+  order: -1;
 }
 .link i,
 .loan i {

@@ -15,6 +15,31 @@ const router = createRouter({
   routes: [
     { path: '/', component: Home, meta: { title: '我的贷款和诉讼' } },
     {
+      path: '/loans/:loan',
+      component: () => import('./Loan.vue'),
+      meta: { title: '我的贷款', help: 'borrower.html#查看一笔贷款' },
+    },
+    {
+      path: '/loans/:loan/records',
+      component: () => import('./Records.vue'),
+      meta: { title: '全部记录', up: '/loans/:loan', help: 'borrower.html#核对合同和记录' },
+    },
+    {
+      path: '/loans/:loan/records/:record',
+      component: () => import('./Record.vue'),
+      meta: { title: '核对记录', up: '/loans/:loan/records', help: 'borrower.html#核对合同和记录' },
+    },
+    {
+      path: '/loans/:loan/keep',
+      component: () => import('./Keep.vue'),
+      meta: { title: '留存证据', up: '/loans/:loan', help: 'borrower.html#留存我的证据' },
+    },
+    {
+      path: '/loans/:loan/keep/:record',
+      component: () => import('./Record.vue'),
+      meta: { title: '核对记录', up: '/loans/:loan/keep', help: 'borrower.html#留存我的证据' },
+    },
+    {
       path: '/suits/:reference',
       component: () => import('./Suit.vue'),
       meta: { title: '诉讼详情', help: 'borrower.html#查看诉讼' },

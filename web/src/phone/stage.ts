@@ -23,6 +23,12 @@ export type Facts = Pick<
 >
 type Words = [answer: string, ...says: string[]]
 
+const servedWords = ({ served_on, served_ahead }: Facts['standing']): string => {
+  if (!served_on) return ''
+  if (!served_ahead) return `法院记录的送达日是 ${monthDay(served_on)}。`
+  return `法院写的送达日是 ${monthDay(served_ahead)}，比登记那天还晚，请向法院核对。这里先按较早的 ${monthDay(served_on)}算。`
+}
+
 /** Nothing is decided yet: the claim can still be answered, paid or settled. */
 export const isUndecided = (s: Standing): boolean =>
   !s.is_decided && ['served', 'waiting', 'hearing', 'heard'].includes(s.stage)
@@ -101,7 +107,7 @@ const openWords = (f: Facts, today: string): Words => {
   const part = f.guarantee ? guaranteeWords(f.guarantee, f.debtor ?? '借款人') : ''
   const toAnswer =
     s.may_answer && !f.has_one_day ? '从收到起诉状的第二天起，请在 15 天以内书面答复法院。' : ''
-  const served = s.served_on ? `法院记录的送达日是 ${monthDay(s.served_on)}。` : ''
+  const served = servedWords(s)
   const again = s.earlier ? '这是银行新起诉的案件，您以前交给法院的答复不会转过来。' : ''
   const paid = isPaidUp(s) ? owedWords(s) : ''
   const goesOn = s.is_withdrawal_asked

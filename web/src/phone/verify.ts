@@ -12,7 +12,7 @@ export interface Proof {
 export const CANNOT_CHECK = '这部手机的浏览器不能核对。请换一部手机，或者请法院核对。'
 const OFFLINE = '无法连接银行。请检查手机网络，再试一次。'
 
-const fetchFile = async (path: string): Promise<Blob> => {
+export const fetchFile = async (path: string): Promise<Blob> => {
   for (;;) {
     const answer = await fetch(path).catch(() => {
       throw new Error(OFFLINE)
@@ -23,7 +23,7 @@ const fetchFile = async (path: string): Promise<Blob> => {
   }
 }
 
-const loadVerifier = (): Promise<Verifier> =>
+export const loadVerifier = (): Promise<Verifier> =>
   Verifier.load().catch((e: unknown) => {
     const cannot = typeof WebAssembly !== 'object' || e instanceof WebAssembly.CompileError
     throw new Error(cannot || e instanceof EvalError ? CANNOT_CHECK : OFFLINE)

@@ -1,4 +1,4 @@
-import { monthDay, yuan } from '../common/format'
+import { daysBetween, monthDay, yuan } from '../common/format'
 import type { components } from '../api/phone'
 
 type Schemas = components['schemas']
@@ -9,6 +9,10 @@ export type CourtNews = Schemas['CourtNews']
 export type Suit = Schemas['Suit']
 export type Claim = Schemas['PhoneClaim']
 export type Item = Schemas['PhoneEvidence']
+
+export const BANK_PHONE = '95533'
+export const fenOf = (amount: string): number => Number(amount.replace('.', ''))
+export const yuanOfFen = (fen: number): string => yuan((fen / 100).toFixed(2))
 
 /** What kinds of evidence are called, and what the bank wants to show with them. */
 const KINDS: Record<string, [name: string, aim: string]> = {
@@ -66,15 +70,36 @@ export const PART_NAMES = [
   ['costs', '追讨欠款的费用'],
 ] as const
 
+const principalWords = (c: Claim): string => {
+  const unclaimed = fenOf(c.drawn) - fenOf(c.repaid) - fenOf(c.principal)
+  if (unclaimed < 0) return '请看计算过程。'
+  const repaid = c.repaid === '0.00' ? '还没有还过本金' : `还过 ${yuan(c.repaid)} 元`
+  const rest = unclaimed ? `，另有 ${yuanOfFen(unclaimed)} 元这次没有起诉` : ''
+  return `借了 ${yuan(c.drawn)} 元，${repaid}${rest}。`
+}
+
+/** A daily amount is named only for the days that bore it, and the figures add up to the fen. */
+const penaltyWords = (c: Claim): string => {
+  const first = c.penalty_from ? monthDay(c.penalty_from) : '逾期'
+  if (!c.daily_from || !c.until) return `从${first}算起，每天的金额有变化，请看计算过程。`
+  const days = daysBetween(c.daily_from, c.until) + 1
+  const product = days * fenOf(c.daily)
+  const rest = fenOf(c.penalty) - product
+  const steady = `从${monthDay(c.daily_from)}起每天 ${yuan(c.daily)} 元，${days} 天是 ${yuanOfFen(product)} 元。`
+  if (rest === 0) return steady
+  if (rest < 0)
+    return `${steady}${c.payments.length ? '算上以前的和已经还的' : '算上四舍五入的零头'}，再减 ${yuanOfFen(-rest)} 元。`
+  if (c.daily_from === c.penalty_from)
+    return `${steady}算上四舍五入的零头，再加 ${yuanOfFen(rest)} 元。`
+  return `${steady}再加 ${yuanOfFen(rest)} 元，是${first}到${monthDay(c.daily_from)}之间的罚息（含零头）。那时逾期的本金或利率不同，每天的金额也不同。`
+}
+
 /** The parts of a claim, the everyday word first. A part that is zero is left out. */
 export const partsOf = (c: Claim): { name: string; sum: string; why: string }[] => {
   const why = {
-    principal:
-      c.repaid === '0.00'
-        ? `借了 ${yuan(c.drawn)} 元，还没有还过本金。`
-        : `借了 ${yuan(c.drawn)} 元，还过 ${yuan(c.repaid)} 元。`,
+    principal: principalWords(c),
     interest: '按合同的利率，算到应当还清的那天。',
-    penalty: `从${c.penalty_from ? monthDay(c.penalty_from) : '逾期'}算起${c.daily === '0.00' ? '' : `，每天 ${yuan(c.daily)} 元`}。`,
+    penalty: penaltyWords(c),
     compound: '没有按时付的利息又产生的利息。',
     costs: '律师费等，合同约定由借款人承担。',
   }

@@ -12,6 +12,8 @@ const SUBSTITUTED = ['.at', '.replaceAll', '.stream', 'DecompressionStream']
 const HARMLESS =
   `.toReversed .toSorted .toSpliced BigInt64Array BigUint64Array Float16Array MathMLElement
   scheduler .startViewTransition .Segmenter`.split(/\s+/)
+/** The library asks whether the method is there. */
+const SEALING = ['0n', '.setBigUint64']
 const WEBKIT = 'AppleWebKit/605.1.15 (KHTML, like Gecko)'
 const OLD_IPHONE = `Mozilla/5.0 (iPhone; CPU iPhone OS 13_4 like Mac OS X) ${WEBKIT} Mobile/15E148`
 
@@ -28,7 +30,18 @@ test('no script uses what the oldest browser of its page lacks', async () => {
     [`${BANK}/`, desks, ['0n']],
     [`${COURT}/`, desks, ['0n']],
   ]) {
-    const lacking = lackingIn(await scriptsOf(address), versions)
+    const scripts = await scriptsOf(address)
+    // The phone loads the sealing module only where it has BigInt, which iOS has since 14.
+    const seals = (script) => script.includes('guzheng/sealed/v1')
+    const lacking = [
+      ...lackingIn(
+        scripts.filter((script) => !seals(script)),
+        versions,
+      ),
+      ...lackingIn(scripts.filter(seals), { ...versions, safari_ios: 14 }).filter(
+        (name) => !SEALING.includes(name),
+      ),
+    ]
     assert.ok(lacking.includes('.at'), `${address}: its scripts were read`)
     const allowed = [...SUBSTITUTED, ...HARMLESS, ...known]
     assert.deepEqual(

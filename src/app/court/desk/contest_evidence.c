@@ -65,6 +65,7 @@ static enum gz_err add_defendants_items(struct contest_evidence *e, const struct
                                                                 .name = paper->content.name,
                                                                 .purpose = paper->content.text,
                                                                 .result = check.result,
+                                                                .is_kept = check.is_kept,
                                                                 .fixing.fixed = check.fixed_on};
     }
     return GZ_OK;

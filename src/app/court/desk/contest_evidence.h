@@ -12,7 +12,8 @@ struct contest_exhibit {
     const char                   *name, *purpose;
     const char                   *sm3; /* of the plaintiff's file, else NULL */
     enum gate_result              result;
-    struct fixing                 fixing; /* only if gate_result_proves */
+    struct fixing                 fixing;  /* only if gate_result_proves */
+    bool                          is_kept; /* as in struct exhibit_check */
 };
 struct contest_evidence {
     struct contest_exhibit *exhibits; /* the plaintiff's come first */

@@ -8,6 +8,7 @@ app_sources += files(
   'party_event.c',
   'party_file.c',
   'party_forward.c',
+  'party_kept.c',
   'party_paper.c',
   'party_work.c',
   'served_papers.c',

@@ -62,6 +62,7 @@ static bool repeats_last_paper(const struct party_action *a)
         case_defendant_paper(a->defendant, a->defendant->step.last_number);
     return last != NULL && !last->step.is_sent && last->is_on_paper == a->typed.paper.is_on_paper &&
            json_equal(last->content.json, a->typed.content) && !renews_answer(a, last) &&
+           last->kept_id == a->order->kept_id &&
            (!last->is_on_paper ||
             date_to_days(last->step.came_on) == date_to_days(a->typed.event.day)) &&
            (!brings_own_file(a) || hash_eq(last->step.sm3, a->typed.event.sm3));
@@ -201,6 +202,8 @@ static enum gz_err add_new_paper(const struct party_action *a)
         "{s:O, s:b, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
         p.is_on_paper, "is_by_general_agent", is_by_general_agent(a), "by", p.by, "receipt",
         (const char *)receipt.p, receipt.n, "receipt_id", p.receipt_id, "exhibit_id", p.exhibit_id);
+    if (json_object_set_new(stored, "kept_id", json_integer(a->order->kept_id)) != 0)
+        return GZ_MEMORY;
     p.stored = stored;
     return store_paper(a, &p, 0);
 }

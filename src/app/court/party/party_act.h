@@ -26,6 +26,7 @@ struct party_order {
     int           place;
     const json_t *body; /* `act` and its members */
     struct bytes  file;
+    int64_t       kept_id;       /* of the kept file from which `file` was opened, or 0 */
     int64_t       agent_id;      /* of the agent who acts for the defendant, or 0 */
     bool          has_used_code; /* the party has entered with the clerk's code */
 };

@@ -65,6 +65,7 @@ static enum gz_err load_paper(void *ctx, const struct party_paper_row *row)
     p.content = paper_content_decode(json_object_get(p.stored, "content"));
     p.is_on_paper = json_is_true(json_object_get(p.stored, "is_on_paper"));
     p.is_by_general_agent = json_is_true(json_object_get(p.stored, "is_by_general_agent"));
+    p.kept_id = json_integer_value(json_object_get(p.stored, "kept_id"));
     p.by = json_member_str(p.stored, "by");
     p.receipt = json_member_str(p.stored, "receipt");
     p.reason = json_member_str(p.stored, "reason");

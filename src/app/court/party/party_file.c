@@ -1,5 +1,6 @@
 #include "app/court/party/party_file.h"
 
+#include "app/court/party/party_kept.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
 #include "app/verify/report_fixing.h"
@@ -66,6 +67,17 @@ enum gz_err party_certificate_read(const struct court_desk *d, const char *recor
     return buf_add(out, buf_bytes(&issued.gzcert));
 }
 
+/* The court has opened the file itself, so the sealed file's record proves the earlier day. */
+static enum gz_err take_day_of_keeping(const struct court_desk *d, int64_t kept_id,
+                                       struct exhibit_check *check)
+{
+    DEFER(kept_exhibit_fini) struct kept_exhibit k = {0};
+    TRY(kept_exhibit_read(d, kept_id, &k));
+    check->is_kept = gate_result_proves(k.certificate.result);
+    if (check->is_kept) check->fixed_on = report_fixing(&k.certificate.report).fixed;
+    return GZ_OK;
+}
+
 enum gz_err party_exhibit_check(const struct court_desk *d, const struct submitted_paper *p,
                                 struct exhibit_check *out)
 {
@@ -80,8 +92,9 @@ enum gz_err party_exhibit_check(const struct court_desk *d, const struct submitt
     gate.patience_ms = 0;
     TRY(evidence_gate_judge(&gate, &p->file, &certificate));
     out->result = certificate.result;
-    if (gate_result_proves(out->result)) out->fixed_on = report_fixing(&certificate.report).fixed;
-    return GZ_OK;
+    if (!gate_result_proves(out->result)) return GZ_OK;
+    out->fixed_on = report_fixing(&certificate.report).fixed;
+    return p->kept_id == 0 ? GZ_OK : take_day_of_keeping(d, p->kept_id, out);
 }
 
 enum gz_err party_checked_paper_json(const struct court_desk *d, const struct submitted_paper *p,
@@ -95,6 +108,7 @@ enum gz_err party_checked_paper_json(const struct court_desk *d, const struct su
         json_t *check = json_pack("{s:s, s:s, s:s, s:o*}", "result", gate_result_name(c.result),
                                   "result_label", gate_result_word(c.result), "id", p->exhibit_id,
                                   "fixed", c.fixed_on.year == 0 ? NULL : open_case_day(c.fixed_on));
+        if (c.is_kept) json_object_set_new(check, "kept", json_integer(p->kept_id));
         if (json_object_set_new(paper, "check", check) != 0) return GZ_MEMORY;
     }
     *out = json_incref(paper);

@@ -25,6 +25,7 @@ enum gz_err party_certificate_read(const struct court_desk *d, const char *recor
 struct exhibit_check {
     enum gate_result result;   /* GATE_PENDING until the record is on the chain */
     struct date      fixed_on; /* only if gate_result_proves */
+    bool             is_kept;  /* fixed_on is the day on which he kept it in the bank's app */
 };
 /* Verifies a paper of the kind PARTY_PAPER_EVIDENCE against the court's own copy of the chain. */
 enum gz_err party_exhibit_check(const struct court_desk *d, const struct submitted_paper *p,

@@ -5,6 +5,7 @@
 #include "app/court/answer/defence.h"
 #include "app/court/docket_double.h"
 #include "app/court/party/party_file.h"
+#include "app/court/party/party_kept.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -38,6 +39,16 @@ static enum gz_err give_certificate(const struct party_case *c, int64_t paper,
     return give_file(c, certificate, "party_certificate", name, files);
 }
 
+static enum gz_err give_kept_certificate(const struct party_case      *c,
+                                         const struct submitted_paper *p, json_t *files)
+{
+    DEFER(kept_exhibit_fini) struct kept_exhibit k = {0};
+    char                                         name[FILE_NAME_SIZE];
+    TRY(kept_exhibit_read(&c->desk, p->kept_id, &k));
+    (void)snprintf(name, sizeof name, "被告证据%lld留存证书.gzcert", (long long)p->step.number);
+    return give_file(c, buf_bytes(&k.certificate.wire), "party_kept", name, files);
+}
+
 /* Forwarding has a deadline, so it does not wait for a certificate. */
 static enum gz_err give_files(const struct party_case *c, int place,
                               const struct submitted_paper *p, json_t *files)
@@ -55,6 +66,7 @@ static enum gz_err give_files(const struct party_case *c, int place,
     TRY(json_add_text(p->content.json, &content));
     TRY(give_file(c, buf_bytes(&content), "party_content", "content.json", files));
     if (!is_evidence) return GZ_OK;
+    if (p->kept_id != 0) TRY(give_kept_certificate(c, p, files));
     const enum gz_err e = party_certificate_read(&c->desk, p->exhibit_id, &certificate, &why);
     if (e == GZ_OK) return give_certificate(c, number, buf_bytes(&certificate), files);
     if (e != GZ_CONFLICT) return e;

@@ -42,6 +42,7 @@ struct submitted_paper {
     const char          *reason;               /* the judge's, for a decided request */
     char                 receipt_id[ENTRY_ID_SIZE + 1]; /* of the record court.receipt */
     char                 exhibit_id[ENTRY_ID_SIZE + 1]; /* of the record party.exhibit, or "" */
+    int64_t              kept_id;                       /* party_kept.h, or 0 */
     json_t              *stored;                        /* owns all texts */
 };
 

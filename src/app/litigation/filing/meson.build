@@ -26,6 +26,7 @@ app_sources += files(
   'seal_service.c',
   'seal_sheets.c',
   'send_filings.c',
+  'send_kept.c',
   'served_papers.c',
   'served_suit.c',
   'site_application.c',

@@ -36,6 +36,14 @@ static bool has_number(const json_t *party, const char *member, struct bytes num
     return number.n > 0 && bytes_eq(json_member_bytes(party, member), number);
 }
 
+struct served_person served_person_of(const struct loan_facts *f, const struct loan_person *me)
+{
+    static const char *const roles[] = {"", "borrower", "borrower", "guarantor", "owner"};
+    return (struct served_person){.id_number = me->id_number,
+                                  .sued_as = roles[me->role],
+                                  .credit_code = loan_fact(f, me->party, "credit_code")};
+}
+
 bool served_person_is(const struct served_person *who, const json_t *defendant)
 {
     return has_number(defendant, "id_number", who->id_number) ||
@@ -205,6 +213,7 @@ static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, 
     TRY(filing_of_suit(x->db, s->id, note_request, at));
     const struct party_file file = {out->suit, at->held, at->requests, his, &out->course.docket};
     TRY(party_news_of(&file, &out->standing, &out->news));
+    out->places = his;
     out->numbers = numbers_of_places(at->held, his);
     TRY(party_days_of(at->held, his, out->standing.stage, x->who->today, &out->last_days));
     extend_answer_day(out->last_days, out->standing.answer_by);

@@ -4,6 +4,7 @@
 
 #include "app/bank.h"
 #include "app/docket.h"
+#include "app/loan/loan_people.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/suit.h"
 
@@ -13,6 +14,9 @@ struct served_person {
     struct date  today;
     const char  *sued_as; /* borrower, guarantor or owner, where an amendment has joined him */
 };
+/* The caller sets `today`. */
+struct served_person served_person_of(const struct loan_facts *f, const struct loan_person *me);
+
 /* Is this defendant of a suit he, or his firm or shop? */
 bool served_person_is(const struct served_person *who, const json_t *defendant);
 
@@ -24,6 +28,7 @@ struct served_suit {
     json_t               *last_days;     /* party_days.h; owned, as the next two */
     json_t               *news;          /* party_news.h */
     json_t               *numbers;       /* by which the suit names him and his firm or shop */
+    uint64_t              places;        /* his, as in struct party_places */
     /* Of the suit about this loan that was served on him before it. Year 0: there is none. */
     struct date           earlier_served_on;
     enum party_stage      earlier_stage;

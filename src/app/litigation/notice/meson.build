@@ -4,6 +4,7 @@ app_sources += files(
   'letter_course.c',
   'letter_effect.c',
   'letter_text.c',
+  'remind_customers.c',
   'send_letter.c',
   'write_letters.c',
 )

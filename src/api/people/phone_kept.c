@@ -1,0 +1,66 @@
+/* The evidence that a customer keeps with his loan (留存我的证据). */
+#include "api/page_form.h"
+#include "api/people/phone_loan.h"
+#include "app/form/form.h"
+#include "app/people/keep_evidence.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+
+enum { TITLE_MAX = 60 };
+
+/* *out stays NULL if the court has published no key. */
+static enum gz_err read_sealing(const struct phone_loan *l, json_t **out)
+{
+    DEFER(buf_fini) struct buf vkey = {0};
+    struct key                 key;
+    const enum gz_err          e = kept_court_key(l->view.db, &key);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(key_encode(&key, &vkey));
+    const struct kept_tag tag =
+        kept_holder_tag(l->me.id_number, loan_fact(&l->facts, l->me.party, "credit_code"));
+    *out = json_pack("{s:o, s:s, s:i}", "key", phone_text(buf_bytes(&vkey)), "holder", tag.text,
+                     "file_bytes", KEPT_FILE_MAX);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err phone_get_kept(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(phone_loan_fini) struct phone_loan l = {0};
+    DEFER(json_unref) json_t                *kept = json_array(), *sealing = NULL;
+    TRY(phone_loan_open(site, call, RECORDS_ALL, &l));
+    TRY(read_sealing(&l, &sealing));
+    for (size_t i = 0; i < l.facts.rows.records_n; i++) {
+        const struct voucher_record *r = &l.facts.rows.records[i];
+        if (!kept_is_of(&l.facts, &l.me, r)) continue;
+        json_t *row = json_pack("{s:o, s:o, s:o, s:b}", "record", phone_text(r->id), "title",
+                                phone_text(voucher_recorded(r, BYTES_LIT("title"))), "at",
+                                phone_text(voucher_recorded(r, BYTES_LIT("occurred_at"))),
+                                "is_published", !r->is_unpublished);
+        if (json_array_append_new(kept, row) != 0) return GZ_MEMORY;
+    }
+    *answer = json_pack("{s:O, s:O*}", "kept", kept, "sealing", sealing);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err phone_post_kept(void *site, struct page_call *call, json_t **answer)
+{
+    /* A file's number follows from those before it, so two must not be counted at once. */
+    static pthread_mutex_t         turn = PTHREAD_MUTEX_INITIALIZER;
+    static const struct form_field fields[] = {
+        {"title", "名字", .is_optional = true, .max = TITLE_MAX}, {0}};
+    const struct phone_site                 *s = site;
+    DEFER(phone_loan_fini) struct phone_loan l = {0};
+    DEFER(form_fini) struct form             form = {.body = call->body};
+    (void)answer;
+    TURN_TAKE(turn);
+    TRY(phone_loan_open(site, call, RECORDS_ALL, &l));
+    TRY(form_read(&form, fields, &call->why));
+    struct keeping k = {
+        s->bank,         l.view.db, &l.facts, &l.me, json_member_str(form.values, "title"),
+        .now = call->now};
+    (void)page_call_file(call, "file", 1, &k.sealed);
+    TRY(keep_evidence(&k, &call->why));
+    if (s->recorded != NULL) s->recorded(s->ctx);
+    return GZ_OK;
+}

@@ -1,0 +1,142 @@
+/* One loan for its borrower or guarantor: the plan, the repayments and today's sum. */
+#include "api/people/phone_loan.h"
+
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/loan/loan_claim.h"
+#include "app/loan/loan_stranger.h"
+#include "app/loan/my_loan.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+#include "store/evidence/search.h"
+
+enum { ACCOUNT_TAIL = 4 };
+
+void phone_loan_fini(struct phone_loan *l)
+{
+    loan_facts_fini(&l->facts);
+    db_close(&l->view.db);
+}
+
+static enum gz_err read_party_loan(const struct page_call *call, enum phone_loan_records which,
+                                   struct phone_loan *l)
+{
+    const struct phone_view *v = &l->view;
+    uint8_t                  person[PERSON_HASH_SIZE];
+    int64_t                  loan_id;
+    const char              *why;
+    TRY(phone_person(&call->who, person));
+    TRY(search_matter(v->db, call->names[0], &loan_id));
+    TRY(person_loan_check(v->db, person, loan_id));
+    TRY((which == RECORDS_ALL ? loan_facts_read_all : loan_facts_read)(
+        v->bank, v->db, false, call->names[0], &l->facts, &why));
+    if (!loan_person_find(v->bank, &l->facts, person, &l->me)) return GZ_MISSING;
+    return loan_stranger_is_among(&l->facts) ? GZ_MISSING : GZ_OK;
+}
+
+enum gz_err phone_loan_open(const struct phone_site *site, struct page_call *call,
+                            enum phone_loan_records which, struct phone_loan *out)
+{
+    out->view = (struct phone_view){site->bank, NULL, settings_shelf_now(site->shelf)};
+    TRY(db_session_open(site->bank->pool, &out->view.db));
+    const enum gz_err e = read_party_loan(call, which, out);
+    if (e == GZ_MISSING) TRY(buf_add_str(&call->why, "没有找到这笔贷款。请回到首页再看一次。"));
+    return e;
+}
+
+static json_t *sums_json(struct loan_sums s)
+{
+    return json_pack(
+        "{s:o, s:o, s:o, s:o, s:o}", "principal", json_money(money_of_fen(s.principal)), "interest",
+        json_money(money_of_fen(s.interest)), "penalty", json_money(money_of_fen(s.penalty)),
+        "compound", json_money(money_of_fen(s.compound)), "total",
+        json_money(money_of_fen(loan_sums_total(s))));
+}
+
+/* A note that is repaid or accelerated has no further instalments. */
+static void add_plan_rows(const struct loan_note *n, int64_t today, json_t *plan)
+{
+    const bool is_over = n->called_on <= today || history_on(&n->repaid, LOAN_NEVER) >= n->drawn;
+    for (const struct loan_instalment *row = n->rows; row < n->rows + n->rows_n; row++) {
+        const bool is_coming = row->moved >= today;
+        if (n->plans_n == 0 || row->was_early || (is_coming && is_over)) continue;
+        const struct loan_sums sums = {.principal = row->principal, .interest = row->interest};
+        const int32_t          day = is_coming && row->due < today ? row->moved : row->due;
+        json_array_append_new(plan, json_pack("{s:o, s:o}", "on", json_day(date_of_days(day)),
+                                              "sums", sums_json(sums)));
+    }
+}
+
+static enum gz_err add_notes(const struct loan_answer *a, int64_t today, json_t *loan)
+{
+    json_t *plan = json_array(), *payments = json_array();
+    int64_t drawn = 0;
+    bool    is_called = false;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        drawn += n->drawn;
+        is_called |= n->called_on <= today;
+        add_plan_rows(n, today, plan);
+        for (size_t i = 0; i < n->payments_n; i++) {
+            const struct loan_entry *e = n->payments[i];
+            json_array_append_new(payments,
+                                  json_pack("{s:o, s:o, s:b}", "on", json_day(date_of_days(e->day)),
+                                            "sums", sums_json(loan_sums_of(e)), "is_remitted",
+                                            loan_entry_says(e, LOAN_CHANNEL, "减免")));
+        }
+    }
+    json_t *members = json_pack("{s:o, s:o, s:o, s:b}", "plan", plan, "payments", payments, "drawn",
+                                json_money(money_of_fen(drawn)), "is_called", is_called);
+    return json_object_update_new(loan, members) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The contract alone gives this sum, because the costs of a suit would tell of it before service.
+ * There is none once a court has decided, or the debt is sold. */
+static enum gz_err add_overdue_sum(const struct phone_loan *l, struct date today, json_t *loan)
+{
+    const struct phone_view *v = &l->view;
+    const struct litigation  reader = {.bank = v->bank, .db = v->db, .settings = v->suit_settings};
+    const json_t            *terms = suit_settings_terms(v->suit_settings, &l->facts);
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    struct loan_debt                              debt;
+    struct loan_sums                              now, next;
+    TRY(loan_history_count(&reader, &l->facts, today, &history));
+    TRY(loan_debt_on(history, (struct debt_scope){0}, today, &debt));
+    if (debt.basis != DEBT_CONTRACT || debt.is_sold || debt.is_doubtful) return GZ_OK;
+    enum gz_err e = my_loan_arrears(&l->facts, terms, today, &now);
+    if (e == GZ_OK)
+        e = my_loan_arrears(&l->facts, terms, date_of_days(date_to_days(today) + 1), &next);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    json_t *owed = json_pack("{s:o, s:o}", "today", sums_json(now), "tomorrow",
+                             json_money(money_of_fen(loan_sums_total(next))));
+    return json_object_set_new(loan, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static json_t *contract_json(const struct phone_loan *l)
+{
+    const struct loan_facts     *f = &l->facts;
+    const struct voucher_record *r = loan_first_contract(f);
+    const struct bytes           account = loan_fact(f, r, "repay.account");
+    const bool has_account = phone_may_settle(f, &l->me) && account.n >= ACCOUNT_TAIL;
+    return json_pack(
+        "{s:o, s:o, s:o, s:o, s:o?}", "record", phone_text(r->id), "number",
+        phone_text(loan_fact(f, r, "contract_no")), "rate", phone_text(loan_fact(f, r, "rate")),
+        "branch", phone_text(loan_fact(f, r, "sub_branch")), "account_tail",
+        has_account ? phone_text(bytes_slice(account, account.n - ACCOUNT_TAIL, account.n)) : NULL);
+}
+
+enum gz_err phone_get_loan(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(phone_loan_fini) struct phone_loan l = {0};
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    const struct date                        today = date_in_beijing(call->now);
+    struct my_loan                           brief;
+    TRY(phone_loan_open(site, call, RECORDS_PUBLISHED, &l));
+    const json_t *terms = suit_settings_terms(l.view.suit_settings, &l.facts);
+    TRY(my_loan_read(&l.facts, terms, today, &brief));
+    TRY(loan_claim_count(&l.facts, terms, date_of_days(date_to_days(today) + 1), &claim));
+    DEFER(json_unref) json_t *loan = json_pack("{s:o}", "contract", contract_json(&l));
+    TRY(add_notes(&claim.counted, date_to_days(today), loan));
+    if (brief.reaches_today && brief.overdue_since.year != 0) TRY(add_overdue_sum(&l, today, loan));
+    *answer = json_incref(loan);
+    return GZ_OK;
+}

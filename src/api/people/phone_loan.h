@@ -1,0 +1,24 @@
+/* The endpoints below /phone/api/loans/, which data/api/pages/phone/loan.json describes. */
+#pragma once
+#include "api/people/phone_operations.h"
+
+/* The loan that the path names, opened for one of its parties. */
+struct phone_loan {
+    struct phone_view  view;
+    struct loan_facts  facts;
+    struct loan_person me;
+};
+void phone_loan_fini(struct phone_loan *l); /* for DEFER */
+
+enum phone_loan_records { RECORDS_PUBLISHED, RECORDS_ALL };
+/* Another person's loan gets the same refusal as one that does not exist. */
+enum gz_err phone_loan_open(const struct phone_site *site, struct page_call *call,
+                            enum phone_loan_records which, struct phone_loan *out);
+
+/* Page handlers for a struct phone_site. */
+enum gz_err phone_get_loan(void *site, struct page_call *call, json_t **answer);
+enum gz_err phone_get_records(void *site, struct page_call *call, json_t **answer);
+enum gz_err phone_get_record_certificate(void *site, struct page_call *call, json_t **answer);
+enum gz_err phone_get_record_file(void *site, struct page_call *call, json_t **answer);
+enum gz_err phone_get_kept(void *site, struct page_call *call, json_t **answer);
+enum gz_err phone_post_kept(void *site, struct page_call *call, json_t **answer);

@@ -1,0 +1,89 @@
+/* The records of a customer's loan, with the certificates and files that his phone verifies. */
+#include "api/people/phone_loan.h"
+#include "app/loan/own_records.h"
+#include "app/loan/verify_evidence.h"
+#include "app/record/issue_certificate.h"
+#include "base/content_type.h"
+#include "base/text.h"
+#include "host/json_ref.h"
+
+static json_t *shown_kind_json(const struct kind *kind)
+{
+    json_t *fields = json_array();
+    for (const struct kind_field *x = kind->fields; x < kind->fields + kind->fields_n; x++)
+        if (own_record_shows_field(kind->name, x->name))
+            json_array_append_new(fields, json_pack("{s:o, s:o, s:s}", "name", phone_text(x->name),
+                                                    "label", phone_text(x->label), "type",
+                                                    field_type_name(x->type)));
+    return json_pack("{s:o, s:o}", "label", phone_text(kind->label), "fields", fields);
+}
+
+/* What tells a record from others of its kind and day. */
+static struct bytes record_subject(const struct loan_facts *f, const struct voucher_record *r)
+{
+    static const char *const fields[] = {"agreement", "notice_kind", "image_kind", "title"};
+    for (size_t i = 0; i < COUNT_OF(fields); i++)
+        if (loan_fact(f, r, fields[i]).n > 0) return loan_fact(f, r, fields[i]);
+    return r->corrected_label;
+}
+
+enum gz_err phone_get_records(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(phone_loan_fini) struct phone_loan l = {0};
+    DEFER(json_unref) json_t                *records = json_array(), *kinds = json_object();
+    TRY(phone_loan_open(site, call, RECORDS_PUBLISHED, &l));
+    for (size_t i = 0; i < l.facts.rows.records_n; i++) {
+        const struct voucher_record *r = &l.facts.rows.records[i];
+        const struct kind           *kind = catalog_kind(l.view.bank->catalog, r->kind);
+        if (kind == NULL || !own_record_is_shown(&l.facts, &l.me, r)) continue;
+        if (json_object_getn(kinds, (const char *)r->kind.p, r->kind.n) == NULL)
+            json_object_setn_new(kinds, (const char *)r->kind.p, r->kind.n, shown_kind_json(kind));
+        const struct bytes due = loan_fact(&l.facts, r, "due_date");
+
+        json_t *row = json_pack(
+            "{s:o, s:o, s:o, s:o, s:o}", "id", phone_text(r->id), "kind", phone_text(r->kind), "at",
+            phone_text(due.n > 0 ? due : loan_fact(&l.facts, r, "occurred_at")), "about",
+            phone_text(record_subject(&l.facts, r)), "corrects", phone_text(r->corrects));
+        if (json_array_append_new(records, row) != 0) return GZ_MEMORY;
+    }
+    *answer = json_pack("{s:O, s:O}", "records", records, "kinds", kinds);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err open_own_record(void *site, struct page_call *call, struct phone_loan *l)
+{
+    TRY(phone_loan_open(site, call, RECORDS_PUBLISHED, l));
+    for (size_t i = 0; i < l->facts.rows.records_n; i++) {
+        const struct voucher_record *r = &l->facts.rows.records[i];
+        if (bytes_eq(r->id, call->names[1]) && own_record_is_shown(&l->facts, &l->me, r))
+            return GZ_OK;
+    }
+    TRY(buf_add_str(&call->why, "没有找到这条记录。请返回上一页再看一次。"));
+    return GZ_MISSING;
+}
+
+enum gz_err phone_get_record_certificate(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(phone_loan_fini) struct phone_loan l = {0};
+    (void)answer;
+    TRY(open_own_record(site, call, &l));
+    TRY(own_record_certificate(l.view.bank, l.view.db, call->names[1], &call->reply->body));
+    call->reply->content_type = "application/octet-stream";
+    call->reply->status = 200;
+    return GZ_OK;
+}
+
+enum gz_err phone_get_record_file(void *site, struct page_call *call, json_t **answer)
+{
+    DEFER(phone_loan_fini) struct phone_loan l = {0};
+    uint64_t                                 n = 0;
+    (void)answer;
+    TRY(open_own_record(site, call, &l));
+    if (text_to_u64(call->names[2], CERTIFICATE_FILES_MAX, &n) != GZ_OK || n == 0)
+        return GZ_MISSING;
+    TRY(evidence_file(l.view.bank, l.view.db, call->names[1], (unsigned)n, &call->reply->body));
+    const char *type = content_type_of(buf_bytes(&call->reply->body));
+    call->reply->content_type = type[0] == 0 ? "application/octet-stream" : type;
+    call->reply->status = 200;
+    return GZ_OK;
+}

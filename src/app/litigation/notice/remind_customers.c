@@ -1,0 +1,125 @@
+#include "app/litigation/notice/remind_customers.h"
+
+#include <stdio.h>
+
+#include "app/litigation/filing/served_suit.h"
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/settlement/settlement_plan.h"
+#include "app/loan/loan_stranger.h"
+#include "app/loan/my_loan.h"
+#include "app/record/lookup_hash.h"
+#include "base/beijing.h"
+#include "store/evidence/matter.h"
+#include "store/people/customer_message.h"
+
+enum { REMIND_DAYS = 3, SERVICE_NEWS_DAYS = 15 };
+
+struct reminded_person {
+    const struct litigation *l;
+    const struct loan_facts *facts;
+    struct loan_person       me;
+    struct time              now;
+    struct date              today;
+};
+
+struct occasion {
+    enum customer_message_kind kind;
+    const char                *page, *id; /* The link is /phone/PAGE/ID. */
+    struct date                last;      /* Year 0: there is no such occasion. */
+    int64_t                    number;    /* tells offers with one last day apart */
+};
+
+static enum gz_err queue_message(const struct reminded_person *p, struct occasion o)
+{
+    if (o.last.year == 0 || date_to_days(o.last) < date_to_days(p->today)) return GZ_OK;
+    char                    day[DATE_TEXT_SIZE];
+    struct customer_message m = {.kind = o.kind,
+                                 .made_s = p->now.s,
+                                 .until_s =
+                                     beijing_midnight(date_of_days(date_to_days(o.last) + 1)).s};
+    lookup_hash_person(p->l->bank, p->me.id_number, m.person);
+    (void)snprintf(m.link, sizeof m.link, "/phone/%s/%s", o.page, o.id);
+    (void)snprintf(m.once, sizeof m.once, "%s %s %lld", o.id, date_encode(o.last, day),
+                   (long long)o.number);
+    DB_BEGIN(p->l->db);
+    TRY(customer_message_put(p->l->db, &m));
+    return db_commit(p->l->db);
+}
+
+static enum gz_err remind_of_day(const struct reminded_person *p, enum customer_message_kind kind,
+                                 const char *page, const char *id, struct date day)
+{
+    if (day.year == 0 || date_to_days(day) - date_to_days(p->today) > REMIND_DAYS) return GZ_OK;
+    return queue_message(p, (struct occasion){kind, page, id, day, 0});
+}
+
+static enum gz_err remind_of_suit(const struct reminded_person *p, const struct served_suit *s)
+{
+    const struct party_standing *at = &s->standing;
+    const struct date news_until = date_of_days(date_to_days(at->served_on) + SERVICE_NEWS_DAYS);
+    if (at->may_answer) {
+        TRY(queue_message(p,
+                          (struct occasion){MESSAGE_SERVED, "suits", s->reference, news_until, 0}));
+        TRY(remind_of_day(p, MESSAGE_ANSWER_DUE, "suits", s->reference, at->answer_by.date));
+    }
+    if (at->stage == PARTY_HEARING && at->entry != NULL)
+        TRY(remind_of_day(p, MESSAGE_HEARING, "suits", s->reference, at->entry->when_day));
+    return remind_of_day(p, MESSAGE_APPEAL_DUE, "suits", s->reference, at->appeal_by);
+}
+
+/* An agreed plan replaces the contract's instalments, and so do a judgment and a 调解书. */
+static enum gz_err remind_of_payment(const struct reminded_person *p,
+                                     const struct served_suit     *suit)
+{
+    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
+    DEFER(loan_history_free) struct loan_history      *history = NULL;
+    const struct loan_facts                           *f = p->facts;
+    const struct settlement_offer                     *offer = &s.machine.newest;
+    struct loan_debt                                   debt;
+    struct my_loan                                     loan;
+    TRY(loan_settlement_read(p->l->bank, p->l->db, f->matter_id, &s));
+    if (settlement_has_offer(&s) && !offer->has_customer_agreed)
+        TRY(queue_message(p, (struct occasion){MESSAGE_OFFER, "settlements", f->matter,
+                                               settlement_answer_by(offer), offer->number}));
+    if (settlement_is_running(&s))
+        return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", f->matter,
+                             settlement_next_instalment(&s).on);
+    TRY(loan_history_count(p->l, f, p->today, &history));
+    TRY(loan_debt_on(history, (struct debt_scope){0}, p->today, &debt));
+    if (debt.is_all_sold) return GZ_OK;
+    if (debt.basis == DEBT_CONTRACT) {
+        TRY(my_loan_read(f, suit_settings_terms(p->l->settings, f), p->today, &loan));
+        return remind_of_day(p, MESSAGE_INSTALMENT, "loans", f->matter, loan.next_due);
+    }
+    if (!suit->standing.has_decision || !debt.is_in_force || debt.sums.total == 0) return GZ_OK;
+    return remind_of_day(p, MESSAGE_INSTALMENT, "suits", suit->reference, debt.pay_by);
+}
+
+static enum gz_err remind_person(const struct reminded_person *p)
+{
+    DEFER(served_suit_fini) struct served_suit suit = {0};
+    struct served_person                       who = served_person_of(p->facts, &p->me);
+    who.today = p->today;
+    const enum gz_err e = served_suit_find(p->l->bank, p->l->db, p->facts->matter_id, &who, &suit);
+    if (e != GZ_MISSING) TRY(e == GZ_OK ? remind_of_suit(p, &suit) : e);
+    const bool is_borrower = p->me.role == PERSON_BORROWER || p->me.role == PERSON_OWNER;
+    return is_borrower && !loan_stranger_is_among(p->facts) ? remind_of_payment(p, &suit) : GZ_OK;
+}
+
+enum gz_err remind_customers(const struct litigation *l, int64_t loan_id, struct time now)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct reminded_person                   p = {l, &f, .now = now, .today = date_in_beijing(now)};
+    struct matter                            m;
+    const char                              *why;
+    enum gz_err                              failure = GZ_OK;
+    TRY(matter_get_id(l->db, loan_id, &m));
+    TRY(loan_facts_read(l->bank, l->db, false, bytes_str(m.handle), &f, &why));
+    for (size_t i = 0; i < f.rows.records_n; i++) {
+        if (!loan_person_of(&f, &f.rows.records[i], &p.me)) continue;
+        const enum gz_err e = remind_person(&p);
+        if (e != GZ_OK) failure = e;
+    }
+    return failure;
+}

@@ -1,0 +1,85 @@
+#include "app/loan/own_records.h"
+
+#include "app/kept_holder.h"
+#include "app/loan/court_disclosure.h"
+#include "app/record/issue_certificate.h"
+#include "litigation/suit_fact.h"
+
+#define IS_AMONG(word, words) fact_has_word(BYTES_LIT(words), word)
+
+static bool is_borrower(const struct loan_person *me)
+{
+    return me->role == PERSON_BORROWER || me->role == PERSON_OWNER;
+}
+
+static bool is_own_value(const struct loan_facts *f, const struct loan_person *me,
+                         const char *field, struct bytes value)
+{
+    return value.n > 0 && bytes_eq(value, loan_fact(f, me->party, field));
+}
+
+static bool is_own_subject(const struct loan_facts *f, const struct loan_person *me,
+                           const struct voucher_record *r)
+{
+    const struct bytes number = loan_fact(f, r, "subject.id_number");
+    if (number.n > 0) return bytes_eq(number, me->id_number);
+    return is_own_value(f, me, "credit_code", loan_fact(f, r, "subject.credit_code"));
+}
+
+static bool is_own_notice(const struct loan_facts *f, const struct loan_person *me,
+                          const struct voucher_record *r)
+{
+    const struct bytes to = loan_fact(f, r, "party.name");
+    if (to.n == 0) return is_borrower(me);
+    return is_own_value(f, me, "name", to) || is_own_value(f, me, "person.name", to);
+}
+
+static bool concerns_person(const struct loan_facts *f, const struct loan_person *me,
+                            const struct voucher_record *r)
+{
+    if (voucher_is_replaced(&f->rows, r)) return false;
+    if (IS_AMONG(r->kind, "loan.party"))
+        return bytes_eq(loan_fact(f, r, "id_number"), me->id_number);
+    if (IS_AMONG(r->kind, KEPT_KIND))
+        return bytes_eq(voucher_recorded(r, BYTES_LIT("holder.id_number")), me->id_number);
+    if (IS_AMONG(r->kind, "consent.grant consent.withdrawal identity.check image.recognition "
+                          "credit.personal_inquiry credit.enterprise_inquiry"))
+        return is_own_subject(f, me, r);
+    if (IS_AMONG(r->kind, "loan.notice")) return is_own_notice(f, me, r);
+    if (IS_AMONG(r->kind, "loan.settlement")) return is_borrower(me);
+    return IS_AMONG(r->kind,
+                    "loan.contract loan.drawdown loan.repayment_plan loan.repayment loan.rate");
+}
+
+bool own_record_is_shown(const struct loan_facts *f, const struct loan_person *me,
+                         const struct voucher_record *r)
+{
+    if (!IS_AMONG(r->kind, "evidence.correction")) return concerns_person(f, me, r);
+    for (const struct voucher_record *old = f->rows.records; old < r; old++)
+        if (bytes_eq(old->id, r->corrects))
+            return concerns_person(f, me, old) &&
+                   own_record_shows_field(old->kind, r->corrected_name);
+    return false;
+}
+
+bool own_record_shows_field(struct bytes kind, struct bytes field)
+{
+    /* A verifier would take the time of keeping for the time at which the evidence came about. */
+    if (IS_AMONG(kind, KEPT_KIND)) return !IS_AMONG(field, "occurred_at");
+    /* A guarantor sees the contract too, and a repayment's channel tells who has paid. */
+    if (IS_AMONG(field, "borrower.id_number channel")) return false;
+    return court_sees_field(kind, field) || bytes_starts(field, BYTES_LIT("file/")) ||
+           IS_AMONG(field, "amount owed plan deadline query_purpose subject.name version purposes "
+                           "scope valid_from valid_until guarantee.mode guarantee.months "
+                           "guarantee.max");
+}
+
+enum gz_err own_record_certificate(const struct bank *bank, struct db *db, struct bytes id,
+                                   struct buf *out)
+{
+    DEFER(issued_certificate_fini) struct issued_certificate issued = {0};
+    const struct certificate_choice choice = {.shows = own_record_shows_field};
+    const char                     *why;
+    TRY(issue_certificate(bank, db, id, &choice, &issued, &why));
+    return buf_add(out, buf_bytes(&issued.gzcert));
+}

@@ -1,0 +1,136 @@
+#include "app/people/keep_evidence.h"
+
+#include "app/loan/own_records.h"
+#include "app/record/make_record.h"
+#include "app/people/sealed_file.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "core/json.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "intake/masked_text.h"
+#include "store/evidence/joined_matter.h"
+#include "store/litigation/court_feed.h"
+#include "store/litigation/kept_delivery.h"
+
+enum { EVENT_BYTES = 16, KEPT_FIELDS = 7 };
+#define NOT_KEPT "这份文件没有留存。请自己保管好原件，并联系贷款的支行。"
+
+enum gz_err kept_court_key(struct db *db, struct key *out)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(db, &feed));
+    DEFER(json_unref)
+    json_t           *rules = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    const enum gz_err e = key_decode(bytes_str(json_member_str(rules, "seal_key")), out);
+    return e == GZ_OK && out->purpose == KEY_SEAL ? GZ_OK : GZ_MISSING;
+}
+
+bool kept_is_of(const struct loan_facts *f, const struct loan_person *me,
+                const struct voucher_record *r)
+{
+    return bytes_eq(r->kind, BYTES_LIT(KEPT_KIND)) && own_record_is_shown(f, me, r);
+}
+
+static enum gz_err refuse_keeping(struct buf *why, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_str(why, sentence));
+    return e;
+}
+
+struct kept_item {
+    const struct kind  *kind;
+    size_t              n;
+    struct intake_value values[KEPT_FIELDS];
+    struct buf          texts[KEPT_FIELDS]; /* own the values' JSON */
+};
+
+static void kept_item_fini(struct kept_item *item)
+{
+    for (size_t i = 0; i < KEPT_FIELDS; i++) wiped_buf_fini(&item->texts[i]);
+}
+
+static enum gz_err add_kept_text(struct kept_item *item, const char *field, struct bytes text)
+{
+    if (text.n == 0) return GZ_OK;
+    struct buf *json = &item->texts[item->n];
+    TRY(json_add_string(text, json));
+    item->values[item->n++] = (struct intake_value){
+        .field = kind_field_named(item->kind, bytes_str(field)), .json = buf_bytes(json)};
+    return GZ_OK;
+}
+
+static struct bytes contract_number_of(const struct keeping *k)
+{
+    return voucher_recorded(k->me->party, BYTES_LIT("contract_no"));
+}
+
+static enum gz_err fill_kept_item(const struct keeping *k, size_t number, struct kept_item *item)
+{
+    char at[TIME_TEXT_SIZE], digits[TEXT_U64_SIZE];
+    item->kind = catalog_kind(k->bank->catalog, BYTES_LIT(KEPT_KIND));
+    TRY(add_kept_text(item, "contract_no", contract_number_of(k)));
+    TRY(add_kept_text(item, "holder.id_number", k->me->id_number));
+    TRY(add_kept_text(item, "holder.credit_code",
+                      loan_fact(k->facts, k->me->party, "credit_code")));
+    TRY(add_kept_text(item, "number", bytes_str(text_of_u64(number, digits))));
+    TRY(add_kept_text(item, "title", bytes_str(k->title)));
+    TRY(add_kept_text(item, "occurred_at", bytes_str(time_encode(k->now, BEIJING_MINUTES, at))));
+    item->values[item->n++] =
+        (struct intake_value){.field = kind_field_named(item->kind, BYTES_LIT("file/1")),
+                              .file_name = BYTES_LIT("evidence.sealed"),
+                              .media_type = "application/octet-stream",
+                              .original = k->sealed};
+    return GZ_OK;
+}
+
+static enum gz_err record_kept_item(const struct keeping *k, const char *event, size_t number,
+                                    struct buf *why)
+{
+    DEFER(kept_item_fini) struct kept_item kept = {0};
+    DEFER(record_fini) struct record       made = {0};
+    struct intake_answer                   answer;
+    int64_t                                loan_id;
+    TRY(fill_kept_item(k, number, &kept));
+    const struct intake_item               item = {.source = BYTES_LIT("phone"),
+                                                   .kind = kept.kind,
+                                                   .event_number = bytes_str(event),
+                                                   .matter = contract_number_of(k),
+                                                   .values_n = kept.n,
+                                                   .values = kept.values};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(k->bank->gate);
+    DB_BEGIN(k->db);
+    TRY(record_make(k->bank, k->db, &item, 0, clock_now(), &answer));
+    if (answer.result != INTAKE_ACCEPTED) return refuse_keeping(why, GZ_CONFLICT, NOT_KEPT);
+    /* A mistyped contract number in his record would lead to another loan. */
+    TRY(record_get_head(k->db, answer.record_id, &made));
+    TRY(joined_matter_loan(k->db, made.matter_id, &loan_id));
+    if (loan_id != k->facts->matter_id) return refuse_keeping(why, GZ_CONFLICT, NOT_KEPT);
+    TRY(kept_evidence_add(k->db, answer.record.uuid, loan_id));
+    return db_commit(k->db);
+}
+
+enum gz_err keep_evidence(const struct keeping *k, struct buf *why)
+{
+    const struct hash digest = hash_of(SUITE_GM, k->sealed);
+    char              event[2 * EVENT_BYTES + 1];
+    struct key        key;
+    size_t            count = 0;
+    const enum gz_err e = kept_court_key(k->db, &key);
+    if (e == GZ_MISSING)
+        return refuse_keeping(why, GZ_CONFLICT, "法院还没有开通这项服务。请自己保管好原件。");
+    TRY(e);
+    if (k->sealed.n > KEPT_SEALED_MAX || sealed_file_check(k->sealed, key.id) != GZ_OK)
+        return refuse_keeping(why, GZ_MALFORMED, "文件没有锁好，没有留存。请刷新页面再试一次。");
+    text_to_hex((struct bytes){digest.b, EVENT_BYTES}, event);
+    for (size_t i = 0; i < k->facts->rows.records_n; i++) {
+        const struct voucher_record *r = &k->facts->rows.records[i];
+        if (!kept_is_of(k->facts, k->me, r)) continue;
+        if (bytes_eq(r->event, bytes_str(event))) return GZ_OK;
+        count++;
+    }
+    if (count >= KEPT_PER_PERSON_MAX)
+        return refuse_keeping(why, GZ_CONFLICT, "一笔贷款最多留存 50 份。其余的请自己保管好原件。");
+    return record_kept_item(k, event, count + 1, why);
+}

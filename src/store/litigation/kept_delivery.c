@@ -1,0 +1,45 @@
+#include "store/litigation/kept_delivery.h"
+
+#include "store/db/statement.h"
+#include "store/loan_matters.h"
+
+static enum gz_err insert_kept_pair(struct db *db, const char *sql, const char *record, int64_t id)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_text(&q, bytes_str(record));
+    bind_i64(&q, id);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err kept_evidence_add(struct db *db, const char *record, int64_t matter_id)
+{
+    return insert_kept_pair(db, "INSERT INTO kept_evidence (uuid, matter_id) VALUES (?, ?)", record,
+                            matter_id);
+}
+
+enum gz_err kept_delivery_end(struct db *db, const struct kept_delivery *d)
+{
+    return insert_kept_pair(db, "INSERT INTO kept_delivery (uuid, suit_id) VALUES (?, ?)",
+                            d->record, d->suit_id);
+}
+
+enum gz_err kept_delivery_next(struct db *db, struct kept_delivery *d)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT k.uuid, s.id FROM kept_evidence k"
+        " JOIN suit s ON s.matter_id = " LOAN_OF("k.matter_id")
+        " WHERE k.uuid >= ?1 AND (k.uuid > ?1 OR s.id > ?2) AND NOT EXISTS"
+        " (SELECT 1 FROM kept_delivery d WHERE d.uuid = k.uuid AND d.suit_id = s.id)"
+        " ORDER BY k.uuid, s.id LIMIT 1";
+    // clang-format on
+    const struct kept_delivery            last = *d;
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, bytes_str(last.record));
+    bind_i64(&q, last.suit_id);
+    TRY(statement_row(&q));
+    d->suit_id = column_i64(&q, 1);
+    return column_text(&q, 0, d->record, sizeof d->record);
+}

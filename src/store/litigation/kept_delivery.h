@@ -1,0 +1,15 @@
+/* Which sealed evidence of customers still has to go to the court of which suit. */
+#pragma once
+#include "core/entry.h"
+#include "store/db/db.h"
+
+struct kept_delivery {
+    char    record[ENTRY_ID_SIZE + 1];
+    int64_t suit_id;
+};
+
+/* Both need a transaction. */
+enum gz_err kept_evidence_add(struct db *db, const char *record, int64_t matter_id);
+enum gz_err kept_delivery_end(struct db *db, const struct kept_delivery *d);
+/* Advances *d, which is {0} at first, to the next open one. GZ_MISSING: there is none. */
+enum gz_err kept_delivery_next(struct db *db, struct kept_delivery *d);

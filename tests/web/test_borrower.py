@@ -1,0 +1,264 @@
+#!/usr/bin/python3
+"""An invented shop owner's year on the phone. He keeps a payment slip in March, stops paying, is
+sued in October and hands the slip in. web/tests/year/borrower.js plays his part in Chromium;
+this script sets the clocks, and plays staff, guarantor and the server of the bank's app."""
+import base64
+import hashlib
+import json
+import os
+import subprocess
+import threading
+from datetime import date, datetime, time
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import ClassVar
+
+from PIL import Image
+from support.bank_desk import typed
+from support.case_news import tell
+from support.consortium import ROOT, Checks, Consortium, free_ports
+from support.page_client import PageClient
+from support.party import PartyPage, Visitor
+from support.played_loan import PASSWORD, CourtStaff, PlayedLoan, Staff
+from support.waiting import until
+from support.year_world import World, add_lines
+
+from loan_life import pay
+
+MARCH, MAY = date(2026, 3, 19), date(2026, 5, 27)
+OCTOBER, LATER = date(2026, 10, 12), date(2026, 10, 26)
+SHOP, GUARANTOR = 4, 5  # places in the suit, after the bank and its two agents
+MARK = b"words that only the slip has"
+REAL_CLOCK = dict(os.environ)
+check = Checks()
+
+
+class App(BaseHTTPRequestHandler):
+    """Refuses the first request, and takes the others."""
+    requests: ClassVar[list] = []
+
+    def do_POST(self):
+        self.requests.append((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
+        self.send_response(503 if len(self.requests) == 1 else 204)
+        self.end_headers()
+
+    def log_message(self, *_):
+        pass
+
+
+def told():
+    return [json.loads(body)["type"] for _, body in App.requests[1:]]
+
+
+def is_signed(story, headers, body):
+    """OpenSSL verifies the signature over the base that docs/api/app.md describes."""
+    digest = base64.b64encode(hashlib.new("sm3", body).digest()).decode()
+    parts = {"@method": "POST", "@target-uri": "https://app.example/customer-messages",
+             "content-digest": f"sm3=:{digest}:",
+             **{n: headers[n] for n in ("content-type", "webhook-id", "webhook-timestamp")},
+             "@signature-params": headers["signature-input"].removeprefix("sig=")}
+    raw, der = base64.b64decode(headers["signature"][5:-1]), b""
+    for number in (int.from_bytes(half, "big") for half in (raw[:32], raw[32:])):
+        size = number.bit_length() // 8 + 1
+        der += bytes([2, size]) + number.to_bytes(size, "big")
+    (story.folder / "signature").write_bytes(bytes([0x30, len(der)]) + der)
+    return subprocess.run(
+        ["openssl", "dgst", "-sm3", "-prverify", story.world.bank.with_name("http.pem"), "-sigopt",
+         "distid:1234567812345678", "-signature", story.folder / "signature"], check=False,
+        input="\n".join(f'"{n}": {v}' for n, v in parts.items()).encode(),
+        capture_output=True).returncode == 0
+
+
+class Story:
+    def __init__(self, chain):
+        self.chain, self.folder, self.desk_port = chain, chain.folder, free_ports(1)
+        self.played = PlayedLoan(3, date(2025, 9, 10), 12, {"mode": "joint", "months": 36})
+        self.played.lacks_facts = False
+        self.loan, self.note = self.played.loan, self.played.note
+        self.numbers = {SHOP: self.loan.party.person.id_number,
+                        GUARANTOR: self.loan.guarantor.id_number}
+        self.world, self.party = World(chain, [self.played]), PartyPage(chain)
+        app = HTTPServer(("127.0.0.1", 0), App)
+        threading.Thread(target=app.serve_forever, daemon=True).start()
+        add_lines(self.world.bank, f"app_url: http://127.0.0.1:{app.server_port}",
+                  "app_base: https://app.example", "app_key: http.pem", "app_look_every: 1s")
+        add_lines(self.world.high / "platform.yaml", f"pages_port: {self.desk_port}")
+        self.slip = self.folder / "slip.jpg"
+        Image.effect_noise((1200, 900), 60).save(self.slip, comment=MARK)
+        assert MARK in self.slip.read_bytes()
+
+    def phone(self, place):
+        phone = PageClient(self.world.port, "phone")
+        phone.start_session(id_number=self.numbers[place], password=PASSWORD)
+        return phone
+
+    def play(self, scene, **facts):
+        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=REAL_CLOCK).strip()
+        facts |= {"scene": scene, "number": self.numbers[SHOP], "password": PASSWORD}
+        done = subprocess.run(
+            [f"{node}/node", ROOT / "web/tests/year/borrower.js"], check=False,
+            env={**REAL_CLOCK, "BANK": f"http://127.0.0.1:{self.world.port}",
+                 "FOLDER": str(self.folder), "STORY": json.dumps(facts)})
+        assert done.returncode == 0, self.chain.log("bank")
+
+    def code(self, place):
+        return self.clerk.ask(f"{self.case}/defendants/{place}", {"act": "hand_out"})["code"]
+
+
+def get(client, path):
+    status, body = client.call("GET", path)
+    assert status == 200, (path, body)
+    return body
+
+
+def keep_in_march(s):
+    for due, _ in s.note.schedule:
+        if due < MARCH:
+            s.played.pay(due, sum(s.note.due(due)))
+    s.world.begin_day(MARCH)
+    s.world.load_night([s.played], MARCH)
+    for number in s.numbers.values():
+        typed(f"{number}\n{PASSWORD}", "account", "add", "--config", s.world.bank, "--role",
+              "borrower", "--by", "test")
+    owner, guarantor = s.phone(SHOP), s.phone(GUARANTOR)
+    s.id = until(lambda: get(owner, "home")["loans"])[0]["id"]
+    path = f"loans/{s.id}"
+    until(lambda: get(owner, f"{path}/kept").get("sealing"))
+    s.play("march", due=sum(s.note.due(date(2026, 3, 21))))
+
+    record = f"{path}/records/{get(owner, f'{path}/kept')['kept'][0]['record']}"
+    sealed = get(owner, f"{record}/files/1")
+    check("the bank has only the sealed file",
+          sealed.startswith(b"guzheng/sealed/v1\n") and MARK not in sealed)
+
+    def send(content):
+        return owner.call("POST", f"{path}/kept", None, {"file/1": ("file", content)})[0]
+    check("an unsealed or empty file is refused", send(s.slip.read_bytes()) == send(b"") == 400)
+    check("a repeat is recorded once",
+          send(sealed) == 200 and len(get(owner, f"{path}/kept")["kept"]) == 1)
+    check("the bank cannot tell a damaged file", send(sealed[:-1]) == 200)
+    until(lambda: get(owner, f"{path}/kept")["kept"][1]["is_published"])
+    own, his = ({r["id"]: r["kind"] for r in get(phone, f"{path}/records")["records"]}
+                for phone in (owner, guarantor))
+    check("the guarantor shares only the loan's own records", {own[i] for i in own if i in his} ==
+          {"loan.contract", "loan.drawdown", "loan.repayment_plan", "loan.repayment"})
+    check("he cannot fetch the others", not get(guarantor, f"{path}/kept")["kept"] and all(
+        guarantor.call("GET", f"{path}/records/{i}/{part}")[0] == 404
+        for i in own.keys() - his.keys() for part in ("certificate", "files/1")))
+    check("the app hears of the instalment, at the second attempt under the same ID",
+          until(told) == ["instalment.due"]
+          and len({headers["webhook-id"] for headers, _ in App.requests}) == 1)
+    s.sealed = sealed
+
+
+def fall_behind_in_may(s):
+    s.world.begin_day(MAY)
+    owner = s.phone(SHOP)
+
+    def check_sum(what):
+        owed = get(owner, f"loans/{s.id}")["owed"]["today"]
+        books = sum(s.note.due(MAY))
+        check(what, abs(int(owed["total"].replace(".", "")) - books) < 5, (owed, books))
+    check_sum("today's sum is what is overdue in the generator's books, not the whole loan")
+    pay(s.played.rng, s.loan, s.played.diary, s.played.note_number, s.note,
+        datetime.combine(MAY, time(8)), 500_000)
+    s.world.load_night([s.played], MAY)
+    check_sum("a payment of this morning lowers it")
+
+
+def sue_in_october(s):
+    s.world.begin_day(OCTOBER)
+    s.officer, reviewer = (Staff(s.world.port, s.world.bank, role, role)
+                           for role in ("officer", "reviewer"))
+    for person in (s.officer, reviewer):
+        person.sign_in()
+    owner, path = s.phone(SHOP), f"loans/{s.id}"
+    [draft] = s.officer.ask("drafts", {"loans": [s.id]})["drafts"]
+    assert draft["outcome"] == "drafted", draft
+    s.suit, s.case = f"suits/{draft['reference']}", f"cases/ccb.sd/{draft['reference']}"
+    # What he keeps now must not outdate the bank's draft.
+    owner.call("POST", f"{path}/kept", None, {"file/1": ("file", s.sealed[:-2])})
+    until(lambda: get(owner, f"{path}/kept")["kept"][2]["is_published"])
+    reviewer.ask(f"{s.suit}/review", {"act": "approve", "version": 1, "confirm": True})
+    s.officer.ask(f"{s.suit}/file", {"act": "file"})
+    until(lambda: (s.officer.ask(s.suit).get("filed") or {}).get("stage") == "review")
+    rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
+    name = s.officer.ask(s.suit)["suit"]["court"]
+    court = next(row["code"] for row in rules["courts"] if row["name"] == name)
+    s.clerk, s.judge = (CourtStaff(s.desk_port, s.world.high / "platform.yaml", role, role, court)
+                        for role in ("clerk", "judge"))
+    for person in (s.clerk, s.judge):
+        person.sign_in()
+    accepted = typed(PASSWORD, "court", "accept", draft["reference"], "--user", "clerk",
+                     "--socket", s.world.high / "court.sock")
+    assert accepted.returncode == 0, accepted.stderr
+    s.case_number = until(lambda: s.officer.ask(s.suit)["filed"].get("case_number"))
+    shown = json.dumps([get(owner, p) for p in ("home", path, f"{path}/records")])
+    check("before service nothing tells of the suit", told() == ["instalment.due"]
+          and '"case.' not in shown and '"suit"' not in shown and '"reference"' not in shown)
+    s.clerk.ask(f"{s.case}/docket", {"code": "served", "on": str(OCTOBER), "party": SHOP})
+    until(lambda: "suit.served" in told())
+
+
+def hand_in(s):
+    code, owner = s.code(SHOP), Visitor(s.party.port)
+    number = s.loan.party.enterprise.credit_code
+    owner.start_session(case_number=s.case_number, number=number, code=code)
+    s.kept = until(lambda: get(owner, "kept")["kept"], lambda kept: len(kept) == 3)
+    check("the judge sees nothing of what is only kept",
+          "收据" not in json.dumps(s.judge.ask(f"{s.case}/contest"), ensure_ascii=False))
+    status, said = owner.submit("hand_in", kept=s.kept[1]["id"], name="收据", text="还过钱")
+    check("a damaged file is refused with advice", status == 409 and "原件" in said["detail"], said)
+    s.play("october", due=sum(s.note.due(OCTOBER)), code=code, shop=number)
+    contest = json.dumps(s.judge.ask(f"{s.case}/contest"))
+    check("the judge reads that it is unchanged since March",
+          '"is_kept": true' in contest and f'"fixed": "{MARCH}"' in contest, contest)
+    s.clerk.ask(f"{s.case}/defendants/{SHOP}", {"act": "forward", "paper": 1})
+    files = {f["sm3"] for entry in s.clerk.ask(s.case)["docket"] for f in entry.get("files", [])}
+    check("the bank gets the opened file with its March certificate", files >= {
+        hashlib.new("sm3", path.read_bytes()).hexdigest()
+        for path in (s.slip, s.folder / "october.gzcert")})
+    (s.folder / "evidence.sealed").write_bytes(s.sealed)
+    reports = [s.chain.verify(s.folder / f"{month}.gzcert", s.folder / "evidence.sealed")
+               for month in ("march", "october")]
+    check("both certificates prove the same record of March", all(
+        status == 0 and report["entry"] == reports[0][1]["entry"]
+        and report["entry"]["recorded_at"].startswith(str(MARCH)) for status, report in reports))
+    s.clerk.ask(f"{s.case}/docket",
+                {"code": "hearing", "on": "2026-10-29", "time": "09:00", "room": "第一法庭"})
+
+
+def remind_later(s):
+    s.world.begin_day(LATER)
+    until(lambda: {"answer.due", "hearing.soon"} <= set(told()))
+    messages = [json.loads(body)["data"] for _, body in App.requests]
+    check("each message is sent once, and none to the guarantor, who is not served",
+          len(told()) == 4 and len({m["customer"] for m in messages}) == 1, told())
+    check("they are signed", all(is_signed(s, *request) for request in App.requests))
+    check("they have no names, numbers or sums",
+          not any(secret in str(messages) for secret in s.played.secrets() if secret), messages)
+
+
+def serve_guarantor_ahead(s):
+    s.clerk.sign_in()
+    tell(s.world.case_port, s.case_number, "送达", "2026-11-03", who=s.loan.guarantor.name)
+    phone = s.phone(GUARANTOR)
+    standing = until(lambda: get(phone, "home")["suits"])[0]["standing"]
+    check("a service that is dated in the future is marked, and counts from today",
+          (standing["served_on"], standing["served_ahead"]) == (str(LATER), "2026-11-03"), standing)
+    check("that does not touch the owner's",
+          get(s.phone(SHOP), "home")["suits"][0]["standing"]["served_ahead"] is None)
+    visitor = Visitor(s.party.port)
+    visitor.start_session(case_number=s.case_number, number=s.numbers[GUARANTOR],
+                          code=s.code(GUARANTOR))
+    kept = s.kept[0]["id"]
+    check("at the court, too, the owner's files are not the guarantor's",
+          get(visitor, "kept")["kept"] == [] and visitor.get(f"kept/{kept}/certificate")[0] == 404
+          and visitor.submit("hand_in", kept=kept, name="收据", text="还过钱")[0] == 404)
+
+
+with Consortium() as consortium:
+    story = Story(consortium)
+    for scene in (keep_in_march, fall_behind_in_may, sue_in_october, hand_in, remind_later,
+                  serve_guarantor_ahead):
+        scene(story)
+check.finish()

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import type { components } from '../api/phone'
+import { longDate, yuan } from '../common/format'
+
+/** Dated sums with their parts. A long list shows its first rows until it is unfolded. */
+type Row = components['schemas']['DatedSums']
+const { shown = 3 } = defineProps<{ title: string; rows: Row[]; shown?: number }>()
+const withAll = ref(false)
+const NAMES = [
+  ['principal', '本金'],
+  ['interest', '利息'],
+  ['penalty', '罚息'],
+  ['compound', '复利'],
+] as const
+const partsOf = ({ sums }: Row) =>
+  NAMES.filter(([key]) => sums[key] !== '0.00')
+    .map(([key, name]) => `${name} ${yuan(sums[key])}`)
+    .join(' + ')
+</script>
+
+<template>
+  <section v-if="rows.length" class="card">
+    <h2>{{ title }}</h2>
+    <ul class="parts">
+      <li v-for="(row, i) in withAll ? rows : rows.slice(0, shown)" :key="i">
+        <span>{{ longDate(row.on) }}{{ row.is_remitted ? '银行减免' : '' }}</span>
+        <b class="num">{{ yuan(row.sums.total) }} 元</b>
+        <p class="small">{{ partsOf(row) }}</p>
+      </li>
+    </ul>
+    <button
+      v-if="rows.length > shown"
+      type="button"
+      class="link line"
+      :aria-expanded="withAll"
+      @click="withAll = !withAll"
+    >
+      <span>{{ withAll ? '收起' : `查看全部 ${rows.length} 笔` }}</span>
+    </button>
+  </section>
+</template>
+
+<style scoped src="./loan.css" />

@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRoute } from 'vue-router'
+import { fixedOf, fixedSentence } from '../common/fixed'
+import { longDate, yuan } from '../common/format'
+import { useLoad } from '../common/load'
+import Mark from '../common/Mark.vue'
+import { fileNumbers, KEPT_KIND, loadChecker, loadRecords, recordUrl, verdicts } from './records'
+import State from './State.vue'
+import { BANK_PHONE } from './words'
+
+const { params } = useRoute()
+const [loan, id] = [String(params.loan), String(params.record)]
+const url = recordUrl(loan, id)
+const { data, error, reload } = useLoad(async () => {
+  const [{ records, kinds }, checker] = await Promise.all([loadRecords(loan), loadChecker(loan)])
+  const record = records.find((one) => one.id === id)
+  if (!record) throw new Error('没有找到这条记录。请返回上一页再看一次。')
+  return {
+    ...kinds[record.kind]!,
+    isKept: record.kind === KEPT_KIND,
+    corrections: records.filter((one) => one.corrects === id),
+    report: await checker.check(id),
+    verdict: verdicts.get(id)!,
+    fingerprint: checker.fingerprint,
+  }
+})
+
+const WORDS: Record<string, (text: string) => string> = {
+  money: (text) => `${yuan(text)} 元`,
+  rate: (text) => `${text}%`,
+  date: longDate,
+  time: (text) => `${longDate(text)} ${text.slice(11, 16)}`,
+}
+/** The values come from the verified certificate, not from the bank's list. */
+const values = computed(() =>
+  (data.value?.fields ?? []).flatMap(({ name, label, type }) => {
+    const text = data.value?.report.disclosed[name]
+    return typeof text === 'string' ? [{ label, text: WORDS[type]?.(text) ?? text }] : []
+  }),
+)
+const fileLabel = (n: string) => data.value?.fields.find((f) => f.name === `file/${n}`)?.label
+</script>
+
+<template>
+  <State v-if="!data" :error="error" @again="reload" />
+  <template v-else>
+    <section class="card">
+      <h2 class="answer">{{ data.label }}</h2>
+      <div class="body">
+        <p role="status">
+          <Mark :tone="data.verdict.tone" plain>{{ data.verdict.short }}</Mark>
+        </p>
+        <template v-if="data.verdict.result === 'valid'">
+          <p v-if="data.isKept">
+            {{ longDate(fixedOf(data.report).fixed ?? '') }}存证。文件锁着，只有法院能打开。
+          </p>
+          <p v-else>{{ fixedSentence(fixedOf(data.report)) }}</p>
+          <p class="small">
+            刚才在您的手机上核对过，{{ Object.keys(data.report.times.witnesses).length }}
+            家法院见证了存证。这只说明没有改动，不说明内容一定对。
+          </p>
+        </template>
+        <p v-else class="why">请保存证书和文件，再拨 {{ BANK_PHONE }} 告诉银行。</p>
+        <a
+          v-for="n in fileNumbers(data.report)"
+          :key="n"
+          class="button"
+          :class="{ quiet: data.isKept }"
+          :href="`${url}/files/${n}`"
+          :download="data.isKept ? 'evidence.sealed' : undefined"
+          target="_blank"
+          rel="noopener"
+          >{{ data.isKept ? '保存' : '打开' }}{{ fileLabel(n) }}</a
+        >
+        <a class="button quiet" :href="`${url}/certificate`" :download="`${data.label}.gzcert`"
+          >保存证书</a
+        >
+        <details>
+          <summary>不想只靠银行的页面？</summary>
+          <p class="small">
+            把文件和证书保存下来，在法院网站的“核验”页再核对一次。那里显示的策略指纹应当也是
+            <span class="fingerprint">{{ data.fingerprint }}</span>
+          </p>
+        </details>
+      </div>
+    </section>
+    <section v-if="data.verdict.result === 'valid'" class="card">
+      <h2>存证的内容</h2>
+      <RouterLink
+        v-for="one in data.corrections"
+        :key="one.id"
+        class="link"
+        :to="`/loans/${loan}/records/${one.id}`"
+      >
+        <span
+          ><Mark tone="warn" plain>银行后来更正过{{ one.about }}</Mark></span
+        >
+      </RouterLink>
+      <ul class="parts">
+        <li v-for="v in values" :key="v.label">
+          <span class="small">{{ v.label }}</span><span>{{ v.text }}</span>
+        </li>
+      </ul>
+    </section>
+  </template>
+</template>
+
+<style scoped src="./loan.css" />

@@ -1,0 +1,25 @@
+/** Writes the format of src/app/people/sealed_file.h. The library needs BigInt, so pages import
+ * this module only when they use it. */
+import { sm2, sm4 } from 'sm-crypto-v2'
+
+const POINT_BYTES = 65
+const HASH_BEFORE_CIPHER = 1
+
+/** vkey is the court's public key: name+ID+Base64, which ends in the point. */
+export const seal = (content: Uint8Array, vkey: string): Blob => {
+  const [, id, ...base64] = vkey.split('+')
+  const point = Array.from(atob(base64.join('+')).slice(-POINT_BYTES), (c) => c.charCodeAt(0))
+  const key = crypto.getRandomValues(new Uint8Array(16))
+  const box = sm2.doEncrypt(key, sm2.arrayToHex(point), HASH_BEFORE_CIPHER, { asn1: true })
+  const head = new TextEncoder().encode(
+    `guzheng/sealed/v1\n${id}\n${btoa(String.fromCharCode(...sm2.hexToArray(box)))}\n`,
+  )
+  const { output, tag } = sm4.encrypt(content, key, {
+    mode: 'gcm',
+    iv: new Uint8Array(12),
+    associatedData: head,
+    output: 'array',
+    outputTag: true,
+  })
+  return new Blob([head, output, tag] as BlobPart[])
+}
