@@ -5,6 +5,7 @@
 
 #include "app/outage.h"
 #include "base/beijing.h"
+#include "core/crypto/ed25519_table.h"
 #include "core/crypto/sm2_table.h"
 #include "host/host.h"
 #include "host/metric.h"
@@ -14,12 +15,17 @@
 
 enum { CALLERS_RELOAD_MS = 60 * 1000, SECONDS_A_DAY = 24 * 3600, MIB_SHIFT = 20 };
 
+union key_table {
+    struct sm2_table     sm2;
+    struct ed25519_table ed25519;
+};
+
 struct known_caller {
     struct known_caller *next;
     /* Under the gate's `registry`. */
     struct caller        row;
     char                 keyids[CALLER_KEYS_MAX][HTTP_KEYID_MAX + 1];
-    struct sm2_table     tables[CALLER_KEYS_MAX]; /* they verify three times as fast */
+    union key_table      tables[CALLER_KEYS_MAX]; /* they verify three times as fast */
     /* Under the gate's `lock`. */
     int64_t              day, second;
     struct caller_usage  usage;
@@ -28,7 +34,8 @@ struct known_caller {
 
 struct caller_gate {
     struct caller_gate_options o;
-    struct sm2_table           base;
+    struct sm2_table           sm2_base;
+    struct ed25519_table       ed25519_base;
     struct worker             *worker;
     pthread_mutex_t            turn; /* an older reload must not overwrite a newer one */
     pthread_rwlock_t           registry;
@@ -63,8 +70,11 @@ static enum gz_err remember_caller(struct caller_gate *g, const struct caller *c
     for (size_t i = 0; i < c->terms.keys_n; i++) {
         const struct key *key = &c->terms.keys[i].key, *old = &k->row.terms.keys[i].key;
         http_keyid_write(key, k->keyids[i]);
-        if (key->suite == SUITE_GM && memcmp(key->public_key, old->public_key, key->public_n) != 0)
-            TRY(sm2_table_init(&k->tables[i], key->public_key));
+        if (bytes_eq((struct bytes){key->public_key, key->public_n},
+                     (struct bytes){old->public_key, old->public_n}))
+            continue;
+        TRY(key->suite == SUITE_GM ? sm2_table_init(&k->tables[i].sm2, key->public_key)
+                                   : ed25519_table_init(&k->tables[i].ed25519, key->public_key));
     }
     k->row = *c;
     return GZ_OK;
@@ -129,7 +139,8 @@ enum gz_err caller_gate_open(const struct caller_gate_options *o, struct caller_
     /* A flood of requests must not delay the order that stops it. */
     g->registry = (pthread_rwlock_t)PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
     if (o->url != NULL) {
-        sm2_table_init_base(&g->base);
+        sm2_table_init_base(&g->sm2_base);
+        ed25519_table_init_base(&g->ed25519_base);
         TRY(nonce_store_open(o->folder, &g->nonces));
         TRY(caller_gate_reload(g));
         TRY(worker_start_held(run_reload_round, g, outage_is_on, &g->worker));
@@ -216,8 +227,10 @@ static enum gz_err verify_by_table(void *ctx, const struct key *key, struct byte
                                    const uint8_t signature[KEY_SIGNATURE_SIZE])
 {
     const struct caller_pass *p = ctx;
-    if (key->suite != SUITE_GM) return key_verify(key, message, signature);
-    return sm2_table_verify(&p->gate->base, &p->caller->tables[p->key_at], message, signature);
+    const union key_table    *table = &p->caller->tables[p->key_at];
+    if (key->suite == SUITE_GM)
+        return sm2_table_verify(&p->gate->sm2_base, &table->sm2, message, signature);
+    return ed25519_table_verify(&p->gate->ed25519_base, &table->ed25519, message, signature);
 }
 
 /* A replay costs the caller no quota, and a request over the quota takes no room for its nonce. */

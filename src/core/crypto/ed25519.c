@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/crypto/ed25519_field.h"
+#include "core/crypto/ed25519_table.h"
 #include "core/crypto/sha512.h"
 
 /* The curve of RFC 8032 section 5.1: -x^2 + y^2 = 1 + d x^2 y^2 over 2^255 - 19, base point order
@@ -216,6 +217,69 @@ enum gz_err ed25519_verify(const uint8_t key[ED25519_KEY_SIZE], struct bytes mes
     sha512_of(parts, sizeof parts / sizeof parts[0], wide);
     const struct u256  k = reduce(wide);
     const struct point sum = two_multiples(&s, &base, &k, &a);
+    encode(&sum, r);
+    return memcmp(r, signature, sizeof r) == 0 ? GZ_OK : GZ_MISMATCH;
+}
+
+static void fill_table(struct point power, struct ed25519_table *out)
+{
+    static_assert(sizeof power == sizeof out->rows[0][0], "an entry is a point");
+    for (unsigned i = 0; i < ED25519_TABLE_DIGITS; i++) {
+        struct point multiple = power;
+        for (unsigned j = 0; j < ED25519_TABLE_MULTIPLES; j++) {
+            if (j > 0) multiple = point_add(&multiple, &power);
+            memcpy(out->rows[i][j], &multiple, sizeof multiple);
+        }
+        power = point_double(&multiple);
+    }
+}
+
+enum gz_err ed25519_table_init(struct ed25519_table *out, const uint8_t key[ED25519_KEY_SIZE])
+{
+    struct point a;
+    TRY(decode(key, &a));
+    memcpy(out->key, key, sizeof out->key);
+    fill_table(negative_point(&a), out);
+    return GZ_OK;
+}
+
+void ed25519_table_init_base(struct ed25519_table *out)
+{
+    fill_table((struct point){base_x, base_y, one, base_t}, out);
+}
+
+/* Adds k P by digits of -127 to 128. k is below L, so the last digit leaves no carry. */
+static void add_table_multiple(struct point *sum, const struct ed25519_table *table,
+                               const struct u256 *k)
+{
+    uint8_t  digits[ED25519_TABLE_DIGITS];
+    unsigned carry = 0;
+    u256_write_le(k, digits);
+    for (unsigned i = 0; i < ED25519_TABLE_DIGITS; i++) {
+        const unsigned digit = digits[i] + carry;
+        carry = digit > ED25519_TABLE_MULTIPLES;
+        const unsigned size = carry != 0 ? 2 * ED25519_TABLE_MULTIPLES - digit : digit;
+        struct point   p;
+        if (size == 0) continue;
+        memcpy(&p, table->rows[i][size - 1], sizeof p);
+        if (carry != 0) p = negative_point(&p);
+        *sum = point_add(sum, &p);
+    }
+}
+
+enum gz_err ed25519_table_verify(const struct ed25519_table *base, const struct ed25519_table *key,
+                                 struct bytes  message,
+                                 const uint8_t signature[ED25519_SIGNATURE_SIZE])
+{
+    const struct u256  s = u256_read_le(signature + 32);
+    const struct bytes parts[] = {{signature, 32}, {key->key, ED25519_KEY_SIZE}, message};
+    uint8_t            wide[SHA512_SIZE], r[ED25519_KEY_SIZE];
+    struct point       sum = {.y = one, .z = one};
+    if (u256_cmp(&s, &scalar.p) >= 0) return GZ_MISMATCH;
+    sha512_of(parts, COUNT_OF(parts), wide);
+    const struct u256 k = reduce(wide);
+    add_table_multiple(&sum, base, &s);
+    add_table_multiple(&sum, key, &k);
     encode(&sum, r);
     return memcmp(r, signature, sizeof r) == 0 ? GZ_OK : GZ_MISMATCH;
 }
