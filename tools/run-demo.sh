@@ -305,6 +305,27 @@ start_identity_service() {
     wait_for "身份核验服务就绪" port_is_taken "$identity_port"
 }
 
+# Customers enter the phone pages through this stand-in for the bank's app. It gets their tickets at
+# the signed port, which has no gateway here.
+start_app() {
+    local config=$folder/bank/config.yaml key=$folder/app calls_port
+    calls_port=$(free_port) app_port=$(free_port)
+    if [ ! -s "$key.vkey" ]; then
+        rm -f "$key.pem"
+        "$program" keygen --suite intl --purpose http --name app.bank --out "$key.pem" \
+            >"$key.vkey" 2>/dev/null || fail "无法生成手机银行的密钥"
+    fi
+    sed -i -E '/^calls_(port|url|gateway_header):/d' "$config"
+    cat >>"$config" <<-END
+	calls_port: $calls_port  # 签名接口
+	calls_url: http://127.0.0.1:$calls_port
+	calls_gateway_header: ""
+	END
+    start app "$home/sandbox/bank_app.py" --port "$app_port" --key "$key.pem" --vkey "$key.vkey" \
+        --calls-url "http://127.0.0.1:$calls_port" \
+        --phone-url "http://127.0.0.1:$((base_port + 7))/phone"
+}
+
 # The courts' platform, where the consortium has one.
 start_platform() {
     local high=$folder/court-high
@@ -544,6 +565,7 @@ show_pages() {
     borrower=$(grep -m1 -oE '^[0-9]{17}[0-9X]' "$folder/accounts")
     [ -z "$borrower" ] ||
         row "借款人 · 手机 " "$desk/phone" "$borrower" "$(password_of "$borrower")"
+    [ -z "$borrower" ] || row "模拟手机银行  " "http://127.0.0.1:$app_port/" "$borrower" -
     row "任何人 · 核验 " "$desk/verify" - -
     echo "  其他角色的密码见 $folder/accounts："
     echo "    银行：负责人 liang，消保岗 ruolan，财务岗 huimin，安全管理员 wanqing，审计管理员 zhengping"
@@ -618,10 +640,12 @@ say "三、启动各进程（仅本机回环地址，端口 $base_port 起）"
 rm -f "$folder/bank/compared.json"
 start_identity_service
 start_platform
+start_app
 start_all
 make_accounts
 say "网页已可访问；其余内容继续准备中："
 show_pages
+"$home/tools/demo/admit_app.py" "$folder" $((base_port + 7)) wanqing ren || fail "无法登记手机银行"
 start_case_system
 take_overdue
 sue

@@ -12,7 +12,7 @@
     X(PARAMETER, 400, "parameter", "请求参数或首部不符合要求", 0)                                  \
     X(MALFORMED, 400, "malformed", "请求不符合要求，请对照接口说明", 0)                            \
     X(SEALED, 400, "sealed", "请求体无法解密", 0)                                                  \
-    X(SIGNATURE, 401, "signature", "签名不符合要求", 0)                                            \
+    X(SIGNATURE, 401, "signature_wrong", "签名不符合要求", 0)                                      \
     X(CERTIFICATE, 403, "denied", "客户端证书与签名不属于同一接入方：请核对证书的 CN", 0)          \
     X(RIGHT, 403, "right", "接入方没有此项权限：请向银行的安全管理员申请", 0)                      \
     X(GATEWAY, 403, "gateway", "网关转发到了不验签的端口：请改为转发到 calls_port", 0)             \

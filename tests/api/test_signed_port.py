@@ -29,6 +29,7 @@ from support.evidence_client import (
     repayment,
     wait_published,
 )
+from support.named import Named
 from support.page_client import PageClient
 from support.waiting import is_listening, until
 
@@ -337,6 +338,22 @@ def check_stop_and_restart(calls, core, other):
     expect("a testing caller may call a sandbox", look_up(testing, "A", "cards"), 200)
 
 
+def check_named_bank(calls, core):
+    calls.chain.stop("bank")
+    house = Named(calls.config, database=calls.chain.databases["bank"])
+    calls.chain.start("bank")
+    house.open(calls.pages_port)
+    local = Api(calls.chain)
+    expect("under named accounts, local scripts go on", look_up(local, "A"), 200)
+    expect("but a gateway is refused", local.post(repayment("N"), Via="1.1 x"), 403, "gateway")
+    expect("a ticket needs no code", enter(calls, ticket=core.ticket(BORROWER)), 200)
+    stop = ("POST", "callers/core.bank/events", {"act": "stop", "reason": "测试"})
+    expect("a stop does", house.sec.call(*stop), 403, "code")
+    expect("and passes with one", house.sec.confirmed(*stop), 200)
+    logged = house.aud.call("POST", "log", {"account": core.name, "action": "ticket.issue"})[1]
+    check("the audit log names the caller", logged["lines"], logged)
+
+
 def main():
     with Consortium() as chain:
         calls = SignedPort(chain, behind_gateway=True)
@@ -356,6 +373,7 @@ def main():
         check_sealed_bodies(calls, other)
         follow_the_guide(calls, core)
         check_stop_and_restart(calls, core, other)
+        check_named_bank(calls, core)
         check("all stop when asked", chain.stop_all() == [0, 0, 0, 0])
     check.finish()
 

@@ -9,6 +9,7 @@
 #include "api/problem.h"
 #include "api/route.h"
 #include "app/audit_note.h"
+#include "app/people/assurance.h"
 #include "app/people/caller_gate.h"
 
 static const struct route_handler handlers[] = {
@@ -64,7 +65,10 @@ enum gz_err evidence_check_caller(const struct http_request *r, struct http_repl
     const bool           is_page = http_header(r, "Origin") != NULL;
     struct routed        found;
     if (r->caller != NULL) return GZ_OK; /* the signed port has admitted it */
-    (void)note_gateway(r);
+    if (note_gateway(r) && people_are_named()) {
+        audit_request_arrived(AT_PUSH_API, r);
+        return problem_reply(&(struct problem){PROBLEM_GATEWAY, .request_id = r->id}, reply);
+    }
     if (is_page || (host != NULL && !is_address(host))) {
         audit_request_arrived(AT_PUSH_API, r);
         return problem_reply(&p, reply);

@@ -35,15 +35,23 @@ static json_t *describe_caller_rights(const struct caller_access *a)
     return text.n == 0 ? json_string("无") : json_stringn((const char *)text.p, text.n);
 }
 
+/* A key's ID is too short to tell the approver which key it is, so the key's end is shown too. */
+static enum gz_err describe_caller_key(const struct http_key *k, struct buf *out)
+{
+    enum { SHOWN = 20 };
+    DEFER(buf_fini) struct buf vkey = {0};
+    char                       id[HTTP_KEYID_MAX + 1], first[DATE_TEXT_SIZE], last[DATE_TEXT_SIZE];
+    TRY(key_encode(&k->key, &vkey));
+    TRY(buf_add_all(out, out->n > 0 ? "；" : "", http_keyid_write(&k->key, id), "+…"));
+    TRY(buf_add(out, bytes_slice(buf_bytes(&vkey), vkey.n - SHOWN, vkey.n)));
+    return buf_addf(out, "（%s 至 %s）", date_encode(k->first, first), date_encode(k->last, last));
+}
+
 static json_t *describe_caller_keys(const struct caller_terms *t)
 {
     DEFER(buf_fini) struct buf text = {0};
-    char                       id[HTTP_KEYID_MAX + 1], first[DATE_TEXT_SIZE], last[DATE_TEXT_SIZE];
-    for (const struct http_key *k = t->keys; k < t->keys + t->keys_n; k++)
-        if (buf_add_all(&text, text.n > 0 ? "；" : "", http_keyid_write(&k->key, id), "（",
-                        date_encode(k->first, first), " 至 ", date_encode(k->last, last),
-                        "）") != GZ_OK)
-            return NULL;
+    for (size_t i = 0; i < t->keys_n; i++)
+        if (describe_caller_key(&t->keys[i], &text) != GZ_OK) return NULL;
     return text.n == 0 ? json_string("无") : json_stringn((const char *)text.p, text.n);
 }
 

@@ -1,5 +1,6 @@
 #include "app/people/caller_act.h"
 
+#include "app/audit_note.h"
 #include "app/people/caller_gate.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
@@ -129,6 +130,7 @@ static enum gz_err register_caller(struct caller_change *x)
     if (e != GZ_MISSING) return e;
     memcpy(x->caller.name, key.key.name, CALLER_NAME_MAX);
     x->caller.state = CALLER_ASKED;
+    audit_note_thing(bytes_str(x->caller.name));
     TRY(propose_key(x));
     return propose_terms(x);
 }

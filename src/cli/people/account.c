@@ -256,7 +256,7 @@ static enum gz_err show_account(void *ctx, const struct account *a)
 static enum gz_err list_accounts(struct db *db, const struct account_options *o)
 {
     DEFER(json_unref) json_t *list = o->json ? json_array() : NULL;
-    TRY(account_list(db, show_account, list));
+    TRY(account_list_with_customers(db, show_account, list));
     if (list == NULL) return GZ_OK;
     const int failed = json_dumpf(list, stdout, JSON_INDENT(1));
     return failed || putchar('\n') == EOF ? GZ_IO : GZ_OK;

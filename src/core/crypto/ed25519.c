@@ -248,21 +248,26 @@ void ed25519_table_init_base(struct ed25519_table *out)
     fill_table((struct point){base_x, base_y, one, base_t}, out);
 }
 
-/* Adds k P by digits of -127 to 128. k is below L, so the last digit leaves no carry. */
+/* Adds k P by digits of -127 to 128. k is below L, so the last digit leaves no carry. All points
+ * are fetched before the first is added, so that their cache misses overlap. */
 static void add_table_multiple(struct point *sum, const struct ed25519_table *table,
                                const struct u256 *k)
 {
-    uint8_t  digits[ED25519_TABLE_DIGITS];
-    unsigned carry = 0;
+    uint8_t      digits[ED25519_TABLE_DIGITS];
+    struct point points[ED25519_TABLE_DIGITS];
+    bool         is_negative[ED25519_TABLE_DIGITS];
+    unsigned     carry = 0, n = 0;
     u256_write_le(k, digits);
     for (unsigned i = 0; i < ED25519_TABLE_DIGITS; i++) {
         const unsigned digit = digits[i] + carry;
         carry = digit > ED25519_TABLE_MULTIPLES;
         const unsigned size = carry != 0 ? 2 * ED25519_TABLE_MULTIPLES - digit : digit;
-        struct point   p;
         if (size == 0) continue;
-        memcpy(&p, table->rows[i][size - 1], sizeof p);
-        if (carry != 0) p = negative_point(&p);
+        memcpy(&points[n], table->rows[i][size - 1], sizeof points[n]);
+        is_negative[n++] = carry != 0;
+    }
+    for (unsigned i = 0; i < n; i++) {
+        const struct point p = is_negative[i] ? negative_point(&points[i]) : points[i];
         *sum = point_add(sum, &p);
     }
 }

@@ -6,7 +6,7 @@
 
 enum { ED25519_TABLE_DIGITS = 32, ED25519_TABLE_MULTIPLES = 128 };
 
-/* 512 KiB: rows[i][j] = (j + 1) 256^i P, in extended coordinates. */
+/* 512 KiB: rows[i][j] = (j + 1) 256^i P, in extended coordinates. For a key A, P is -A. */
 struct ed25519_table {
     uint8_t     key[ED25519_KEY_SIZE];
     struct u256 rows[ED25519_TABLE_DIGITS][ED25519_TABLE_MULTIPLES][4];

@@ -94,12 +94,15 @@ void sm2_table_init_base(struct sm2_table *out)
     fill(sm2_base[0], out);
 }
 
+/* All points are fetched before the first is added, so that their cache misses overlap. */
 static struct point add_multiple(struct point sum, struct u256 k, const struct sm2_table *table)
 {
     struct sm2_digits digits = {k, 0};
-    struct sm2_affine q;
+    struct sm2_affine q[SM2_TABLE_DIGITS];
+    unsigned          n = 0;
     for (unsigned row = 0; row < SM2_TABLE_DIGITS; row++)
-        if (sm2_next_digit(&digits, table->rows[row], &q)) sum = point_add_affine(&sum, &q);
+        n += sm2_next_digit(&digits, table->rows[row], &q[n]);
+    for (unsigned i = 0; i < n; i++) sum = point_add_affine(&sum, &q[i]);
     assert(digits.carry == 0); /* the last digit has the four bits that are left of 256 */
     return sum;
 }

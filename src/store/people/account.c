@@ -131,15 +131,27 @@ enum gz_err account_set(struct db *db, const struct account *a)
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }
 
-enum gz_err account_list(struct db *db, account_visitor visit, void *ctx)
+static enum gz_err list_accounts(struct db *db, enum role left_out, account_visitor visit,
+                                 void *ctx)
 {
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM account ORDER BY name", &q));
+    TRY(statement_read(db, "SELECT " COLUMNS " FROM account WHERE role <> ? ORDER BY name", &q));
+    bind_i64(&q, left_out);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct account a;
         TRY(read_account(&q, &a));
         TRY(visit(ctx, &a));
     }
     return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err account_list(struct db *db, account_visitor visit, void *ctx)
+{
+    return list_accounts(db, ROLE_BORROWER, visit, ctx);
+}
+
+enum gz_err account_list_with_customers(struct db *db, account_visitor visit, void *ctx)
+{
+    return list_accounts(db, ROLE_NOBODY, visit, ctx);
 }

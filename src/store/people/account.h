@@ -34,4 +34,6 @@ enum gz_err account_get_id(struct db *db, int64_t id, struct account *out);
 /* In a transaction: all but id and name. */
 enum gz_err account_set(struct db *db, const struct account *a);
 typedef enum gz_err (*account_visitor)(void *ctx, const struct account *a);
+/* Staff only, because every customer who has used the bank's app has an account too. */
 enum gz_err account_list(struct db *db, account_visitor visit, void *ctx);
+enum gz_err account_list_with_customers(struct db *db, account_visitor visit, void *ctx);

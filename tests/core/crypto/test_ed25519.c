@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "check.h"
-#include "core/crypto/ed25519.h"
+#include "core/crypto/ed25519_table.h"
 
 enum { ROUNDS = 2000, MESSAGE_MAX = 200 };
 
@@ -20,10 +20,24 @@ static bool openssl_verifies(const uint8_t key[32], struct bytes message, const 
     return ok == 1;
 }
 
+static enum gz_err verify_by_table(const uint8_t key[32], struct bytes message,
+                                   const uint8_t sig[64])
+{
+    static struct ed25519_table base, table;
+    static bool                 has_tables;
+    if (!has_tables) ed25519_table_init_base(&base);
+    if ((!has_tables || memcmp(table.key, key, 32) != 0) &&
+        ed25519_table_init(&table, key) != GZ_OK)
+        return GZ_MISMATCH;
+    has_tables = true;
+    return ed25519_table_verify(&base, &table, message, sig);
+}
+
 static bool verifies(const uint8_t key[32], struct bytes message, const uint8_t sig[64])
 {
     const enum gz_err e = ed25519_verify(key, message, sig);
     assert_true(e == GZ_OK || e == GZ_MISMATCH);
+    assert_int_equal(verify_by_table(key, message, sig), e);
     return e == GZ_OK;
 }
 
