@@ -143,7 +143,7 @@ def frames(api):
                  "/v1/evidence/no-such/receipt", "/v1/evidence/no-such/certificate",
                  "/v1/evidence/%00/receipt", "/v1/evidence/a/b/c", "/v1/evidence//receipt"):
         problem(f"GET {path}", api.get(path), 404, "not_found")
-    for method, path, allowed in (("PUT", "/v1/evidence", "POST"), ("GET", "/v1/evidence", "POST"),
+    for method, path, allowed in (("PUT", "/v1/evidence", "POST, GET"),
                                   ("POST", "/healthz", "GET"),
                                   ("GET", "/v1/evidence/batches", "POST"),
                                   ("OPTIONS", "/v1/evidence/batches", "POST"),

@@ -46,17 +46,23 @@ def ask_gateway(folder, port, *chain):
 def check_push_gateway(new):
     port, folder = free_ports(1), new.folder / "nginx"
     new.addresses["push"] = f"https://push.example:{port}"
+    new.addresses["calls"] = f"https://calls.example:{free_ports(1)}"
     new.create()
     new.join()
     folder.mkdir()
     for name, issuer in [("push.example", None), ("push-callers", None), ("stranger", None),
+                         ("calls.example", None), ("callers", None),
                          ("policy", "push-callers"), ("issuing", "policy")]:
         issue(folder, name, issuer)
     issue(folder, "core", "issuing", is_authority=False)
     servers = re.sub(r"/etc/guzheng/tls|/var/log/nginx", str(folder),
                      (new.bank / "nginx.conf").read_text())
     servers = re.sub(r"proxy_pass .*?;", "return 204;", servers)
-    servers = servers.replace(f"listen {port} ", f"listen 127.0.0.1:{port} ")
+    servers = re.sub(r"listen (\d+) ", r"listen 127.0.0.1:\1 ", servers)
+    behind = re.findall(r"server 127.0.0.1:(\d+);", servers)[0]
+    config = (new.bank / "config.yaml").read_text().splitlines()
+    check("--calls opens the signed port behind the gateway",
+          {f"calls_port: {behind}", f"calls_url: {new.addresses['calls']}"} <= set(config))
     places = "".join(f"{kind}_temp_path {folder};"
                      for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     (folder / "conf").write_text(f"daemon off; master_process off; pid {folder}/pid; events {{}}\n"

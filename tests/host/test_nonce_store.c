@@ -39,5 +39,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         FOLDER_TEST(nonces_outlast_a_restart_and_are_then_forgotten),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    RUN_TESTS(tests);
 }

@@ -44,7 +44,7 @@ class NewConsortium(Consortium):
                   "--folder", self.chain / name]
         if name == "bank":
             return ["init-bank", "--name", BANK, "--pages", at["pages"], "--push", at["push"],
-                    *common]
+                    *(["--calls", at["calls"]] if "calls" in at else []), *common]
         if name == COURTS[0]:
             (self.folder / "case.key").write_text(CASE_KEY + "\n", encoding="ascii")
             common += ["--platform", at["platform"], "--pages", at["desk"],

@@ -6,6 +6,7 @@ from support.consortium import free_ports
 def prepare(world):
     calls = SignedPort(world.chain)
     calls.configure('calls_gateway_header: ""')
-    world.staff = [("an", "security", "安志远", "云汀分行"), ("wei", "operator", "魏海涛", "云汀分行")]
+    world.staff = [("an", "security", "安志远", "云汀分行"),
+                   ("wei", "operator", "魏海涛", "云汀分行")]
     world.told |= {"CALLS": calls.url, "APP_KEY": str(calls.caller("app.bank").key_file),
                    "APP_PORT": str(free_ports(1))}
