@@ -33,6 +33,7 @@ const struct route route_table[] = {
     {PAGES, "GET /api/accounts", ACT_ACCOUNT_READ, ASKS_ROLE},
     {PAGES, "GET /api/accounts/template", ACT_ACCOUNT_READ, ASKS_ROLE},
     {PAGES, "POST /api/accounts:allow", ACT_ACCOUNT_ALLOW, ASKS_ROLE},
+    {PAGES, "POST /api/accounts:deny", ACT_ACCOUNT_ALLOW, ASKS_ROLE},
     {PAGES, "POST /api/accounts", ACT_ACCOUNT_ASK, ASKS_ROLE},
     {PAGES, "POST /api/accounts/{name}/events:allow", ACT_ACCOUNT_ALLOW, ASKS_ROLE},
     {PAGES, "POST /api/accounts/{name}/events:deny", ACT_ACCOUNT_ALLOW, ASKS_ROLE},

@@ -28,7 +28,7 @@ from support.court_desk import RULING, Desk, status
 from support.court_restore import Pages, set_back
 from support.party import PHOTO, PartyPage, Visitor
 from support.route_table import ROUTES
-from support.waiting import until
+from support.waiting import is_listening, until
 
 check = Checks()
 SHOP, KEEPER = "92379999MA00000026", "379999198501010012"
@@ -526,7 +526,8 @@ def main():
         chain.kill("court")
         chain.start_all()
         case.filer, case.staff = chain.open_court(), {}
-        keeper = case.keeper()
+        until(lambda: is_listening(keeper.port))
+        check("a session outlasts kill -9", keeper.get("suit")[0] == 200)
         check_chain(case, keeper)
         check_late_certificate(case)
         check_forwarding(case, keeper)

@@ -3,13 +3,13 @@
 people are invented. Each role of the branch has one person."""
 import io
 import os
+import time
 import zipfile
-from collections import Counter
 
 from support.bank_desk import typed
 from support.consortium import Checks, Consortium, free_ports, run
 from support.databases import ENGINE
-from support.named import PASSWORD, Named, Person
+from support.named import PASSWORD, Named, Person, totp
 from support.page_client import PageClient
 from support.waiting import is_listening, until
 
@@ -38,10 +38,16 @@ def attempt_as(person, **changed):
                                    "code": person.code(), **changed})
 
 
+def wrong_code(person):
+    right = {totp(person.secret, time.time() + ahead) for ahead in range(-60, 90, 30)}
+    return min({f"{n:06}" for n in range(6)} - right)
+
+
 def restart(chain, port, ahead_s=0):
     chain.kill("bank")
     chain.start("bank", {"LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
                          "FAKETIME": f"+{ahead_s}", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+                         "FAKETIME_FORCE_MONOTONIC_FIX": "0",
                          "ASAN_OPTIONS": "verify_asan_link_order=0"} if ahead_s else None)
     chain.wait_ready()
     until(lambda: is_listening(port))
@@ -105,6 +111,11 @@ def check_guessing(house, li):
           refusals == [(403, refusals[0][1])] * 7, refusals)
     expect("the security administrator is told", house.sec.call("GET", "session"), 200, "被锁定")
     assert house.sec.change("li", "unlock")[0] == 200
+    house.ops.headers["X-Code"] = wrong_code(house.ops)
+    for _ in range(5):
+        house.ops.call("POST", "accounts", {"act": "allow"})
+    expect("wrong codes in a session lock too", house.ops.change("li", "deny"), 403, "已锁定")
+    assert house.sec.change("ops", "unlock")[0] == 200
     for _ in range(20):
         assert attempt(li.port, "192.0.2.7", user="li", invitation="GUESS")[0] == 403
     expect("after 20 failures an address waits", attempt_as(li, address="10.0.0.1, 192.0.2.7"), 503)
@@ -148,6 +159,11 @@ def check_commands(chain, house, li):
     li.call("POST", "me", {"act": "end_sessions"})
     expect("the page ends it too", command(*listing), 1, "sign-in")
     assert command("sign-in", "--user", "ops", lines=[PASSWORD, house.ops.code()])[0] == 0
+    check("a command asks for the reason and the code that its action needs",
+          "理由" in command("import", "--by", "ops")[1]
+          and "口令错误" in command("import", "--by", "ops",
+                                    lines=["演练", wrong_code(house.ops)])[1]
+          and "403" not in command("import", "--by", "ops", lines=["演练", house.ops.code()])[1])
     check("signing out removes it", command("sign-in", "--end")[0] == 0 and not kept.exists())
 
 
@@ -211,8 +227,11 @@ def check_staff_file(house):
         return house.sec.confirmed("POST", "accounts", {"act": "import"},
                                    {"file/1": ("file", content)})
 
-    def states():
-        return Counter(item["state"] for item in house.aud.accounts().values())
+    def waiting():
+        return house.database.sql("SELECT number FROM staff WHERE asked <> 0")
+
+    def act_on_all(person, act):
+        return person.confirmed("POST", "accounts", {"act": act, "seen": 2**62})
 
     template = house.sec.call("GET", "accounts/template")[1]
     rows = [["云汀分行人员名单（虚构）"], HEADER,
@@ -226,11 +245,13 @@ def check_staff_file(house):
              "第 3 行重复": rows[2], "任建军": [8, "己", "OPS", "青棠支行", "经办", ""]}
     said = upload(fill_workbook(template, [*rows, *wrong.values()]))[1]["detail"].splitlines()
     check("every wrong row is named, and nobody is invited",
-          len(said) == 9 and not states()["开立待审批"] and all(
+          len(said) == 9 and not waiting() and all(
               said[n].startswith(f"第 {402 + n} 行") and words in said[n]
               for n, words in enumerate(wrong, 1)), said)
     for content in b"", b"%PDF-1.7\0", template, template[:200], "姓名,电话\n甲,1\n".encode():
         expect("a file without staff is refused", upload(content), 400, "名单未导入")
+    assert upload(fill_workbook(template, rows[:5]))[0] == 200
+    expect("a wrong list is rejected at once", act_on_all(house.ops, "deny"), 200, " 3 人")
     expect("400 are asked for", upload(fill_workbook(template, rows)), 200, "申请开立 400 人")
     text = "".join(",".join(map(str, row)) + "\r\n" for row in rows[1:])
     for charset in "gbk", "utf-8-sig", "utf-8":
@@ -240,11 +261,15 @@ def check_staff_file(house):
     assert upload("工号,姓名,角色,机构\n00731,迟到,负责人,\n".encode())[0] == 200
     given = house.ops.confirmed("POST", "accounts", {"act": "allow", **seen})[1]["invitations"]
     check("one approval gives 400 codes, and leaves out a later request",
-          len({one["code"] for one in given}) == 400 and states()["开立待审批"] == 1, states())
+          len({one["code"] for one in given}) == 400 and len(waiting()) == 1, waiting())
     Person(house, given[0]["user"]).activate(given[0]["code"])
     expect("the list renews training", upload(text.replace("2098/", "2099/").encode()), 200,
            "更新培训 400 人")
-    return given[1]
+    assert house.sec.change("00731", "leave")[0] == 200
+    expect("a withdrawn invitation frees its name",
+           upload("工号,姓名,角色,机构\n00731,迟到,财务岗,\n".encode()), 200, "申请开立 1 人")
+    expect("lost codes are asked for at once", act_on_all(house.sec, "reset"), 200, "399 人")
+    return act_on_all(house.ops, "allow")[1]["invitations"][0]
 
 
 def check_passing_time(chain, house, li, unused):
@@ -278,6 +303,10 @@ def check_courts(chain, config, port):
     house.ops.activate(rescue(house, "ops", house.sec, house.aud)[1], "a phone was lost on Monday")
     expect("the platform's only approver is rescued", house.ops.call("GET", "accounts"), 200)
     chain.stop("court")
+    assert run("make-master", "--replace", "--config", config, "--by", "test").returncode == 0
+    chain.start_program("court", "court", config)
+    expect("codes work under a new master key", clerk.sign_in().call("GET", "me"), 200)
+    chain.stop("court")
 
 
 def main():
@@ -286,6 +315,7 @@ def main():
         bank, platform = chain.chain / "bank/config.yaml", chain.chain / "court-high/platform.yaml"
         for config, own in (bank, port), (platform, port + 1):
             config.write_text(config.read_text("utf-8") + f"pages_port: {own}\n", "utf-8")
+        bank.write_text(bank.read_text("utf-8") + "recognition: nowhere\n", "utf-8")
         chain.start_all()
         check_open_mode(chain, bank, port)
         check_courts(chain, platform, port + 1)

@@ -57,18 +57,19 @@ static bool was_request_seen(const struct accounts_request *x, const struct staf
     return s->asked_event <= json_integer_value(json_object_get(x->call->body, "seen"));
 }
 
-static enum gz_err approve_all_invitations(struct accounts_request *x)
+static enum gz_err act_on_newcomers(struct accounts_request *x, enum account_event_kind kind)
 {
     DEFER(wiped_buf_fini) struct buf list = {0};
+    size_t                           done = 0;
     TRY(staff_list(x->office.db, &list));
     struct staff *all = (void *)list.p;
-    for (size_t i = 0; i < list.n / sizeof *all; i++)
-        if (all[i].life.asked == REQUESTED_INVITE && was_request_seen(x, &all[i]) &&
-            accounts_offer(&x->office, &all[i], ACCOUNT_ALLOW))
-            TRY(staff_apply(&x->office, &all[i], (struct account_event){.kind = ACCOUNT_ALLOW},
-                            &x->call->why));
-    return buf_addf(&x->says, "已通过 %zu 项申请。",
-                    x->office.invitations.n / sizeof(struct invitation));
+    for (size_t i = 0; i < list.n / sizeof *all; i++) {
+        if (!was_request_seen(x, &all[i]) || !accounts_offer_together(&x->office, &all[i], kind))
+            continue;
+        TRY(staff_apply(&x->office, &all[i], (struct account_event){.kind = kind}, &x->call->why));
+        done++;
+    }
+    return buf_addf(&x->says, "已办理 %zu 人。", done);
 }
 
 static enum gz_err import_staff(struct accounts_request *x)
@@ -98,7 +99,9 @@ static enum gz_err refuse_account_act(struct accounts_request *x)
 
 static enum gz_err act_on_list(struct accounts_request *x)
 {
-    if (json_member_is(x->call->body, "act", "allow")) return approve_all_invitations(x);
+    if (json_member_is(x->call->body, "act", "allow")) return act_on_newcomers(x, ACCOUNT_ALLOW);
+    if (json_member_is(x->call->body, "act", "deny")) return act_on_newcomers(x, ACCOUNT_DENY);
+    if (json_member_is(x->call->body, "act", "reset")) return act_on_newcomers(x, ACCOUNT_RESET);
     if (json_member_is(x->call->body, "act", "import")) return import_staff(x);
     return json_member_is(x->call->body, "act", "invite") ? invite_one(x) : refuse_account_act(x);
 }

@@ -37,6 +37,12 @@ bool accounts_offer(const struct staff_office *o, const struct staff *s,
     return account_step(&house, &life, &trial, &(struct step_acts){0}) == STEP_ACCEPTED;
 }
 
+bool accounts_offer_together(const struct staff_office *o, const struct staff *s,
+                             enum account_event_kind kind)
+{
+    return s->life.used_on == 0 && s->life.asked != REQUESTED_MOVE && accounts_offer(o, s, kind);
+}
+
 static json_t *account_act_json(const struct staff_site *site, const struct staff *s,
                                 enum account_event_kind kind)
 {
@@ -141,12 +147,13 @@ static enum gz_err add_staff_item(const struct staff_office *o, const struct sta
     const struct account_life  *a = &s->life;
     const struct staff_standing is = standing_of_staff(s, o->now);
     char                        day[DATE_TEXT_SIZE];
-    json_t                     *item = json_pack(
-                            "{ss ss ss ss ss ss so so s[] s[] ss*}", "key", a->name, "number",
+
+    json_t *item = json_pack(
+        "{ss ss ss ss ss ss so so s[] s[] ss*}", "key", a->name, "number",
         a->number[0] != 0 ? a->number : a->name, "title", s->account.person, "state", is.state,
-                            "tone", is.tone, "next", is.next, "says",
-                            post_text(a->asked == REQUESTED_MOVE ? &a->asked_post : &a->post), "facts", staff_facts(a),
-                            "acts", "story", "due",
+        "tone", is.tone, "next", is.next, "says",
+        post_text(a->asked == REQUESTED_MOVE ? &a->asked_post : &a->post), "facts", staff_facts(a),
+        "acts", "story", "due",
         a->state == ACCOUNT_INVITED ? date_encode(date_of_days(a->invited_until), day) : NULL);
     if (json_array_append_new(json_object_get(json_array_get(groups, is.group), "items"), item) !=
         0)
@@ -157,13 +164,37 @@ static enum gz_err add_staff_item(const struct staff_office *o, const struct sta
     return staff_events_of(o->db, s->account.id, add_staff_event, json_object_get(item, "story"));
 }
 
+static void add_list_acts(const struct staff_office *o, const struct staff *all, size_t n,
+                          json_t *acts)
+{
+    static const struct {
+        enum account_event_kind kind;
+        const char             *name, *says;
+    } offers[] = {
+        {ACCOUNT_ALLOW, "通过全部开立申请", "请先核对待审批的全部新账号。激活码只显示一次。"},
+        {ACCOUNT_DENY, "退回全部开立申请", "新账号的申请全部作废，可更正名单后重新导入。"},
+        {ACCOUNT_RESET, "申请补发全部激活码", "适用于所有尚未激活的人员。审批通过后原激活码失效。"},
+    };
+    for (size_t k = 0; k < COUNT_OF(offers); k++) {
+        struct page_act act = {account_rows[offers[k].kind].name, .name = offers[k].name,
+                               .says = offers[k].says};
+        json_int_t      seen = 0, covered = 0;
+        for (size_t i = 0; i < n; i++) {
+            if (all[i].asked_event > seen) seen = all[i].asked_event;
+            covered += accounts_offer_together(o, &all[i], offers[k].kind);
+        }
+        if (covered < 2) continue;
+        act.with = json_pack("{sI}", "seen", seen);
+        json_array_append_new(acts, page_act_json(&act));
+    }
+}
+
 static json_t *accounts_begin_acts(const struct staff_office *o, const struct staff_site *site,
                                    const struct staff *all, size_t n)
 {
     static const struct act_field file = {"file", "人员名单", .kind = "file",
                                           .hint = "Excel 或 CSV，表头须有工号、姓名、角色、机构。"};
     json_t                       *acts = json_array();
-    json_int_t                    seen = 0, approvable = 0;
     if (account_may(o->by, ACT_ACCOUNT_ASK)) {
         json_t *import = page_act_json(&(struct page_act){
             .key = "import",
@@ -176,20 +207,7 @@ static json_t *accounts_begin_acts(const struct staff_office *o, const struct st
         json_array_append_new(acts, account_act_json(site, NULL, ACCOUNT_INVITE));
         json_array_append_new(acts, import);
     }
-    for (size_t i = 0; i < n; i++) {
-        if (all[i].asked_event > seen) seen = all[i].asked_event;
-        approvable +=
-            all[i].life.asked == REQUESTED_INVITE && accounts_offer(o, &all[i], ACCOUNT_ALLOW);
-    }
-    if (approvable > 1)
-        json_array_append_new(
-            acts,
-            page_act_json(&(struct page_act){
-                .key = "allow",
-                .with = json_pack("{sI}", "seen", seen),
-                .name = "通过全部开立申请",
-                .says =
-                    "请先核对清单中“开立待审批”的全部人员。激活码只显示一次，请打印后交给本人。"}));
+    add_list_acts(o, all, n, acts);
     return acts;
 }
 
@@ -203,7 +221,7 @@ static enum gz_err write_accounts_context(const struct account_house *house, str
         TRY(buf_add_all(out, between, role_label(house->all[i].post.role)));
         between = "、";
     }
-    return between[0] == 0 ? GZ_OK : buf_add_str(out, "仅有一人，建议增设备岗。");
+    return between[0] == 0 ? GZ_OK : buf_add_str(out, "角色仅有一人，建议增设备岗。");
 }
 
 enum gz_err accounts_view(const struct staff_office *o, const struct staff_site *site, json_t **out)

@@ -8,3 +8,7 @@ enum gz_err accounts_view(const struct staff_office *o, const struct staff_site 
 /* True if the office's person could cause this event now, given suitable answers. */
 bool        accounts_offer(const struct staff_office *o, const struct staff *s,
                            enum account_event_kind kind);
+/* The same for an action on the whole list, which covers only accounts that were never activated.
+ */
+bool        accounts_offer_together(const struct staff_office *o, const struct staff *s,
+                                    enum account_event_kind kind);

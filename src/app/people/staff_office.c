@@ -58,6 +58,8 @@ enum gz_err staff_claim_name(struct db *db, const char *name, const char *person
     const enum gz_err e = staff_get(db, bytes_str(name), out);
     if (e != GZ_MISSING) TRY(e);
     if (e == GZ_MISSING) *out = (struct staff){.account.is_disabled = true};
+    /* An invitation that was withdrawn before its activation frees its name. */
+    if (out->life.state == ACCOUNT_LEFT && out->life.used_on == 0) out->life.state = ACCOUNT_NONE;
     const bool is_own = staff_has_password(out) && strcmp(out->account.person, person) == 0 &&
                         out->account.role != ROLE_BORROWER;
     if (out->life.state != ACCOUNT_NONE || (out->account.password[0] != 0 && !is_own)) {
@@ -175,13 +177,16 @@ enum gz_err staff_apply(struct staff_office *o, struct staff *s, struct account_
     return staff_put(o->db, s);
 }
 
-static enum gz_err sweep_account(struct staff_office *o, struct staff *s, bool is_grace_over)
+static enum gz_err sweep_account(struct staff_office *o, struct staff *s, int64_t named_days)
 {
     DEFER(buf_fini) struct buf why = {0};
-    if (s->life.state <= ACCOUNT_ASKED && is_grace_over && !s->account.is_disabled) {
+    if (s->life.state <= ACCOUNT_ASKED && named_days >= FORMER_ACCOUNT_DAYS &&
+        !s->account.is_disabled) {
         s->account.is_disabled = true;
         return account_set(o->db, &s->account);
     }
+    /* Sign-ins under `people: open` were not recorded. */
+    if (account_is_in_use(&s->life) && named_days < DORMANT_AFTER_DAYS) return GZ_OK;
     if (account_is_last_administrator(&o->house, &s->life)) return GZ_OK;
     const enum gz_err e = staff_apply(o, s, (struct account_event){.kind = ACCOUNT_SLEEP}, &why);
     return e == GZ_CONFLICT ? GZ_OK : e;
@@ -196,14 +201,12 @@ enum gz_err staff_sweep_dormant(struct db *db, struct time now)
     if (!people_are_named()) return GZ_OK;
     TRY(staff_sweep_get(db, &sweep));
     if (sweep.last_day == today) return GZ_OK;
-    const bool is_grace_over =
-        sweep.first_day != 0 && today >= sweep.first_day + FORMER_ACCOUNT_DAYS;
+    const int64_t named_days = sweep.first_day == 0 ? 0 : today - sweep.first_day;
     DB_BEGIN(db);
     TRY(staff_office_read(&o));
     TRY(staff_list(db, &list));
     struct staff *all = (void *)list.p;
-    for (size_t i = 0; i < list.n / sizeof *all; i++)
-        TRY(sweep_account(&o, &all[i], is_grace_over));
+    for (size_t i = 0; i < list.n / sizeof *all; i++) TRY(sweep_account(&o, &all[i], named_days));
     TRY(staff_sweep_note(db, today));
     return db_commit(db);
 }

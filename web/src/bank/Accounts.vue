@@ -16,6 +16,7 @@ const showAnswer = async (answer: unknown) => {
   )
   const { data } = await bank.GET('/api/session') // for its notices
   if (data) signedIn(data)
+  if (invitations.value.length) scrollTo(0, 0)
 }
 const print = () => window.print()
 </script>

@@ -53,12 +53,9 @@ test('a newcomer gets an account from two people and activates it', async () => 
   await confirm(security, 'reason', '新员工入职')
   await confirm(security, 'code', codeOf(SECRETS.sec, NEXT_STEP_S))
   await security.getByText('申请开立 1 人').waitFor()
-  await press(security, '申请开立账号')
-  await checkPage(security, 'accounts-invite')
 
   const approver = await openAccounts(BANK, 'ops', SECRETS.ops)
   await approver.getByText('新员工入职').waitFor()
-  await checkPage(approver, 'accounts')
   await press(approver, '审批通过')
   await press(approver, '审批通过')
   await confirm(approver, 'code', codeOf(SECRETS.ops, NEXT_STEP_S))
@@ -89,9 +86,11 @@ test('duties go to the deputy and come back', async () => {
   }
   await signIn(page, 'yu')
   await press(page, '指定代办人')
-  bankCase('yu', 'draft', bankCase('yu', 'list').loans[0].contract_no)
+  const { drafts } = bankCase('yu', 'draft', bankCase('yu', 'list').loans[0].contract_no)
+  bankCase('feng', 'return', drafts[0].reference, '--reason', '请核对送达地址')
   assert.deepEqual(await owners(), ['于雅静'])
   await page.getByLabel('结束日期').first().fill('2099-01-01')
+  await page.getByRole('heading', { name: '我的账号' }).click() // closes the calendar
   await page.getByLabel('林晓楠（20671）').check()
   assert.equal(await page.getByRole('radio').count(), 1, 'nobody with less access is offered')
   await checkPage(page, 'me')
