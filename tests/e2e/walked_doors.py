@@ -75,6 +75,7 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
 WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  *(route.name for route in ROUTES if route.path.startswith("/api/accounts")),
                  "GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
+                 *(route.name for route in ROUTES if route.act.act.startswith("log.")),
                  "GET /api/exports", "POST /api/exports/{id}/events", "POST /api/exports/{id}/file",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "POST /v1/kept",

@@ -16,13 +16,13 @@ import zipfile
 from support.bank_desk import typed
 from support.canaries import CANARIES
 from support.consortium import Consortium
+from support.desk_world import World, play
 from support.destruction import Office
 from support.evidence_client import contract, open_api, repayment, wait_published
 from support.named import Named
 from support.played_robot import LocalConnection
 from support.route_table import ROUTES
 from support.signed_pdf import plain_pdf
-from test_desk import World, play
 
 NEAR, FAR, CLOSED = "青棠支行", "澜屿支行", "滨河支行"
 NAMES = {"officer": "于雅静", "reviewer": "冯志强"}

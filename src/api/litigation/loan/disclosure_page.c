@@ -154,7 +154,6 @@ static enum gz_err take_export(void *ctx, struct page_call *call, json_t **answe
                  export_time_text(call->now.s, at), export_number(&x, number)));
     reading.act = ACT_EXPORT_ASK; /* he must still reach each loan */
     const struct export_work w = {l, &reading, call->now, &call->why};
-    audit_note_thing(bytes_str(number));
     audit_note_count((size_t)x.rows_n);
     TRY(export_write(&w, x.kind, buf_bytes(&selection), buf_bytes(&watermark), &call->reply->body));
     TRY(move_named_export(l->db, call, EXPORT_TAKEN));
