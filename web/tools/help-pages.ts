@@ -8,6 +8,7 @@ import type { Plugin } from 'vite'
 
 const MANUALS = {
   officer: '经办人员',
+  'personal-data': '客户信息',
   reviewer: '复核人员',
   robots: 'RPA 机器人',
   callers: '接入方',
