@@ -87,6 +87,7 @@ const struct route route_table[] = {
     {BANK, "POST /api/settlements/{id}/events:agree", ACT_SETTLEMENT_AGREE, ASKS_ROLE},
     {BANK, "POST /api/settlements/{id}/events:refuse", ACT_SETTLEMENT_AGREE, ASKS_ROLE},
     {BANK, "POST /api/settlements/{id}/events", ACT_SETTLEMENT_PROPOSE, ASKS_ROLE},
+#include "api/procedure_routes.tbl"
     {BANK, "GET /api/notices", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "POST /api/notices/write", ACT_NOTICE_WRITE, ASKS_ROLE_WORDS},
     {BANK, "POST /api/notices/print", ACT_NOTICE_WRITE, ASKS_ROLE_WORDS},

@@ -11,33 +11,46 @@
     X(TIME, "time")   /* The event is older than the last accepted one. */                         \
     X(STATE, "state") /* The event is not possible in this state. */                               \
     X(ROLE, "role")   /* This role may not cause the event. */                                     \
+    X(ALREADY, "already")                                                                          \
     X(BEGUN, "begun")                                                                              \
     X(CHANGED, "changed")                                                                          \
     X(CHIEF, "chief")                                                                              \
+    X(CUSTOMERS, "customers")                                                                      \
     X(DATE, "date")                                                                                \
     X(EARLY, "early")                                                                              \
+    X(HANDLER, "handler")                                                                          \
     X(HOUSE, "house")                                                                              \
     X(IN_FLIGHT, "in_flight")                                                                      \
+    X(INTERESTED, "interested")                                                                    \
     X(LAST, "last")                                                                                \
     X(LATE, "late")                                                                                \
     X(LIMIT, "limit")                                                                              \
     X(LOCKED, "locked")                                                                            \
     X(NEEDLESS, "needless")                                                                        \
     X(NO_CONSENT, "no_consent")                                                                    \
+    X(NO_MORE, "no_more")                                                                          \
+    X(NOT_DUE, "not_due")                                                                          \
     X(NOT_PARTY, "not_party")                                                                      \
+    X(NOT_SENT, "not_sent")                                                                        \
     X(NOTHING, "nothing")                                                                          \
+    X(OPEN_CASES, "open_cases")                                                                    \
     X(OTHER, "other")                                                                              \
     X(PAST, "past")                                                                                \
     X(PERSON_TWICE, "person_twice")                                                                \
     X(PLAN, "plan")                                                                                \
     X(POINTS, "points")                                                                            \
+    X(REPORTS, "reports")                                                                          \
     X(SAME_PERSON, "same_person")                                                                  \
     X(SELF, "self")                                                                                \
     X(SENT, "sent")                                                                                \
     X(STALE, "stale")                                                                              \
+    X(STOPPED, "stopped")                                                                          \
+    X(TOO_MUCH, "too_much")                                                                        \
+    X(TOO_SOON, "too_soon")                                                                        \
     X(TWICE, "twice")                                                                              \
     X(TWO, "two")                                                                                  \
     X(UNDECIDED, "undecided")                                                                      \
+    X(UNDONE, "undone")                                                                            \
     X(UNKNOWN, "unknown")
 
 enum step_refusal {

@@ -7,6 +7,7 @@
 #include "app/operation/drill_register.h"
 #include "app/operation/indicators.h"
 #include "app/operation/report_daily.h"
+#include "app/procedure/procedure_watch.h"
 #include "host/alarm.h"
 #include "host/metric.h"
 #include "jobs/job.h"
@@ -21,7 +22,8 @@ struct operation_job {
     struct operation_job_options o;
     struct reminder_ways         ways; /* borrows the caller's texts */
     _Atomic bool                 is_ending;
-    struct worker               *measuring, *telling, *reporting;
+    struct worker               *measuring, *telling, *reporting, *timing;
+    struct procedure_timer       timer; /* the timing thread's */
 
     uint64_t         published_seen; /* these six are the measuring thread's */
     json_t          *deadline_kinds;
@@ -56,6 +58,7 @@ static enum gz_err measure_indicators(struct operation_job *j)
     DB_SESSION(db, j->o.bank->pool);
     TRY(indicators_measure_publishing(db, clock_now(), &j->published_seen));
     TRY(drills_measure(db, &j->drills, clock_now()));
+    TRY(procedures_measure(db, j->o.fund_least_yuan * 100, clock_now()));
     if (is_time_for(&j->count_at_ms, SLOW_MS)) TRY(indicators_count_work(db, clock_now()));
     if (j->o.days == NULL || !is_time_for(&j->days_at_ms, DAYS_MS)) return GZ_OK;
     return days_indicators_measure(j->o.days, clock_now(), &j->deadline_kinds);
@@ -101,6 +104,17 @@ static int64_t run_reporting_round(void *ctx)
     return ALARM_PROBE_MS;
 }
 
+static int64_t run_timing_round(void *ctx)
+{
+    struct operation_job *j = ctx;
+    const enum gz_err     e = procedure_timer_run(&j->timer, clock_now());
+    if (j->timer.has_recorded) j->o.recorded(j->o.ctx);
+    j->timer.has_recorded = false;
+    if (e == GZ_OK || e == GZ_BUSY) return ALARM_PROBE_MS;
+    log_line(LOG_ERROR, "procedures", "the timer will try again: %s", err_name(e));
+    return SLOW_MS;
+}
+
 static enum gz_err start_telling(struct operation_job *j)
 {
     j->ways = *j->o.ways;
@@ -126,6 +140,8 @@ enum gz_err operation_job_open(const struct operation_job_options *o, struct ope
     TRY(kept_json_open(o->bank->folder, "compared.json", &j->compared));
     TRY(kept_json_open(o->bank->folder, "drills.json", &j->drills));
     TRY(worker_start(run_measuring_round, j, &j->measuring));
+    j->timer.bank = o->bank;
+    TRY(job_start(run_timing_round, j, &j->timing));
     if (reminder_ways_exist(o->ways)) TRY(start_telling(j));
     if (o->has_report) TRY(start_reporting(j));
     *out = j;
@@ -141,6 +157,7 @@ void operation_job_close(struct operation_job **job)
     j->is_ending = true;
     worker_stop(&j->measuring);
     worker_stop(&j->telling);
+    worker_stop(&j->timing);
     worker_stop(&j->reporting);
     if (has_reported) (void)!daily_report_look(&j->report, clock_now());
     daily_report_close(&j->report);

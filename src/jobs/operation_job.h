@@ -12,6 +12,7 @@ struct operation_job_options {
     struct days_board          *days; /* NULL: suits are not set up */
     const struct reminder_ways *ways;
     bool                        has_report;
+    int64_t                     fund_least_yuan;
     void                       *ctx;
     void (*recorded)(void *ctx); /* there is a new record to publish */
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);

@@ -1,9 +1,40 @@
 #include "process/bank_operation.h"
 
+#include "app/procedure/complaint_channels.h"
+#include "app/record/intake_closed.h"
 #include "process/process.h"
 #include "process/process_config.h"
+#include "store/operation/procedure_row.h"
 
-enum gz_err bank_operation_open(const struct config *config, const struct bank_litigation *l,
+enum gz_err bank_operation_recall_exit(struct db_pool *pool)
+{
+    struct procedure_row plan;
+    DB_SESSION(db, pool);
+    const enum gz_err e = procedure_row_of_exit(db, &plan);
+    if (e == GZ_OK && plan.state >= EXIT_SHUT) intake_close_for_good();
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err open_procedures(const struct config *config, struct bank_litigation *l,
+                                   struct pages *pages, struct bank_operation *o)
+{
+    o->procedures = (struct procedure_site){
+        l->page.bank, {l, bank_litigation_house}, .ctx = o->ctx, .recorded = o->recorded};
+    for (size_t i = 0; i < config_count(config, "call_list"); i++)
+        TRY(buf_add_all(&o->procedures.call_list, i > 0 ? "\n" : "",
+                        config_text_at(config, "call_list", i)));
+    complaint_address_set(config_text(config, "complaint_address"));
+    pages_add(pages, &o->procedures, procedure_page_routes, procedure_page_routes_n);
+    return GZ_OK;
+}
+
+void bank_operation_add_phone(struct bank_operation *o, struct page_site *phone)
+{
+    phone->parts[phone->parts_n++] =
+        (struct page_routes){&o->procedures, procedure_phone_routes_n, procedure_phone_routes};
+}
+
+enum gz_err bank_operation_open(const struct config *config, struct bank_litigation *l,
                                 struct pages *pages, struct bank_operation *out)
 {
     DEFER(buf_fini) struct buf         why = {0};
@@ -11,6 +42,7 @@ enum gz_err bank_operation_open(const struct config *config, const struct bank_l
                                             .days = l->page.days,
                                             .ways = &l->ways,
                                             .has_report = process_is_set(config, "daily_report"),
+                                            .fund_least_yuan = config_integer(config, "fund_least"),
                                             .ctx = out->ctx,
                                             .recorded = out->recorded,
                                             .reconciliations = out->reconciliations};
@@ -18,6 +50,7 @@ enum gz_err bank_operation_open(const struct config *config, const struct bank_l
     TRY(expiry_watch_open(config, &out->expiries));
     out->page.has_messages = reminder_ways_exist(&l->ways);
     pages_add(pages, &out->page, alarms_page_routes, alarms_page_routes_n);
+    TRY(open_procedures(config, l, pages, out));
     return operation_job_open(&o, &out->job);
 }
 
@@ -25,4 +58,5 @@ void bank_operation_close(struct bank_operation *o)
 {
     operation_job_close(&o->job);
     expiry_watch_close(&o->expiries);
+    buf_fini(&o->procedures.call_list);
 }

@@ -1,6 +1,8 @@
 #include "process/bank_robots.h"
 
 #include "api/robot/motion_order.h"
+#include "app/litigation/deadline/business_stop.h"
+#include "host/host.h"
 
 enum { ROBOT_THREADS = 4 };
 
@@ -38,6 +40,22 @@ static enum gz_err open_collector(const struct config *config, struct bank_robot
     return e;
 }
 
+static enum gz_err admit_collecting(const struct robot_office *o, int64_t matter_id,
+                                    const char **refused)
+{
+    const struct bank_robots                 *r = o->ctx;
+    DEFER(litigation_give) struct litigation *l = NULL;
+    DEFER(buf_fini) struct buf                why = {0};
+    int64_t                                   since_s;
+    bool                                      is_held;
+    TRY(new_business_stopped_since(o->db, &since_s));
+    if (since_s == 0 || r->litigations == NULL) return GZ_OK;
+    TRY(litigation_take(r->litigations, &l, &why));
+    TRY(business_stop_holds(l, matter_id, clock_now(), &is_held));
+    if (is_held) *refused = BUSINESS_STOP_REFUSAL;
+    return GZ_OK;
+}
+
 enum gz_err bank_robots_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_robots *out, struct buf *why)
 {
@@ -47,8 +65,9 @@ enum gz_err bank_robots_open(const struct config *config, const struct bank *ban
     out->site.office = (struct robot_office){.bank = bank, .flows = out->flows};
     TRY(open_gatherer(config, ctx, recorded, out, why));
     TRY(site_job_open(&out->site.office, config_integer(config, "site_read_every"), &out->sites));
-    TRY(open_collector(config, out, why));
     out->site.office.ctx = out;
+    out->site.office.admit = admit_collecting;
+    TRY(open_collector(config, out, why));
     out->site.office.ended = wake_takers;
     out->page.office = out->site.office;
     return robot_expiry_job_open(bank->pool, (int)config_integer(config, "robot_files_days"),

@@ -11,6 +11,8 @@
 #include "jobs/site_job.h"
 
 struct bank_robots {
+    struct litigation_pool *litigations; /* set before it is opened; may be NULL */
+
     struct robot_site        site;
     struct robots_page       page;
     struct flow_shelf       *flows;

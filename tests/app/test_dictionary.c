@@ -30,6 +30,7 @@ static const char *const kind_names[] = {
     "loan.repayment_plan",
     "loan.status",
     "operation.report",
+    "operation.step",
     "policy.version",
     "reconciliation.report",
     "verification.report",

@@ -32,7 +32,7 @@ NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit"
          "records": "record", "notices": "letter", "motions": "motion", "settlements": "loan",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
-         "sm3": "0" * 64, "place": "4"}
+         "sm3": "0" * 64, "place": "4", "step": "1"}
 # What else names a thing: the query, or the body. $suit stands for that thing.
 SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},
@@ -84,6 +84,9 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  "GET /api/callers", "POST /api/callers", "POST /api/callers/{name}/events",
                  "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
+# test_procedures.py checks who reaches a complaint.
+WITHOUT_THING |= {route.name for route in ROUTES
+                  if re.search("/api/(grievances|compensations|incidents|exit)", route.path)}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER,
           "letter": "NO-LETTER"}

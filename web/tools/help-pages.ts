@@ -15,6 +15,7 @@ const MANUALS = {
   court: '法院',
   accounts: '账号',
   auditor: '审计与检查',
+  procedures: '工单',
   borrower: '借款人',
   defendant: '被告',
   verify: '核验证书',

@@ -1,10 +1,23 @@
 /* What the interface says of itself: health, kinds, its description and the page of that. */
 #include "api/evidence/api_documents.h"
+#include "api/business_state.h"
 #include "api/evidence/evidence_site.h"
+#include "api/page_site.h"
 #include "app/verify/policy_history.h"
 #include "core/json.h"
+#include "host/json_ref.h"
 
 enum { DOCUMENT, PAGE };
+
+enum gz_err evidence_get_business(void *ctx, const struct http_request *r, struct http_reply *out)
+{
+    const struct evidence_site *site = ctx;
+    DEFER(json_unref) json_t   *answer = NULL;
+    (void)r;
+    DB_SESSION(db, site->o.bank->pool);
+    TRY(business_state_json(db, &answer));
+    return page_write_json(out, 200, answer);
+}
 
 enum gz_err evidence_get_health(void *ctx, const struct http_request *r, struct http_reply *reply)
 {

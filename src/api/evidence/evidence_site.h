@@ -68,5 +68,6 @@ enum gz_err evidence_get_certificate(void *ctx, const struct http_request *r,
 enum gz_err evidence_get_health(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err evidence_get_kinds(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err evidence_get_strays(void *ctx, const struct http_request *r, struct http_reply *reply);
+enum gz_err evidence_get_business(void *ctx, const struct http_request *r, struct http_reply *out);
 enum gz_err evidence_get_openapi(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err evidence_get_docs(void *ctx, const struct http_request *r, struct http_reply *reply);

@@ -3,6 +3,9 @@ api_sources += files(
   'alarms_page.c',
   'drill_route.c',
   'indicator_words.c',
+  'procedure_facts.c',
+  'procedure_routes.c',
+  'procedure_view.c',
   'subject_words.c',
   'backup_route.c',
 )

@@ -12,6 +12,8 @@
 #include "store/evidence/record.h"
 #include "store/evidence/stray.h"
 #include "store/litigation/setting_change.h"
+#include "store/operation/exit_customer.h"
+#include "store/operation/procedure_row.h"
 #include "store/people/customer_message.h"
 #include "store/people/loan_branch.h"
 #include "store/people/loan_index.h"
@@ -144,6 +146,8 @@ static enum gz_err change_side(const struct change *c, enum vault_side side)
 static enum gz_err forget_loan(const struct change *c)
 {
     TRY(customer_messages_forget(c->db, c->erased));
+    TRY(exit_customers_forget(c->db, c->erased));
+    TRY(procedure_rows_forget(c->db, c->erased));
     TRY(person_loan_remove(c->db, c->erased));
     TRY(loan_branch_remove(c->db, c->erased));
     TRY(loan_index_remove(c->db, c->erased));

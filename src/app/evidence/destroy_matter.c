@@ -7,6 +7,7 @@
 #include "app/evidence/destroy_finish.h"
 #include "app/loan/join_matters.h"
 #include "app/outage.h"
+#include "compliance/procedure.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -17,9 +18,10 @@
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 #include "store/evidence/search.h"
+#include "store/operation/procedure_row.h"
 #include "vault/blob.h"
 
-enum { ORDER_MEMORY = 4 * DESTROY_ORDER_MAX, BEIJING_MINUTES = 8 * 60, LENT_WAIT_MS = 60 * 1000 };
+enum { ORDER_MEMORY = 4 * DESTROY_ORDER_MAX, LENT_WAIT_MS = 60 * 1000 };
 
 /* An order on its way. */
 struct job {
@@ -141,6 +143,25 @@ static enum gz_err count_hold(void *ctx, const struct hold *h)
     return GZ_OK;
 }
 
+static enum gz_err check_procedures(struct job *j)
+{
+    int64_t stopped_s, grievance_s, compensation_s;
+    TRY(new_business_stopped_since(j->db, &stopped_s));
+    TRY(procedure_loan_ended(j->db, PROCEDURE_GRIEVANCE, j->matter.id, &grievance_s));
+    TRY(procedure_loan_ended(j->db, PROCEDURE_COMPENSATION, j->matter.id, &compensation_s));
+    /* An exit deletes what is past its retention once the archive has taken over. */
+    struct procedure_row plan;
+    if (stopped_s != 0 &&
+        (procedure_row_of_exit(j->db, &plan) != GZ_OK || plan.state < EXIT_HANDED_OVER))
+        return refuse(j, GZ_BUSY, NEW_BUSINESS_STOPPED "：恢复后才能销毁");
+    if (compensation_s == PROCEDURE_NOT_ENDED) return refuse(j, GZ_CONFLICT, "有补偿未办结");
+    if (grievance_s == PROCEDURE_NOT_ENDED ||
+        (grievance_s > 0 &&
+         procedure_day_of(j->now.s) <= date_to_days(grievance_keep_until(grievance_s))))
+        return refuse(j, GZ_CONFLICT, "有投诉未办结，或办结未满三年 (open_grievance)");
+    return GZ_OK;
+}
+
 static enum gz_err check_holds(struct job *j)
 {
     size_t n = 0;
@@ -188,6 +209,7 @@ static enum gz_err decide(struct job *j)
     TRY(db_begin(j->db));
     open = j->db;
     TRY(check_holds(j));
+    TRY(check_procedures(j));
     TRY(check_retention(j));
     TRY(store_orders(j));
     open = NULL;

@@ -43,6 +43,7 @@ static void proved_record_free(struct proved_record **r)
 
 static bool is_handed_out(struct bytes kind, struct bytes field)
 {
+    if (bytes_eq(kind, BYTES_LIT("operation.step"))) return false; /* It is for its handlers. */
     return bytes_starts(field, BYTES_LIT("file/")) || court_sees_field(kind, field);
 }
 

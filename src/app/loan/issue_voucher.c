@@ -113,8 +113,10 @@ static enum gz_err add_value(struct issuing *x, const struct kind *kind, struct 
     if (bytes_eq(field == NULL ? d.name : field->name, BYTES_LIT("note_no")))
         TRY(note_number(x, buf_bytes(&plain), &row->note));
     r->from[row->values_n] = r->texts.n;
-    TRY(x->q->masked ? masked_text_add(field, d.value, &r->texts)
-                     : buf_add(&r->texts, buf_bytes(&plain)));
+    /* Only a complaint's handlers read it, and not everybody who reaches its loan. */
+    const bool is_masked = x->q->masked || strcmp(row->found->record->kind, "operation.step") == 0;
+    TRY(is_masked ? masked_text_add(field, d.value, &r->texts)
+                  : buf_add(&r->texts, buf_bytes(&plain)));
     r->to[row->values_n] = r->texts.n;
     r->values[row->values_n++] =
         (struct issued_value){.name = d.name, .label = own == NULL ? d.name : own->label};

@@ -1,4 +1,6 @@
 app_sources += files(
+  'exit_notice.c',
+  'exit_undone.c',
   'journal.c',
   'journal_file.c',
   'journal_lay.c',

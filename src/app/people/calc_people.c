@@ -69,7 +69,7 @@ static enum gz_err answer_events(const struct machine *m, const json_t *line, js
     return m->run(line, &arena, json_object_get(*out, "steps"));
 }
 
-static enum gz_err add_json(const json_t *json, struct buf *out)
+enum gz_err calc_line_add(const json_t *json, struct buf *out)
 {
     char             *text = json_dumps(json, JSON_COMPACT);
     const enum gz_err e = text == NULL ? GZ_MEMORY : buf_add_str(out, text);
@@ -77,12 +77,12 @@ static enum gz_err add_json(const json_t *json, struct buf *out)
     return e;
 }
 
-static enum gz_err refuse_line(const char *code, const char *message, struct buf *out)
+enum gz_err calc_line_refuse(const char *code, const char *message, struct buf *out)
 {
     DEFER(json_unref)
     json_t *errors =
         json_pack("{s[{ss ss ss}]}", "errors", "pointer", "", "code", code, "message", message);
-    TRY(add_json(errors, out));
+    TRY(calc_line_add(errors, out));
     return GZ_MALFORMED;
 }
 
@@ -90,11 +90,11 @@ enum gz_err people_line_answer(struct bytes text, struct buf *out)
 {
     static json_t *heading; /* Later lines of the command inherit its members. */
     if (heading == NULL) heading = json_object();
-    if (text.n > PEOPLE_LINE_MAX) return refuse_line("length", "一行至多 1 MiB。", out);
+    if (text.n > PEOPLE_LINE_MAX) return calc_line_refuse("length", "一行至多 1 MiB。", out);
     DEFER(json_unref) json_t *answer = NULL;
     DEFER(json_unref)
     json_t *line = json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, NULL);
-    if (!json_is_object(line)) return refuse_line("json", "每行须为一个 JSON 对象。", out);
+    if (!json_is_object(line)) return calc_line_refuse("json", "每行须为一个 JSON 对象。", out);
     const char *name = json_string_value(json_object_get(line, "machine"));
     if (name == NULL && json_object_get(line, "calendar") != NULL)
         return json_object_update(heading, line) == 0 ? GZ_OK : GZ_MEMORY;
@@ -108,16 +108,16 @@ enum gz_err people_line_answer(struct bytes text, struct buf *out)
     for (size_t i = 0; name != NULL && i < COUNT_OF(machines); i++)
         if (strcmp(name, machines[i].name) == 0) e = answer_events(&machines[i], line, &answer);
     if (e == GZ_MISSING)
-        return refuse_line("enum",
+        return calc_line_refuse("enum",
                            "machine 须为 account、allow、entry、groups、log、"
                            "party、sealed、settlement 或 totp。",
                            out);
     if (e == GZ_MALFORMED)
-        return refuse_line("type",
+        return calc_line_refuse("type",
                            "请核对成员：allow 须有 at 和 who；groups 须有 groups；"
                            "sealed 须有 key、id 和 file；其余须有 events，"
                            "entry 还须有 parties。",
                            out);
     TRY(e);
-    return add_json(answer, out);
+    return calc_line_add(answer, out);
 }

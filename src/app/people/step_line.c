@@ -41,6 +41,11 @@ struct bytes step_number(struct step_reader *r, const json_t *value)
     return name_of(r, value, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ");
 }
 
+struct bytes step_account(struct step_reader *r, const json_t *value)
+{
+    return name_of(r, value, "abcdefghijklmnopqrstuvwxyz0123456789.-");
+}
+
 unsigned step_word(struct step_reader *r, const json_t *value, const char *const *words)
 {
     for (unsigned i = 0; words[i] != NULL; i++)
@@ -125,7 +130,7 @@ unsigned step_take_head(struct step_reader *r, const struct step_row *rows, stru
 {
     const struct bytes event = step_take_text(r, "event");
     by->at = step_take_time(r, "at");
-    by->account = name_of(r, step_take(r, "by"), "abcdefghijklmnopqrstuvwxyz0123456789.-");
+    by->account = step_account(r, step_take(r, "by"));
     by->role = role_of_word(step_take_text(r, "role"));
     (void)step_take_text(r, "reason");
     for (unsigned i = 0; rows[i].name != NULL; i++)

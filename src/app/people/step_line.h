@@ -31,6 +31,8 @@ void    *step_take_list(struct step_reader *r, const char *name, size_t size, co
  * NULL, and an identity number or a credit code. */
 unsigned step_word(struct step_reader *r, const json_t *value, const char *const *words);
 struct bytes step_number(struct step_reader *r, const json_t *value);
+/* The same for an account's name. */
+struct bytes step_account(struct step_reader *r, const json_t *value);
 
 /* Takes the members that every event has, and returns the index of the event's row. */
 unsigned step_take_head(struct step_reader *r, const struct step_row *rows, struct step_actor *by);

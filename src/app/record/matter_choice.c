@@ -96,6 +96,16 @@ static enum gz_err choose_among(struct db *db, const struct intake_item *item, i
     return consent_concerns(item) ? GZ_OK : matter_get_id(db, loan_id, found);
 }
 
+/* The bank's own step of a complaint or a compensation names its loan by the handle. */
+static enum gz_err find_by_handle(struct db *db, const struct intake_item *item, struct matter *out)
+{
+    int64_t id;
+    if (!item->is_typed || !bytes_eq(item->kind->name, BYTES_LIT("operation.step")))
+        return GZ_MISSING;
+    TRY(search_matter(db, item->matter, &id));
+    return matter_get_id(db, id, out);
+}
+
 enum gz_err matter_choose(const struct bank *bank, struct db *db, const struct intake_item *item,
                           struct matter_choice *out, struct matter *matter)
 {
@@ -103,7 +113,8 @@ enum gz_err matter_choose(const struct bank *bank, struct db *db, const struct i
     struct joined_loan loan = {0};
     *out = (struct matter_choice){0};
     TRY(lookup_hash_matter(bank, item->source, item->matter, out->reference));
-    enum gz_err e = matter_get(db, out->reference, matter);
+    enum gz_err e = find_by_handle(db, item, matter);
+    if (e == GZ_MISSING) e = matter_get(db, out->reference, matter);
     if (e == GZ_MISSING && is_of_loan) e = find_by_name(bank, db, item, out, matter);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     out->is_stored = e == GZ_OK;

@@ -10,6 +10,7 @@ app_sources += files(
   'event_digest.c',
   'event_recognition.c',
   'find_records.c',
+  'intake_closed.c',
   'issue_certificate.c',
   'item_disclosures.c',
   'loan_number.c',

@@ -8,6 +8,7 @@
 #include "app/record/check_consent.h"
 #include "app/record/event_digest.h"
 #include "app/record/event_recognition.h"
+#include "app/record/intake_closed.h"
 #include "app/record/lookup_hash.h"
 #include "app/record/seal_originals.h"
 #include "host/host.h"
@@ -175,6 +176,16 @@ static bool poses_as_entered(const struct record_draft *d)
             bytes_eq(d->item->kind->name, BYTES_LIT("case.event")));
 }
 
+/* Why another system may not send this item, or NULL. */
+static const char *closed_to_others(const struct record_draft *d)
+{
+    const struct bytes kind = d->item->kind->name;
+    if ((d->item->is_typed && d->record.batch_id == 0) || d->item->id.n > 0) return NULL;
+    if (bytes_eq(kind, BYTES_LIT("operation.step"))) return "工单办理记录只能由本系统登记";
+    if (!intake_is_closed() || d->item->kind->basis == BASIS_NONE) return NULL;
+    return bytes_starts(kind, BYTES_LIT("case.")) ? NULL : "存证服务已终止，不再接收数据";
+}
+
 enum gz_err record_draft_look(struct record_draft *d, struct db *db, struct time now,
                               struct intake_answer *out)
 {
@@ -189,6 +200,8 @@ enum gz_err record_draft_look(struct record_draft *d, struct db *db, struct time
     TRY(read_corrected(d, db));
     TRY(look_for_event(d, db, &is_known, out));
     if (is_known) return GZ_OK;
+    const char *closed = closed_to_others(d);
+    if (closed != NULL) return answer_item(out, INTAKE_REFUSED, 0, "source", closed);
     TRY(consent_admit(&p, d->item, now, &refusal));
     if (refusal.code != NULL)
         return answer_item(out, INTAKE_REFUSED, 0, refusal.code, refusal.hint);

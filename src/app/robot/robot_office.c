@@ -155,6 +155,8 @@ static enum gz_err collect_one(const struct robot_office *o, const struct robot_
     const enum gz_err e = robot_find_loan(o, contract_no, &order.matter_id);
     if (e == GZ_MISSING) *refused = "该合同无存证记录：请先导入其批量文件";
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (o->admit != NULL) TRY(o->admit(o, order.matter_id, refused));
+    if (*refused != NULL) return GZ_OK;
     TRY(robot_task_list_matter(o->db, order.matter_id, note_open, &is_open));
     if (is_open)
         return hasten_loan(o, order.matter_id, order.from_ms == 0 ? time_to_ms(now) : order.from_ms,

@@ -20,6 +20,8 @@ struct robot_office {
     const struct flow_shelf *flows;
     void                    *ctx;
     void (*ended)(void *ctx); /* a task is over: somebody may take its results */
+    /* Sets *refused if nothing may be collected for this loan now. May be NULL. */
+    enum gz_err (*admit)(const struct robot_office *o, int64_t matter_id, const char **refused);
 };
 
 enum { ROBOT_LEASE_MS = 90 * 1000, ROBOT_TRIES_MAX = 6 };

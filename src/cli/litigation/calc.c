@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/people/calc_people.h"
+#include "app/procedure/calc_operation.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
 #include "litigation/claim_json.h"
@@ -19,6 +20,7 @@ static const char usage[] =
     "       guzheng calc loan --json < LINES\n"
     "       guzheng calc deadlines --json < LINES\n"
     "       guzheng calc people --json < LINES\n"
+    "       guzheng calc operation --json < LINES\n"
     "  从标准输入读一个 JSON 对象，在标准输出写一个 JSON 对象；不联网，不读写文件。\n"
     "  claim  逾期贷款债权：本金、利息、罚息、复利、费用，精确到分，附逐步算式\n"
     "         {\"principal\":\"500000.00\",\"annual_rate\":\"4.35\",\n"
@@ -32,6 +34,7 @@ static const char usage[] =
     "每行一个结果\n"
     "  people  当事人登录、应诉、和解的规则：每行一组事件 {\"machine\",\"events\"}，"
     "每行一个结果\n"
+    "  operation  投诉、补偿、应急、退出的规则，格式同 people，见 docs/dev/procedures.md\n"
     "  全部成员见 docs/dev/claims.md、docs/dev/deadlines.md 和 docs/dev/court.md。\n"
     "退出码：0 已算出，1 拒绝（{\"errors\":[…]} 列出需修改的内容），2 参数错误，"
     "4 读写失败\n";
@@ -97,6 +100,13 @@ static enum gz_err calculate_people(struct bytes line, struct loan_memory *memor
     return people_line_answer(line, out);
 }
 
+static enum gz_err calculate_operation(struct bytes line, struct loan_memory *memory,
+                                       struct buf *out)
+{
+    (void)memory;
+    return operation_line_answer(line, out);
+}
+
 struct calculation {
     const char *name;
     enum gz_err (*answer)(const struct calculation *c, bool *is_refused);
@@ -153,6 +163,7 @@ static const struct calculation calculations[] = {
     {"loan", answer_loans, .run_line = loan_answer_text},
     {"deadlines", answer_loans, .run_line = calculate_deadlines},
     {"people", answer_loans, .run_line = calculate_people},
+    {"operation", answer_loans, .run_line = calculate_operation},
 };
 
 /* NULL: it is no such command line. */

@@ -19,6 +19,7 @@ cli_sources += files(
   'backup.c',
   'backup_text.c',
   'originals.c',
+  'procedure.c',
   'restore.c',
   'restore_file.c',
   'running_copies.c',

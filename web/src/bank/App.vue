@@ -4,9 +4,11 @@ import { computed } from 'vue'
 import Desk, { type NavItem } from '../common/Desk.vue'
 import HeldActs from '../common/HeldActs.vue'
 import { may, session } from '../common/session'
+import BusinessStop from './BusinessStop.vue'
 import PublishStop from './PublishStop.vue'
 import SectionTabs from './SectionTabs.vue'
 import { useAlarmsToAct } from './alarms/standing'
+import { countDueToday } from './business'
 import { helpFor } from './help'
 import { menu, type EntryName } from './menu'
 import { useRobotsWaiting } from './robots/waiting'
@@ -21,7 +23,11 @@ const nav = computed<NavItem[]>(() => {
   const beside: { [key in EntryName]?: Partial<NavItem> } = {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
     loans: { also: ['/notices'] },
-    today: { count: today.value?.must, hot: true, also: ['/hearings'] },
+    today: {
+      count: (today.value?.must ?? 0) + countDueToday('mine'),
+      hot: true,
+      also: ['/hearings'],
+    },
     suits: { count: counts?.suits },
     filings: { count: counts?.filings, hot: counts?.is_hot, also: ['/seals'] },
     robots: { count: waiting.value, hot: true },
@@ -56,6 +62,7 @@ const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contrac
       :chapter="helpFor($route)"
     >
       <PublishStop />
+      <BusinessStop />
       <SectionTabs />
       <RouterView />
       <HeldActs :name-in="nameIn" />

@@ -23,6 +23,7 @@ import Entries from './suit/Entries.vue'
 import Items from './suit/Items.vue'
 import Now from './suit/Now.vue'
 import Own from './suit/Own.vue'
+import OpenGrievance from './parts/OpenGrievance.vue'
 import Settlement from './suit/Settlement.vue'
 import Sheets from './suit/Sheets.vue'
 import Taken from './suit/Taken.vue'
@@ -163,6 +164,7 @@ const by = computed(
         <span v-if="page.court">{{ page.court }}</span>
         <span v-if="page.contract_no" class="num">合同 {{ page.contract_no }}</span>
         <span v-if="by">经办 {{ by }}</span>
+        <OpenGrievance :loan="page.id" />
       </p>
     </div>
     <Now :key="page.id" :page="page" @done="done" />

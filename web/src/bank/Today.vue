@@ -4,11 +4,13 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import { dayOf, daysBetween, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
+import { countDueToday, reloadBusiness, workDue } from './business'
 import { bank } from './client'
 import DutyRow from './duties/DutyRow.vue'
 import Fortnight from './duties/Fortnight.vue'
 import HandOver from './duties/HandOver.vue'
 import Meanwhile from './duties/Meanwhile.vue'
+import WorkDue from './duties/WorkDue.vue'
 import { useLooks } from './duties/looks'
 import { useFollowed } from './followed'
 import Head from './parts/Head.vue'
@@ -48,9 +50,11 @@ const groups = computed(() =>
     return { ...group, duties, unlisted: group.rows - duties.length }
   }),
 )
+void reloadBusiness()
+const work = computed(() => workDue(whose.value).filter(({ on }) => !day.value || on === day.value))
 const heading = computed(() => {
   if (!today.value) return '待办事项'
-  const { must } = today.value.duty_counts!
+  const must = today.value.duty_counts!.must + countDueToday(whose.value)
   if (must) return `${must} 项待办须今日办结`
   if (today.value.unseen) return '期限计算尚未完成'
   return whose.value === 'mine' ? '本人今日无到期事项' : '今日无到期事项'
@@ -113,6 +117,7 @@ const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as 
     <template #do>
       <RouterLink to="/hearings">开庭安排</RouterLink>
       <RouterLink to="/settlements">和解清单</RouterLink>
+      <RouterLink to="/grievances">工单</RouterLink>
       <button
         v-if="today?.duty_counts?.own"
         type="button"
@@ -168,6 +173,7 @@ const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as 
           查看全部日期
         </button>
       </p>
+      <WorkDue v-if="work.length" :items="work" />
       <section v-if="groups.length" class="panel">
         <template v-for="group in groups" :key="group.name">
           <h2>{{ group.title }}</h2>
@@ -194,7 +200,7 @@ const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as 
           </p>
         </template>
       </section>
-      <section v-else-if="!today.unseen" class="panel">
+      <section v-else-if="!today.unseen && !work.length" class="panel">
         <h2 class="sr">待办列表</h2>
         <Blank
           kind="empty"

@@ -1,4 +1,12 @@
 import type { RouteRecordRaw } from 'vue-router'
+import { reloadBusiness } from './business'
+
+const PROCEDURES = {
+  grievances: '投诉',
+  compensations: '补偿',
+  incidents: '应急事件',
+  exit: '退出计划',
+}
 
 export const routes: RouteRecordRaw[] = [
   { path: '/', component: () => import('./Home.vue') },
@@ -16,6 +24,11 @@ export const routes: RouteRecordRaw[] = [
     component: () => import('./Process.vue'),
     props: { source: '/api/settlements', name: '和解' },
   },
+  ...Object.entries(PROCEDURES).map(([list, name]) => ({
+    path: `/${list}`,
+    component: () => import('./Process.vue'),
+    props: { source: `/api/${list}`, name, onAnswer: reloadBusiness },
+  })),
   { path: '/settings', component: () => import('./Settings.vue') },
   { path: '/accounts', component: () => import('./Accounts.vue') },
   { path: '/me', component: () => import('./Me.vue') },

@@ -166,6 +166,9 @@ const signOut = async () => {
           ></span
         >
       </RouterLink>
+      <RouterLink class="link" to="/grievances"><span>投诉</span></RouterLink>
+      <RouterLink class="link" to="/compensations"><span>申请补偿</span></RouterLink>
+      <RouterLink class="link" to="/exit"><span>服务通知</span></RouterLink>
       <a v-if="isFine" class="link" href="tel:12368"
         ><span
           >诉讼<i class="small"

@@ -54,6 +54,14 @@ const router = createRouter({
       component: () => import('./Offer.vue'),
       meta: { title: '商量还款', help: 'borrower.html#和银行商量还款' },
     },
+    ...Object.entries({ grievances: '投诉', compensations: '申请补偿', exit: '服务通知' }).map(
+      ([list, title]) => ({
+        path: `/${list}`,
+        component: () => import('./Procedure.vue'),
+        props: { list },
+        meta: { title, help: 'borrower.html#投诉和申请补偿' },
+      }),
+    ),
     { path: '/:rest(.*)', redirect: '/' },
   ],
 })

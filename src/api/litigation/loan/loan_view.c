@@ -116,6 +116,7 @@ static const struct record_brief {
     {"case.judgment", {"title", "party.name"}},
     {"case.exhibit", {"title"}},
     {"case.collection", {"systems"}},
+    {"operation.step", {"number"}},
     {"consent.grant", {"agreement", "subject.name"}},
     {"consent.withdrawal", {"agreement", "subject.name"}},
     {"credit.personal_inquiry", {"subject.name"}},

@@ -1,4 +1,5 @@
 app_sources += files(
+  'business_stop.c',
   'check_entered.c',
   'deadline_rows.c',
   'enter_event.c',

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "app/litigation/deadline/business_stop.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/found_filings.h"
@@ -152,6 +153,12 @@ enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_re
 {
     TRY(join_matters_all(l->bank, l->db));
     TRY(screen_when_signed(l, r, now, &d->loan, why));
+    bool is_held;
+    TRY(business_stop_holds(l, d->loan.facts.matter_id, now, &is_held));
+    if (is_held) {
+        TRY(buf_add_str(why, BUSINESS_STOP_REFUSAL));
+        return GZ_BUSY;
+    }
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     suit_findings_decide(&d->loan.findings, r->decisions);
     d->mended = json_object();

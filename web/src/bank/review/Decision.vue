@@ -10,6 +10,7 @@ import { bank } from '../client'
 import Acts from '../parts/Acts.vue'
 import Due from '../parts/Due.vue'
 import type { Act, Values } from '../parts/types'
+import OpenGrievance from '../parts/OpenGrievance.vue'
 import DemandRow from '../suit/Demand.vue'
 import { titleOf, type Papers } from '../suit/types'
 import Differences from './Differences.vue'
@@ -91,6 +92,7 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
             <span>{{ kindOf(draft) }}，{{ yuan(draft.total ?? '0') }} 元</span>
             <span>{{ draft.court }}</span>
             <span>{{ draft.drafted_by }}起草，第 {{ draft.version }} 版</span>
+            <OpenGrievance :loan="shown?.page.id" />
             <RouterLink :to="`/suits/${draft.reference}`" class="no-print"
               >查看欠款和证据</RouterLink
             >

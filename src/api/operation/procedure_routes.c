@@ -1,0 +1,243 @@
+#include "api/operation/procedure_routes.h"
+
+#include "api/business_state.h"
+#include "api/operation/procedure_view.h"
+#include "api/page_form.h"
+#include "api/person_request.h"
+#include "app/audit_note.h"
+#include "app/operation/exit_undone.h"
+#include "app/procedure/procedure_act.h"
+#include "app/record/issue_certificate.h"
+#include "base/content_type.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/evidence/matter.h"
+#include "store/operation/work_due.h"
+
+/* The first segment of the path that names a list. */
+static enum procedure_kind procedure_of_call(const struct page_call *call)
+{
+    struct bytes rest = call->request->path;
+    for (;;) {
+        rest = bytes_slice(rest, bytes_find(rest, '/') + 1, rest.n);
+        for (enum procedure_kind kind = 0; kind < PROCEDURE_KINDS; kind++)
+            if (bytes_starts(rest, bytes_str(procedure_tables[kind].list))) return kind;
+    }
+}
+
+static struct procedure_view view_of_call(const struct procedure_site *site, struct db *db,
+                                          const struct page_call *call)
+{
+    return (struct procedure_view){{site->bank, db, &call->who, call->permit},
+                                   call->now,
+                                   buf_bytes(&site->call_list),
+                                   json_is_true(json_object_get(call->body, "late"))};
+}
+
+static enum gz_err refuse_case_call(struct page_call *call, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_str(&call->why, sentence));
+    return e;
+}
+
+static enum gz_err find_called_case(const struct procedure_view *v, struct page_call *call,
+                                    struct procedure_row *row)
+{
+    enum gz_err e = procedure_row_find(v->user.db, procedure_of_call(call), call->names[0], row);
+    if (e == GZ_OK) e = procedure_user_admit(&v->user, row);
+    if (e == GZ_OK) audit_note_thing(bytes_str(row->number));
+    return e == GZ_MISSING ? refuse_case_call(call, e, "该事项不存在，或无权查看：请核对编号") : e;
+}
+
+static enum gz_err list_procedure(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct procedure_site *site = ctx;
+    DB_SESSION(db, site->bank->pool);
+    const struct procedure_view v = view_of_call(site, db, call);
+    return procedure_list_json(&v, procedure_of_call(call), answer);
+}
+
+static enum gz_err show_procedure(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct procedure_site *site = ctx;
+    struct procedure_row         row;
+    DB_SESSION(db, site->bank->pool);
+    const struct procedure_view v = view_of_call(site, db, call);
+    TRY(find_called_case(&v, call, &row));
+    return procedure_item_json(&v, &row, answer);
+}
+
+static enum gz_err post_case_event(const struct procedure_site *site, struct page_call *call,
+                                   bool is_new, json_t **answer)
+{
+    DEFER(buf_fini) struct buf undone = {0};
+    struct procedure_request   r = {.row.kind = procedure_of_call(call), .body = call->body};
+    const struct step_row     *rows = procedure_machines[r.row.kind]->rows;
+    DB_SESSION(db, site->bank->pool);
+    const struct procedure_view v = view_of_call(site, db, call);
+    if (!permit_reaches(&call->permit, NULL))
+        return refuse_case_call(call, GZ_DENIED, "此操作须由分行的人员办理");
+    if (!is_new) TRY(find_called_case(&v, call, &r.row));
+    while (rows[r.event].name != NULL && !json_member_is(call->body, "act", rows[r.event].name))
+        r.event++;
+    if (rows[r.event].name == NULL || is_new != (r.event == 0) ||
+        procedure_tables[r.row.kind].forms[r.event].act != call->permit.act)
+        return refuse_case_call(call, GZ_MALFORMED, "没有这项操作 (act)");
+    if (page_call_file(call, "file", 2, &r.attachment))
+        return refuse_case_call(call, GZ_MALFORMED, "“附件”每次只能上传一个文件");
+    (void)page_call_file(call, "file", 1, &r.attachment);
+    if (call->permit.act == ACT_EXIT_SIGN)
+        TRY(exit_undone_count(site->bank, db, form_trim(json_member_bytes(call->body, "proof")),
+                              &r.undone, &undone));
+    const enum gz_err e = procedure_act(&v.user, &r, &call->why);
+    if (e == GZ_CONFLICT && undone.n > 0)
+        TRY(buf_addf(&call->why, "。未完成：%.*s", (int)undone.n, (const char *)undone.p));
+    TRY(e);
+    site->recorded(site->ctx);
+    if (is_new) audit_note_thing(bytes_str(r.row.number));
+    *answer = json_pack("{ss ss+}", "number", r.row.number, "says",
+                        is_new ? "已登记，编号 " : "已办理", is_new ? r.row.number : "");
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err begin_procedure(void *site, struct page_call *call, json_t **answer)
+{
+    return post_case_event(site, call, true, answer);
+}
+
+static enum gz_err continue_procedure(void *site, struct page_call *call, json_t **answer)
+{
+    return post_case_event(site, call, false, answer);
+}
+
+static enum gz_err read_attachment(const struct bank *bank, struct db *db, int64_t record_id,
+                                   struct buf *out)
+{
+    struct blob_reader *reader = NULL;
+    struct record       head;
+    struct bytes        piece;
+    uint64_t            size;
+    enum gz_err         e;
+    TRY(record_get_head(db, record_id, &head));
+    TRY(issue_original(bank, db, bytes_str(head.uuid), 1, &reader, &size));
+    do {
+        e = blob_reader_next(reader, &piece);
+        if (e == GZ_OK) e = buf_add(out, piece);
+    } while (e == GZ_OK);
+    blob_reader_close(&reader);
+    key_gate_return(bank->gate);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err get_attachment(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct procedure_site                     *site = ctx;
+    DEFER(procedure_file_fini) struct procedure_file f = {0};
+    DEFER(buf_fini) struct buf                       content = {0};
+    uint64_t                                         step;
+    (void)answer;
+    DB_SESSION(db, site->bank->pool);
+    const struct procedure_view v = view_of_call(site, db, call);
+    TRY(find_called_case(&v, call, &f.row));
+    TRY(procedure_file_read(site->bank, db, &f));
+    if (!procedure_is_readable(&v, &f) ||
+        text_to_u64(call->names[1], json_array_size(f.events), &step) != GZ_OK || step == 0)
+        return GZ_MISSING;
+    const json_t *event = json_array_get(f.events, step - 1);
+    TRY(read_attachment(site->bank, db, json_integer_value(json_object_get(event, "record")),
+                        &content));
+    call->reply->status = 200;
+    call->reply->content_type = content_type_of(buf_bytes(&content));
+    return buf_add(&call->reply->body, buf_bytes(&content));
+}
+
+struct due_listing {
+    const struct procedure_user *u;
+    json_t                      *list;
+};
+
+static enum gz_err list_work_due(void *ctx, const struct work_due *due)
+{
+    const struct due_listing *l = ctx;
+    char                      at[TIME_TEXT_SIZE];
+    const enum gz_err         e =
+        procedure_user_admit(l->u, &(struct procedure_row){.matter_id = due->loan_id});
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    struct matter loan = {0};
+    if (due->loan_id != 0) TRY(matter_get_id(l->u->db, due->loan_id, &loan));
+    procedure_time_encode(due->at.s, at);
+    json_t *row =
+        json_pack("{ss% ss% ss% so so* sb}", "list", due->list.p, due->list.n, "key", due->key.p,
+                  due->key.n, "what", due->what.p, due->what.n, "on", json_sprintf("%.10s", at),
+                  "hour", due->has_hour ? json_sprintf("%.5s", at + DATE_TEXT_SIZE) : NULL,
+                  "is_mine", (due->roles & account_role_bit(l->u->who)) != 0);
+    if (due->loan_id != 0) json_member_set(row, "loan", bytes_str(loan.handle));
+    return json_array_append_new(l->list, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err get_business(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct procedure_site *site = ctx;
+    DEFER(json_unref) json_t    *list = json_array();
+    DB_SESSION(db, site->bank->pool);
+    struct procedure_user u = {site->bank, db, &call->who, call->permit};
+    u.permit.act = ACT_PROCESS_READ;
+    if (account_may(&call->who, ACT_PROCESS_READ))
+        TRY(work_due_each(db, list_work_due, &(struct due_listing){&u, list}));
+    TRY(business_state_json(db, answer));
+    return json_object_set(*answer, "due", list) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+// clang-format off
+#define PROCEDURE_ROUTES(path) \
+    {"GET " path, list_procedure}, {"GET " path "/{number}", show_procedure}, \
+    {"POST " path, begin_procedure}, {"POST " path "/{number}/events", continue_procedure}
+// clang-format on
+const struct page_route procedure_page_routes[] = {
+    PROCEDURE_ROUTES("/api/grievances"),
+    PROCEDURE_ROUTES("/api/compensations"),
+    PROCEDURE_ROUTES("/api/incidents"),
+    PROCEDURE_ROUTES("/api/exit"),
+    {"GET /api/grievances/{number}/files/{step}", get_attachment},
+    {"GET /api/compensations/{number}/files/{step}", get_attachment},
+    {"GET /api/business", get_business},
+};
+const size_t procedure_page_routes_n = COUNT_OF(procedure_page_routes);
+
+const struct page_route procedure_phone_routes[] = {
+    PROCEDURE_ROUTES("/phone/api/grievances"),
+    PROCEDURE_ROUTES("/phone/api/compensations"),
+    {"GET /phone/api/exit", list_procedure},
+    {"POST /phone/api/exit/{number}/events", continue_procedure},
+};
+const size_t procedure_phone_routes_n = COUNT_OF(procedure_phone_routes);
+
+static enum gz_err run_procedure_command(struct procedure_site *site, struct page_call *call,
+                                         json_t **answer)
+{
+    struct routed found;
+    TRY(route_find(AT_BANK_SOCKET, call->request, call->body, &found));
+    DB_SESSION(db, site->bank->pool);
+    TRY(request_admit(db, found.route, call->body, &call->who, &call->why));
+    call->permit = account_permit(&call->who, found.route->act);
+    call->permit.house = site->house.name(site->house.ctx, bytes_str(call->who.branch));
+    if (json_member_is(call->body, "act", "list")) return list_procedure(site, call, answer);
+    if (json_member_is(call->body, "act", "show")) return show_procedure(site, call, answer);
+    const char *first = procedure_machines[procedure_of_call(call)]->rows[0].name;
+    return post_case_event(site, call, json_member_is(call->body, "act", first), answer);
+}
+
+enum gz_err procedure_command_handle(struct procedure_site *site, const struct http_request *r,
+                                     struct http_reply *reply)
+{
+    DEFER(json_unref)
+    json_t *body = json_loadb((const char *)r->body.p, r->body.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(json_unref) json_t *answer = NULL;
+    const struct bytes        number = request_text(body, "number");
+    struct page_call  call = {.request = r, .now = clock_now(), .names = &number, .body = body};
+    const enum gz_err e = run_procedure_command(site, &call, &answer);
+    DEFER(buf_fini) struct buf why = call.why;
+    return request_answer(e, answer, &why, reply);
+}

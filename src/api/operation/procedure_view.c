@@ -1,0 +1,241 @@
+#include "api/operation/procedure_view.h"
+
+#include "api/page_act.h"
+#include "app/procedure/complaint_channels.h"
+#include "app/procedure/procedure_act.h"
+#include "app/procedure/procedure_text.h"
+#include "base/text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/operation/exit_customer.h"
+
+enum { ENDED_LISTED_S = 90 * 24 * 3600, TITLE_CHARACTERS = 24 };
+
+static bool is_customer_view(const struct procedure_view *v)
+{
+    return role_is_customer(v->user.who->role);
+}
+
+bool procedure_is_readable(const struct procedure_view *v, const struct procedure_file *f)
+{
+    const struct account *who = v->user.who;
+    if (is_customer_view(v) || account_names_have(&f->machine.against, bytes_str(who->name)))
+        return false;
+    if (f->row.kind == PROCEDURE_GRIEVANCE)
+        return account_may(who, ACT_GRIEVANCE_HANDLE) || account_may(who, ACT_GRIEVANCE_DECIDE);
+    if (f->row.kind != PROCEDURE_COMPENSATION || procedure_is_fund(&f->row)) return true;
+    return account_may(who, ACT_COMPENSATION_FIND) || account_may(who, ACT_COMPENSATION_APPROVE);
+}
+
+static struct step_detail detail_of_step(const struct procedure_view  *v,
+                                         const struct procedure_file  *f,
+                                         const struct procedure_event *e)
+{
+    const bool is_all =
+        procedure_is_readable(v, f) || bytes_eq(e->by.account, bytes_str(v->user.who->name));
+    const bool is_told =
+        is_customer_view(v) && procedure_tables[f->row.kind].forms[e->kind].is_reason_told;
+    return (struct step_detail){is_all || is_told, is_all};
+}
+
+static json_t *staff_name_json(const struct procedure_view *v, struct bytes name)
+{
+    struct account a;
+    return name.n > 0 && account_get(v->user.db, name, &a) == GZ_OK ? json_string(a.person) : NULL;
+}
+
+static json_t *actor_name_json(const struct procedure_view *v, const struct step_actor *by)
+{
+    if (is_customer_view(v)) return json_string(role_is_customer(by->role) ? "您" : "银行");
+    if (role_is_customer(by->role)) return json_string("客户");
+    return role_is_staff(by->role) ? staff_name_json(v, by->account) : json_string("系统");
+}
+
+static enum gz_err add_case_story(const struct procedure_view *v, const struct procedure_file *f,
+                                  json_t *story)
+{
+    for (size_t i = json_array_size(f->events); i-- > 0;) {
+        DEFER(buf_fini) struct buf   says = {0};
+        const json_t                *event = json_array_get(f->events, i);
+        const struct procedure_event e = procedure_file_event(f, i);
+        const struct procedure_form *form = &procedure_tables[f->row.kind].forms[e.kind];
+        const bool is_internal = form->on_phone == NULL || f->row.kind == PROCEDURE_EXIT ||
+                                 json_member_is(event, "whose", "staff");
+        if (is_customer_view(v) && is_internal) continue;
+        TRY(buf_reserve(&says, 1));
+        TRY(procedure_add_step(f, i, detail_of_step(v, f, &e), &says));
+        json_array_append_new(story,
+                              json_pack("{ss% ss so ss%}", "at", json_member_str(event, "at"),
+                                        strlen("2026-03-05T09:30"), "what",
+                                        is_customer_view(v) ? form->on_phone : form->label, "by",
+                                        actor_name_json(v, &e.by), "says", says.p, says.n));
+    }
+    return GZ_OK;
+}
+
+/* The event that would be accepted if any of its kind is: the next signature or report. */
+static struct procedure_event likely_event(const struct procedure_view *v,
+                                           const struct procedure *p, unsigned kind)
+{
+    struct procedure_event e = {.kind = kind,
+                                .by = {v->now, bytes_str(v->user.who->name), v->user.who->role}};
+    struct incident_report due[INCIDENT_REPORTS];
+    if (p->kind == PROCEDURE_EXIT && p->state >= EXIT_PLANNED && p->state < EXIT_FINISHED)
+        e.choice = p->state - EXIT_PLANNED;
+    if (incident_reports_due(p, due) > 0) {
+        e.choice = due[0].rule;
+        e.way = due[0].kind;
+    }
+    return e;
+}
+
+static enum gz_err offer_case_act(const struct procedure_view *v, const struct procedure *p,
+                                  unsigned kind, json_t *acts)
+{
+    DEFER(form_fini) struct form form = {0};
+    const struct procedure_form *f = &procedure_tables[p->kind].forms[kind];
+    const struct procedure_event e = likely_event(v, p, kind);
+    const enum step_refusal      refusal = kind == 0 ? STEP_ACCEPTED : procedure_check(p, &e);
+    const bool is_explained = refusal == STEP_SAME_PERSON || refusal == STEP_REPORTS ||
+                              refusal == STEP_STOPPED || refusal == STEP_CUSTOMERS ||
+                              refusal == STEP_OPEN_CASES;
+    struct permit permit = v->user.permit;
+    permit.act = f->act;
+    if ((refusal != STEP_ACCEPTED && !is_explained) || permit_ask(&permit, NULL) != VERDICT_ALLOWED)
+        return GZ_OK;
+    TRY(procedure_entry_ask(&v->user, f, &form));
+    for (size_t i = 0; i < json_array_size(form.fields); i++) {
+        json_t       *field = json_array_get(form.fields, i);
+        const json_t *choices = json_object_get(field, "choices");
+        if (json_member_is(field, "key", "step") || json_member_is(field, "key", "rule"))
+            json_object_set(field, "known", json_array_get(choices, e.choice));
+        if (json_member_is(field, "key", "kind"))
+            json_object_set(field, "known", json_array_get(choices, e.way));
+    }
+    json_t *act = page_act_json(
+        &(struct page_act){.key = procedure_machines[p->kind]->rows[kind].name,
+                           .name = is_customer_view(v) ? f->on_phone : f->label,
+                           .says = f->says,
+                           .not_yet = is_explained ? procedure_refusal_text(refusal) : NULL});
+    json_object_set(act, "fields", form.fields);
+    return json_array_append_new(acts, act) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err offer_case_acts(const struct procedure_view *v, struct procedure *p,
+                                   json_t *acts)
+{
+    uint8_t person[PERSON_HASH_SIZE];
+    if (p->kind == PROCEDURE_EXIT && is_customer_view(v)) {
+        TRY(text_from_hex(bytes_str(v->user.who->name), person, sizeof person));
+        TRY(exit_customers_count(v->user.db, person, &p->exit.roll));
+    }
+    p->exit.customer_sent = p->exit.roll.first_sent;
+    for (unsigned kind = 1; procedure_machines[p->kind]->rows[kind].name != NULL; kind++)
+        TRY(offer_case_act(v, p, kind, acts));
+    return GZ_OK;
+}
+
+static json_t *case_title_json(const struct procedure_view *v, const struct procedure_file *f)
+{
+    if (procedure_is_fund(&f->row)) return json_string("风险准备金");
+    const struct procedure_event first = procedure_file_event(f, 0);
+    const char                  *reason = json_member_str(json_array_get(f->events, 0), "reason");
+    size_t                       n = 0;
+    if (!detail_of_step(v, f, &first).has_reason)
+        return json_sprintf("%s %s", procedure_tables[f->row.kind].label, f->row.number);
+    for (size_t i = 0; i < TITLE_CHARACTERS && reason[n] != 0 && reason[n] != '\n'; i++)
+        (void)text_next_rune(bytes_str(reason), &n);
+    return json_sprintf("%.*s%s", (int)n, reason, reason[n] != 0 ? "…" : "");
+}
+
+static enum gz_err case_item_json(const struct procedure_view *v, struct procedure_file *f,
+                                  json_t **out)
+{
+    const struct procedure_state *state = procedure_state_of(&f->machine);
+    const int64_t                 due = procedure_due(&f->machine);
+    struct incident_report        reports[INCIDENT_REPORTS];
+    char                          at[TIME_TEXT_SIZE];
+    *out = json_pack("{ss ss so ss ss ss so* so* s[] s[] s[]}", "key", f->row.number, "number",
+                     f->row.number, "title", case_title_json(v, f), "state", state->label, "tone",
+                     state->tone, "next", state->next != NULL ? state->next : "无", "due",
+                     due == 0 ? NULL : step_date_json(date_of_days(due)), "who",
+                     staff_name_json(v, f->machine.grievance.handler), "facts", "acts", "story");
+    if (*out == NULL) return GZ_MEMORY;
+    if (incident_reports_due(&f->machine, reports) > 0 && reports[0].has_hour)
+        json_object_set_new(
+            *out, "hour",
+            json_sprintf("%.5s", procedure_time_encode(reports[0].due_s, at) + DATE_TEXT_SIZE));
+    TRY(offer_case_acts(v, &f->machine, json_object_get(*out, "acts")));
+    TRY(procedure_facts_add(v, f, json_object_get(*out, "facts")));
+    return add_case_story(v, f, json_object_get(*out, "story"));
+}
+
+enum gz_err procedure_item_json(const struct procedure_view *v, const struct procedure_row *row,
+                                json_t **out)
+{
+    DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
+    TRY(procedure_file_read(v->user.bank, v->user.db, &f));
+    return case_item_json(v, &f, out);
+}
+
+struct case_groups {
+    const struct procedure_view *v;
+    json_t                      *open, *waiting, *fund, *ended;
+};
+
+static enum gz_err add_to_case_group(const struct case_groups *g, const struct procedure_row *row)
+{
+    DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
+    DEFER(json_unref) json_t                        *item = NULL;
+    const enum gz_err                                e = procedure_user_admit(&g->v->user, row);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(procedure_file_read(g->v->user.bank, g->v->user.db, &f));
+    if (g->v->is_late_only && !grievance_is_late(&f.machine, procedure_day_of(g->v->now.s)))
+        return GZ_OK;
+    TRY(case_item_json(g->v, &f, &item));
+    const struct procedure_state *state = procedure_state_of(&f.machine);
+    json_t                       *group = state->whose != ACT_NONE ? g->open : g->waiting;
+    if (state->next == NULL) group = procedure_is_fund(row) ? g->fund : g->ended;
+    size_t at = 0;
+    while (at < json_array_size(group) && strcmp(json_member_str(json_array_get(group, at), "due"),
+                                                 json_member_str(item, "due")) < 0)
+        at++;
+    return json_array_insert(group, at, item) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err list_case(void *groups, const struct procedure_row *row)
+{
+    return procedure_is_fund(row) ? GZ_OK : add_to_case_group(groups, row);
+}
+
+enum gz_err procedure_list_json(const struct procedure_view *v, enum procedure_kind kind,
+                                json_t **out)
+{
+    static const char *const contexts[] = {
+        "7 个工作日内答复。投诉不影响法院的期限。", "认定、审批、支付由三人分别办理。",
+        "先联络，再报告。每一步均上链存证。", "提前 60 日制定计划，提前 30 日通知客户。"};
+    DEFER(json_unref)
+    json_t *open = json_array(),
+           *waiting = json_array(), *fund = json_array(), *ended = json_array(),
+           *begin = json_array();
+    struct case_groups   g = {v, open, waiting, fund, ended};
+    struct procedure_row row;
+    const char          *label = procedure_tables[kind].label;
+    const bool is_whole = is_customer_view(v) || v->is_late_only || kind == PROCEDURE_EXIT;
+    TRY(procedure_rows_each(v->user.db, kind, is_whole ? 0 : v->now.s - ENDED_LISTED_S, list_case,
+                            &g));
+    if (kind == PROCEDURE_COMPENSATION) {
+        TRY(procedure_row_find(v->user.db, kind, BYTES_LIT(FUND_NUMBER), &row));
+        TRY(add_to_case_group(&g, &row));
+    }
+    if (kind != PROCEDURE_EXIT || procedure_row_of_exit(v->user.db, &row) == GZ_MISSING)
+        TRY(offer_case_act(v, &(struct procedure){.kind = kind}, 0, begin));
+    const size_t n = json_array_size(open);
+    *out = json_pack(
+        "{so ss sO s[{ss sO} {ss sO} {ss sO} {ss sO}] so*}", "title",
+        n > 0 ? json_sprintf("%zu 件%s待处理", n, label) : json_sprintf("暂无待处理的%s", label),
+        "context", contexts[kind], "begin", begin, "groups", "name", "待处理", "items", open,
+        "name", "等待中", "items", waiting, "name", "准备金", "items", fund, "name", "已结束",
+        "items", ended, "channels", is_customer_view(v) ? complaint_channels_json() : NULL);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

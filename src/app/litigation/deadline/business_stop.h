@@ -1,0 +1,11 @@
+/* While new business is stopped, work on a loan goes on only if the loan has a suit, or if its
+ * limitation or guarantee period is about to end. */
+#pragma once
+#include "app/litigation/litigation.h"
+#include "store/operation/procedure_row.h"
+
+#define BUSINESS_STOP_REFUSAL NEW_BUSINESS_STOPPED "：该笔贷款没有将满的期限，请在恢复后办理"
+
+/* Call it outside a transaction and the key gate. */
+enum gz_err business_stop_holds(const struct litigation *l, int64_t loan_id, struct time now,
+                                bool *is_held);

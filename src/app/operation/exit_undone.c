@@ -1,0 +1,44 @@
+#include "app/operation/exit_undone.h"
+
+#include "app/procedure/procedure_file.h"
+#include "store/litigation/filing.h"
+#include "store/operation/work_count.h"
+
+static enum gz_err add_undone(const char *label, int64_t n, int64_t *undone, struct buf *what)
+{
+    *undone += n;
+    return n == 0 ? GZ_OK
+                  : buf_addf(what, "%s%s %lld 项", what->n > 0 ? "，" : "", label, (long long)n);
+}
+
+static enum gz_err count_unsettled_filing(void *n, const struct filing *f)
+{
+    (void)f;
+    ++*(int64_t *)n;
+    return GZ_OK;
+}
+
+static enum gz_err count_open_work(struct db *db, int64_t *undone, struct buf *what)
+{
+    struct procedure_totals totals;
+    int64_t                 filings = 0, unpublished_ms;
+    for (enum procedure_kind kind = 0; kind < PROCEDURE_EXIT; kind++) {
+        TRY(procedure_totals_get(db, kind, &totals));
+        TRY(add_undone(procedure_tables[kind].label, totals.open, undone, what));
+    }
+    for (enum filing_state state = FILING_READY; state < FILING_FILED; state++)
+        TRY(filing_in_state(db, state, count_unsettled_filing, &filings));
+    TRY(add_undone("法院未收件的申请", filings, undone, what));
+    TRY(work_oldest_unpublished(db, &unpublished_ms));
+    return add_undone("未固证的记录至少", unpublished_ms != 0, undone, what);
+}
+
+enum gz_err exit_undone_count(const struct bank *bank, struct db *db, struct bytes proof,
+                              int64_t *undone, struct buf *what)
+{
+    struct procedure_row row;
+    (void)bank, (void)proof;
+    *undone = 0;
+    TRY(procedure_row_of_exit(db, &row));
+    return row.state + 1 == EXIT_SHUT ? count_open_work(db, undone, what) : GZ_OK;
+}

@@ -1,0 +1,188 @@
+#include "app/procedure/calc_operation.h"
+
+#include <stdlib.h>
+
+#include "app/people/calc_people.h"
+#include "app/procedure/procedure_file.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+/* What the bank keeps in its database. */
+struct played_line {
+    enum procedure_kind kind;
+    struct buf          cases;       /* struct procedure */
+    json_t             *places;      /* of each case in `cases`, by its name */
+    json_t             *sent, *told; /* a day by customer; `sent` has them all */
+    struct time         last;
+    int64_t             fund_fen, open_cases;
+};
+
+static void played_line_fini(struct played_line *l)
+{
+    buf_fini(&l->cases);
+    json_decref(l->places);
+    json_decref(l->sent);
+    json_decref(l->told);
+}
+
+static int64_t number_at(const json_t *object, const char *key)
+{
+    return json_integer_value(json_object_get(object, key));
+}
+
+static enum gz_err find_played_case(struct played_line *l, const char *name, struct procedure **out)
+{
+    const struct procedure fresh = {.kind = l->kind};
+    if (json_object_get(l->places, name) == NULL) {
+        json_object_set_new(l->places, name, json_integer((json_int_t)l->cases.n));
+        TRY(buf_add(&l->cases, (struct bytes){(const uint8_t *)&fresh, sizeof fresh}));
+    }
+    *out = (void *)(l->cases.p + number_at(l->places, name));
+    return GZ_OK;
+}
+
+static void take_planned_customers(struct step_reader *r, json_t *customers)
+{
+    const json_t *list = step_take(r, "customers");
+    for (size_t i = 0; i < json_array_size(list); i++)
+        if (json_string_length(json_array_get(list, i)) > 0)
+            json_object_set_new(customers, json_string_value(json_array_get(list, i)), json_null());
+    r->is_wrong |=
+        json_array_size(list) == 0 || json_array_size(list) != json_object_size(customers);
+}
+
+static struct exit_roll count_played_customers(const struct played_line *l)
+{
+    struct exit_roll roll = {0};
+    for (void *at = json_object_iter(l->sent); at; at = json_object_iter_next(l->sent, at)) {
+        const int64_t told = number_at(l->told, json_object_iter_key(at));
+        roll.n++;
+        roll.unsent += json_is_null(json_object_iter_value(at));
+        roll.untold += told == 0;
+        if (told > roll.last_told) roll.last_told = told;
+    }
+    return roll;
+}
+
+static json_t *played_day_json(int64_t day)
+{
+    return day == 0 ? json_null() : step_date_json(date_of_days(day));
+}
+
+static json_t *played_reports_json(const struct procedure *p)
+{
+    struct incident_report due[INCIDENT_REPORTS];
+    json_t                *list = json_array();
+    char                   at[TIME_TEXT_SIZE];
+    for (size_t i = 0, n = incident_reports_due(p, due); i < n; i++) {
+        procedure_time_encode(due[i].due_s, at);
+        if (!due[i].has_hour) at[DATE_TEXT_SIZE - 1] = 0;
+        json_array_append_new(list, json_sprintf("%s %s %s", report_rule_choices[due[i].rule].code,
+                                                 report_kind_choices[due[i].kind].code, at));
+    }
+    return list;
+}
+
+static json_t *played_state_json(const struct played_line *l, const struct procedure *p,
+                                 const char *customer)
+{
+    const char   *state = procedure_state_of(p)->code;
+    const int64_t due = procedure_due(p), told = number_at(l->told, customer);
+    char          fund[MONEY_TEXT_SIZE];
+    switch (l->kind) {
+    case PROCEDURE_GRIEVANCE:
+        return json_pack("{ss so so}", "state", state, "due", played_day_json(due), "keep_until",
+                         p->state == GRIEVANCE_CLOSED
+                             ? step_date_json(grievance_keep_until(p->last.s))
+                             : json_null());
+    case PROCEDURE_COMPENSATION:
+        return json_pack("{ss? so ss+}", "state", state, "due", played_day_json(due), "fund",
+                         l->fund_fen < 0 ? "-" : "",
+                         money_encode(money_of_fen(llabs(l->fund_fen)), fund));
+    case PROCEDURE_INCIDENT:
+        return json_pack("{ss si ss so}", "state", state, "grade", incident_grade(&p->incident),
+                         "new_business", p->stopped_s != 0 ? "stopped" : "open", "reports",
+                         played_reports_json(p));
+    default:
+        return json_pack("{ss so so so so}", "state", state, "due", played_day_json(due), "sent",
+                         played_day_json(number_at(l->sent, customer)), "told",
+                         played_day_json(told), "ends",
+                         played_day_json(exit_agreement_ends(&p->exit, told)));
+    }
+}
+
+static json_t *played_acts_json(const struct procedure_acts *acts)
+{
+#define AS_CODE(name, code) (code),
+    static const char *const verbs[] = {PROCEDURE_VERBS(AS_CODE)};
+#undef AS_CODE
+    json_t *list = json_array();
+    for (const struct procedure_act *a = acts->of; a < acts->of + acts->n; a++)
+        json_array_append_new(list, a->object == NULL
+                                        ? json_string(verbs[a->verb])
+                                        : json_sprintf("%s %s", verbs[a->verb], a->object));
+    return list;
+}
+
+/* Returns NULL without memory. */
+static json_t *play_event(struct played_line *l, const json_t *event)
+{
+    DEFER(json_unref) json_t    *planned = json_object();
+    struct step_reader           r = {.object = event};
+    const struct procedure_event e = procedure_event_take(l->kind, &r);
+    const char                  *customer = json_member_str(event, "customer");
+    const bool                   is_notice = procedure_is_notice(l->kind, e.kind);
+    struct procedure            *p;
+    if (l->kind == PROCEDURE_COMPENSATION && e.kind < FUND_FILL) (void)step_take_text(&r, "case");
+    if (l->kind == PROCEDURE_EXIT && e.kind == EXIT_PLAN) take_planned_customers(&r, planned);
+    if (!step_reader_is_good(&r) || (is_notice && customer[0] == 0))
+        return step_refusal_json(STEP_FORM);
+    if (find_played_case(l, json_member_str(event, "case"), &p) != GZ_OK) return NULL;
+    p->last = l->last;
+    p->compensation.fund_fen = l->fund_fen;
+    p->compensation.open_cases = l->open_cases;
+    p->exit.customer_sent = number_at(l->sent, customer);
+    const enum step_refusal refusal = procedure_check(p, &e);
+    if (refusal != STEP_ACCEPTED) return step_refusal_json(refusal);
+
+    l->open_cases -= procedure_state_of(p)->next != NULL;
+    const struct procedure_acts acts = procedure_apply(p, &e);
+    l->open_cases += procedure_state_of(p)->next != NULL;
+    l->last = p->last;
+    l->fund_fen = p->compensation.fund_fen;
+    json_object_update(l->sent, planned);
+    json_t *days = e.kind == EXIT_NOTIFY ? l->sent : l->told;
+    if (is_notice && number_at(days, customer) == 0)
+        json_object_set_new(days, customer, json_integer(step_today(&e.by)));
+    p->exit.roll = count_played_customers(l);
+    json_t *answer = played_state_json(l, p, customer);
+    json_object_set_new(answer, "acts", played_acts_json(&acts));
+    return answer;
+}
+
+enum gz_err operation_line_answer(struct bytes text, struct buf *out)
+{
+    if (text.n > PEOPLE_LINE_MAX) return calc_line_refuse("length", "一行至多 1 MiB。", out);
+    DEFER(played_line_fini)
+    struct played_line l = {.places = json_object(), .sent = json_object(), .told = json_object()};
+    DEFER(json_unref) json_t *answer = json_pack("{s[]}", "steps");
+    DEFER(json_unref)
+    json_t       *line = json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, NULL);
+    const json_t *events = json_object_get(line, "events");
+    if (!json_is_object(line)) return calc_line_refuse("json", "每行须为一个 JSON 对象。", out);
+    if (json_object_get(line, "machine") == NULL && events == NULL &&
+        json_object_get(line, "about") != NULL)
+        return GZ_OK;
+    while (l.kind < PROCEDURE_KINDS &&
+           !json_member_is(line, "machine", procedure_tables[l.kind].name))
+        l.kind++;
+    if (l.kind == PROCEDURE_KINDS)
+        return calc_line_refuse("enum", "machine 须为 grievance、compensation、incident 或 exit。",
+                                out);
+    if (!json_is_array(events)) return calc_line_refuse("type", "events 须为数组。", out);
+    for (size_t i = 0; i < json_array_size(events); i++)
+        if (json_array_append_new(json_object_get(answer, "steps"),
+                                  play_event(&l, json_array_get(events, i))) != 0)
+            return GZ_MEMORY;
+    return calc_line_add(answer, out);
+}

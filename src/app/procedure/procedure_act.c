@@ -1,0 +1,269 @@
+#include "app/procedure/procedure_act.h"
+
+#include <stdio.h>
+
+#include "app/record/intake_closed.h"
+#include "base/content_type.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/evidence/search.h"
+#include "store/operation/exit_customer.h"
+#include "store/people/customer_message.h"
+
+enum { CUSTOMER_OPEN_CASES_MAX = 10, CUSTOMER_STEPS_MAX = 100, ATTACHMENT_MAX = 20 << 20 };
+
+const char *procedure_refusal_text(enum step_refusal refusal)
+{
+    switch (refusal) {
+    case STEP_TIME: return "本机时间早于上一步的时间：请校准时钟";
+    case STEP_STATE: return "当前状态不能办理此操作：请刷新后查看";
+    case STEP_ROLE: return PERMISSION_REFUSAL;
+    case STEP_INTERESTED: return "被投诉的员工须回避：请由他人办理";
+    case STEP_SAME_PERSON: return "不能由前一环节的经办人办理：请由另一人操作";
+    case STEP_HANDLER: return "只有处理人可以答复：请先指定处理人";
+    case STEP_CHIEF: return "延长至 60 日须由负责人办理";
+    case STEP_NO_MORE: return "期限已延至最长，不能再延";
+    case STEP_LATE: return "已过办理此操作的期限";
+    case STEP_EARLY: return "通知发出满 45 日后才能登记公告送达";
+    case STEP_DATE: return "所填时间不能晚于现在";
+    case STEP_OPEN_CASES: return "尚有未办结的补偿，不能转出";
+    case STEP_TOO_MUCH: return "“金额”超过准备金余额";
+    case STEP_NOT_DUE: return "该报告无须报送或已报送：请对照待报送的报告";
+    case STEP_ALREADY: return "已是该状态，无须重复操作";
+    case STEP_REPORTS: return "尚有报告未报送，不能关闭";
+    case STEP_STOPPED: return "请先恢复新业务，再关闭事件";
+    case STEP_TOO_SOON: return "“服务终止日”须在 60 日以后";
+    case STEP_NOT_SENT: return "没有待送达的通知：尚未通知，或已登记送达";
+    case STEP_CUSTOMERS: return "须到服务终止日，且全部客户的通知送达满 30 日";
+    case STEP_UNDONE: return "尚有未完成的事项，不能签署";
+    default: return "填写的内容超出范围：请核对金额和人数";
+    }
+}
+
+struct procedure_turn {
+    const struct procedure_user *u;
+    struct buf                  *why;
+    json_t                      *event;
+    struct bytes                 attachment;
+    struct procedure_file        file;
+    struct procedure_event       e;
+    struct procedure_acts        acts;
+    size_t                       own_cases; /* open ones of the customer who begins another */
+};
+
+static void procedure_turn_fini(struct procedure_turn *t)
+{
+    procedure_file_fini(&t->file);
+    json_decref(t->event);
+}
+
+static enum gz_err refuse_turn(const struct procedure_turn *t, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_str(t->why, sentence));
+    return e;
+}
+
+static enum gz_err refuse_repeated_case(void *ctx, const struct procedure_row *row)
+{
+    struct procedure_turn                           *t = ctx;
+    DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
+    if (strcmp(row->person, t->file.row.person) != 0) return GZ_OK;
+    if (++t->own_cases >= CUSTOMER_OPEN_CASES_MAX)
+        return refuse_turn(t, GZ_CONFLICT, "您已有多件正在办理：请在其中补充，或拨打客服电话");
+    TRY(procedure_file_replay(t->u->bank, t->u->db, &f));
+    if (!json_member_is(json_array_get(f.events, 0), "reason", json_member_str(t->event, "reason")))
+        return GZ_OK;
+    TRY(buf_add_all(t->why, "银行已经收到同样的内容，编号是 ", row->number));
+    return GZ_CONFLICT;
+}
+
+static enum gz_err begin_case(struct procedure_turn *t, struct date today)
+{
+    struct procedure_row   *row = &t->file.row, other;
+    struct procedure_totals totals;
+    struct db              *db = t->u->db;
+    if (row->kind == PROCEDURE_EXIT) {
+        const enum gz_err e = procedure_row_of_exit(db, &other);
+        if (e != GZ_MISSING) return e == GZ_OK ? refuse_turn(t, GZ_CONFLICT, "已有退出计划") : e;
+        TRY(exit_customers_clear(db));
+    }
+    TRY(procedure_totals_get(db, row->kind, &totals));
+    (void)snprintf(row->number, sizeof row->number, "%s%04d%02d%02d-%03d",
+                   procedure_tables[row->kind].prefix, today.year, today.month, today.day,
+                   (int)totals.n + 1);
+    (void)snprintf(row->person, sizeof row->person, "%s", json_member_str(t->event, "person"));
+    if (json_object_get(t->event, "loan") != NULL)
+        TRY(search_matter(db, json_member_bytes(t->event, "loan"), &row->matter_id));
+    if (!role_is_customer(t->u->who->role)) return GZ_OK;
+    return procedure_rows_each(db, row->kind, PROCEDURE_NOT_ENDED, refuse_repeated_case, t);
+}
+
+/* Returns NULL if the text is no hash. */
+static const uint8_t *person_of_hex(const char *hex, uint8_t out[PERSON_HASH_SIZE])
+{
+    return text_from_hex(bytes_str(hex), out, PERSON_HASH_SIZE) == GZ_OK ? out : NULL;
+}
+
+/* Notes the day for one customer or all. A refusal by the machine rolls it back. */
+static enum gz_err note_exit_notice(struct procedure_turn *t)
+{
+    struct db       *db = t->u->db;
+    uint8_t          hash[PERSON_HASH_SIZE];
+    const uint8_t   *person = person_of_hex(json_member_str(t->event, "customer"), hash);
+    const int64_t    today = step_today(&t->e.by);
+    const bool       is_published = t->e.way == NOTICE_WAS_PUBLISHED;
+    const char      *once = t->file.row.number;
+    struct exit_roll roll;
+    if (person == NULL && (!permit_reaches(&t->u->permit, &(struct thing){0}) ||
+                           (t->e.kind == EXIT_RECEIPT && !is_published)))
+        return refuse_turn(t, GZ_MALFORMED, "请填写“客户证件号码”");
+    if (t->e.kind == EXIT_RECEIPT) {
+        TRY(exit_customers_count(db, person, &roll));
+        t->file.machine.exit.customer_sent = roll.first_sent;
+        return exit_customers_set_told(db, person, today,
+                                       today - (is_published ? EXIT_PUBLIC_NOTICE_DAYS : 0));
+    }
+    TRY(exit_customers_set_sent(db, person, today));
+    TRY(exit_customers_count(db, NULL, &t->file.machine.exit.roll));
+    if (t->e.way != NOTIFIED_BY_APP) return GZ_OK;
+    if (person == NULL)
+        return customer_message_add_for_all(db, MESSAGE_SERVICE_ENDS, "/phone/exit", once,
+                                            t->e.by.at);
+    return customer_message_add(db, person, MESSAGE_SERVICE_ENDS, "/phone/exit", once, t->e.by.at);
+}
+
+static enum gz_err check_turn(struct procedure_turn *t)
+{
+    const bool is_grievance = t->file.row.kind == PROCEDURE_GRIEVANCE;
+    const bool is_of_fund = t->file.row.kind == PROCEDURE_COMPENSATION && t->e.kind >= FUND_FILL;
+    int64_t    stopped_s;
+    const enum step_refusal refusal = is_of_fund != procedure_is_fund(&t->file.row)
+                                          ? STEP_STATE
+                                          : procedure_check(&t->file.machine, &t->e);
+    if (refusal != STEP_ACCEPTED)
+        return refuse_turn(t, refusal == STEP_ROLE ? GZ_DENIED : GZ_CONFLICT,
+                           procedure_refusal_text(refusal));
+    if (json_member_is(t->event, "why", "mediation") && t->attachment.n == 0)
+        return refuse_turn(t, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
+    if (is_grievance && t->e.kind == GRIEVANCE_ADD && role_is_customer(t->e.by.role) &&
+        json_array_size(t->file.events) >= CUSTOMER_STEPS_MAX)
+        return refuse_turn(t, GZ_CONFLICT, "补充的次数太多：请拨打客服电话");
+    if (!is_of_fund || t->e.kind != FUND_RELEASE) return GZ_OK;
+    TRY(new_business_stopped_since(t->u->db, &stopped_s));
+    return stopped_s == 0 ? GZ_OK
+                          : refuse_turn(t, GZ_BUSY, NEW_BUSINESS_STOPPED "：恢复后才能转出");
+}
+
+static bool turn_asks_for(const struct procedure_turn *t, enum procedure_verb verb)
+{
+    for (size_t i = 0; i < t->acts.n; i++)
+        if (t->acts.of[i].verb == verb) return true;
+    return false;
+}
+
+/* Staff are told by the case's deadline on the to-do page. */
+static enum gz_err tell_customers_of_turn(const struct procedure_turn *t)
+{
+    static const enum customer_message_kind kinds[] = {MESSAGE_GRIEVANCE, MESSAGE_COMPENSATION,
+                                                       MESSAGE_INCIDENT, MESSAGE_SERVICE_ENDS};
+    const struct procedure_row             *row = &t->file.row;
+    uint8_t                                 person[PERSON_HASH_SIZE];
+    char link[CUSTOMER_MESSAGE_TEXT_SIZE], once[CUSTOMER_MESSAGE_TEXT_SIZE];
+    (void)snprintf(link, sizeof link, "/phone/%s", procedure_tables[row->kind].list);
+    (void)snprintf(once, sizeof once, "%s/%zu", row->number, json_array_size(t->file.events));
+    if (turn_asks_for(t, THEN_TELL_CUSTOMERS))
+        return customer_message_add_for_all(t->u->db, kinds[row->kind], link, once, t->e.by.at);
+    if (row->kind == PROCEDURE_INCIDENT && t->e.kind == INCIDENT_WARN) {
+        if (person_of_hex(json_member_str(t->event, "person"), person) == NULL)
+            return customer_message_add_for_all(t->u->db, MESSAGE_INCIDENT, "/phone/compensations",
+                                                row->number, t->e.by.at);
+        return customer_message_add(t->u->db, person, MESSAGE_INCIDENT, "/phone/compensations",
+                                    row->number, t->e.by.at);
+    }
+    if (!turn_asks_for(t, THEN_TELL_CUSTOMER) || person_of_hex(row->person, person) == NULL)
+        return GZ_OK;
+    return customer_message_add(t->u->db, person, kinds[row->kind], link, once, t->e.by.at);
+}
+
+static enum gz_err take_turn(struct procedure_turn *t)
+{
+    const struct account  *who = t->u->who;
+    const struct time      now = clock_now();
+    struct procedure_file *f = &t->file;
+    struct step_reader     r = {.object = t->event};
+    char                   at[TIME_TEXT_SIZE];
+    if (json_object_update_new(
+            t->event,
+            json_pack("{ss ss ss}", "at", procedure_time_encode(now.s, at), "by", who->name, "role",
+                      role_is_customer(who->role) ? "customer" : role_name(who->role))) != 0)
+        return GZ_MEMORY;
+    t->e = procedure_event_take(f->row.kind, &r);
+    if (r.is_wrong) return refuse_turn(t, GZ_MALFORMED, procedure_refusal_text(STEP_FORM));
+    if (f->row.number[0] == 0) TRY(begin_case(t, date_in_beijing(now)));
+    TRY(procedure_file_replay(t->u->bank, t->u->db, f));
+    if (procedure_is_notice(f->row.kind, t->e.kind)) TRY(note_exit_notice(t));
+    TRY(check_turn(t));
+    const int64_t fund_before = f->machine.compensation.fund_fen;
+    t->acts = procedure_apply(&f->machine, &t->e);
+    f->row.fund_fen += f->machine.compensation.fund_fen - fund_before;
+    TRY(procedure_file_append(t->u->bank, t->u->db, f, t->event, t->attachment));
+    return tell_customers_of_turn(t);
+}
+
+static enum gz_err open_compensation_for(const struct procedure_turn *g)
+{
+    const json_t               *first = json_array_get(g->file.events, 0);
+    const struct account_names *names = &g->file.machine.against;
+    if (g->e.fen == 0) return refuse_turn(g, GZ_MALFORMED, "客户有损失的，请填写“损失金额”");
+    json_t *against = json_array();
+    for (size_t i = 0; i < names->n; i++)
+        json_array_append_new(against, json_stringn((const char *)names->of[i].p, names->of[i].n));
+    DEFER(procedure_turn_fini)
+    struct procedure_turn t = {.u = g->u, .why = g->why, .file.row.kind = PROCEDURE_COMPENSATION};
+    t.event = json_pack(
+        "{ss ss ss ss so sO* sO* sO*}", "event", "claim", "loss",
+        json_member_str(g->event, "amount"), "reason", json_member_str(g->event, "reason"),
+        "grievance", g->file.row.number, "against", against, "loan", json_object_get(first, "loan"),
+        "person", json_object_get(first, "person"), "contact", json_object_get(first, "contact"));
+    return take_turn(&t);
+}
+
+static enum gz_err attach_to_turn(struct procedure_turn *t, const struct procedure_form *form,
+                                  struct bytes file)
+{
+    const char                    *slash = strchr(content_type_of(file), '/');
+    const struct procedure_member *m = form->members;
+    while (m->field.key != NULL && m->slot != SLOT_FILE) m++;
+    if (m->field.key == NULL) return refuse_turn(t, GZ_MALFORMED, "此操作不能带附件");
+    if (slash == NULL || file.n > ATTACHMENT_MAX)
+        return refuse_turn(t, GZ_MALFORMED, "“附件”须为 20 MB 以内的 PDF、JPEG 或 PNG 文件");
+    t->attachment = file;
+    return json_object_set_new(t->event, "file", json_sprintf("attachment.%s", slash + 1)) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+enum gz_err procedure_act(const struct procedure_user *u, struct procedure_request *r,
+                          struct buf *why)
+{
+    const struct procedure_form *form = &procedure_tables[r->row.kind].forms[r->event];
+    DEFER(procedure_turn_fini) struct procedure_turn t = {.u = u, .why = why, .file.row = r->row};
+    t.event = json_pack("{ss ss}", "event", procedure_machines[r->row.kind]->rows[r->event].name,
+                        "reason", form->label);
+    TRY(procedure_entry_read(u, form, r->body, t.event, why));
+    if (r->attachment.n > 0) TRY(attach_to_turn(&t, form, r->attachment));
+    if (form->act == ACT_EXIT_SIGN) json_object_set_new(t.event, "undone", json_integer(r->undone));
+    if (!witness_clock_is_trusted(u->bank->clock))
+        return refuse_turn(&t, GZ_BUSY, "暂时无法与法院核对时钟：请稍后重试");
+
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(u->bank->gate);
+    DB_BEGIN(u->db);
+    TRY(take_turn(&t));
+    if (turn_asks_for(&t, THEN_OPEN_COMPENSATION)) TRY(open_compensation_for(&t));
+    TRY(db_commit(u->db));
+    if (turn_asks_for(&t, THEN_CLOSE_INTAKE)) intake_close_for_good();
+    r->row = t.file.row;
+    return GZ_OK;
+}

@@ -1,0 +1,98 @@
+#include "app/procedure/procedure_figures.h"
+
+#include <stdlib.h>
+
+#include "app/procedure/procedure_file.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+
+struct stop_change {
+    int64_t at_s, by; /* 1: a stop begins; -1: it ends */
+};
+struct figure_count {
+    const struct bank        *bank;
+    struct db                *db;
+    int64_t                   from_s, to_s;
+    json_t                   *complainants, *paid;
+    struct buf               *changes;
+    struct procedure_figures *out;
+};
+
+static bool is_counted_time(const struct figure_count *c, int64_t at_s)
+{
+    return at_s >= c->from_s && at_s < c->to_s;
+}
+
+static enum gz_err collect_stop_changes(const struct procedure_file *f, struct buf *out)
+{
+    struct procedure p = {.kind = f->row.kind};
+    for (size_t i = 0; i < json_array_size(f->events); i++) {
+        const struct procedure_event e = procedure_file_event(f, i);
+        const bool                   was_stopped = p.stopped_s != 0;
+        (void)procedure_apply(&p, &e);
+        const struct stop_change change = {e.by.at.s, (p.stopped_s != 0) - was_stopped};
+        if (change.by != 0)
+            TRY(buf_add(out, (struct bytes){(const uint8_t *)&change, sizeof change}));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err count_case_figures(void *ctx, const struct procedure_row *row)
+{
+    struct figure_count                             *c = ctx;
+    DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
+    const struct procedure                          *p = &f.machine;
+    TRY(procedure_file_read(c->bank, c->db, &f));
+    if (p->kind == PROCEDURE_GRIEVANCE && is_counted_time(c, procedure_file_event(&f, 0).by.at.s)) {
+        c->out->grievances++;
+        c->out->answered += p->grievance.last_day != 0;
+        c->out->answered_in_time += p->grievance.last_day != 0 && !p->grievance.is_late;
+        json_object_set_new(c->complainants, row->person, json_true());
+    }
+    if (p->kind == PROCEDURE_COMPENSATION && p->state == COMPENSATION_PAID &&
+        is_counted_time(c, p->last.s)) {
+        c->out->paid_fen += p->compensation.amount_fen;
+        json_object_set_new(c->paid, row->person, json_true());
+    }
+    if (p->kind == PROCEDURE_INCIDENT && is_counted_time(c, p->incident.found_s))
+        c->out->incidents += incident_grade(&p->incident) < INCIDENT_LOWEST_GRADE;
+    return collect_stop_changes(&f, c->changes);
+}
+
+static int compare_stop_changes(const void *a, const void *b)
+{
+    const struct stop_change *x = a, *y = b;
+    return (x->at_s > y->at_s) - (x->at_s < y->at_s);
+}
+
+/* Stops that overlap count once. */
+static int64_t sum_stopped_seconds(const struct figure_count *c)
+{
+    struct stop_change *changes = (void *)c->changes->p;
+    const size_t        n = c->changes->n / sizeof *changes;
+    int64_t             sum = 0, stops = 0;
+    if (n > 0) qsort(changes, n, sizeof *changes, compare_stop_changes);
+    for (size_t i = 0; i < n; i++) {
+        const int64_t next = i + 1 < n ? changes[i + 1].at_s : clock_now().s;
+        const int64_t from = changes[i].at_s > c->from_s ? changes[i].at_s : c->from_s;
+        const int64_t to = next < c->to_s ? next : c->to_s;
+        stops += changes[i].by;
+        if (stops > 0 && to > from) sum += to - from;
+    }
+    return sum;
+}
+
+enum gz_err procedure_figures_count(const struct bank *bank, struct db *db, struct time from,
+                                    struct time to, struct procedure_figures *out)
+{
+    DEFER(json_unref) json_t  *complainants = json_object(), *paid = json_object();
+    DEFER(buf_fini) struct buf changes = {0};
+    struct figure_count        c = {bank, db, from.s, to.s, complainants, paid, &changes, out};
+    *out = (struct procedure_figures){0};
+    for (enum procedure_kind kind = 0; kind < PROCEDURE_KINDS; kind++)
+        TRY(procedure_rows_each(db, kind, from.s, count_case_figures, &c));
+    out->complainants = (int64_t)json_object_size(complainants);
+    out->persons_paid = (int64_t)json_object_size(paid);
+    out->stopped_s = sum_stopped_seconds(&c);
+    return GZ_OK;
+}

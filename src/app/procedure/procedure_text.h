@@ -1,0 +1,19 @@
+/* The steps of a case in words, and the letters that are drafted from them. Each function appends
+ * plain text. */
+#pragma once
+#include "app/procedure/procedure_file.h"
+
+const char *incident_grade_label(const struct incident *x);
+enum gz_err procedure_add_minute(int64_t unix_s, struct buf *out);
+enum gz_err procedure_add_yuan(int64_t fen, struct buf *out);
+enum gz_err procedure_add_impact(const int64_t facts[INCIDENT_FACTS], struct buf *out);
+
+struct step_detail {
+    bool has_reason, has_texts; /* Choices, sums and days are always shown. */
+};
+enum gz_err procedure_add_step(const struct procedure_file *f, size_t i, struct step_detail shown,
+                               struct buf *out);
+/* Brackets mark what a person must still add. */
+enum gz_err procedure_add_report(const struct procedure_file *f, struct bytes house, const char *to,
+                                 const char *title, struct buf *out);
+enum gz_err procedure_add_exit_notice(const struct procedure_file *f, struct buf *out);

@@ -1,0 +1,144 @@
+#include "app/procedure/procedure_watch.h"
+
+#include "app/procedure/procedure_act.h"
+#include "host/alarm.h"
+#include "host/json_ref.h"
+#include "host/metric.h"
+#include "store/operation/work_due.h"
+
+static const char *const watched_lists[] = {"grievances", "compensations", "consents", "incidents",
+                                            "exit"};
+struct earliest_dues {
+    int64_t days[COUNT_OF(watched_lists)], report_s;
+};
+
+static enum gz_err note_earliest_due(void *ctx, const struct work_due *due)
+{
+    struct earliest_dues *first = ctx;
+    if (due->has_hour && first->report_s == 0) first->report_s = due->at.s;
+    for (size_t i = 0; !due->has_hour && i < COUNT_OF(watched_lists); i++)
+        if (first->days[i] == 0 && bytes_eq(due->list, bytes_str(watched_lists[i])))
+            first->days[i] = procedure_day_of(due->at.s);
+    return GZ_OK;
+}
+
+static void measure_list_due(const char *list, int64_t day, struct time now)
+{
+    enum { COUNTED_DAYS_MAX = 10 };
+    const int64_t today = procedure_day_of(now.s);
+    int           left = 0;
+    while (left < COUNTED_DAYS_MAX && procedure_working_days_after(today, left + 1) <= day) left++;
+    if (day == 0) metric_unset(METRIC_DUE, list);
+    else metric_set(METRIC_DUE, list, beijing_midnight(date_of_days(day + 1)).s - now.s);
+    alarm_set(ALARM_ANSWER_DUE, list, day == 0 ? ALARM_NONE : metric_level_of(METRIC_DUE, left));
+}
+
+static enum alarm_level fund_level(int64_t fen, int64_t least_fen)
+{
+    if (fen >= least_fen) return ALARM_NONE;
+    if (fen <= 0) return ALARM_RED;
+    return fen < least_fen / 2 ? ALARM_ORANGE : ALARM_YELLOW;
+}
+
+enum gz_err procedures_measure(struct db *db, int64_t fund_least_fen, struct time now)
+{
+    struct earliest_dues    first = {0};
+    struct procedure_totals fund;
+    int64_t                 stopped_s;
+    TRY(work_due_each(db, note_earliest_due, &first));
+    TRY(procedure_totals_get(db, PROCEDURE_COMPENSATION, &fund));
+    TRY(new_business_stopped_since(db, &stopped_s));
+    for (size_t i = 0; i < COUNT_OF(watched_lists); i++)
+        measure_list_due(watched_lists[i], first.days[i], now);
+    if (first.report_s == 0) metric_unset(METRIC_REPORT_DUE, NULL);
+    else metric_set(METRIC_REPORT_DUE, "", first.report_s - now.s);
+    metric_set(METRIC_FUND, "", fund.fund_fen);
+    alarm_set(ALARM_FUND_LOW, "", fund_level(fund.fund_fen, fund_least_fen));
+    alarm_set_if(ALARM_BUSINESS_STOPPED, "", stopped_s != 0);
+    return GZ_OK;
+}
+
+struct timer_round {
+    struct procedure_timer *timer;
+    struct db              *db;
+    int64_t                 today;
+};
+
+static enum gz_err act_as_timer(const struct timer_round *r, struct procedure_request *request)
+{
+    static const struct account timer = {.name = "timer", .role = ROLE_TIMER};
+    const struct procedure_user u = {.bank = r->timer->bank, .db = r->db, .who = &timer};
+    DEFER(buf_fini) struct buf  why = {0};
+    TRY(procedure_act(&u, request, &why));
+    r->timer->has_recorded = true;
+    return GZ_OK;
+}
+
+/* A new release may know more rest days, and an exit may have gained customers. */
+static enum gz_err renew_case_due(const struct timer_round *r, struct procedure_file *f)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->timer->bank->gate);
+    DB_BEGIN(r->db);
+    TRY(procedure_file_replay(r->timer->bank, r->db, f));
+    TRY(procedure_file_put_due(r->db, f));
+    return db_commit(r->db);
+}
+
+static enum gz_err check_open_case(void *ctx, const struct procedure_row *row)
+{
+    const struct timer_round                        *r = ctx;
+    DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
+    TRY(renew_case_due(r, &f));
+    if (row->kind != PROCEDURE_GRIEVANCE || f.machine.state != GRIEVANCE_ANSWERED ||
+        r->today <= procedure_due(&f.machine))
+        return GZ_OK;
+    return act_as_timer(r, &(struct procedure_request){.row = *row, .event = GRIEVANCE_LAPSE});
+}
+
+static enum gz_err note_long_failure(struct procedure_timer *t, struct time now)
+{
+    static const enum alarm_code             failures[] = {ALARM_QUORUM_LOST,   ALARM_LOG_STOPPED,
+                                                           ALARM_NODE_STOPPED,  ALARM_PUBLISH_STOPPED,
+                                                           ALARM_PUBLISH_FAILS, ALARM_DISK_REFUSED};
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    TRY(alarm_list_init(&list));
+    for (size_t n = 0; n < list.n; n++) {
+        const struct alarm *a = &list.alarms[n];
+        const int64_t       minutes = (now.s - a->since.s) / 60;
+        if (a->cause == ALARM_NONE || minutes < INCIDENT_DOWN_MINUTES) continue;
+        for (size_t i = 0; i < COUNT_OF(failures); i++) {
+            if (a->code != failures[i] || minutes <= t->down_minutes) continue;
+            t->down_minutes = minutes;
+            t->down_since_s = a->since.s;
+        }
+    }
+    return GZ_OK;
+}
+
+/* An incident that was open at any time during the failure stands for it. */
+static enum gz_err open_failure_incident(const struct timer_round *r)
+{
+    struct procedure_totals incidents;
+    DEFER(json_unref)
+    json_t *body = json_pack("{ss sI}", "reason", "数据接收或上链长时间中断", "minutes_down",
+                             (json_int_t)r->timer->down_minutes);
+    struct procedure_request request = {
+        .row.kind = PROCEDURE_INCIDENT, .event = INCIDENT_OPEN, .body = body};
+    TRY(procedure_totals_get(r->db, PROCEDURE_INCIDENT, &incidents));
+    if (incidents.last_ended_s < r->timer->down_since_s) TRY(act_as_timer(r, &request));
+    r->timer->down_minutes = 0;
+    return GZ_OK;
+}
+
+enum gz_err procedure_timer_run(struct procedure_timer *t, struct time now)
+{
+    TRY(note_long_failure(t, now));
+    DB_SESSION(db, t->bank->pool);
+    struct timer_round r = {t, db, procedure_day_of(now.s)};
+    if (t->down_minutes > 0) TRY(open_failure_incident(&r));
+    if (t->checked_day == r.today) return GZ_OK;
+    for (enum procedure_kind kind = 0; kind < PROCEDURE_KINDS; kind++)
+        TRY(procedure_rows_each(db, kind, PROCEDURE_NOT_ENDED, check_open_case, &r));
+    t->checked_day = r.today;
+    return GZ_OK;
+}

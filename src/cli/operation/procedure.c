@@ -1,0 +1,187 @@
+/* The commands grievance, compensation, incident and exit. Their help comes from the forms. */
+#include <getopt.h>
+#include <stdio.h>
+
+#include "app/procedure/procedure_file.h"
+#include "cli/bank_client.h"
+#include "cli/commands.h"
+#include "cli/read_password.h"
+#include "cli/shown_text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static void print_member_usage(FILE *out, const struct procedure_member *m)
+{
+    const struct form_field *f = &m->field;
+    if (m->slot == SLOT_FACTS) {
+        for (const struct incident_fact *x = incident_facts; x < incident_facts + INCIDENT_FACTS;
+             x++)
+            fprintf(out, "      %s=%s  %s（选填）\n", x->key, x->is_flag ? "true" : "N", x->label);
+        return;
+    }
+    if (f->label == NULL || m->slot == SLOT_FILE) return;
+    fprintf(out, "      %s=", f->key);
+    for (const struct form_choice *c = f->choices; c != NULL && c->word != NULL; c++)
+        fprintf(out, "%s%s", c == f->choices ? "" : "|", c->code);
+    fprintf(out, "  %s%s\n", f->label, f->is_optional ? "（选填）" : "");
+}
+
+static int print_procedure_usage(enum procedure_kind kind, FILE *out, int status)
+{
+    static const char *const      extras[] = {"  list --late  列出超过承诺期限的投诉\n",
+                                              "  fund  查看风险准备金；fill 和 release 不填编号\n", "",
+                                              ""};
+    const struct procedure_table *t = &procedure_tables[kind];
+    const struct step_row        *rows = procedure_machines[kind]->rows;
+    fprintf(out,
+            "usage: guzheng %s ACTION [NUMBER] [KEY=VALUE…] --user NAME"
+            " [--socket PATH] [--json]\n",
+            t->name);
+    fprintf(out,
+            "  办理%s，密码从标准输入读取。ACTION 及其填写项：\n"
+            "  list  列出清单\n  show  查看详情\n%s",
+            t->label, extras[kind]);
+    for (size_t i = 0; rows[i].name != NULL; i++) {
+        if (t->forms[i].act == ACT_NONE) continue;
+        fprintf(out, "  %s  %s\n", rows[i].name, t->forms[i].label);
+        for (const struct procedure_member *m = t->forms[i].members; m->field.key != NULL; m++)
+            print_member_usage(out, m);
+    }
+    fputs("退出码：0 已办理，1 被拒绝或未能办理，2 参数错误\n", out);
+    return status;
+}
+
+/* Prints these members of each object as one line. The names end with NULL. */
+static void print_member_lines(const json_t *list, const char *const *names)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        for (const char *const *name = names; *name != NULL; name++) {
+            const char *text = json_member_str(json_array_get(list, i), *name);
+            if (text[0] != 0) fputs("  ", stdout);
+            shown_text_print(text);
+        }
+        putchar('\n');
+    }
+}
+
+static void print_procedure_answer(json_t *answer)
+{
+    static const char *const  head[] = {"number", "state", "due", "hour", "title", NULL};
+    DEFER(json_unref) json_t *itself = json_pack("[O]", answer);
+    const json_t             *groups = json_object_get(answer, "groups");
+    if (json_object_get(answer, "says") != NULL) puts(json_member_str(answer, "says"));
+    else print_member_lines(itself, head);
+    for (size_t i = 0; i < json_array_size(groups); i++)
+        print_member_lines(json_object_get(json_array_get(groups, i), "items"), head);
+    print_member_lines(json_object_get(answer, "facts"),
+                       (const char *const[]){"name", "says", NULL});
+    print_member_lines(json_object_get(answer, "story"),
+                       (const char *const[]){"at", "what", "by", "says", NULL});
+}
+
+static enum gz_err send_procedure_request(enum procedure_kind kind, const char *socket,
+                                          json_t *request, json_t **answer)
+{
+    DEFER(bank_client_close) struct bank_client *bank = NULL;
+    DEFER(password_input_fini) struct buf        password = {0};
+    DEFER(buf_fini) struct buf                   why = {0};
+    char                                         path[32];
+    if (json_object_get(request, "user") != NULL) {
+        const enum gz_err e = password_input_read(&password, &why);
+        if (e != GZ_OK) fprintf(stderr, "guzheng: %.*s", (int)why.n, (const char *)why.p);
+        TRY(e);
+        json_member_set(request, "password", buf_bytes(&password));
+    }
+    (void)snprintf(path, sizeof path, "/control/%s", procedure_tables[kind].list);
+    TRY(bank_client_open(socket, &bank));
+    return bank_client_call(bank, path, request, answer);
+}
+
+static bool is_known_member(const struct procedure_form *form, struct bytes key)
+{
+    for (const struct procedure_member *m = form->members; m->field.key != NULL; m++) {
+        if (m->slot != SLOT_FILE && m->slot != SLOT_FACTS && bytes_eq(key, bytes_str(m->field.key)))
+            return true;
+        for (size_t i = 0; m->slot == SLOT_FACTS && i < INCIDENT_FACTS; i++)
+            if (bytes_eq(key, bytes_str(incident_facts[i].key))) return true;
+    }
+    return bytes_eq(key, BYTES_LIT("reason"));
+}
+
+/* The words end with NULL. Returns the first that is wrong, or NULL. */
+static const char *read_procedure_words(enum procedure_kind kind, char **words, json_t *request)
+{
+    const struct step_row *rows = procedure_machines[kind]->rows;
+    const bool  is_fund = kind == PROCEDURE_COMPENSATION && strcmp(words[0], FUND_NUMBER) == 0;
+    const char *act = is_fund ? "show" : words[0];
+    size_t      event = 0;
+    while (rows[event].name != NULL && strcmp(rows[event].name, act) != 0) event++;
+    const bool is_event = rows[event].name != NULL;
+    if (!is_event && strcmp(act, "list") != 0 && strcmp(act, "show") != 0) return act;
+    json_member_set(request, "act", bytes_str(act));
+    if (is_fund || (kind == PROCEDURE_COMPENSATION && is_event && event >= FUND_FILL))
+        json_member_set(request, "number", BYTES_LIT(FUND_NUMBER));
+    for (char **word = words + 1; *word != NULL; word++) {
+        const size_t n = strcspn(*word, "=");
+        if ((*word)[n] == 0) {
+            if (word != words + 1 ||
+                json_object_set_new(request, "number", json_string(*word)) != 0)
+                return *word;
+        } else if (!is_event ||
+                   !is_known_member(&procedure_tables[kind].forms[event],
+                                    bytes_slice(bytes_str(*word), 0, n)) ||
+                   json_object_setn_new(request, *word, n, json_string(*word + n + 1)) != 0) {
+            return *word;
+        }
+    }
+    return NULL;
+}
+
+static int run_procedure_words(enum procedure_kind kind, int argc, char **argv)
+{
+    static const struct option longs[] = {
+        {"user", required_argument, NULL, 'u'}, {"socket", required_argument, NULL, 's'},
+        {"late", no_argument, NULL, 'l'},       {"json", no_argument, NULL, 'j'},
+        {"help", no_argument, NULL, 'h'},       {NULL, 0, NULL, 0}};
+    DEFER(json_unref) json_t *request = json_object(), *answer = NULL;
+    const char               *socket = NULL;
+    bool                      is_json = false;
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 'u') json_member_set(request, "user", bytes_str(optarg));
+        else if (c == 's') socket = optarg;
+        else if (c == 'j') is_json = true;
+        else if (c == 'l' && kind == PROCEDURE_GRIEVANCE)
+            json_object_set_new(request, "late", json_true());
+        else return print_procedure_usage(kind, c == 'h' ? stdout : stderr, c == 'h' ? 0 : 2);
+    }
+    if (optind == argc) return print_procedure_usage(kind, stderr, 2);
+    const char *wrong = read_procedure_words(kind, argv + optind, request);
+    if (wrong != NULL) {
+        fprintf(stderr, "guzheng: 无法识别的参数 %.*s\n", (int)strcspn(wrong, "="), wrong);
+        return print_procedure_usage(kind, stderr, 2);
+    }
+    if (send_procedure_request(kind, socket, request, &answer) != GZ_OK) return 1;
+    if (is_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') == EOF;
+    print_procedure_answer(answer);
+    return 0;
+}
+
+int command_grievance(int argc, char **argv)
+{
+    return run_procedure_words(PROCEDURE_GRIEVANCE, argc, argv);
+}
+
+int command_compensation(int argc, char **argv)
+{
+    return run_procedure_words(PROCEDURE_COMPENSATION, argc, argv);
+}
+
+int command_incident(int argc, char **argv)
+{
+    return run_procedure_words(PROCEDURE_INCIDENT, argc, argv);
+}
+
+int command_exit(int argc, char **argv)
+{
+    return run_procedure_words(PROCEDURE_EXIT, argc, argv);
+}

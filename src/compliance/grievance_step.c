@@ -1,0 +1,161 @@
+#include "compliance/procedure.h"
+
+enum {
+    UNANSWERED = STEP_BIT(GRIEVANCE_OPEN) | STEP_BIT(GRIEVANCE_PAUSED),
+    COMPLAINERS = ROLES_OF_STAFF | STEP_BIT(ROLE_BORROWER),
+    HANDLERS = STEP_BIT(ROLE_PROTECTION) | STEP_BIT(ROLE_CHIEF),
+};
+static const struct step_row grievance_rows[] = {
+    [GRIEVANCE_RECEIVE] = {"receive", STEP_BIT(PROCEDURE_NEW), COMPLAINERS},
+    [GRIEVANCE_ASSIGN] = {"assign", UNANSWERED, HANDLERS},
+    [GRIEVANCE_ANSWER] = {"answer", UNANSWERED, HANDLERS},
+    [GRIEVANCE_EXTEND] = {"extend", STEP_BIT(GRIEVANCE_OPEN), HANDLERS},
+    [GRIEVANCE_PAUSE] = {"pause", STEP_BIT(GRIEVANCE_OPEN), HANDLERS},
+    [GRIEVANCE_RESUME] = {"resume", STEP_BIT(GRIEVANCE_PAUSED), HANDLERS},
+    [GRIEVANCE_ADD] = {"add", UNANSWERED, COMPLAINERS},
+    [GRIEVANCE_WITHDRAW] = {"withdraw", UNANSWERED, COMPLAINERS},
+    [GRIEVANCE_APPEAL] = {"appeal", STEP_BIT(GRIEVANCE_ANSWERED), COMPLAINERS},
+    [GRIEVANCE_DECIDE] = {"decide", STEP_BIT(GRIEVANCE_REVIEW),
+                          STEP_BIT(ROLE_REVIEWER) | STEP_BIT(ROLE_CHIEF)},
+    [GRIEVANCE_LAPSE] = {"lapse", STEP_BIT(GRIEVANCE_ANSWERED), STEP_BIT(ROLE_TIMER)},
+    {0}};
+
+static int64_t legal_days(const struct grievance *g, unsigned extensions)
+{
+    if (extensions == 0) return GRIEVANCE_LEGAL_DAYS;
+    return extensions == 1 && g->channel != VIA_PBC ? GRIEVANCE_EXTENDED_DAYS
+                                                    : GRIEVANCE_LONGEST_DAYS;
+}
+
+static int64_t legal_day(const struct grievance *g)
+{
+    return g->received + g->still_days + legal_days(g, g->extensions);
+}
+
+static int64_t promised_day(const struct grievance *g)
+{
+    const int64_t day = procedure_working_days_after(g->received, GRIEVANCE_PROMISED_WORKING_DAYS);
+    return day < g->received + GRIEVANCE_LEGAL_DAYS ? day : g->received + GRIEVANCE_LEGAL_DAYS;
+}
+
+bool grievance_is_late(const struct procedure *p, int64_t today)
+{
+    return p->grievance.is_late || (p->state < GRIEVANCE_ANSWERED && today > promised_day(&p->grievance));
+}
+
+static enum step_refusal check_extension(const struct grievance *g, const struct step_actor *by)
+{
+    if (legal_days(g, g->extensions) == GRIEVANCE_LONGEST_DAYS) return STEP_NO_MORE;
+    if (step_today(by) > legal_day(g)) return STEP_LATE;
+    if (legal_days(g, g->extensions + 1) != GRIEVANCE_LONGEST_DAYS) return STEP_ACCEPTED;
+    if (by->role != ROLE_CHIEF) return STEP_CHIEF;
+    return bytes_eq(by->account, g->handler) ? STEP_SAME_PERSON : STEP_ACCEPTED;
+}
+
+static enum step_refusal check_grievance(const struct procedure *p, const struct procedure_event *e)
+{
+    const struct grievance *g = &p->grievance;
+    const int64_t           today = step_today(&e->by);
+    const bool              is_handler = bytes_eq(e->by.account, g->handler);
+    switch (e->kind) {
+    case GRIEVANCE_RECEIVE: return e->day > today ? STEP_DATE : STEP_ACCEPTED;
+    case GRIEVANCE_ASSIGN:
+        return account_names_have(&p->against, e->to) ? STEP_INTERESTED : STEP_ACCEPTED;
+    case GRIEVANCE_EXTEND: return check_extension(g, &e->by);
+    case GRIEVANCE_ANSWER: return is_handler ? STEP_ACCEPTED : STEP_HANDLER;
+    case GRIEVANCE_APPEAL: return today > g->last_day ? STEP_LATE : STEP_ACCEPTED;
+    case GRIEVANCE_DECIDE: return is_handler ? STEP_SAME_PERSON : STEP_ACCEPTED;
+    case GRIEVANCE_LAPSE: return today <= g->last_day ? STEP_EARLY : STEP_ACCEPTED;
+    default: return STEP_ACCEPTED;
+    }
+}
+
+static void report_to_channel(const struct grievance *g, struct procedure_acts *acts)
+{
+    static const char *const codes[] = {
+        [VIA_PBC] = "pbc", [VIA_NFRA] = "nfra", [VIA_PCAC] = "pcac"};
+    if (codes[g->channel] != NULL) procedure_then(acts, THEN_REPORT, codes[g->channel]);
+}
+
+static void answer_grievance(struct grievance *g, const struct procedure_event *e,
+                             struct procedure_acts *acts)
+{
+    const int64_t today = step_today(&e->by);
+    const int64_t arrives = today + (e->way == REPLIED_BY_POST ? GRIEVANCE_POST_DAYS : 0);
+    g->last_day = procedure_working_days_after(arrives + GRIEVANCE_APPEAL_DAYS - 1, 1);
+    g->is_late |= today > promised_day(g);
+    if (e->way != REPLIED_IN_VAIN) procedure_then(acts, THEN_TELL_CUSTOMER, "answered");
+    report_to_channel(g, acts);
+    procedure_then(acts, THEN_COUNT, g->is_late ? "late" : "in_time");
+    if (e->has_loss && e->choice <= GRIEVANCE_PARTLY)
+        procedure_then(acts, THEN_OPEN_COMPENSATION, NULL);
+}
+
+/* The next state, if it changes, and what the customer is always told. */
+static const struct {
+    unsigned    state;
+    const char *told;
+} grievance_results[] = {
+    [GRIEVANCE_RECEIVE] = {GRIEVANCE_OPEN, "received"},
+    [GRIEVANCE_ANSWER] = {GRIEVANCE_ANSWERED, NULL},
+    [GRIEVANCE_EXTEND] = {GRIEVANCE_OPEN, "extended"},
+    [GRIEVANCE_PAUSE] = {GRIEVANCE_PAUSED, "paused"},
+    [GRIEVANCE_RESUME] = {GRIEVANCE_OPEN, "resumed"},
+    [GRIEVANCE_WITHDRAW] = {GRIEVANCE_CLOSED, "withdrawn"},
+    [GRIEVANCE_APPEAL] = {GRIEVANCE_REVIEW, "appeal_received"},
+    [GRIEVANCE_DECIDE] = {GRIEVANCE_CLOSED, "decided"},
+    [GRIEVANCE_LAPSE] = {GRIEVANCE_CLOSED, NULL},
+};
+
+static void apply_grievance(struct procedure *p, const struct procedure_event *e,
+                            struct procedure_acts *acts)
+{
+    struct grievance *g = &p->grievance;
+    const int64_t     today = step_today(&e->by);
+    if (grievance_results[e->kind].state != 0) p->state = grievance_results[e->kind].state;
+    if (grievance_results[e->kind].told != NULL)
+        procedure_then(acts, THEN_TELL_CUSTOMER, grievance_results[e->kind].told);
+    switch (e->kind) {
+    case GRIEVANCE_RECEIVE:
+        g->channel = e->choice;
+        g->received = e->day != 0 ? e->day : today;
+        break;
+    case GRIEVANCE_ASSIGN:
+        g->handler = e->to;
+        procedure_then(acts, THEN_TELL, "handler assigned");
+        break;
+    case GRIEVANCE_ANSWER: answer_grievance(g, e, acts); break;
+    case GRIEVANCE_EXTEND: g->extensions++; break;
+    case GRIEVANCE_PAUSE: g->paused = today; break;
+    case GRIEVANCE_RESUME: g->still_days += today - g->paused; break;
+    case GRIEVANCE_ADD:
+        if (e->choice == ADDED_BY_STAFF) break;
+        g->is_late |= today > promised_day(g);
+        g->received = g->paused = today;
+        g->still_days = g->extensions = 0;
+        procedure_then(acts, THEN_TELL_CUSTOMER, "restarted");
+        break;
+    case GRIEVANCE_WITHDRAW: report_to_channel(g, acts); break;
+    case GRIEVANCE_APPEAL:
+        g->last_day = today + GRIEVANCE_REVIEW_DAYS;
+        procedure_then(acts, THEN_TELL, "chief appeal");
+        break;
+    case GRIEVANCE_DECIDE:
+        report_to_channel(g, acts);
+        if (e->has_loss && e->choice == GRIEVANCE_CHANGED)
+            procedure_then(acts, THEN_OPEN_COMPENSATION, NULL);
+        break;
+    default: break;
+    }
+}
+
+static int64_t grievance_due(const struct procedure *p)
+{
+    const struct grievance *g = &p->grievance;
+    if (p->state == GRIEVANCE_OPEN)
+        return g->extensions > 0 || g->still_days > 0 ? legal_day(g) : promised_day(g);
+    return p->state == GRIEVANCE_ANSWERED || p->state == GRIEVANCE_REVIEW ? g->last_day : 0;
+}
+
+const struct procedure_machine grievance_machine = {grievance_rows, check_grievance,
+                                                    apply_grievance, grievance_due};

@@ -1,0 +1,195 @@
+#include "compliance/procedure.h"
+
+enum {
+    UNCLOSED = STEP_BIT(INCIDENT_ONGOING) | STEP_BIT(INCIDENT_OVER),
+    LEADERS = STEP_BIT(ROLE_OPERATOR) | STEP_BIT(ROLE_CHIEF),
+};
+static const struct step_row incident_rows[] = {
+    [INCIDENT_OPEN] = {"open", STEP_BIT(PROCEDURE_NEW), ROLES_OF_STAFF | STEP_BIT(ROLE_TIMER)},
+    [INCIDENT_REPORT] = {"report", UNCLOSED, LEADERS},
+    [INCIDENT_REACHED] = {"reached", UNCLOSED, ROLES_OF_STAFF},
+    [INCIDENT_UPDATE] = {"update", UNCLOSED, LEADERS},
+    [INCIDENT_WARN] = {"warn", UNCLOSED, LEADERS},
+    [INCIDENT_STOP_NEW] = {"stop_new", STEP_BIT(INCIDENT_ONGOING), LEADERS},
+    [INCIDENT_RESUME_NEW] = {"resume_new", UNCLOSED, LEADERS},
+    [INCIDENT_RECOVER] = {"recover", STEP_BIT(INCIDENT_ONGOING), STEP_BIT(ROLE_OPERATOR)},
+    [INCIDENT_RELAPSE] = {"relapse", STEP_BIT(INCIDENT_OVER), STEP_BIT(ROLE_OPERATOR)},
+    [INCIDENT_CLOSE] = {"close", STEP_BIT(INCIDENT_OVER), STEP_BIT(ROLE_CHIEF)},
+    {0}};
+
+const struct incident_fact incident_facts[INCIDENT_FACTS] = {
+#define FACT(name, key, label, is_flag, is_data, ...) {key, label, is_flag, is_data, {__VA_ARGS__}},
+#include "../../data/operation/incident-facts.tbl"
+#undef FACT
+};
+
+static const struct report_rule {
+    unsigned rule, kind;
+    int      length;
+    enum { IN_HOURS, IN_DAYS, IN_WORKING_DAYS } unit;
+    unsigned grade;
+    bool     if_in_news, if_data;
+} report_rules[INCIDENT_REPORTS] = {
+#define REPORT(rule, kind, n, unit, ...)                                                           \
+    {REPORT_TO_##rule, REPORT_IS_##kind, n, IN_##unit, __VA_ARGS__},
+#include "../../data/operation/incident-reports.tbl"
+#undef REPORT
+};
+
+unsigned incident_grade(const struct incident *x)
+{
+    for (unsigned grade = 1; grade < INCIDENT_LOWEST_GRADE; grade++) {
+        if (x->facts[INCIDENT_FACT_ORDERED] == grade) return grade;
+        for (size_t i = 0; i < INCIDENT_FACTS; i++) {
+            const int64_t from = incident_facts[i].from[grade - 1];
+            if (from > 0 && x->facts[i] >= from) return grade;
+        }
+    }
+    return INCIDENT_LOWEST_GRADE;
+}
+
+bool incident_concerns_data(const struct incident *x)
+{
+    for (size_t i = 0; i < INCIDENT_FACTS; i++)
+        if (incident_facts[i].concerns_data && x->facts[i] > 0) return true;
+    return false;
+}
+
+/* Returns 0 if this report is not due. */
+static int64_t report_deadline(const struct procedure *p, size_t i)
+{
+    const struct report_rule *r = &report_rules[i];
+    const struct incident    *x = &p->incident;
+    const int64_t             from_s = x->reports[i].from_s;
+    if (from_s == 0 || x->reports[i].is_sent) return 0;
+    if (r->kind == REPORT_IS_PROGRESS && p->state != INCIDENT_ONGOING) return 0;
+    if (r->unit == IN_HOURS) return from_s + (x->reports[i].is_urgent ? 0 : r->length * 3600);
+    if (p->state != INCIDENT_OVER) return 0;
+    int64_t day = procedure_day_of(from_s) > x->recovered ? procedure_day_of(from_s) : x->recovered;
+    day = r->unit == IN_DAYS ? day + r->length : procedure_working_days_after(day, r->length);
+    return beijing_midnight(date_of_days(day + 1)).s - 1;
+}
+
+size_t incident_reports_due(const struct procedure *p, struct incident_report *out)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < INCIDENT_REPORTS; i++) {
+        const struct report_rule *r = &report_rules[i];
+        const int64_t             due_s = report_deadline(p, i);
+        if (due_s == 0) continue;
+        size_t at = n++;
+        for (; at > 0 && out[at - 1].due_s > due_s; at--) out[at] = out[at - 1];
+        out[at] = (struct incident_report){r->rule, r->kind, due_s, r->unit == IN_HOURS};
+    }
+    return n;
+}
+
+static int64_t incident_due(const struct procedure *p)
+{
+    struct incident_report due[INCIDENT_REPORTS];
+    return incident_reports_due(p, due) == 0 ? 0 : procedure_day_of(due[0].due_s);
+}
+
+static bool sends_report(const struct procedure_event *e, size_t i)
+{
+    return e->kind == INCIDENT_REPORT && report_rules[i].rule == e->choice &&
+           report_rules[i].kind == e->way;
+}
+
+static enum step_refusal check_incident(const struct procedure *p, const struct procedure_event *e)
+{
+    switch (e->kind) {
+    case INCIDENT_OPEN: return e->found_s > e->by.at.s ? STEP_DATE : STEP_ACCEPTED;
+    case INCIDENT_WARN: return incident_concerns_data(&p->incident) ? STEP_ACCEPTED : STEP_STATE;
+    case INCIDENT_REPORT:
+        for (size_t i = 0; i < INCIDENT_REPORTS; i++)
+            if (sends_report(e, i) && report_deadline(p, i) != 0) return STEP_ACCEPTED;
+        return STEP_NOT_DUE;
+    case INCIDENT_STOP_NEW: return p->stopped_s != 0 ? STEP_ALREADY : STEP_ACCEPTED;
+    case INCIDENT_RESUME_NEW:
+        if (p->stopped_s == 0) return STEP_ALREADY;
+        return bytes_eq(e->by.account, p->incident.stopper) ? STEP_SAME_PERSON : STEP_ACCEPTED;
+    case INCIDENT_CLOSE:
+        if (bytes_eq(e->by.account, p->incident.recoverer)) return STEP_SAME_PERSON;
+        if (incident_due(p) != 0) return STEP_REPORTS;
+        return p->stopped_s != 0 ? STEP_STOPPED : STEP_ACCEPTED;
+    default: return STEP_ACCEPTED;
+    }
+}
+
+static void merge_facts(int64_t *known, const int64_t *told)
+{
+    for (size_t i = 0; i < INCIDENT_FACTS; i++) {
+        const bool is_worse = i == INCIDENT_FACT_ORDERED ? told[i] < known[i] : told[i] > known[i];
+        if (told[i] > 0 && (known[i] == 0 || is_worse)) known[i] = told[i];
+    }
+}
+
+static void learn_facts(struct incident *x, const struct procedure_event *e, int64_t at_s,
+                        struct procedure_acts *acts)
+{
+    static const char *const grades[] = {"1", "2", "3", "4", "5"};
+    const unsigned           before = incident_grade(x);
+    const bool               was_data = incident_concerns_data(x);
+    merge_facts(x->facts, e->facts);
+    const unsigned grade = incident_grade(x);
+    const bool is_data = incident_concerns_data(x), is_news = x->facts[INCIDENT_FACT_IN_NEWS] > 0;
+    for (size_t i = 0; i < INCIDENT_REPORTS; i++) {
+        const struct report_rule *r = &report_rules[i];
+        if (grade > r->grade && !(r->if_in_news && is_news) && !(r->if_data && is_data)) continue;
+        const bool is_urgent =
+            i == INCIDENT_REPORT_PBC_PROGRESS && e->kind == INCIDENT_UPDATE && grade < before;
+        if (x->reports[i].from_s == 0 || is_urgent) x->reports[i].from_s = at_s;
+        x->reports[i].is_urgent |= is_urgent;
+    }
+    if (e->kind == INCIDENT_OPEN || grade < before)
+        procedure_then(acts, THEN_CALL, grades[grade - 1]);
+    if (is_data && !was_data) procedure_then(acts, THEN_TELL_AFFECTED, NULL);
+}
+
+static void update_reports(struct incident *x, const struct procedure_event *e)
+{
+    for (size_t i = 0; i < INCIDENT_REPORTS; i++) {
+        const unsigned kind = report_rules[i].kind;
+        if (x->reports[i].from_s == 0) continue;
+        if (kind == REPORT_IS_AFTER && e->kind == INCIDENT_RECOVER) x->reports[i].is_sent = false;
+        if (kind != REPORT_IS_PROGRESS) {
+            x->reports[i].is_sent |= sends_report(e, i);
+        } else if (sends_report(e, i) || e->kind == INCIDENT_RELAPSE) {
+            x->reports[i].from_s = e->by.at.s;
+            x->reports[i].is_urgent = false;
+        }
+    }
+}
+
+static void apply_incident(struct procedure *p, const struct procedure_event *e,
+                           struct procedure_acts *acts)
+{
+    struct incident *x = &p->incident;
+    update_reports(x, e);
+    switch (e->kind) {
+    case INCIDENT_OPEN:
+        p->state = INCIDENT_ONGOING;
+        x->found_s = e->found_s != 0 ? e->found_s : e->by.at.s;
+        learn_facts(x, e, x->found_s, acts);
+        break;
+    case INCIDENT_UPDATE: learn_facts(x, e, e->by.at.s, acts); break;
+    case INCIDENT_WARN: x->has_warned = true; break;
+    case INCIDENT_STOP_NEW:
+        x->stopper = e->by.account;
+        procedure_then(acts, THEN_STOP, NULL);
+        break;
+    case INCIDENT_RESUME_NEW: procedure_then(acts, THEN_RESUME, NULL); break;
+    case INCIDENT_RECOVER:
+        p->state = INCIDENT_OVER;
+        x->recoverer = e->by.account;
+        x->recovered = step_today(&e->by);
+        break;
+    case INCIDENT_RELAPSE: p->state = INCIDENT_ONGOING; break;
+    case INCIDENT_CLOSE: p->state = INCIDENT_CLOSED; break;
+    default: break;
+    }
+}
+
+const struct procedure_machine incident_machine = {incident_rows, check_incident, apply_incident,
+                                                   incident_due};

@@ -1,0 +1,64 @@
+#include "compliance/procedure.h"
+
+#include "litigation/working_day.h"
+
+const struct procedure_machine *const procedure_machines[PROCEDURE_KINDS] = {
+    &grievance_machine, &compensation_machine, &incident_machine, &exit_machine};
+
+bool account_names_have(const struct account_names *names, struct bytes name)
+{
+    for (size_t i = 0; i < names->n; i++)
+        if (bytes_eq(names->of[i], name)) return true;
+    return false;
+}
+
+void procedure_then(struct procedure_acts *acts, enum procedure_verb verb, const char *object)
+{
+    assert(acts->n < PROCEDURE_ACTS_MAX);
+    acts->of[acts->n++] = (struct procedure_act){verb, object};
+}
+
+enum step_refusal procedure_check(const struct procedure *p, const struct procedure_event *e)
+{
+    const struct procedure_machine *m = procedure_machines[p->kind];
+    const enum step_refusal refusal = step_admit(&m->rows[e->kind], p->state, p->last, &e->by);
+    if (refusal != STEP_ACCEPTED) return refusal;
+    if (account_names_have(&p->against, e->by.account)) return STEP_INTERESTED;
+    return p->against.n + e->against.n > PROCEDURE_AGAINST_MAX ? STEP_LIMIT : m->check(p, e);
+}
+
+struct procedure_acts procedure_apply(struct procedure *p, const struct procedure_event *e)
+{
+    struct procedure_acts acts = {0};
+    for (size_t i = 0; i < e->against.n && p->against.n < PROCEDURE_AGAINST_MAX; i++)
+        if (!account_names_have(&p->against, e->against.of[i]))
+            p->against.of[p->against.n++] = e->against.of[i];
+    procedure_machines[p->kind]->apply(p, e, &acts);
+    p->last = e->by.at;
+    for (size_t i = 0; i < acts.n; i++) {
+        if (acts.of[i].verb == THEN_STOP) p->stopped_s = e->by.at.s;
+        if (acts.of[i].verb == THEN_RESUME) p->stopped_s = 0;
+    }
+    return acts;
+}
+
+int64_t procedure_due(const struct procedure *p)
+{
+    return procedure_machines[p->kind]->due(p);
+}
+
+int64_t procedure_day_of(int64_t unix_s)
+{
+    return date_to_days(date_in_beijing((struct time){unix_s, 0}));
+}
+
+int64_t procedure_working_days_after(int64_t day, int n)
+{
+    while (n > 0) n -= working_day_is_worked(date_of_days(++day));
+    return day;
+}
+
+struct date grievance_keep_until(int64_t closed_s)
+{
+    return period_months_later(date_of_days(procedure_day_of(closed_s)), GRIEVANCE_KEPT_MONTHS);
+}

@@ -1,0 +1,111 @@
+/* The state machines of complaints, compensation, incidents and the exit (docs/dev/procedures.md).
+ * Days are numbers of date_to_days, and 0 means none. Names of accounts are borrowed from the
+ * events. Pure. */
+#pragma once
+#include "compliance/procedure_words.h"
+#include "compliance/step.h"
+
+enum { PROCEDURE_AGAINST_MAX = 32, PROCEDURE_ACTS_MAX = 4 };
+struct account_names {
+    size_t       n;
+    struct bytes of[PROCEDURE_AGAINST_MAX];
+};
+bool account_names_have(const struct account_names *names, struct bytes name);
+
+/* app/procedure/procedure_forms.c says which member of each event goes where. */
+struct procedure_event {
+    unsigned             kind, choice, way;
+    struct step_actor    by;
+    bool                 has_loss;
+    int64_t              fen, whole, day, found_s, facts[INCIDENT_FACTS];
+    struct bytes         to;
+    struct account_names against;
+};
+
+struct grievance {
+    unsigned     channel, extensions;
+    int64_t      received, paused, still_days, last_day; /* last_day: to appeal, or to decide */
+    bool         is_late;
+    struct bytes handler;
+};
+struct compensation {
+    int64_t      due, claimed_fen, amount_fen;
+    struct bytes finder, approver;
+    int64_t      fund_fen, open_cases; /* of the whole bank: the caller sets them */
+};
+struct incident {
+    int64_t      facts[INCIDENT_FACTS], found_s, recovered;
+    struct bytes stopper, recoverer;
+    bool         has_warned;
+    struct {
+        int64_t from_s; /* when its period began; 0: it is not required */
+        bool    is_sent, is_urgent;
+    } reports[INCIDENT_REPORTS];
+};
+struct exit_roll {
+    int64_t n, unsent, untold, last_told;
+    int64_t first_sent; /* among those who are not told yet */
+};
+struct exit_plan {
+    int64_t          last_day, signed_on;
+    struct bytes     signer;
+    struct exit_roll roll; /* The caller keeps the customers, and sets this and the next. */
+    int64_t          customer_sent;
+};
+
+struct procedure {
+    enum procedure_kind  kind;
+    unsigned             state;
+    struct time          last;
+    struct account_names against;
+    int64_t              stopped_s; /* since when it stops new business, or 0 */
+    struct grievance     grievance; /* Only the one of its kind is used. */
+    struct compensation  compensation;
+    struct incident      incident;
+    struct exit_plan     exit;
+};
+
+struct procedure_acts {
+    size_t n;
+    struct procedure_act {
+        enum procedure_verb verb;
+        const char         *object; /* may be NULL */
+    } of[PROCEDURE_ACTS_MAX];
+};
+void procedure_then(struct procedure_acts *acts, enum procedure_verb verb, const char *object);
+
+struct procedure_machine {
+    const struct step_row *rows;
+    enum step_refusal (*check)(const struct procedure *p, const struct procedure_event *e);
+    void (*apply)(struct procedure *p, const struct procedure_event *e, struct procedure_acts *a);
+    int64_t (*due)(const struct procedure *p);
+};
+extern const struct procedure_machine grievance_machine, compensation_machine, incident_machine,
+    exit_machine, *const procedure_machines[PROCEDURE_KINDS];
+
+enum step_refusal     procedure_check(const struct procedure *p, const struct procedure_event *e);
+/* Stored events are applied without a check, because a newer calendar must not undo them. */
+struct procedure_acts procedure_apply(struct procedure *p, const struct procedure_event *e);
+int64_t               procedure_due(const struct procedure *p);
+
+int64_t     procedure_day_of(int64_t unix_s);
+int64_t     procedure_working_days_after(int64_t day, int n);
+struct date grievance_keep_until(int64_t closed_s);
+bool        grievance_is_late(const struct procedure *p, int64_t today);
+int64_t     exit_agreement_ends(const struct exit_plan *x, int64_t told);
+enum role   exit_signing_role(unsigned step);
+
+extern const struct incident_fact {
+    const char *key, *label;
+    bool        is_flag, concerns_data;
+    int64_t     from[INCIDENT_LOWEST_GRADE - 1];
+} incident_facts[INCIDENT_FACTS];
+struct incident_report {
+    unsigned rule, kind;
+    int64_t  due_s; /* without an hour, the last second of its day */
+    bool     has_hour;
+};
+unsigned incident_grade(const struct incident *x);
+bool     incident_concerns_data(const struct incident *x);
+/* Returns how many are due, and lists the earliest first. */
+size_t   incident_reports_due(const struct procedure *p, struct incident_report *out);

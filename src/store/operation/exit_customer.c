@@ -1,0 +1,76 @@
+#include "store/operation/exit_customer.h"
+
+#include "store/db/statement.h"
+
+#define CUSTOMERS_WITH_NOTICES                                                                     \
+    " FROM (SELECT DISTINCT person FROM person_loan WHERE person BETWEEN ?1 AND ?2) p"             \
+    " LEFT JOIN exit_customer x ON x.person = p.person"
+
+static void bind_person_range(struct statement *q, const uint8_t *person)
+{
+    static const uint8_t first[PERSON_HASH_SIZE] = {0};
+    static const uint8_t last[] =
+        "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff";
+    bind_blob(q, (struct bytes){person == NULL ? first : person, PERSON_HASH_SIZE});
+    bind_blob(q, (struct bytes){person == NULL ? last : person, PERSON_HASH_SIZE});
+}
+
+enum gz_err exit_customers_count(struct db *db, const uint8_t *person, struct exit_roll *out)
+{
+    static const char sql[] =
+        "SELECT count(*), count(x.sent_day), count(CASE WHEN x.told_day > 0 THEN 1 END),"
+        " coalesce(max(x.told_day), 0),"
+        " coalesce(min(CASE WHEN x.told_day = 0 THEN x.sent_day END), 0)" CUSTOMERS_WITH_NOTICES;
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_person_range(&q, person);
+    TRY(statement_row(&q));
+    const int64_t n = column_i64(&q, 0);
+    *out = (struct exit_roll){n, n - column_i64(&q, 1), n - column_i64(&q, 2), column_i64(&q, 3),
+                              column_i64(&q, 4)};
+    return GZ_OK;
+}
+
+enum gz_err exit_customers_set_sent(struct db *db, const uint8_t *person, int64_t day)
+{
+    static const char sql[] =
+        "INSERT INTO exit_customer (person, sent_day, told_day)"
+        " SELECT p.person, ?3, 0" CUSTOMERS_WITH_NOTICES " WHERE x.person IS NULL";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_person_range(&q, person);
+    bind_i64(&q, day);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err exit_customers_set_told(struct db *db, const uint8_t *person, int64_t day,
+                                    int64_t sent_until)
+{
+    static const char                     sql[] = "UPDATE exit_customer SET told_day = ?3"
+                                                  " WHERE person BETWEEN ?1 AND ?2 AND told_day = 0 AND sent_day <= ?4";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_person_range(&q, person);
+    bind_i64(&q, day);
+    bind_i64(&q, sent_until);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err exit_customers_clear(struct db *db)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM exit_customer", &q));
+    return statement_run(&q, NULL);
+}
+
+enum gz_err exit_customers_forget(struct db *db, int64_t matter_id)
+{
+    static const char sql[] =
+        "DELETE FROM exit_customer WHERE person IN (SELECT p.person FROM person_loan p"
+        " WHERE p.matter_id = ?1 AND NOT EXISTS (SELECT 1 FROM person_loan o"
+        " WHERE o.person = p.person AND o.matter_id <> ?1))";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, matter_id);
+    return statement_run(&q, NULL);
+}

@@ -1,0 +1,215 @@
+#!/usr/bin/python3
+"""A complaint, a compensation, an incident and the exit, each from start to end in Chromium, with
+the demonstration's invented loans. The bank is restarted across the National Day holiday of 2026.
+Refusals, access, alarms and the timer are checked through the API in between."""
+import json
+import os
+import subprocess
+from datetime import datetime
+from pathlib import Path
+
+from support import played_loan, served_people
+from support.bank_desk import Desk, typed
+from support.consortium import COURTS, Checks, Consortium, count, free_ports, run
+from support.destruction import Office, order, said
+from support.evidence_client import Api
+from support.played_loan import SCAN, Staff
+from support.waiting import until
+from support.year_world import add_lines, set_clock
+
+from add_borrowers import parties
+
+ROOT = Path(__file__).resolve().parents[2]
+REAL_CLOCK = dict(os.environ)
+FIRST_DAY = "2026-09-28"
+check = Checks()
+
+
+class World:
+    def __init__(self, chain):
+        self.chain, self.desk, self.port = chain, Desk(chain), free_ports(1)
+        self.office = Office(chain, check)
+        self.office.operators()
+        add_lines(self.desk.config, f"pages_port: {self.port}", "robot_socket: robots.sock",
+                  "call_list: ['负责人 梁振宇（虚构） 15410000002']")
+        self.desk.branch = "云汀分行"
+        self.desk.set_up(int(datetime.fromisoformat(f"{FIRST_DAY}T09:00+08:00").timestamp()))
+        self.staff = {role: Staff(self.port, self.desk.config, role, role)
+                      for role in ("officer", "protection", "chief", "treasurer", "operator")}
+        self.staff["far"] = Staff(self.port, self.desk.config, "far", "officer", "别处支行")
+        first, *_, last = parties(chain.folder / "overdue")
+        self.sued, self.unsued = first["合同编号"], last["合同编号"]
+        self.customer, self.other = (served_people.Phone(self.desk, self.port, row["证件号码"])
+                                     for row in (first, last))
+        until(lambda: self.customer.ask("home")["loans"] and self.other.ask("home")["loans"])
+        self.signed_in = set()
+
+    def __getitem__(self, name):
+        if name not in self.signed_in:
+            self.staff[name].sign_in()
+            self.signed_in.add(name)
+        return self.staff[name]
+
+    def restart_on(self, day):
+        self.chain.stop_all()
+        set_clock(day)
+        self.chain.start_all()
+        self.signed_in.clear()
+
+    def browse(self, part, **told):
+        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=REAL_CLOCK).strip()
+        subprocess.run([f"{node}/node", ROOT / "web/tests/procedures/walk.js", part], check=True,
+                       env={**REAL_CLOCK, **told, "BANK": f"http://127.0.0.1:{self.port}",
+                            "PASSWORD": played_loan.PASSWORD, "CUSTOMER": self.customer.number,
+                            "CUSTOMER_PASSWORD": served_people.PASSWORD})
+        print(f"ok   in Chromium: {part}", flush=True)
+
+    def command(self, user, *words):
+        return said(typed(played_loan.PASSWORD, *words, "--user", user,
+                          "--socket", self.chain.socket))
+
+    def records(self, contract):
+        found = run("find", "--socket", self.chain.socket, "--contract", contract, "--json")
+        return [json.loads(line) for line in found.stdout.splitlines()]
+
+    def destroy(self):
+        return said(order(self.office, self.records(self.unsued)[0]["id"]))
+
+
+def says(what, answer, words):
+    check(what, words in str(answer), answer)
+
+
+def items(who, path):
+    return [item for group in who.ask(path)["groups"] for item in group["items"]]
+
+
+def check_access(w):
+    path = "grievances/T20260928-001"
+    check("another customer and another sub-branch neither see nor change the complaint", all(
+        not items(who, "grievances") and who.call("GET", path)[0] == 404
+        and who.call("POST", f"{path}/events", {"act": "withdraw", "reason": "x"})[0] == 404
+        for who in (w.other, w["far"])))
+    loan = next(due["loan"] for due in w["officer"].ask("business")["due"] if "loan" in due)
+    step = next(r for r in w.records(w.sued) if r["kind"] == "operation.step")
+    seen = [w["operator"].ask(path), w["officer"].ask(path),
+            w["officer"].ask(f"loans/{loan}/records"),
+            w["officer"].send(f"loans/{loan}/records/{step['id']}")]
+    check("only handlers read its words", "重复扣" not in str(seen), seen[-1])
+    w["protection"].ask(f"{path}/events", {"act": "add", "whose": "staff", "reason": "内部意见"})
+    check("the customer does not read a note of staff", "内部" not in str(w.customer.ask(path)))
+    again = {"act": "receive", "reason": "还款被重复扣了一次，请退回"}
+    says("the same complaint again is told its number",
+         w.customer.call("POST", "grievances", again), "编号是 T20260928-001")
+    check("a customer cannot name another's loan, answer, or read the fund", [
+        w.other.call("POST", "grievances", again | {"loan": w.sued})[0],
+        w.customer.call("POST", f"{path}/events", {"act": "answer"})[0],
+        w.customer.call("GET", "compensations/fund")[0]] == [400, 400, 404])
+
+
+def check_stop(w):
+    says("the loan system is told of the stop",
+         Api(w.chain).get("/v1/business"), "stopped")
+    w.chain.has_alarm("business_stopped")
+    for what, answer in (
+            ("a new suit", w.desk.ask("yu", "draft", w.unsued)), ("destruction", w.destroy()),
+            ("collecting", w["officer"].send("robots/collect", {"contracts": [w.unsued]}))):
+        says(f"the stop refuses {what}", answer, "new_business_stopped")
+    check("a suit goes on", w.desk.ask("yu", "draft", w.sued)[0] == 0)
+    answer = w.chain.submit(w.chain.batch(1, loans=1)[0])
+    check("evidence of a new loan is recorded",
+          count(answer, "accepted") > 0 == count(answer, "refused"), answer)
+    says("who stopped cannot resume",
+         w.command("operator", "incident", "resume_new", "Y20260928-001", "reason=好了"), "另一人")
+
+
+def check_letter(w):
+    letter = {"act": "receive", "channel": "pbc", "reason": "催收不当", "loan": w.unsued,
+              "received_on": "2026-09-01", "against": "chief"}
+    number = w["officer"].ask("grievances", letter, "file/1")["number"]
+    path, handler = f"grievances/{number}", w["protection"]
+    check("the handler gets the letter, and the person complained of does not",
+          (handler.ask(f"{path}/files/1"), w["chief"].send(f"{path}/files/1")[0]) == (SCAN, 404))
+    says("nor may that person act",
+         w.command("chief", "grievance", "assign", number, "to=protection"), "回避")
+    handler.ask(f"{path}/events", {"act": "assign", "to": "protection"})
+    answer = {"act": "answer", "outcome": "upheld", "way": "phone", "loss": "是", "reason": "属实"}
+    says("a loss needs its sum", handler.send(f"{path}/events", answer), "损失金额")
+    handler.ask(f"{path}/events", answer | {"amount": "50"})
+    claim = items(handler, "compensations")[0]
+    says("the answer opens a claim", claim["facts"], number)
+    handler.ask(f"compensations/{claim['key']}/events", {"act": "withdraw", "reason": "已另行退款"})
+    says("the reply to the authority is drafted", handler.ask(path), "人民银行：")
+    late = w.command("protection", "grievance", "list", "--late")
+    check("only this complaint was late", number in late and "-001" not in late, late)
+    return path
+
+
+def check_fund(w):
+    says("the fund shows what was laid out", w.command("chief", "compensation", "fund"), "-900.00")
+    w.chain.has_alarm("fund_low")
+    w.command("treasurer", "compensation", "fill", "amount=1000", "source=bank", "voucher=FK-2")
+    says("it is filled", w.command("chief", "compensation", "fund"), "余额  100.00")
+    says("nothing leaves it during a stop", w.command(
+        "chief", "compensation", "release", "amount=1", "reason=结余"), "new_business_stopped")
+
+
+def check_exit(w, letter):
+    publish = ("chief", "exit", "receipt", "way=published")
+    w.command("chief", "exit", "notify", "way=post")
+    says("public notice takes 45 days", w.command(*publish), "45 日")
+    w.restart_on("2026-11-30")
+    until(lambda: w["protection"].ask(letter)["state"] == "已办结")
+    says("then it counts", w.command(*publish), "已办理")
+    says("each customer has 30 more days",
+         w.command("operator", "exit", "sign", "step=shut", "proof=公告"), "满 30 日")
+    w.restart_on("2026-12-30")
+    w.browse("shut")
+    w.browse("finish", PROOF="导出")
+    says("a loan is kept for three years after its complaint", w.destroy(), "open_grievance")
+    w.restart_on("2029-06-01")
+    answer = w.chain.submit(w.chain.batch(2, loans=1)[0])
+    check("intake stays closed", count(answer, "refused") > 0 == count(answer, "accepted"), answer)
+    answer = w.desk.ask("yu", "draft", w.unsued)
+    check("the stop spares a loan whose limitation period is about to end",
+          "drafts" in answer[1] and "new_business_stopped" not in str(answer), answer)
+
+
+def check_timer(w):
+    clock, ahead = w.chain.folder / "clock", int(os.environ.pop("FAKETIME"))
+    clock.write_text(f"{ahead:+}\n")
+    os.environ.update(FAKETIME_TIMESTAMP_FILE=str(clock), FAKETIME_CACHE_DURATION="1")
+    w.chain.stop_all()
+    w.chain.start_all()
+    for court in COURTS[1:]:
+        w.chain.stop(court)
+    w.chain.has_alarm("quorum_lost")
+    with open(clock, "r+", encoding="utf-8") as file:
+        file.write(f"{ahead + 31 * 60:+}\n")
+    says("31 minutes without a quorum open an incident", until(
+        lambda: w.command("operator", "incident", "list"), lambda text: "处置中" in text), "中断")
+
+
+def main():
+    set_clock(FIRST_DAY)
+    with Consortium() as chain:
+        w = World(chain)
+        suit = w.desk.ask("yu", "draft", w.sued)[1]["drafts"][0]["reference"]
+        w.browse("before")
+        approved = w.desk.ask("feng", "approve", suit, "--confirm")
+        check("a complaint does not hold up its loan's suit", approved[0] == 0, approved)
+        check_access(w)
+        check_stop(w)
+        w.restart_on("2026-10-12")
+        chain.has_alarm("answer_due")
+        w.browse("after")
+        letter = check_letter(w)
+        check_fund(w)
+        check_exit(w, letter)
+        compared = run("reconcile", "--socket", chain.socket)
+        check("all steps agree with the chain", compared.returncode == 0, said(compared))
+        check_timer(w)
+    check.finish()
+
+
+main()

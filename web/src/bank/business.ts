@@ -1,0 +1,22 @@
+import { shallowRef } from 'vue'
+import type { components } from '../api/bank'
+import { CURRENT_CAPTIONS } from '../common/client'
+import { session } from '../common/session'
+
+type Business = components['schemas']['Business']
+/** Whether new business is stopped, and the deadlines of the worklists. */
+export const business = shallowRef<Business>()
+
+/** Asking does not keep the session alive. After a failure the last answer stays. */
+export const reloadBusiness = async (): Promise<void> => {
+  if (!session.value) return
+  const headers = { ...CURRENT_CAPTIONS, 'X-Unattended': '1' }
+  business.value = await fetch('/api/business', { headers })
+    .then(async (answer) => (answer.ok ? ((await answer.json()) as Business) : business.value))
+    .catch(() => business.value)
+}
+
+export const workDue = (whose: 'mine' | 'all') =>
+  (business.value?.due ?? []).filter((due) => whose === 'all' || due.is_mine)
+export const countDueToday = (whose: 'mine' | 'all') =>
+  workDue(whose).filter(({ on }) => on <= (session.value?.today ?? '')).length

@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { taken } from '../common/client'
+import { dayOf } from '../common/format'
+import { useLoad } from '../common/load'
+import { session } from '../common/session'
+import { phone } from './client'
+import ProcedureActs from './ProcedureActs.vue'
+import State from './State.vue'
+
+/** A customer's own complaints or claims, or the notice of the exit, above both complaint channels.
+ * The server words the cases and offers their forms. */
+const props = defineProps<{ list: 'grievances' | 'compensations' | 'exit' }>()
+const path = `/phone/api/${props.list}` as const
+const { data, error, reload } = useLoad(() => taken(phone.GET(path)))
+const items = computed(() => data.value?.groups.flatMap((group) => group.items) ?? [])
+const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
+</script>
+
+<template>
+  <State v-if="!data || error" :error="error" @again="reload" />
+  <template v-else>
+    <section v-if="data.begin.length" class="card case">
+      <ProcedureActs :acts="data.begin" :url="path" :is-open="!items.length" @done="reload" />
+    </section>
+    <p v-else-if="!items.length" class="card case">没有服务终止的通知。</p>
+    <section v-for="item in items" :key="item.key" class="card case" :aria-label="item.number">
+      <template v-if="list !== 'exit'">
+        <h2>{{ item.state }}</h2>
+        <p v-if="item.due">
+          <b>{{ day(item.due) }}以前</b>{{ item.next }}
+        </p>
+        <p class="small">
+          编号 {{ item.number }}，由{{ item.who ?? '银行的消费者权益保护人员' }}办理
+        </p>
+      </template>
+      <p v-for="fact in item.facts" :key="fact.name">{{ fact.name }}：{{ fact.says }}</p>
+      <p v-for="(step, i) in item.story" :key="i" class="step">
+        <span class="small">{{ day(step.at) }} {{ step.what }}</span
+        >{{ step.says }}
+      </p>
+      <ProcedureActs :acts="item.acts" :url="`${path}/${item.key}/events`" @done="reload" />
+    </section>
+    <section class="card">
+      <h2>其他投诉渠道</h2>
+      <a v-for="one in data.channels" :key="one.phone" class="link" :href="`tel:${one.phone}`"
+        ><span
+          >{{ one.name }} {{ one.phone }}<i class="small">{{ one.says }}</i></span
+        ></a
+      >
+    </section>
+  </template>
+</template>
+
+<style scoped>
+.card {
+  word-break: break-word;
+}
+.case {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 12px;
+  padding: 16px;
+  white-space: pre-line;
+}
+.case h2 {
+  padding: 0;
+  font-size: var(--title);
+}
+.step {
+  display: grid;
+  padding-top: 12px;
+  border-top: 1px solid var(--line);
+}
+</style>
