@@ -167,9 +167,9 @@ def fall_behind_in_may(s):
 
 def sue_in_october(s):
     s.world.begin_day(OCTOBER)
-    s.officer, reviewer = (Staff(s.world.port, s.world.bank, role, role)
-                           for role in ("officer", "reviewer"))
-    for person in (s.officer, reviewer):
+    s.officer, s.reviewer = (Staff(s.world.port, s.world.bank, role, role)
+                             for role in ("officer", "reviewer"))
+    for person in (s.officer, s.reviewer):
         person.sign_in()
     owner, path = s.phone(SHOP), f"loans/{s.id}"
     [draft] = s.officer.ask("drafts", {"loans": [s.id]})["drafts"]
@@ -178,7 +178,12 @@ def sue_in_october(s):
     # What he keeps now must not outdate the bank's draft.
     owner.call("POST", f"{path}/kept", None, {"file/1": ("file", s.sealed[:-2])})
     until(lambda: get(owner, f"{path}/kept")["kept"][2]["is_published"])
-    reviewer.ask(f"{s.suit}/review", {"act": "approve", "version": 1, "confirm": True})
+    record = get(owner, f"{path}/kept")["kept"][0]["record"]
+    answers = [s.officer.send(f"{path}/records/{record}"),
+               s.reviewer.send(f"{path}/package", {"records": record})]
+    check("staff pages and exports cope with a sealed record",
+          all(status == 200 for status, _ in answers), answers)
+    s.reviewer.ask(f"{s.suit}/review", {"act": "approve", "version": 1, "confirm": True})
     s.officer.ask(f"{s.suit}/file", {"act": "file"})
     until(lambda: (s.officer.ask(s.suit).get("filed") or {}).get("stage") == "review")
     rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
@@ -256,9 +261,23 @@ def serve_guarantor_ahead(s):
           and visitor.submit("hand_in", kept=kept, name="收据", text="还过钱")[0] == 404)
 
 
+def settle_and_judge(s):
+    events = f"settlements/{s.id}/events"
+    for person in (s.officer, s.reviewer):
+        person.sign_in()
+    s.officer.ask(events, {"act": "propose", "number": 0, "parts": "6", "from": "2026-10-28"})
+    check("he is told of an offer", until(lambda: "settlement.offered" in told()))
+    for person in (s.reviewer, s.phone(SHOP)):
+        assert person.call("POST", events, {"act": "agree", "number": 1})[0] == 200
+    check("and of the plan's instalment", until(lambda: told().count("instalment.due") == 2))
+    tell(s.world.case_port, s.case_number, "裁判", "2026-10-13", result="判决")
+    tell(s.world.case_port, s.case_number, "裁判送达", "2026-10-13", who=s.loan.party.name)
+    check("and of his last day to appeal", until(lambda: "appeal.due" in told()))
+
+
 with Consortium() as consortium:
     story = Story(consortium)
     for scene in (keep_in_march, fall_behind_in_may, sue_in_october, hand_in, remind_later,
-                  serve_guarantor_ahead):
+                  serve_guarantor_ahead, settle_and_judge):
         scene(story)
 check.finish()
