@@ -648,6 +648,8 @@ show_pages
 "$home/tools/demo/admit_app.py" "$folder" $((base_port + 7)) wanqing ren || fail "无法登记手机银行"
 start_case_system
 take_overdue
+"$home/tools/demo/publish_agreements.py" "$program" "$folder" $((base_port + 7)) ||
+    echo "授权文本未发布：请在“协议文本”页面起草并发布"
 sue
 file_suits
 contest

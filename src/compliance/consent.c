@@ -75,7 +75,7 @@ bool consent_version_reaches(struct bytes given, struct bytes least)
 
 /* --- purposes --------------------------------------------------------------------------------- */
 
-static bool is_between(uint32_t r)
+bool consent_separates_purposes(uint32_t r)
 {
     return r == 0x3001 || r == 0xff1b || r == 0xff0c || r == ';' || r == ',' || r == ' ';
 }
@@ -85,7 +85,7 @@ static bool has_purpose(struct bytes purposes, struct bytes purpose)
     size_t from = 0;
     for (size_t at = 0; at < purposes.n;) {
         const size_t end = at;
-        if (!is_between(text_next_rune(purposes, &at))) continue;
+        if (!consent_separates_purposes(text_next_rune(purposes, &at))) continue;
         if (bytes_eq(bytes_slice(purposes, from, end), purpose)) return true;
         from = at;
     }

@@ -59,6 +59,7 @@ enum consent_answer {
 enum consent_answer consent_check(const struct consent_need *need, const struct consent *given,
                                   size_t n, bool contract_runs, int64_t at_ms);
 bool                consent_refuses(enum consent_answer a);
+bool                consent_separates_purposes(uint32_t r);
 
 enum { CONSENT_HINT_SIZE = 256 };
 /* What to do about a refusal, in Chinese, naming the agreement. */

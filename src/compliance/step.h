@@ -15,18 +15,22 @@
     X(BEGUN, "begun")                                                                              \
     X(CHANGED, "changed")                                                                          \
     X(CHIEF, "chief")                                                                              \
+    X(CONTRACT, "contract")                                                                        \
     X(CUSTOMERS, "customers")                                                                      \
     X(DATE, "date")                                                                                \
     X(EARLY, "early")                                                                              \
+    X(GROUND, "ground")                                                                            \
     X(HANDLER, "handler")                                                                          \
     X(HOUSE, "house")                                                                              \
-    X(IN_FLIGHT, "in_flight")                                                                      \
     X(INTERESTED, "interested")                                                                    \
+    X(IN_FLIGHT, "in_flight")                                                                      \
+    X(ITEMS, "items")                                                                              \
     X(LAST, "last")                                                                                \
     X(LATE, "late")                                                                                \
     X(LIMIT, "limit")                                                                              \
     X(LOCKED, "locked")                                                                            \
     X(NEEDLESS, "needless")                                                                        \
+    X(NOT_SHOWN, "not_shown")                                                                      \
     X(NO_CONSENT, "no_consent")                                                                    \
     X(NO_MORE, "no_more")                                                                          \
     X(NOT_DUE, "not_due")                                                                          \
@@ -45,6 +49,7 @@
     X(SENT, "sent")                                                                                \
     X(STALE, "stale")                                                                              \
     X(STOPPED, "stopped")                                                                          \
+    X(TEXT, "text")                                                                                \
     X(TOO_MUCH, "too_much")                                                                        \
     X(TOO_SOON, "too_soon")                                                                        \
     X(TWICE, "twice")                                                                              \

@@ -21,8 +21,9 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
         .house = house,
         .pool = bank->pool,
         .people = phone_site_people(&out->site),
-        .parts_n = 1,
-        .parts = {{&out->site, phone_routes_n, phone_routes}}};
+        .parts_n = 2,
+        .parts = {{&out->site, phone_routes_n, phone_routes},
+                  {&out->privacy, privacy_phone_routes_n, privacy_phone_routes}}};
     return GZ_OK;
 }
 

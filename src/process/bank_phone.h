@@ -2,14 +2,16 @@
  * keeps the index from persons to their loans. */
 #pragma once
 #include "api/people/phone_site.h"
+#include "api/people/privacy_pages.h"
 #include "host/config.h"
 #include "jobs/customer_job.h"
 #include "jobs/people_job.h"
 
 struct bank_phone {
-    struct page_site   pages;
-    struct phone_site  site;
-    struct people_job *job;
+    struct privacy_pages privacy; /* also serves the staff's pages */
+    struct page_site     pages;
+    struct phone_site    site;
+    struct people_job   *job;
 
     struct signer       *signer; /* of messages to the app */
     struct customer_job *messages;

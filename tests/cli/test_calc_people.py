@@ -66,7 +66,7 @@ class People(unittest.TestCase):
                 line["events"][index:] = [event | change]
                 lines.append(line)
                 wanted.append({"refused": code})
-        self.assertEqual(len(accepted_events()), 43)
+        self.assertEqual(len(accepted_events()), 50)
         for line, got, refusal in zip(lines, ask(HEADING, *lines)[1], wanted, strict=True):
             self.assertEqual(got["steps"][-1], refusal, line["events"][-1])
 

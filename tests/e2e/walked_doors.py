@@ -69,7 +69,7 @@ SAID: dict[str, Any] = {
 LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /api/filings",
          "GET /api/recognitions", "GET /api/robots", "GET /api/robots/waiting",
          "GET /api/robots/rounds", "GET /api/robots/flows", "GET /api/robots/flows/{id}",
-         "GET /api/notices", "GET /api/motions",
+         "GET /api/notices", "GET /api/motions", "GET /phone/api/consents",
          "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
@@ -83,6 +83,8 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",
                  "GET /api/callers", "POST /api/callers", "POST /api/callers/{name}/events",
                  "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
+                 "GET /api/agreements", "GET /api/consents", "POST /api/consents/{number}/events",
+                 "POST /api/agreements/{number}/events",
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES

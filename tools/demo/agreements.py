@@ -23,10 +23,17 @@ class Agreement:
     def template(self):
         return f"XWKD-{self.code}-{self.version}"
 
+    @property
+    def text(self):
+        """The version as the bank's page takes it, in the order that its digest covers."""
+        needed, _, free = self.purposes.partition("、")
+        return {"version": self.version, "scope": self.scope, "needed": needed, "free": free,
+                "receivers": self.receivers, "body": "\n".join(self.clauses)}
+
     @cached_property
     def digest(self):
         """SM3 of the text as it was shown, without the particulars of the person."""
-        text = "\n".join([self.name, self.version, self.scope, self.purposes, *self.clauses])
+        text = "\n".join([self.name, *self.text.values()])
         return hashlib.new("sm3", text.encode()).hexdigest()
 
 

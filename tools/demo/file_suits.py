@@ -33,7 +33,7 @@ class Demonstration:
 
     def passwords(self) -> dict[str, str]:
         lines = self.accounts.read_text(encoding="utf-8").splitlines()
-        return dict(line.split() for line in lines)
+        return dict(line.split(maxsplit=1) for line in lines)
 
     def bank(self, *arguments: str) -> str:
         return self.run("case", *arguments, "--user", OFFICER, "--socket",

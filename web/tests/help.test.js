@@ -4,7 +4,16 @@ import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { BANK, COURT, checkPage, closeBrowser, openBrowser, openPage, signIn } from './world.js'
 
-const MANUALS = ['officer', 'reviewer', 'robots', 'court', 'borrower', 'defendant', 'verify']
+const MANUALS = [
+  'officer',
+  'reviewer',
+  'robots',
+  'privacy',
+  'court',
+  'borrower',
+  'defendant',
+  'verify',
+]
 
 let browser
 before(async () => (browser = await openBrowser()))

@@ -327,6 +327,23 @@ const takeCallers = async () => {
   await take('callers', operator, ['申请登录票据'])
 }
 
+const takePrivacy = async () => {
+  const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
+  const phone = await openPhone(number)
+  await phone.click('a[href$="/consents"]')
+  await phone.click('a[href$="/personal_credit"]')
+  await phone.locator('.privacy button').first().click()
+  await take('phone-withdraw', phone, [phone.locator('.privacy dl')])
+  const staff = await openDesk(BANK, 'ruolan')
+  const consents = `loans/${phone.url().split('/').at(-2)}/consents`
+  const [{ party }] = (await call(staff, consents)).people
+  await call(staff, `${consents}/1`, { act: 'ask', party, what: 'correct', text: '电话已更换' })
+  await staff.goto('/consents')
+  await take('data-requests', staff, ['电话已更换'])
+  await staff.goto('/agreements')
+  await take('agreements', staff, [staff.locator('main .pairs')])
+}
+
 const takePublic = async () => {
   const visitor = await openPage(BANK, DESK)
   await visitor.goto('/verify')
@@ -348,6 +365,7 @@ try {
   await takeDrafting(filed, returned)
   await takeFiling(filed)
   await takePhone()
+  await takePrivacy()
   await takeCourse(suits[1])
   await takeJudgment(judged)
   await takeAccounts()

@@ -14,7 +14,9 @@
 #include "store/litigation/setting_change.h"
 #include "store/operation/exit_customer.h"
 #include "store/operation/procedure_row.h"
+#include "store/people/consent_showing.h"
 #include "store/people/customer_message.h"
+#include "store/people/data_request_row.h"
 #include "store/people/loan_branch.h"
 #include "store/people/loan_index.h"
 #include "store/people/person_loan.h"
@@ -150,6 +152,8 @@ static enum gz_err forget_loan(const struct change *c)
     TRY(procedure_rows_forget(c->db, c->erased));
     TRY(person_loan_remove(c->db, c->erased));
     TRY(loan_branch_remove(c->db, c->erased));
+    TRY(consent_showings_forget(c->db, c->erased));
+    TRY(data_request_rows_forget(c->db, c->erased));
     TRY(loan_index_remove(c->db, c->erased));
     return stray_remove_loan(c->db, c->erased);
 }

@@ -107,7 +107,7 @@ static enum gz_err place_in_loan(const struct record_entering *x, int64_t loan_i
     if (e == GZ_MISSING && bytes_eq(it->kind->name, BYTES_LIT("loan.contract")))
         e = search_by_loan(x->db, loan_id, 0, note_first_record, &beside);
     TRY(e);
-    TRY(loan_admit(x->bank, x->db, x->permit, loan_id));
+    if (x->permit != NULL) TRY(loan_admit(x->bank, x->db, x->permit, loan_id));
     return place_beside(x, beside, BYTES_LIT(ENTERED_SOURCE), it);
 }
 
@@ -120,12 +120,12 @@ static enum gz_err place_at_record(const struct record_entering *x, struct bytes
     DEFER(record_fini) struct record target = {0};
     struct record_origin             origin;
     TRY(record_get(x->db, about, &target));
-    TRY(loan_admit(x->bank, x->db, x->permit, target.matter_id));
+    if (x->permit != NULL) TRY(loan_admit(x->bank, x->db, x->permit, target.matter_id));
     if (strcmp(field, "corrects") == 0 &&
         (strcmp(target.kind, ENTERED_KIND) == 0 || strcmp(target.kind, JUDGMENT_KIND) == 0))
         return GZ_CONFLICT;
     TRY(search_origin(x->db, &target, &origin));
-    TRY(set_field(it, field, bytes_str(origin.number)));
+    if (field[0] != 0) TRY(set_field(it, field, bytes_str(origin.number)));
     return place_beside(x, target.id, bytes_str(origin.source), it);
 }
 
@@ -222,9 +222,10 @@ static bool find_attached(void *ctx, struct bytes field, struct json_item_part *
 /* That a person made it, and who, is the program's to say. */
 static enum gz_err mark_entered(const struct record_entering *x, const struct entered_item *it)
 {
-    const char *const facts[][2] = {{"source_system", "固证网页补记"},
+    const bool        is_own = it->addition != NULL && it->addition->is_by_customer;
+    const char *const facts[][2] = {{"source_system", is_own ? "手机银行" : "固证网页补记"},
                                     {"gen_mechanism", "人工"},
-                                    {"collected_by", x->who->name}};
+                                    {"collected_by", is_own ? "客户本人" : x->who->name}};
     char              now[TIME_TEXT_SIZE];
     for (size_t i = 0; i < COUNT_OF(facts); i++)
         if (kind_find(it->kind, bytes_str(facts[i][0])) < it->kind->fields_n)
@@ -368,7 +369,12 @@ static enum gz_err write_addition(const struct record_entering *x, const struct 
     out->addition = a;
     TRY(begin_item(x, NULL, a->kind, a->fields, out));
     TRY(read_all_typed(out));
-    TRY(explain_place(place_in_loan(x, a->loan_id, out), why));
+    const char *link = strcmp(a->kind, CORRECTION_KIND) == 0   ? "corrects"
+                       : strcmp(a->kind, ANNOTATION_KIND) == 0 ? ANNOTATION_FIELD
+                                                               : "";
+    TRY(explain_place(a->about.n > 0 ? place_at_record(x, a->about, link, out)
+                                     : place_in_loan(x, a->loan_id, out),
+                      why));
     for (size_t i = 0; i < ENTERED_FILES_MAX; i++) TRY(attach_file(out, i, a->files[i], why));
     return GZ_OK;
 }
@@ -376,11 +382,11 @@ static enum gz_err write_addition(const struct record_entering *x, const struct 
 enum gz_err enter_addition(const struct record_entering *x, const struct entered_addition *a,
                            char id[ENTRY_ID_SIZE + 1], struct buf *why)
 {
-    DEFER(entered_items_fini)
-    struct entered_items items = entered_items_new(a->also != NULL ? 2 : 1);
+    size_t n = 1;
+    for (const struct entered_addition *next = a->also; next != NULL; next = next->also) n++;
+    DEFER(entered_items_fini) struct entered_items items = entered_items_new(n);
     if (items.all == NULL) return GZ_MEMORY;
-    TRY(write_addition(x, a, items.all, why));
-    if (a->also != NULL) TRY(write_addition(x, a->also, &items.all[1], why));
+    for (size_t i = 0; i < n; i++, a = a->also) TRY(write_addition(x, a, &items.all[i], why));
     return enter_items(x, items.all, items.n, id, why);
 }
 

@@ -20,7 +20,7 @@ struct record_entering {
     const struct bank    *bank;
     struct db            *db;
     const struct account *who;
-    const struct permit  *permit; /* by which he reaches loans */
+    const struct permit  *permit; /* by which he reaches loans; NULL: the caller has checked */
     struct time           now;
 };
 
@@ -48,7 +48,11 @@ struct entered_addition {
     /* What is stored in the record's transaction, with its evidence number; may be NULL. */
     enum gz_err (*along)(void *ctx, const char *id);
     void                          *ctx;
-    const struct entered_addition *also; /* a second record of the same transaction, or NULL */
+    const struct entered_addition *also; /* the next record of the same transaction, or NULL */
+    /* If set, the evidence number of the record that it corrects, annotates or follows. It is then
+     * recorded under that record's source, and so in that record's matter. */
+    struct bytes                   about;
+    bool is_by_customer; /* The record then names the phone as its source system. */
 };
 /* A record of the source "page". A day in place of a time is recorded as occurred_on or
  * delivered_on; in a kind without that field it is the day's first second. *why: after GZ_OK what

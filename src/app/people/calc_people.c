@@ -53,9 +53,8 @@ static const struct machine {
     const char *name;
     enum gz_err (*run)(const json_t *line, struct arena *arena, json_t *steps);
 } machines[] = {
-    {"account", account_line_answer},
-    {"entry", entry_line_answer},
-    {"party", party_line_answer},
+    {"account", account_line_answer},       {"entry", entry_line_answer},
+    {"consent", consent_line_answer},       {"party", party_line_answer},
     {"settlement", settlement_line_answer},
 };
 
@@ -109,7 +108,7 @@ enum gz_err people_line_answer(struct bytes text, struct buf *out)
         if (strcmp(name, machines[i].name) == 0) e = answer_events(&machines[i], line, &answer);
     if (e == GZ_MISSING)
         return calc_line_refuse("enum",
-                           "machine 须为 account、allow、entry、groups、log、"
+                           "machine 须为 account、allow、consent、entry、groups、log、"
                            "party、sealed、settlement 或 totp。",
                            out);
     if (e == GZ_MALFORMED)

@@ -48,5 +48,6 @@ enum gz_err totp_line_answer(const json_t *line, json_t **out);
  * other members are wrong. */
 enum gz_err account_line_answer(const json_t *line, struct arena *arena, json_t *steps);
 enum gz_err entry_line_answer(const json_t *line, struct arena *arena, json_t *steps);
+enum gz_err consent_line_answer(const json_t *line, struct arena *arena, json_t *steps);
 enum gz_err party_line_answer(const json_t *line, struct arena *arena, json_t *steps);
 enum gz_err settlement_line_answer(const json_t *line, struct arena *arena, json_t *steps);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/record/running_contract.h"
+#include "base/beijing.h"
 #include "intake/item_value.h"
 #include "store/evidence/given_consent.h"
 
@@ -172,7 +173,7 @@ static enum gz_err names_other(const struct consent_place *p, const struct intak
 }
 
 static enum gz_err admit_withdrawal(const struct consent_place *p, const struct intake_item *item,
-                                    struct consent_refusal *out)
+                                    struct time now, struct consent_refusal *out)
 {
     struct given_consent c;
     enum agreement       agreement;
@@ -188,7 +189,10 @@ static enum gz_err admit_withdrawal(const struct consent_place *p, const struct 
         return refuse(out, "consent_number", "与该编号的授权书不符：请核对授权协议和信息主体");
     if (c.withdrawn_ms != CONSENT_NO_END)
         return refuse(out, "consent_withdrawn", "该授权已撤回，无需再次登记");
-    if (item_time_ms(item, "occurred_at", &at) != GZ_OK || at < c.from_ms)
+    /* A grant whose first day lies ahead can be withdrawn before that day. */
+    const bool has_begun = date_to_days(date_in_beijing((struct time){.s = c.from_ms / 1000})) <=
+                           date_to_days(date_in_beijing(now));
+    if (item_time_ms(item, "occurred_at", &at) != GZ_OK || (has_begun && at < c.from_ms))
         return refuse(out, "order", "撤回早于授权，请核对撤回时间");
     return GZ_OK;
 }
@@ -279,7 +283,7 @@ enum gz_err consent_admit(const struct consent_place *p, const struct intake_ite
 {
     out->code = NULL;
     if (bytes_eq(item->kind->name, grant_kind)) return admit_grant(p, item, out);
-    if (bytes_eq(item->kind->name, withdrawal_kind)) return admit_withdrawal(p, item, out);
+    if (bytes_eq(item->kind->name, withdrawal_kind)) return admit_withdrawal(p, item, now, out);
     if (item->kind->consent.agreement == AGREEMENT_NONE) return GZ_OK;
     return admit_under_consent(p, item, now, out);
 }

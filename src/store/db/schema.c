@@ -721,6 +721,7 @@ static const char *const bank_steps[] = {
     schema_audit_lines,
     schema_callers,
     schema_exports,
+    schema_privacy,
 };
 
 /* The courts' platform has records as a bank does, and filings beside them. */

@@ -38,10 +38,11 @@ const links = computed((): Act[] => {
     name: '办理和解',
     to: `/suits/${suit || loan?.id}?view=settlement`,
   }
-  if (suit) return [{ key: 'suit', name: '查看案件', to: `/suits/${suit}` }, settle]
+  const consents = { key: 'consents', name: '授权与个人信息', to: `/consents/${id.value}` }
+  if (suit) return [{ key: 'suit', name: '查看案件', to: `/suits/${suit}` }, settle, consents]
   return loan?.tone === 'bad'
-    ? [{ key: 'suit', name: '查看起诉条件', to: `/suits/${loan.id}` }, settle]
-    : []
+    ? [{ key: 'suit', name: '查看起诉条件', to: `/suits/${loan.id}` }, settle, consents]
+    : [consents]
 })
 
 /** After a judgment or a sale the principal in the books would be a second, wrong answer. */

@@ -18,6 +18,17 @@ export const routes: RouteRecordRaw[] = [
   { path: '/loans', component: () => import('./Loans.vue') },
   { path: '/exports', component: () => import('./Exports.vue') },
   { path: '/loans/:id', component: () => import('./Loan.vue') },
+  {
+    path: '/consents',
+    component: () => import('./Process.vue'),
+    props: { source: '/api/consents', name: '个人信息请求' },
+  },
+  { path: '/consents/:id', component: () => import('./LoanConsents.vue') },
+  {
+    path: '/agreements',
+    component: () => import('./Process.vue'),
+    props: { source: '/api/agreements', name: '协议文本' },
+  },
   { path: '/notices', component: () => import('./Notices.vue') },
   {
     path: '/settlements',

@@ -166,6 +166,8 @@ const signOut = async () => {
           ></span
         >
       </RouterLink>
+      <RouterLink class="link" to="/consents"><span>我的授权</span></RouterLink>
+      <RouterLink class="link" to="/data"><span>我的信息</span></RouterLink>
       <RouterLink class="link" to="/grievances"><span>投诉</span></RouterLink>
       <RouterLink class="link" to="/compensations"><span>申请补偿</span></RouterLink>
       <RouterLink class="link" to="/exit"><span>服务通知</span></RouterLink>

@@ -7,6 +7,7 @@ import { askToSignIn, signedIn, type Session } from '../common/session'
 import App from './App.vue'
 import { phone } from './client'
 import Home from './Home.vue'
+import { privacyRoutes } from './privacy/routes'
 import { setSize, isLarge } from './size'
 import { presentTicket, ticketRefusal } from './ticket'
 
@@ -54,6 +55,7 @@ const router = createRouter({
       component: () => import('./Offer.vue'),
       meta: { title: '商量还款', help: 'borrower.html#和银行商量还款' },
     },
+    ...privacyRoutes,
     ...Object.entries({ grievances: '投诉', compensations: '申请补偿', exit: '服务通知' }).map(
       ([list, title]) => ({
         path: `/${list}`,

@@ -1,0 +1,262 @@
+/* The worklists of requests about personal data and of the agreements' versions. */
+#include <stdio.h>
+
+#include "api/page_act.h"
+#include "api/people/privacy_view.h"
+#include "app/loan/loan_claim.h"
+#include "app/privacy/personal_data.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/working_day.h"
+
+enum { ANSWERED_LISTED_S = 90 * 24 * 3600, LOAN_LINK_SIZE = 64 };
+
+/* Takes the title over. */
+static json_t *new_privacy_item(int64_t key, const char *number, json_t *title)
+{
+    return json_pack("{so ss so s[] s[] s[]}", "key", json_sprintf("%lld", (long long)key),
+                     "number", number, "title", title, "facts", "acts", "story");
+}
+
+static void set_item_state(json_t *item, const char *state, const char *tone, const char *next)
+{
+    json_member_set(item, "state", bytes_str(state));
+    json_member_set(item, "tone", bytes_str(tone));
+    json_member_set(item, "next", bytes_str(next));
+}
+
+/* Takes the text over, and leaves an empty one out. */
+static void add_item_fact(json_t *item, const char *name, json_t *says)
+{
+    if (json_string_length(says) > 0)
+        json_array_append_new(json_object_get(item, "facts"),
+                              json_pack("{ss sO}", "name", name, "says", says));
+    json_decref(says);
+}
+
+static void add_item_event(json_t *item, int64_t at_s, const char *what, const char *by)
+{
+    char    at[TIME_TEXT_SIZE];
+    json_t *event = json_pack("{ss% ss ss ss}", "at",
+                              time_encode((struct time){.s = at_s}, BEIJING_MINUTES, at),
+                              strlen("2026-01-01T00:00"), "what", what, "by", by, "says", "");
+    json_array_insert_new(json_object_get(item, "story"), 0, event);
+}
+
+static void add_item_act(json_t *item, struct page_act act, json_t *fields)
+{
+    json_t *shown = page_act_json(&act);
+    if (fields != NULL) json_object_set(shown, "fields", fields);
+    json_array_append_new(json_object_get(item, "acts"), shown);
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+struct request_groups {
+    const struct privacy_call *x;
+    json_t                    *open, *answered;
+};
+
+static enum gz_err add_open_request(const struct request_groups *g, const struct data_request *r,
+                                    json_t *item)
+{
+    static const char *const steps[] = {[WISH_COPY] = "在“授权与个人信息”下载副本，交付客户后答复",
+                                        [WISH_CORRECT] = "核实后答复。同意的，更正随答复一并存证",
+                                        [WISH_CREDIT] = "在征信系统标注异议，核查后答复并取消标注",
+                                        [WISH_ERASE] =
+                                            "保存期限未满的，答复依据；已满的，同意后签署销毁指令",
+                                        [WISH_EXPLAIN] = "向客户说明处理规则"};
+    DEFER(form_fini) struct form form = {0};
+    const struct date            due = wish_due(&r->standing);
+    const bool  is_late = date_to_days(due) < date_to_days(date_in_beijing(g->x->now));
+    struct date until;
+    size_t      at = json_array_size(g->open);
+    set_item_state(item, is_late ? "已逾期" : "待答复", is_late ? "bad" : "warn",
+                   steps[r->row.what]);
+    json_object_set_new(item, "due", json_day(due));
+    json_member_set(item, "who", BYTES_LIT("消保岗"));
+    if (r->row.what != WISH_CREDIT && !working_year_is_known(due.year))
+        add_item_fact(item, "期限说明", json_string("当年节假日尚未录入，暂只扣除周末"));
+    if (r->row.what == WISH_ERASE) {
+        TRY(loan_kept_until(g->x, r->row.loan_id, &until));
+        add_item_fact(item, "保存期限至", json_day(until));
+    }
+    data_request_ask_answer(&form, r->row.what);
+    if (account_may(g->x->who, ACT_CONSENT_ANSWER))
+        add_item_act(item,
+                     (struct page_act){"answer", .name = "答复客户", .is_main = true,
+                                       .says = "答复显示在客户的手机上，提交后不能修改。",
+                                       .done = "已答复"},
+                     form.fields);
+    while (at > 0 && strcmp(json_member_str(json_array_get(g->open, at - 1), "due"),
+                            json_member_str(item, "due")) > 0)
+        at--;
+    return json_array_insert(g->open, at, item) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_request_item(void *groups, const struct data_request *r)
+{
+    const struct request_groups *g = groups;
+    DEFER(json_unref)
+    json_t *item = new_privacy_item(r->row.id, r->number,
+                                    privacy_text_json(g->x, MASK_NAME, bytes_str(r->name)));
+    char    link[LOAN_LINK_SIZE];
+    json_member_set(item, "says", bytes_str(data_wish_choices[r->row.what].word));
+    add_item_fact(item, "请求类型", json_string(data_wish_choices[r->row.what].word));
+    add_item_fact(item, "合同编号", privacy_text_json(g->x, MASK_LAST6, bytes_str(r->contract_no)));
+    add_item_fact(item, "具体内容", privacy_text_json(g->x, MASK_HIDDEN, bytes_str(r->text)));
+    add_item_fact(item, "答复内容", privacy_text_json(g->x, MASK_HIDDEN, bytes_str(r->ground)));
+    add_item_fact(item, "存证编号", json_string(r->record));
+    if (r->entered_by[0] == 0) add_item_event(item, r->row.asked_s, "在手机上提出", "客户本人");
+    else add_item_event(item, r->row.asked_s, "柜面登记", r->entered_by);
+    if (r->standing.state == WISH_OPEN) {
+        TRY(add_open_request(g, r, item));
+    } else {
+        set_item_state(item, wish_outcome_choices[r->row.outcome].word, "info",
+                       r->row.what == WISH_ERASE && r->row.outcome == WISH_DONE ? "签署销毁指令"
+                                                                                : "已办结");
+        add_item_event(item, r->row.answered_s, "答复", r->answered_by);
+        if (json_array_insert(g->answered, 0, item) != 0) return GZ_MEMORY;
+    }
+    (void)snprintf(link, sizeof link, "/consents/%s", r->loan);
+    add_item_act(item, (struct page_act){"loan", .name = "授权与个人信息", .to = link}, NULL);
+    return GZ_OK;
+}
+
+enum gz_err data_request_list_json(const struct privacy_call *x, json_t **out)
+{
+    DEFER(json_unref) json_t *open = json_array();
+    DEFER(json_unref) json_t *answered = json_array();
+    TRY(data_requests_each(x, REQUESTS_ANSWERED_SINCE, x->now.s - ANSWERED_LISTED_S,
+                           add_request_item, &(struct request_groups){x, open, answered}));
+    const size_t          n = json_array_size(open);
+    const struct page_act find = {"find", .name = "查找贷款", .to = "/loans"};
+    *out = json_pack("{so ss s[o] s[{ss sO} {ss sO}]}", "title",
+                     n == 0 ? json_string("暂无待答复的个人信息请求")
+                            : json_sprintf("%zu 件个人信息请求待答复", n),
+                     "context",
+                     "征信异议 20 日内答复，其他请求 15 个工作日内答复。柜面登记请先查找贷款。",
+                     "begin", page_act_json(&find), "groups", "name", "待答复", "items", open,
+                     "name", "90 天内已答复", "items", answered);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* --- agreements ------------------------------------------------------------------------------- */
+
+static void offer_writing(const struct privacy_call *x, struct agreement_row known, json_t *item)
+{
+    DEFER(form_fini) struct form form = {0};
+    const bool                   is_draft = known.id != 0 && known.published_by == 0;
+    if (!account_may(x->who, ACT_TEXT_WRITE)) return;
+    if (!is_draft) known.version = NULL, known.from = date_in_beijing(x->now);
+    agreement_ask(&form, &known);
+    add_item_act(
+        item,
+        (struct page_act){is_draft ? "edit" : "write", .name = is_draft ? "修改草稿" : "起草新版本",
+                          .with = json_pack("{ss}", "agreement", agreement_keys[known.agreement]),
+                          .says = "负责人发布后，客户才能看到。", .done = "已提交负责人发布",
+                          .is_main = true},
+        form.fields);
+    if (is_draft)
+        add_item_act(item,
+                     (struct page_act){"discard", .name = "删除草稿", .says = "删除后不能恢复。"},
+                     NULL);
+}
+
+static void offer_review(const struct agreement_terms *t, json_t *item)
+{
+    DEFER(json_unref)
+    json_t *read = json_pack("{ss% so}", "sm3", t->sm3.p, t->sm3.n, "from", json_day(t->from));
+    DEFER(json_unref)
+    json_t *fields = json_pack("[o]", form_field_json(agreement_return_fields, NULL));
+    add_item_act(item,
+                 (struct page_act){
+                     "publish", .name = "发布", .with = json_incref(read), .is_main = true,
+                     .says = "发布后不能修改或删除。客户已有的授权仍按原版本。", .done = "已发布"},
+                 NULL);
+    add_item_act(
+        item,
+        (struct page_act){"return", .name = "退回", .with = json_incref(read), .done = "已退回"},
+        fields);
+}
+
+static enum gz_err describe_version(const struct privacy_call *x, const struct agreement_row *r,
+                                    const struct agreement_terms *t, json_t *item)
+{
+    const char *const facts[][2] = {{"退回理由", r->objection}, {"信息范围", r->scope},
+                                    {"接收方", r->receivers},   {"必选用途", r->needed},
+                                    {"可选用途", r->free},      {"正文", r->body}};
+    struct account    by;
+    json_member_set(item, "says", t->version);
+    add_item_fact(item, "启用日期", json_day(r->from));
+    for (size_t i = 0; i < COUNT_OF(facts); i++)
+        add_item_fact(item, facts[i][0], json_string(facts[i][1]));
+    add_item_fact(item, "SM3", json_stringn((const char *)t->sm3.p, t->sm3.n));
+    TRY(account_get_id(x->db, r->written_by, &by));
+    add_item_event(item, r->written_s, "起草", by.person);
+    if (r->published_by == 0) return GZ_OK;
+    TRY(account_get_id(x->db, r->published_by, &by));
+    add_item_event(item, r->published_s, "发布", by.person);
+    return GZ_OK;
+}
+
+enum version_group { VERSIONS_DRAFTED, VERSIONS_CURRENT, VERSIONS_OTHER };
+
+static json_t *versions_in(json_t *list, enum version_group group)
+{
+    return json_object_get(json_array_get(json_object_get(list, "groups"), group), "items");
+}
+
+static enum gz_err add_version_item(const struct privacy_call *x, struct agreement_texts *texts,
+                                    const struct agreement_row *r, json_t *list)
+{
+    DEFER(json_unref)
+    json_t *item = new_privacy_item(r->id, r->version, json_string(agreement_title(r->agreement)));
+    const struct date             today = date_in_beijing(x->now);
+    const struct agreement_terms  terms = agreement_terms_of(r, &texts->pool);
+    const struct agreement_terms *current =
+        agreement_in_force(texts->published, r->agreement, today);
+    enum version_group group = r->published_by == 0 ? VERSIONS_DRAFTED : VERSIONS_OTHER;
+    TRY(describe_version(x, r, &terms, item));
+    if (r->objection[0] != 0) {
+        set_item_state(item, "已退回", "bad", "消保岗修改");
+    } else if (r->published_by == 0) {
+        set_item_state(item, "待发布", "warn", "负责人审阅并发布");
+        if (account_may(x->who, ACT_TEXT_PUBLISH)) offer_review(&terms, item);
+    } else if (current != NULL && bytes_eq(current->version, terms.version)) {
+        set_item_state(item, "现行", "ok", "如需修改，由消保岗起草新版本");
+        group = VERSIONS_CURRENT;
+    } else if (date_to_days(r->from) > date_to_days(today)) {
+        set_item_state(item, "待启用", "wait", "自启用日期起成为现行版本");
+    } else {
+        set_item_state(item, "历史版本", "wait", "同意过该版本的客户仍可查看");
+    }
+    offer_writing(x, *r, item);
+    return json_array_append(versions_in(list, group), item) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err agreement_list_json(const struct privacy_call *x, json_t **out)
+{
+    DEFER(agreement_texts_fini) struct agreement_texts texts = {0};
+    TRY(agreement_texts_read(x->db, &texts));
+    *out = json_pack("{ss s[] s[{ss s[]} {ss s[]} {ss s[]}]}", "context",
+                     "借款合同和五份授权。消保岗起草，负责人发布；已发布的版本永久保留。", "begin",
+                     "groups", "name", "草稿", "items", "name", "现行版本", "items", "name",
+                     "其他版本", "items");
+    POOL_EACH(r, texts.rows) TRY(add_version_item(x, &texts, r, *out));
+    const size_t drafts = json_array_size(versions_in(*out, VERSIONS_DRAFTED));
+    json_object_set_new(*out, "title",
+                        drafts > 0
+                            ? json_sprintf("%zu 份协议文本待发布", drafts)
+                            : json_sprintf("%zu 份协议有现行文本",
+                                           json_array_size(versions_in(*out, VERSIONS_CURRENT))));
+    for (enum agreement a = 0; a < AGREEMENTS; a++) {
+        if (agreement_in_force(texts.published, a, date_in_beijing(x->now)) != NULL) continue;
+        json_t *item = new_privacy_item(0, "", json_string(agreement_title(a)));
+        json_member_set(item, "key", bytes_str(agreement_keys[a]));
+        set_item_state(item, "暂无文本", "wait", "消保岗起草。发布前，客户只能查看签署的原件");
+        offer_writing(x, (struct agreement_row){.agreement = a}, item);
+        if (json_array_append_new(versions_in(*out, VERSIONS_CURRENT), item) != 0) return GZ_MEMORY;
+    }
+    return pool_check(&texts.pool);
+}

@@ -1,0 +1,236 @@
+#include "api/people/privacy_pages.h"
+
+#include "api/page_form.h"
+#include "api/people/phone_operations.h"
+#include "api/people/privacy_view.h"
+#include "app/loan/loan_reach.h"
+#include "app/privacy/consent_act.h"
+#include "app/privacy/personal_data.h"
+#include "app/privacy/privacy_paper.h"
+#include "base/text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/evidence/search.h"
+
+/* Customers have the same permissions as staff, but only on the phone, where the loan is checked.
+ */
+static enum gz_err begin_privacy_call(const struct privacy_pages *p, struct db *db,
+                                      struct page_call *call, struct privacy_call *x)
+{
+    *x = (struct privacy_call){p->bank,
+                               db,
+                               &call->who,
+                               &call->permit,
+                               call->now,
+                               .is_on_phone =
+                                   bytes_starts(call->request->path, BYTES_LIT("/phone/")),
+                               .body = call->body,
+                               .why = &call->why};
+    if (x->is_on_phone) return GZ_OK;
+    if (!account_may(x->who, ACT_SUIT_READ))
+        return privacy_refuse(x, GZ_DENIED, PERMISSION_REFUSAL);
+    if (page_call_file(call, "scan", 2, &x->scan))
+        return privacy_refuse(x, GZ_MALFORMED, "只能上传一个文件：请将多页扫描为一份 PDF");
+    (void)page_call_file(call, "scan", 1, &x->scan);
+    return GZ_OK;
+}
+
+/* Declares x, with a database session, in a handler. */
+#define PRIVACY_CALL(x)                                                                            \
+    DB_SESSION(db, ((const struct privacy_pages *)ctx)->bank->pool);                               \
+    struct privacy_call x;                                                                         \
+    TRY(begin_privacy_call(ctx, db, call, &(x)))
+
+static enum gz_err publish_privacy_records(const struct privacy_pages *p)
+{
+    p->recorded(p->ctx);
+    return GZ_OK;
+}
+
+/* A name that is no number gives one that nothing has. */
+static int64_t number_in_path(struct bytes name)
+{
+    uint64_t n = 0;
+    return text_to_u64(name, INT64_MAX, &n) == GZ_OK && n > 0 ? (int64_t)n : -1;
+}
+
+/* --- one person in one loan ------------------------------------------------------------------- */
+
+struct opened_subject {
+    struct loan_facts   loan;
+    struct data_subject subject;
+};
+
+static void opened_subject_fini(struct opened_subject *o)
+{
+    data_subject_fini(&o->subject);
+    loan_facts_fini(&o->loan);
+}
+
+static enum gz_err open_loan_for_staff(const struct privacy_call *x, struct bytes handle,
+                                       struct loan_facts *out)
+{
+    int64_t     id;
+    enum gz_err e = search_matter(x->db, handle, &id);
+    if (e == GZ_OK) e = loan_admit(x->bank, x->db, x->permit, id);
+    if (e == GZ_OK) e = loan_facts_read_unlimited(x->bank, x->db, handle, out);
+    return e == GZ_MISSING ? privacy_refuse(x, e, "贷款不存在，或属于其他支行") : e;
+}
+
+static enum gz_err open_own_subject(const struct privacy_call *x, struct bytes handle,
+                                    struct opened_subject *out)
+{
+    uint8_t person[PERSON_HASH_SIZE];
+    int64_t id;
+    TRY(phone_person(x->who, person));
+    TRY(search_matter(x->db, handle, &id));
+    TRY(person_loan_check(x->db, person, id));
+    TRY(loan_facts_read_unlimited(x->bank, x->db, handle, &out->loan));
+    return data_subject_read(x, &out->loan, person, &out->subject);
+}
+
+static enum gz_err open_subject(const struct privacy_call *x, const struct page_call *call,
+                                struct opened_subject *out)
+{
+    if (x->is_on_phone) {
+        const enum gz_err e = open_own_subject(x, call->names[0], out);
+        return e == GZ_MISSING ? privacy_refuse(x, e, "没有找到这笔贷款。请回到首页再看一次。") : e;
+    }
+    TRY(open_loan_for_staff(x, call->names[0], &out->loan));
+    TRY(data_subject_read_nth(x, &out->loan, (uint64_t)number_in_path(call->names[1]),
+                              &out->subject));
+    /* The order of the people changes when a party's record is replaced. */
+    if (x->body != NULL &&
+        !bytes_eq(json_member_bytes(x->body, "party"), out->subject.me.party->id))
+        return privacy_refuse(x, GZ_CONFLICT, "当事人已变更：请刷新页面");
+    return GZ_OK;
+}
+
+static enum gz_err get_own_consents(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    DEFER(opened_subject_fini) struct opened_subject o = {0};
+    TRY(open_subject(&x, call, &o));
+    return subject_consents_json(&x, &o.subject, answer);
+}
+
+static enum gz_err get_loan_consents(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    DEFER(loan_facts_fini) struct loan_facts loan = {0};
+    TRY(open_loan_for_staff(&x, call->names[0], &loan));
+    *answer = json_pack("{s[]}", "people");
+    for (uint64_t number = 1;; number++) {
+        DEFER(data_subject_fini) struct data_subject s = {0};
+        DEFER(json_unref) json_t                    *one = NULL;
+        const enum gz_err e = data_subject_read_nth(&x, &loan, number, &s);
+        if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+        TRY(subject_consents_json(&x, &s, &one));
+        if (json_array_append(json_object_get(*answer, "people"), one) != 0) return GZ_MEMORY;
+    }
+}
+
+static enum gz_err post_consent_event(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    DEFER(opened_subject_fini) struct opened_subject o = {0};
+    struct step_acts                                 effects = {0};
+    TRY(open_subject(&x, call, &o));
+    if (json_member_is(x.body, "act", "ask")) return data_request_ask(&x, &o.subject);
+    TRY(consent_act(&x, &o.subject, &effects));
+    if (json_member_is(x.body, "act", "foresee"))
+        return withdrawal_effects_json(&x, &effects, answer);
+    return publish_privacy_records(ctx);
+}
+
+static enum gz_err get_own_data(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    DEFER(opened_subject_fini) struct opened_subject o = {0};
+    TRY(open_subject(&x, call, &o));
+    TRY(personal_data_summary(&x, &o.subject, answer));
+    return subject_add_requests(&x, &o.subject, *answer);
+}
+
+static enum gz_err get_copy_as_json(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    DEFER(opened_subject_fini) struct opened_subject o = {0};
+    TRY(open_subject(&x, call, &o));
+    return personal_data_copy(&x, &o.subject, answer);
+}
+
+static enum gz_err get_copy_as_pdf(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(json_unref) json_t *copy = NULL;
+    (void)answer;
+    TRY(get_copy_as_json(ctx, call, &copy));
+    TRY(privacy_print_copy(call->now, copy, &call->reply->body));
+    call->reply->content_type = "application/pdf";
+    call->reply->status = 200;
+    return GZ_OK;
+}
+
+static enum gz_err get_own_loans(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    uint8_t person[PERSON_HASH_SIZE];
+    TRY(phone_person(x.who, person));
+    return subject_loans_json(&x, person, answer);
+}
+
+/* --- the worklists ---------------------------------------------------------------------------- */
+
+static enum gz_err get_data_requests(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    return data_request_list_json(&x, answer);
+}
+
+static enum gz_err post_request_answer(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    (void)answer;
+    TRY(data_request_answer(&x, number_in_path(call->names[0])));
+    return publish_privacy_records(ctx);
+}
+
+static enum gz_err get_agreements(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    return agreement_list_json(&x, answer);
+}
+
+static enum gz_err post_agreement_event(void *ctx, struct page_call *call, json_t **answer)
+{
+    PRIVACY_CALL(x);
+    const int64_t id = number_in_path(call->names[0]);
+    (void)answer;
+    if (x.permit->act == ACT_TEXT_PUBLISH)
+        return agreement_review(&x, id, json_member_is(x.body, "act", "publish"));
+    if (json_member_is(x.body, "act", "write")) return agreement_write(&x, 0);
+    if (json_member_is(x.body, "act", "edit")) return agreement_write(&x, id);
+    if (json_member_is(x.body, "act", "discard")) return agreement_discard(&x, id);
+    return privacy_refuse(&x, GZ_MALFORMED, "act 须为 write、edit、discard、publish 或 return");
+}
+
+const struct page_route privacy_staff_routes[] = {
+    {"GET /api/agreements", get_agreements},
+    {"POST /api/agreements/{number}/events", post_agreement_event},
+    {"GET /api/consents", get_data_requests},
+    {"POST /api/consents/{number}/events", post_request_answer},
+    {"GET /api/loans/{id}/consents", get_loan_consents},
+    {"POST /api/loans/{id}/consents/{number}", post_consent_event},
+    {"GET /api/loans/{id}/consents/{number}/copy", get_copy_as_pdf},
+};
+const size_t privacy_staff_routes_n = COUNT_OF(privacy_staff_routes);
+
+const struct page_route privacy_phone_routes[] = {
+    {"GET /phone/api/consents", get_own_loans},
+    {"GET /phone/api/loans/{id}/consents", get_own_consents},
+    {"POST /phone/api/loans/{id}/consents", post_consent_event},
+    {"GET /phone/api/loans/{id}/data", get_own_data},
+    {"GET /phone/api/loans/{id}/data/json", get_copy_as_json},
+    {"GET /phone/api/loans/{id}/data/pdf", get_copy_as_pdf},
+};
+const size_t privacy_phone_routes_n = COUNT_OF(privacy_phone_routes);

@@ -1,0 +1,204 @@
+#include "api/people/privacy_view.h"
+
+#include "app/loan/loan_claim.h"
+#include "app/loan/own_records.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/evidence/matter.h"
+
+json_t *privacy_text_json(const struct privacy_call *x, enum mask mask, struct bytes text)
+{
+    DEFER(wiped_buf_fini) struct buf shown = {0};
+    const bool is_clear = x->is_on_phone || account_may(x->who, ACT_CONSENT_ANSWER);
+    if (mask_add(is_clear ? MASK_NONE : mask, text, &shown) != GZ_OK) return NULL;
+    return json_stringn(shown.n == 0 ? "" : (const char *)shown.p, shown.n);
+}
+
+static json_t *day_if_any(struct date day)
+{
+    return day.year == 0 ? NULL : json_day(day);
+}
+
+/* --- loans ------------------------------------------------------------------------------------ */
+
+struct subject_loans {
+    int64_t ids[PERSON_LOANS_MAX];
+    size_t  n;
+};
+
+static enum gz_err note_subject_loan(void *loans, const struct person_loan *p)
+{
+    struct subject_loans *l = loans;
+    if (l->n == 0 || l->ids[l->n - 1] != p->matter_id) l->ids[l->n++] = p->matter_id;
+    return GZ_OK;
+}
+
+enum gz_err subject_loans_json(const struct privacy_call *x, const uint8_t person[PERSON_HASH_SIZE],
+                               json_t **out)
+{
+    struct subject_loans loans = {0};
+    TRY(person_loan_list(x->db, person, note_subject_loan, &loans));
+    *out = json_pack("{s[]}", "loans");
+    for (size_t i = 0; i < loans.n; i++) {
+        DEFER(loan_facts_fini) struct loan_facts f = {0};
+        struct loan_person                       me;
+        struct matter                            m;
+        TRY(matter_get_id(x->db, loans.ids[i], &m));
+        TRY(loan_facts_read_people(x->bank, x->db, bytes_str(m.handle), &f));
+        if (!loan_person_find(x->bank, &f, person, &me)) continue;
+        json_t *one = json_pack("{ss}", "id", m.handle);
+        json_member_set(one, "contract_no", loan_fact(&f, me.party, "contract_no"));
+        if (json_array_append_new(json_object_get(*out, "loans"), one) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* --- agreements ------------------------------------------------------------------------------- */
+
+static json_t *consent_items_json(struct consent_items items)
+{
+    json_t *list = json_array();
+    POOL_EACH(item, items)
+        json_array_append_new(list, json_stringn((const char *)item->p, item->n));
+    return list;
+}
+
+/* NULL: the bank has not published this version. */
+static json_t *agreement_text_json(struct agreement_texts *texts, enum agreement a,
+                                   struct bytes version)
+{
+    const struct agreement_row *r = agreement_texts_find(texts, a, version);
+    if (r == NULL) return NULL;
+    const struct agreement_terms t = agreement_terms_of(r, &texts->pool);
+    return json_pack("{ss ss% ss ss ss so so}", "version", r->version, "sm3", t.sm3.p, t.sm3.n,
+                     "scope", r->scope, "receivers", r->receivers, "body", r->body, "needed",
+                     consent_items_json(t.needed), "free", consent_items_json(t.free));
+}
+
+/* Adds what a grant and a contract share: the record, its version and that version's text. */
+static json_t *add_agreed_text(const struct data_subject *s, struct agreement_texts *texts,
+                               enum agreement a, const struct voucher_record *r, json_t *out)
+{
+    const struct bytes version =
+        loan_fact(s->loan, r, a == AGREEMENT_CONTRACT ? "template_version" : "version");
+    json_t *text = agreement_text_json(texts, a, version);
+    json_member_set(out, "version", version);
+    json_member_set(out, "sm3", loan_fact(s->loan, r, "template_sm3"));
+    if (!s->has_stranger && own_record_is_shown(s->loan, &s->me, r))
+        json_member_set(out, "record", r->id);
+    if (text != NULL) json_object_set_new(out, "text", text);
+    return out;
+}
+
+static json_t *own_grant_json(const struct data_subject *s, struct agreement_texts *texts,
+                              const struct own_grant *g)
+{
+    json_t *out =
+        json_pack("{ss so so* so*}", "state", grant_state_keys[g->state], "from", json_day(g->from),
+                  "until", day_if_any(g->until), "withdrawn_on", day_if_any(g->withdrawn_on));
+    json_member_set(out, "purposes", voucher_recorded(g->record, BYTES_LIT("purposes")));
+    return add_agreed_text(s, texts, g->agreement, g->record, out);
+}
+
+static json_t *authorisation_json(const struct data_subject *s, struct agreement_texts *texts,
+                                  enum agreement a, struct date today)
+{
+    const struct agreement_terms *current = agreement_in_force(texts->published, a, today);
+    const struct own_grant       *first = data_subject_grant(s, a);
+    json_t                       *grants = json_array();
+    POOL_EACH(g, s->grants)
+        if (g->agreement == a && g != first)
+            json_array_insert_new(grants, 0, own_grant_json(s, texts, g));
+    if (first != NULL) json_array_insert_new(grants, 0, own_grant_json(s, texts, first));
+    return json_pack("{ss ss ss so so*}", "key", agreement_keys[a], "name", agreement_title(a),
+                     "state", grant_state_keys[first == NULL ? GRANT_NONE : first->state], "grants",
+                     grants, "current",
+                     current == NULL ? NULL : agreement_text_json(texts, a, current->version));
+}
+
+enum gz_err subject_consents_json(const struct privacy_call *x, const struct data_subject *s,
+                                  json_t **out)
+{
+    DEFER(agreement_texts_fini) struct agreement_texts texts = {0};
+    const struct voucher_record                       *contract = loan_first_contract(s->loan);
+    TRY(agreement_texts_read(x->db, &texts));
+    *out =
+        json_pack("{so so s[]}", "name", privacy_text_json(x, MASK_NAME, s->name), "contract_no",
+                  privacy_text_json(x, MASK_LAST6, data_subject_contract_no(s)), "authorisations");
+    json_member_set(*out, "party", s->me.party->id);
+    json_member_set(*out, "role", loan_fact(s->loan, s->me.party, "role"));
+    for (enum agreement a = AGREEMENT_BUSINESS; a < AGREEMENTS; a++) {
+        if (!data_subject_may_give(s, a)) continue;
+        json_t *one = authorisation_json(s, &texts, a, date_in_beijing(x->now));
+        if (json_array_append_new(json_object_get(*out, "authorisations"), one) != 0)
+            return GZ_MEMORY;
+    }
+    if (contract != NULL && !s->has_stranger)
+        json_object_set_new(
+            *out, "contract",
+            add_agreed_text(s, &texts, AGREEMENT_CONTRACT, contract, json_object()));
+    TRY(pool_check(&texts.pool));
+    return subject_add_requests(x, s, *out);
+}
+
+enum gz_err withdrawal_effects_json(const struct privacy_call *x, const struct step_acts *effects,
+                                    json_t **out)
+{
+    static const char *const stops[] = {
+        [DO_STOP_ENTERPRISE_INQUIRY] = "银行不能再为这笔贷款查询企业的征信。",
+        [DO_STOP_PERSONAL_INQUIRY] = "银行不能再为这笔贷款查询您的个人征信。",
+        [DO_STOP_RECOGNITION] = "银行不能再识别您的证件照片。",
+        [DO_STOP_IDENTITY_CHECK] = "银行不能再用人脸等方式核验您的身份。"};
+    DEFER(buf_fini) struct buf stopped = {0};
+    enum agreement             a;
+    const char                *also = "";
+    TRY(agreement_of_body(x, &a));
+    for (size_t i = 0; i < effects->n; i++) TRY(buf_add_str(&stopped, stops[effects->of[i]]));
+    if (effects->n == 0) TRY(buf_add_str(&stopped, "银行不能再凭这份授权收集新的信息。"));
+    if (a == AGREEMENT_PERSONAL_CREDIT || a == AGREEMENT_ENTERPRISE_CREDIT)
+        also = "还款情况仍然依法报送征信。";
+    if (a == AGREEMENT_SENSITIVE_INFO && effects->n == 1)
+        also = "合同履行期间，办业务仍然要核验身份。";
+    *out = json_pack("{s[{ss ss%} {ss ss+} {ss ss} {ss ss}]}", "effects", "name", "会停止的",
+                     "says", stopped.p, stopped.n, "name", "不会变的", "says",
+                     "合同照常履行。还款、催收和诉讼依据的是合同和法律，不需要授权。", also, "name",
+                     "以前的记录", "says", "已经存证的记录继续保存，不会删除。", "name", "其他贷款",
+                     "says", "其他贷款的授权需要分别撤回。以后再借款，可能要重新同意。");
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+struct own_requests {
+    const struct privacy_call *x;
+    const uint8_t             *person;
+    json_t                    *list;
+};
+
+static enum gz_err add_own_request(void *requests, const struct data_request *r)
+{
+    const struct own_requests *o = requests;
+    json_t                    *answer = NULL;
+    if (memcmp(r->row.person, o->person, PERSON_HASH_SIZE) != 0) return GZ_OK;
+    if (r->standing.state == WISH_CLOSED)
+        answer = json_pack("{so ss ss so}", "on",
+                           json_day(date_in_beijing((struct time){.s = r->row.answered_s})),
+                           "outcome", wish_outcome_keys[r->row.outcome], "word",
+                           wish_outcome_choices[r->row.outcome].word, "text",
+                           privacy_text_json(o->x, MASK_HIDDEN, bytes_str(r->ground)));
+    json_t *one = json_pack(
+        "{ss ss ss so so so so*}", "number", r->number, "what", data_wish_keys[r->row.what], "name",
+        data_wish_choices[r->row.what].word, "text",
+        privacy_text_json(o->x, MASK_HIDDEN, bytes_str(r->text)), "on",
+        json_day(r->standing.asked_on), "due", json_day(wish_due(&r->standing)), "answer", answer);
+    return json_array_append_new(o->list, one) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err subject_add_requests(const struct privacy_call *x, const struct data_subject *s,
+                                 json_t *answer)
+{
+    struct own_requests o = {x, s->person, json_array()};
+    if (json_object_set_new(answer, "requests", o.list) != 0) return GZ_MEMORY;
+    return data_requests_each(x, REQUESTS_BY_LOAN, s->loan->matter_id, add_own_request, &o);
+}

@@ -1,0 +1,20 @@
+/* The answers of privacy_pages.h. The caller releases *out, also after an error. */
+#pragma once
+#include "app/privacy/agreement_texts.h"
+#include "app/privacy/data_request.h"
+
+enum gz_err subject_loans_json(const struct privacy_call *x, const uint8_t person[PERSON_HASH_SIZE],
+                               json_t **out);
+enum gz_err subject_consents_json(const struct privacy_call *x, const struct data_subject *s,
+                                  json_t **out);
+/* Sets the member `requests`. */
+enum gz_err subject_add_requests(const struct privacy_call *x, const struct data_subject *s,
+                                 json_t *answer);
+enum gz_err withdrawal_effects_json(const struct privacy_call *x, const struct step_acts *effects,
+                                    json_t **out);
+/* A new string. Only the customer, and staff who answer requests, get it unmasked. */
+json_t     *privacy_text_json(const struct privacy_call *x, enum mask mask, struct bytes text);
+
+/* The worklists, in the schema Process (privacy_lists.c). */
+enum gz_err data_request_list_json(const struct privacy_call *x, json_t **out);
+enum gz_err agreement_list_json(const struct privacy_call *x, json_t **out);

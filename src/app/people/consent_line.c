@@ -1,0 +1,100 @@
+/* The machine `consent` of `guzheng calc people`. */
+#include "app/people/step_line.h"
+#include "compliance/consent_step.h"
+#include "host/json_ref.h"
+
+static struct consent_items take_consent_items(struct step_reader *r, const char *name)
+{
+    const json_t        *list = NULL;
+    struct consent_items items = {.all = step_take_list(r, name, sizeof *items.all, &list)};
+    for (; items.n < json_array_size(list); items.n++) {
+        DEFER(json_unref) json_t *one = json_pack("{sO}", name, json_array_get(list, items.n));
+        struct step_reader        item = {.object = one};
+        items.all[items.n] = step_take_text(&item, name);
+        r->is_wrong |= item.is_wrong;
+    }
+    return items;
+}
+
+static struct published_terms take_published_terms(struct step_reader *r)
+{
+    const json_t          *list = NULL;
+    struct published_terms texts = {.all = step_take_list(r, "texts", sizeof *texts.all, &list)};
+    for (; texts.n < json_array_size(list); texts.n++) {
+        struct step_reader      row = {json_array_get(list, texts.n), .arena = r->arena};
+        struct agreement_terms *t = &texts.all[texts.n];
+        t->agreement = step_word(&row, step_take(&row, "agreement"), agreement_keys);
+        t->version = step_take_text(&row, "version");
+        t->sm3 = step_take_text(&row, "sm3");
+        t->from = step_take_date(&row, "from");
+        t->needed = take_consent_items(&row, "needed");
+        t->free = take_consent_items(&row, "free");
+        r->is_wrong |= !step_reader_is_good(&row);
+    }
+    return texts;
+}
+
+static struct consent_event read_consent_event(struct step_reader *r)
+{
+    struct consent_event e = {0};
+    e.kind = step_take_head(r, consent_rows, &e.by);
+    if (e.kind < CONSENT_ASK) e.agreement = step_word(r, step_take(r, "agreement"), agreement_keys);
+    if (e.kind == CONSENT_SHOW) {
+        e.version = step_take_text(r, "version");
+        e.sm3 = step_take_text(r, "sm3");
+    } else if (e.kind == CONSENT_GIVE) {
+        e.items = take_consent_items(r, "items");
+        if (step_has(r, "until")) e.until = step_take_date(r, "until");
+    } else if (e.kind == CONSENT_ASK) {
+        e.what = step_word(r, step_take(r, "what"), data_wish_keys);
+        (void)step_take_text(r, "text");
+    } else if (e.kind == CONSENT_ANSWER) {
+        e.outcome = step_word(r, step_take(r, "outcome"), wish_outcome_keys);
+        e.has_ground = step_has(r, "ground") && step_take_text(r, "ground").n > 0;
+    }
+    return e;
+}
+
+struct consent_line {
+    struct consents       machine;
+    struct wish_standing *requests; /* by number, from 1 */
+    int64_t               requests_n;
+};
+
+static json_t *answer_consent_event(struct consent_line *l, struct step_reader *r)
+{
+    struct consents           *c = &l->machine;
+    struct step_acts           acts = {0}, effects = {0};
+    const struct consent_event e = read_consent_event(r);
+    int64_t                    number = e.kind == CONSENT_ANSWER ? step_take_whole(r, "number") : 0;
+    if (!step_reader_is_good(r)) return step_refusal_json(STEP_FORM);
+    c->request = l->requests[number <= l->requests_n ? number : 0];
+    const enum step_refusal refusal = consent_step(c, &e, &acts);
+    if (refusal != STEP_ACCEPTED) return step_refusal_json(refusal);
+    const char *state = grant_state_keys[c->of[e.agreement].state];
+    if (e.kind == CONSENT_FORESEE) consent_add_effects(c, e.agreement, &effects);
+    if (e.kind == CONSENT_ASK) number = ++l->requests_n;
+    if (number != 0) {
+        l->requests[number] = c->request;
+        state = c->request.state == WISH_OPEN ? "open" : "closed";
+    }
+    json_t *due = e.kind == CONSENT_ASK ? step_date_json(wish_due(&c->request)) : json_null();
+    return json_pack("{ss so so so so}", "state", state, "number",
+                     number == 0 ? json_null() : json_integer(number), "due", due, "effects",
+                     step_acts_json(&effects), "acts", step_acts_json(&acts));
+}
+
+enum gz_err consent_line_answer(const json_t *line, struct arena *arena, json_t *steps)
+{
+    const json_t       *events = json_object_get(line, "events");
+    struct step_reader  head = {line, .arena = arena};
+    struct consent_line l = {.machine.texts = take_published_terms(&head)};
+    l.machine.contract_runs = step_take_flag(&head, "runs");
+    l.requests = arena_array(arena, json_array_size(events) + 1, sizeof *l.requests);
+    if (head.is_wrong || l.requests == NULL) return GZ_MALFORMED;
+    for (size_t i = 0; i < json_array_size(events); i++) {
+        struct step_reader r = {json_array_get(events, i), .arena = arena};
+        if (json_array_append_new(steps, answer_consent_event(&l, &r)) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,251 @@
+#include "app/privacy/data_request.h"
+
+#include <stdio.h>
+
+#include "app/evidence/enter_record.h"
+#include "app/loan/loan_reach.h"
+#include "app/privacy/personal_data.h"
+#include "app/record/loan_text.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "store/operation/work_due.h"
+#include "store/people/customer_message.h"
+
+enum { REQUEST_TEXT_MAX = 500 };
+#define REQUEST_SEALED_AS BYTES_LIT("data request")
+
+const struct form_choice data_wish_choices[] = {{"复制信息", "copy"},    {"更正信息", "correct"},
+                                                {"征信异议", "credit"},  {"删除信息", "erase"},
+                                                {"解释说明", "explain"}, {0}};
+const struct form_choice wish_outcome_choices[] = {
+    {"同意", "done"}, {"部分同意", "partly"}, {"不同意", "refused"}, {0}};
+
+static unsigned chosen_index(const struct form *form, const char *key,
+                             const struct form_choice *choices)
+{
+    unsigned i = 0;
+    while (choices[i + 1].word != NULL && !json_member_is(form->values, key, choices[i].code)) i++;
+    return i;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static void data_request_fini(struct data_request *r)
+{
+    json_decref(r->texts);
+}
+
+static enum gz_err open_data_request(const struct privacy_call *x, struct data_request *r)
+{
+    DEFER(wiped_buf_fini) struct buf       text = {0};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
+    TRY(loan_text_open(x->bank, x->db, r->row.loan_id, REQUEST_SEALED_AS, r->row.sealed, &text));
+    r->texts = json_loadb((const char *)text.p, text.n, 0, NULL);
+    r->loan = json_member_str(r->texts, "loan");
+    r->name = json_member_str(r->texts, "name");
+    r->contract_no = json_member_str(r->texts, "contract_no");
+    r->text = json_member_str(r->texts, "text");
+    r->entered_by = json_member_str(r->texts, "entered_by");
+    r->ground = json_member_str(r->texts, "ground");
+    r->answered_by = json_member_str(r->texts, "answered_by");
+    r->record = json_member_str(r->texts, "record");
+    r->standing =
+        (struct wish_standing){r->row.answered_s == DATA_REQUEST_OPEN ? WISH_OPEN : WISH_CLOSED,
+                               r->row.what, date_in_beijing((struct time){.s = r->row.asked_s})};
+    (void)snprintf(r->number, sizeof r->number, "GR%06lld", (long long)r->row.id);
+    return r->texts == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+/* A destroyed or damaged loan is skipped, so that it does not hide the others. */
+enum gz_err data_requests_each(const struct privacy_call *x, enum data_request_filter by,
+                               int64_t value, data_request_visitor visit, void *ctx)
+{
+    DEFER(data_request_rows_fini) struct data_request_rows rows = {0};
+    TRY(data_request_rows_read(x->db, by, value, &rows));
+    POOL_EACH(row, rows) {
+        DEFER(data_request_fini) struct data_request r = {.row = *row};
+        struct loan_branch                           lent_by;
+        enum gz_err e = loan_branch_of(x->bank, x->db, row->loan_id, &lent_by);
+        if (e == GZ_OK && !x->is_on_phone && !loan_is_reached(x->permit, &lent_by)) continue;
+        if (e == GZ_OK) e = open_data_request(x, &r);
+        if (e == GZ_CORRUPT)
+            log_line(LOG_WARNING, "privacy", "a request does not open id=%lld", (long long)row->id);
+        if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
+        TRY(e);
+        TRY(visit(ctx, &r));
+    }
+    return GZ_OK;
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+/* Inside the key gate and a transaction. */
+static enum gz_err store_data_request(const struct privacy_call *x, struct data_request_row row,
+                                      const json_t *texts)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0}, sealed = {0};
+    TRY(json_add_text(texts, &text));
+    TRY(loan_text_seal(x->bank, x->db, row.loan_id, REQUEST_SEALED_AS, buf_bytes(&text), &sealed));
+    row.sealed = buf_bytes(&sealed);
+    const bool is_new = row.id == 0;
+    TRY(is_new ? data_request_row_add(x->db, &row) : data_request_row_answer(x->db, &row));
+    char                       key[TEXT_U64_SIZE];
+    const struct wish_standing asked = {WISH_OPEN, row.what, date_in_beijing(x->now)};
+    const struct work_due      due = {.list = BYTES_LIT(DATA_REQUEST_LIST),
+                                      .key = bytes_str(text_of_u64((uint64_t)row.id, key)),
+                                      .what = BYTES_LIT("答复个人信息请求"),
+                                      .loan_id = row.loan_id,
+                                      .roles = permission_of(ACT_CONSENT_ANSWER)->roles,
+                                      .at = beijing_midnight(wish_due(&asked))};
+    return is_new ? work_due_put(x->db, &due) : work_due_remove(x->db, due.list, due.key);
+}
+
+enum gz_err data_request_ask(const struct privacy_call *x, const struct data_subject *s)
+{
+    static const struct form_field fields[] = {
+        {"what", "请求类型", .type = TYPED_CHOICE, .choices = data_wish_choices},
+        {"text", "具体内容", .type = TYPED_LONG, .max = REQUEST_TEXT_MAX},
+        {0}};
+    DEFER(form_fini) struct form form = {.body = x->body};
+    TRY(form_read(&form, fields, x->why));
+    if (loan_first_contract(s->loan) == NULL)
+        return privacy_refuse(x, GZ_CONFLICT, "这笔贷款的合同还没有登记，请联系贷款的支行。");
+    struct data_request_row row = {.loan_id = s->loan->matter_id,
+                                   .what = chosen_index(&form, "what", data_wish_choices),
+                                   .asked_s = x->now.s};
+    memcpy(row.person, s->person, PERSON_HASH_SIZE);
+    DEFER(json_unref)
+    json_t *texts = json_pack("{ss ss ss}", "loan", s->loan->matter, "text",
+                              json_member_str(form.values, "text"), "entered_by",
+                              x->is_on_phone ? "" : x->who->person);
+    json_member_set(texts, "name", s->name);
+    json_member_set(texts, "contract_no", data_subject_contract_no(s));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
+    DB_BEGIN(x->db);
+    const enum gz_err e = store_data_request(x, row, texts);
+    if (e == GZ_CONFLICT) return privacy_refuse(x, e, "同一类请求正在办理，请等答复以后再提。");
+    TRY(e);
+    return db_commit(x->db);
+}
+
+/* --- answering -------------------------------------------------------------------------------- */
+
+void data_request_ask_answer(struct form *form, enum data_wish what)
+{
+    const struct form_field fields[] = {
+        {"outcome", "处理结果", .type = TYPED_CHOICE, .choices = wish_outcome_choices},
+        {"ground", "答复内容", .type = TYPED_LONG, .max = REQUEST_TEXT_MAX,
+         .hint = "客户将看到原文。未全部同意的，须写明理由和依据"},
+        /* Only a correction has the fields below. */
+        {"field", "更正项目", .type = TYPED_CHOICE, .is_optional = true,
+         .choices = FORM_CHOICES({"联系电话", "phone"}, {"住所", "address"},
+                                 {"送达地址", "service_address"}, {"电子邮箱", "email"},
+                                 {"其他（记为附注）", "note"}),
+         .hint = "姓名、证件号码、金额等先由经办在贷款页面更正，此处选择其他"},
+        {"value", "更正为", .max = 200, .is_optional = true},
+    };
+    for (size_t i = 0; i < (what == WISH_CORRECT ? COUNT_OF(fields) : 2); i++)
+        form_ask(form, &fields[i], NULL);
+}
+
+struct request_answering {
+    const struct privacy_call *x;
+    struct data_request        request; /* Its texts are borrowed. */
+};
+
+static enum gz_err store_request_answer(void *answering, const char *record)
+{
+    const struct request_answering *a = answering;
+    const struct data_request      *r = &a->request;
+    char                            link[CUSTOMER_MESSAGE_TEXT_SIZE];
+    json_member_set(r->texts, "record", bytes_str(record));
+    const enum gz_err e = store_data_request(a->x, r->row, r->texts);
+    if (e == GZ_CONFLICT) return privacy_refuse(a->x, e, "该请求已答复：请刷新页面");
+    TRY(e);
+    (void)snprintf(link, sizeof link, "/phone/data/%s", r->loan);
+    return customer_message_add(a->x->db, r->row.person, MESSAGE_REQUEST_ANSWERED, link, r->number,
+                                a->x->now);
+}
+
+static enum gz_err answer_with_correction(struct request_answering *a, const json_t *values)
+{
+    const struct privacy_call               *x = a->x;
+    const struct data_request               *r = &a->request;
+    DEFER(loan_facts_fini) struct loan_facts loan = {0};
+    struct loan_person                       me;
+    char                                     id[ENTRY_ID_SIZE + 1];
+    const char *field = json_member_str(values, "field"), *value = json_member_str(values, "value");
+    const bool  is_note = strcmp(field, "note") == 0;
+    if (field[0] == 0 || value[0] == 0)
+        return privacy_refuse(x, GZ_MALFORMED, "同意更正的，须填写“更正项目”和“更正为”");
+    TRY(loan_facts_read_unlimited(x->bank, x->db, bytes_str(r->loan), &loan));
+    /* The correction of an identity number leaves no party under the number that asked. */
+    if (!loan_person_find(x->bank, &loan, r->row.person, &me))
+        me.party = is_note ? loan_first_contract(&loan) : NULL;
+    if (me.party == NULL)
+        return privacy_refuse(x, GZ_CONFLICT, "当事人的证件号码已变更：“更正项目”请选择其他");
+    DEFER(json_unref)
+    json_t *fields = is_note ? json_pack("{ss ss+++}", "reason", "补充说明", "note", "依客户请求 ",
+                                         r->number, "：", value)
+                             : json_pack("{ss ss ss+}", "field", field, "value", value, "reason",
+                                         "依客户请求 ", r->number);
+    const struct entered_addition addition = {.kind =
+                                                  is_note ? "evidence.note" : "evidence.correction",
+                                              .about = me.party->id,
+                                              .fields = fields,
+                                              .along = store_request_answer,
+                                              .ctx = a};
+    return enter_addition(&(struct record_entering){x->bank, x->db, x->who, x->permit, x->now},
+                          &addition, id, x->why);
+}
+
+/* The bank must not promise an erasure that `destroy-matter` would refuse. */
+static enum gz_err check_erasable(const struct privacy_call *x, int64_t loan_id)
+{
+    struct date until;
+    char        day[DATE_TEXT_SIZE];
+    TRY(loan_kept_until(x, loan_id, &until));
+    if (date_to_days(until) < date_to_days(date_in_beijing(x->now))) return GZ_OK;
+    TRY(buf_addf(x->why, "保存期限至 %s，期满前不能销毁：“处理结果”请选择部分同意或不同意",
+                 date_encode(until, day)));
+    return GZ_CONFLICT;
+}
+
+static enum gz_err answer_data_request(void *answering, const struct data_request *r)
+{
+    struct request_answering    *a = answering;
+    const struct privacy_call   *x = a->x;
+    DEFER(form_fini) struct form form = {.body = x->body};
+    a->request = *r;
+    TRY(loan_admit(x->bank, x->db, x->permit, r->row.loan_id));
+    data_request_ask_answer(&form, r->row.what);
+    TRY(form_finish(&form, x->why));
+    const struct consent_event e = {CONSENT_ANSWER, privacy_actor(x),
+                                    .outcome = chosen_index(&form, "outcome", wish_outcome_choices),
+                                    .has_ground = true};
+    if (consent_step(&(struct consents){.request = r->standing}, &e, &(struct step_acts){0}) !=
+        STEP_ACCEPTED)
+        return privacy_refuse(x, GZ_CONFLICT, "该请求已答复：请刷新页面");
+    a->request.row.outcome = e.outcome;
+    a->request.row.answered_s = x->now.s;
+    json_member_set(r->texts, "ground", json_member_bytes(form.values, "ground"));
+    json_member_set(r->texts, "answered_by", bytes_str(x->who->person));
+    if (r->row.what == WISH_CORRECT && e.outcome != WISH_REFUSED)
+        return answer_with_correction(a, form.values);
+    if (r->row.what == WISH_ERASE && e.outcome == WISH_DONE) TRY(check_erasable(x, r->row.loan_id));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
+    DB_BEGIN(x->db);
+    TRY(store_request_answer(a, ""));
+    return db_commit(x->db);
+}
+
+enum gz_err data_request_answer(const struct privacy_call *x, int64_t id)
+{
+    struct request_answering a = {.x = x};
+    TRY(data_requests_each(x, REQUESTS_BY_ID, id, answer_data_request, &a));
+    return a.request.row.id != 0 ? GZ_OK : privacy_refuse(x, GZ_MISSING, "该请求不存在");
+}

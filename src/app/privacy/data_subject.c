@@ -1,0 +1,115 @@
+#include "app/privacy/data_subject.h"
+
+#include "app/loan/loan_stranger.h"
+#include "app/record/lookup_hash.h"
+#include "store/evidence/given_consent.h"
+#include "store/evidence/record.h"
+
+void data_subject_fini(struct data_subject *s)
+{
+    pool_fini(&s->pool);
+}
+
+bool agreement_is_of_firm(enum agreement a)
+{
+    return a == AGREEMENT_ENTERPRISE_CREDIT || a == AGREEMENT_ENTITY_INFO;
+}
+
+/* Intake matches a grant by either number, so a firm's representative must see both sorts. */
+static bool is_own_grant(const struct data_subject *s, const struct voucher_record *r,
+                         enum agreement a)
+{
+    const struct bytes number = loan_fact(s->loan, r, "subject.id_number");
+    if (bytes_eq(number, s->me.id_number)) return true;
+    return (number.n == 0 || agreement_is_of_firm(a)) && s->credit_code.n > 0 &&
+           bytes_eq(loan_fact(s->loan, r, "subject.credit_code"), s->credit_code);
+}
+
+static struct date day_of_consent_ms(int64_t ms)
+{
+    return date_in_beijing((struct time){.s = ms / 1000});
+}
+
+static enum gz_err add_own_grant(const struct privacy_call *x, struct data_subject *s,
+                                 const struct voucher_record *r)
+{
+    DEFER(record_fini) struct record stored = {0};
+    struct given_consent             given;
+    TRY(record_get(x->db, r->id, &stored));
+    const enum gz_err e = given_consent_of_grant(x->db, stored.id, &given);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (!is_own_grant(s, r, given.agreement)) return GZ_OK;
+    struct own_grant g = {r, given.agreement, GRANT_LIVE, .from = day_of_consent_ms(given.from_ms)};
+    if (given.until_ms != CONSENT_NO_END) g.until = day_of_consent_ms(given.until_ms - 1);
+    if (given.until_ms / 1000 <= x->now.s) g.state = GRANT_OVER;
+    if (given.withdrawn_ms != CONSENT_NO_END) {
+        g.state = GRANT_WITHDRAWN;
+        g.withdrawn_on = day_of_consent_ms(given.withdrawn_ms);
+    }
+    POOL_APPEND(&s->pool, s->grants, &g);
+    return pool_check(&s->pool);
+}
+
+/* A person may be recorded twice, as a guarantor and as the borrowing firm's representative. */
+static void find_own_firm(struct data_subject *s)
+{
+    for (size_t i = 0; i < s->loan->rows.records_n && s->credit_code.n == 0; i++) {
+        struct loan_person p;
+        if (!loan_person_of(s->loan, &s->loan->rows.records[i], &p) ||
+            !bytes_eq(p.id_number, s->me.id_number))
+            continue;
+        s->credit_code = loan_fact(s->loan, p.party, "credit_code");
+        s->firm = loan_fact(s->loan, p.party, "enterprise.name");
+        if (s->firm.n == 0) s->firm = loan_fact(s->loan, p.party, "name");
+    }
+}
+
+enum gz_err data_subject_read(const struct privacy_call *x, const struct loan_facts *loan,
+                              const uint8_t person[PERSON_HASH_SIZE], struct data_subject *out)
+{
+    if (!loan_person_find(x->bank, loan, person, &out->me)) return GZ_MISSING;
+    out->loan = loan;
+    out->has_stranger = loan_stranger_is_among(loan);
+    memcpy(out->person, person, PERSON_HASH_SIZE);
+    out->name = loan_fact(loan, out->me.party, "person.name");
+    if (out->name.n == 0) out->name = loan_fact(loan, out->me.party, "name");
+    find_own_firm(out);
+    for (size_t i = 0; i < loan->rows.records_n; i++)
+        if (bytes_eq(loan->rows.records[i].kind, BYTES_LIT("consent.grant")))
+            TRY(add_own_grant(x, out, &loan->rows.records[i]));
+    return GZ_OK;
+}
+
+enum gz_err data_subject_read_nth(const struct privacy_call *x, const struct loan_facts *loan,
+                                  uint64_t number, struct data_subject *out)
+{
+    for (size_t i = 0; i < loan->rows.records_n; i++) {
+        struct loan_person p, first;
+        uint8_t            person[PERSON_HASH_SIZE];
+        if (!loan_person_of(loan, &loan->rows.records[i], &p)) continue;
+        lookup_hash_person(x->bank, p.id_number, person);
+        if (!loan_person_find(x->bank, loan, person, &first) || first.party != p.party) continue;
+        if (number-- == 1) return data_subject_read(x, loan, person, out);
+    }
+    return GZ_MISSING;
+}
+
+const struct own_grant *data_subject_grant(const struct data_subject *s, enum agreement a)
+{
+    const struct own_grant *found = NULL;
+    POOL_EACH(g, s->grants)
+        if (g->agreement == a &&
+            (found == NULL || found->state != GRANT_LIVE || g->state == GRANT_LIVE))
+            found = g;
+    return found;
+}
+
+bool data_subject_may_give(const struct data_subject *s, enum agreement a)
+{
+    return !agreement_is_of_firm(a) || s->credit_code.n > 0 || data_subject_grant(s, a) != NULL;
+}
+
+struct bytes data_subject_contract_no(const struct data_subject *s)
+{
+    return loan_fact(s->loan, s->me.party, "contract_no");
+}

@@ -1,0 +1,8 @@
+app_sources += files(
+  'agreement_texts.c',
+  'consent_act.c',
+  'data_request.c',
+  'data_subject.c',
+  'personal_data.c',
+  'privacy_paper.c',
+)

@@ -1,0 +1,167 @@
+#include "app/privacy/personal_data.h"
+
+#include "app/loan/loan_claim.h"
+#include "app/loan/own_records.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/suit_fact.h"
+#include "store/evidence/search.h"
+#include "store/people/audit_look.h"
+
+/* --- what is kept ----------------------------------------------------------------------------- */
+
+struct kept_period {
+    const struct catalog *catalog;
+    int64_t               last_id, until_day, records_n;
+};
+
+static enum gz_err extend_kept_period(void *period, const struct record *r)
+{
+    struct kept_period *p = period;
+    const struct kind  *kind = catalog_kind(p->catalog, bytes_str(r->kind));
+    const int64_t day = date_to_days(date_in_beijing((struct time){.s = r->received_ms / 1000})) +
+                        (kind == NULL ? 0 : (int64_t)kind->retention_days);
+    if (day > p->until_day) p->until_day = day;
+    p->last_id = r->id;
+    p->records_n++;
+    return GZ_OK;
+}
+
+enum gz_err loan_kept_until(const struct privacy_call *x, int64_t loan_id, struct date *out)
+{
+    struct kept_period p = {.catalog = x->bank->catalog};
+    for (int64_t after = -1; after != p.last_id;) {
+        after = p.last_id;
+        TRY(search_by_loan(x->db, loan_id, after, extend_kept_period, &p));
+    }
+    *out = date_of_days(p.until_day);
+    return GZ_OK;
+}
+
+/* Such a record is about one person. The others belong to all people of the loan. */
+static bool is_about_one_person(const struct voucher_record *r)
+{
+    return fact_has_word(
+        BYTES_LIT("loan.party consent.grant consent.withdrawal identity.check "
+                  "image.recognition credit.personal_inquiry credit.enterprise_inquiry"),
+        r->kind);
+}
+
+static bool is_subjects_record(const struct data_subject *s, const struct voucher_record *r)
+{
+    return own_record_is_shown(s->loan, &s->me, r) && (!s->has_stranger || is_about_one_person(r));
+}
+
+static enum gz_err add_kept_kind(const struct privacy_call *x, const struct data_subject *s,
+                                 const struct kind *kind, json_t *list)
+{
+    static const char *const grounds[] = {[BASIS_NONE] = "保障系统安全",
+                                          [BASIS_CONSENT] = "您的授权",
+                                          [BASIS_CONTRACT] = "订立、履行合同",
+                                          [BASIS_DUTY] = "法律的要求"};
+    struct kept_period       p = {.catalog = x->bank->catalog};
+    for (size_t i = 0; i < s->loan->rows.records_n; i++) {
+        const struct voucher_record *r = &s->loan->rows.records[i];
+        if (bytes_eq(r->kind, kind->name) && is_subjects_record(s, r))
+            TRY(search_by_uuid(x->db, r->id, extend_kept_period, &p));
+    }
+    if (p.records_n == 0) return GZ_OK;
+    json_t *row = json_pack("{ss% sI ss ss% so}", "name", kind->label.p, kind->label.n, "count",
+                            (json_int_t)p.records_n, "ground", grounds[kind->basis], "law",
+                            kind->legal_ground.p, kind->legal_ground.n, "until",
+                            json_day(date_of_days(p.until_day)));
+    return json_array_append_new(list, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- who looked ------------------------------------------------------------------------------- */
+
+/* Opening a loan and preparing its suit read alike. */
+static const char *purpose_of_look(enum act act)
+{
+    static const char *const purposes[][2] = {{"consent.", "办理授权或个人信息请求"},
+                                              {"grievance.", "处理投诉"},
+                                              {"compensation.", "办理补偿"},
+                                              {"evidence.", "查阅或出具存证"},
+                                              {"export.", "经审批导出"},
+                                              {"reveal", "查看完整的号码或地址"}};
+    for (size_t i = 0; act != ACT_NONE && i < COUNT_OF(purposes); i++)
+        if (bytes_starts(bytes_str(permission_of(act)->name), bytes_str(purposes[i][0])))
+            return purposes[i][1];
+    return "贷后管理";
+}
+
+static enum gz_err add_staff_look(void *list, const struct audit_look *look)
+{
+    DEFER(json_unref)
+    json_t *row = json_pack("{so ss ss ss}", "on", json_day(look->on), "unit", "银行", "role",
+                            role_label(look->role), "purpose", purpose_of_look(look->act));
+    json_member_set(row, "unit", look->unit);
+    for (size_t i = json_array_size(list); i-- > 0;) {
+        const json_t *earlier = json_array_get(list, i);
+        if (json_equal(earlier, row)) return GZ_OK;
+        if (!json_member_is(earlier, "on", json_member_str(row, "on"))) break;
+    }
+    return json_array_append(list, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err personal_data_summary(const struct privacy_call *x, const struct data_subject *s,
+                                  json_t **out)
+{
+    *out = json_pack("{s[] s[]}", "kept", "looks");
+    if (*out == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < catalog_count_kinds(x->bank->catalog); i++)
+        TRY(add_kept_kind(x, s, catalog_kind_at(x->bank->catalog, i),
+                          json_object_get(*out, "kept")));
+    return audit_looks_at_loan(x->db, bytes_str(s->loan->matter), add_staff_look,
+                               json_object_get(*out, "looks"));
+}
+
+/* --- the copy --------------------------------------------------------------------------------- */
+
+/* The copy names no member of staff. */
+static bool is_copied_field(const struct voucher_record *r, const struct kind_field *f)
+{
+    if (f->type == FIELD_FILE ||
+        fact_has_word(BYTES_LIT("collected_by corrected_by operator"), f->name))
+        return false;
+    return is_about_one_person(r) || own_record_shows_field(r->kind, f->name);
+}
+
+static enum gz_err add_copied_record(const struct privacy_call *x, const struct data_subject *s,
+                                     const struct voucher_record *r, json_t *list)
+{
+    DEFER(wiped_buf_fini) struct buf certificate = {0};
+    DEFER(pool_fini) struct pool     names = {0};
+    const struct kind               *kind = catalog_kind(x->bank->catalog, r->kind);
+    json_t *copy = json_pack("{ss% ss% ss% s[]}", "id", r->id.p, r->id.n, "kind", r->kind.p,
+                             r->kind.n, "name", r->kind_label.p, r->kind_label.n, "fields");
+    if (json_array_append_new(list, copy) != 0) return GZ_MEMORY;
+    for (size_t i = 0; kind != NULL && i < kind->fields_n; i++) {
+        const struct kind_field *f = &kind->fields[i];
+        const char              *name = pool_text(&names, f->name);
+        const struct bytes       value = loan_fact(s->loan, r, name);
+        if (value.n == 0 || !is_copied_field(r, f)) continue;
+        json_t *field = json_pack("{ss ss% ss%}", "name", name, "label", f->label.p, f->label.n,
+                                  "value", value.p, value.n);
+        if (json_array_append_new(json_object_get(copy, "fields"), field) != 0) return GZ_MEMORY;
+    }
+    const enum gz_err e = own_record_certificate(x->bank, x->db, r->id, &certificate);
+    json_member_set(copy, "certificate", buf_bytes(&certificate));
+    return e == GZ_OK || e == GZ_BUSY ? pool_check(&names) : e;
+}
+
+enum gz_err personal_data_copy(const struct privacy_call *x, const struct data_subject *s,
+                               json_t **out)
+{
+    TRY(personal_data_summary(x, s, out));
+    json_member_set(*out, "name", s->name);
+    json_member_set(*out, "contract_no", data_subject_contract_no(s));
+    if (json_object_set_new(*out, "records", json_array()) != 0) return GZ_MEMORY;
+    for (size_t i = 0; i < s->loan->rows.records_n; i++) {
+        const struct voucher_record *r = &s->loan->rows.records[i];
+        if (is_subjects_record(s, r))
+            TRY(add_copied_record(x, s, r, json_object_get(*out, "records")));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,33 @@
+/* What the use cases of agreements, consents and requests work with. They are called outside of a
+ * transaction and of the key gate. */
+#pragma once
+#include <jansson.h>
+
+#include "app/bank.h"
+#include "compliance/step.h"
+#include "store/people/account.h"
+
+struct privacy_call {
+    const struct bank    *bank;
+    struct db            *db;
+    const struct account *who;
+    const struct permit  *permit;
+    struct time           now;
+    bool                  is_on_phone;
+    const json_t         *body;
+    struct bytes          scan; /* the paper that was signed at the counter */
+    struct buf           *why;  /* receives the sentence of a refusal */
+};
+
+static inline struct step_actor privacy_actor(const struct privacy_call *x)
+{
+    const struct account *person = x->who;
+    return (struct step_actor){x->now, bytes_str(person->name), person->role};
+}
+
+static inline enum gz_err privacy_refuse(const struct privacy_call *x, enum gz_err e,
+                                         const char *sentence)
+{
+    TRY(buf_add_str(x->why, sentence));
+    return e;
+}

@@ -1,0 +1,12 @@
+/* The PDFs of an authorisation that was given on the phone, and of a person's data. */
+#pragma once
+#include <jansson.h>
+
+#include "base/buf.h"
+#include "base/time.h"
+
+/* fields: those of the consent.grant. */
+enum gz_err privacy_print_grant(struct time at, const json_t *fields, const char *body,
+                                struct buf *out);
+/* copy: the result of personal_data_copy, which the PDF also carries as an attachment. */
+enum gz_err privacy_print_copy(struct time at, const json_t *copy, struct buf *out);

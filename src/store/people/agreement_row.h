@@ -1,0 +1,29 @@
+/* The versions of the six agreements. A published version never changes and is never removed. */
+#pragma once
+#include "base/date.h"
+#include "compliance/consent.h"
+#include "litigation/pool.h"
+#include "store/db/db.h"
+
+struct agreement_row {
+    int64_t        id;
+    enum agreement agreement;
+    struct date    from;
+    const char    *version, *scope, *receivers, *body;
+    const char    *needed, *free; /* purposes, separated by 、 */
+    const char    *objection;     /* why the draft was returned; empty: it was not */
+    int64_t        written_by, written_s;
+    int64_t        published_by, published_s; /* 0: it is a draft */
+};
+struct agreement_rows {
+    struct agreement_row *all;
+    size_t                n;
+};
+/* Reads all versions, oldest first, into the pool. */
+enum gz_err agreement_rows_read(struct db *db, struct pool *pool, struct agreement_rows *out);
+
+/* These need a transaction. GZ_CONFLICT: the agreement has this version. */
+enum gz_err agreement_row_add(struct db *db, const struct agreement_row *r);
+enum gz_err agreement_row_remove_draft(struct db *db, int64_t id);
+/* Stores the objection or the publication of a draft. */
+enum gz_err agreement_row_set_review(struct db *db, const struct agreement_row *r);

@@ -1,0 +1,60 @@
+#include "store/people/consent_showing.h"
+
+#include "store/db/statement.h"
+
+#define ONE_SHOWING                                                                                \
+    " FROM consent_showing WHERE matter_id = ? AND account_id = ? AND person = ?"                  \
+    " AND agreement = ? AND of_effects = ?"
+
+static void bind_showing_key(struct statement *q, const struct consent_showing *s)
+{
+    bind_i64(q, s->loan_id);
+    bind_i64(q, s->account);
+    bind_blob(q, (struct bytes){s->person, PERSON_HASH_SIZE});
+    bind_i64(q, s->agreement);
+    bind_i64(q, s->is_of_effects);
+}
+
+enum gz_err consent_showing_get(struct db *db, struct consent_showing *s)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT at_s, version" ONE_SHOWING, &q));
+    bind_showing_key(&q, s);
+    const enum gz_err e = statement_row(&q);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    s->at_s = column_i64(&q, 0);
+    return column_text(&q, 1, s->version, sizeof s->version);
+}
+
+enum gz_err consent_showing_put(struct db *db, const struct consent_showing *s)
+{
+    static const char sql[] =
+        "INSERT INTO consent_showing (matter_id, account_id, person, agreement, of_effects, at_s,"
+        " version) VALUES (?, ?, ?, ?, ?, ?, ?)"
+        " ON CONFLICT (matter_id, account_id, person, agreement, of_effects)"
+        " DO UPDATE SET at_s = excluded.at_s, version = excluded.version";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_showing_key(&q, s);
+    bind_i64(&q, s->at_s);
+    bind_text(&q, bytes_str(s->version));
+    return statement_run(&q, NULL);
+}
+
+enum gz_err consent_showing_use(struct db *db, const struct consent_showing *s)
+{
+    DEFER(statement_end) struct statement q = {0};
+    uint64_t                              removed = 0;
+    TRY(statement_write(db, "DELETE" ONE_SHOWING, &q));
+    bind_showing_key(&q, s);
+    TRY(statement_run(&q, &removed));
+    return removed == 0 ? GZ_MISSING : GZ_OK;
+}
+
+enum gz_err consent_showings_forget(struct db *db, int64_t loan_id)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM consent_showing WHERE matter_id = ?", &q));
+    bind_i64(&q, loan_id);
+    return statement_run(&q, NULL);
+}

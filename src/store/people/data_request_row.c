@@ -1,0 +1,87 @@
+#include "store/people/data_request_row.h"
+
+#include "store/db/statement.h"
+
+#define SELECT_REQUESTS                                                                            \
+    "SELECT id, matter_id, person, what, outcome, asked_s, answered_s, sealed"                     \
+    " FROM data_request WHERE sealed IS NOT NULL AND "
+
+void data_request_rows_fini(struct data_request_rows *rows)
+{
+    pool_fini(&rows->pool);
+}
+
+enum gz_err data_request_rows_read(struct db *db, enum data_request_filter by, int64_t value,
+                                   struct data_request_rows *out)
+{
+    static const char by_id[] = SELECT_REQUESTS "id = ?";
+    static const char by_loan[] = SELECT_REQUESTS "matter_id = ? ORDER BY id DESC";
+    static const char since[] = SELECT_REQUESTS "answered_s >= ? ORDER BY answered_s, id";
+    const char *const queries[] = {by_id, by_loan, since};
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, queries[by], &q));
+    bind_i64(&q, value);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        const struct bytes person = column_bytes(&q, 2), sealed = column_bytes(&q, 7);
+        if (person.n != PERSON_HASH_SIZE || column_u64(&q, 3) > WISH_EXPLAIN ||
+            column_u64(&q, 4) > WISH_REFUSED)
+            return GZ_CORRUPT;
+        struct data_request_row r = {
+            .id = column_i64(&q, 0),
+            .loan_id = column_i64(&q, 1),
+            .what = (enum data_wish)column_i64(&q, 3),
+            .outcome = (enum wish_outcome)column_i64(&q, 4),
+            .asked_s = column_i64(&q, 5),
+            .answered_s = column_i64(&q, 6),
+            .sealed = {(const uint8_t *)pool_text(&out->pool, sealed), sealed.n}};
+        memcpy(r.person, person.p, person.n);
+        POOL_APPEND(&out->pool, *out, &r);
+    }
+    return e == GZ_MISSING ? pool_check(&out->pool) : e;
+}
+
+enum gz_err data_request_row_add(struct db *db, struct data_request_row *r)
+{
+    static const char sql[] = "INSERT INTO data_request (matter_id, person, what, asked_s,"
+                              " answered_s, sealed, is_open) VALUES (?, ?, ?, ?, ?, ?, 1)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, r->loan_id);
+    bind_blob(&q, BYTES_OF(r->person));
+    bind_i64(&q, r->what);
+    bind_i64(&q, r->asked_s);
+    bind_i64(&q, DATA_REQUEST_OPEN);
+    bind_blob(&q, r->sealed);
+    return statement_insert(&q, &r->id);
+}
+
+enum gz_err data_request_row_answer(struct db *db, const struct data_request_row *r)
+{
+    static const char sql[] = "UPDATE data_request SET outcome = ?, answered_s = ?, sealed = ?,"
+                              " is_open = NULL WHERE id = ? AND is_open = 1";
+    DEFER(statement_end) struct statement q = {0};
+    uint64_t                              changed = 0;
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, r->outcome);
+    bind_i64(&q, r->answered_s);
+    bind_blob(&q, r->sealed);
+    bind_i64(&q, r->id);
+    TRY(statement_run(&q, &changed));
+    return changed == 0 ? GZ_CONFLICT : GZ_OK;
+}
+
+enum gz_err data_request_rows_forget(struct db *db, int64_t loan_id)
+{
+    static const char sql[] = "UPDATE data_request SET person = NULL, sealed = NULL,"
+                              " is_open = NULL WHERE matter_id = ?";
+    static const char deadlines[] =
+        "DELETE FROM work_due WHERE list = '" DATA_REQUEST_LIST "' AND matter_id = ?";
+    DEFER(statement_end) struct statement q = {0}, due = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, loan_id);
+    TRY(statement_run(&q, NULL));
+    TRY(statement_write(db, deadlines, &due));
+    bind_i64(&due, loan_id);
+    return statement_run(&due, NULL);
+}

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { useRoute } from 'vue-router'
+import Blank from '../common/Blank.vue'
+import { taken } from '../common/client'
+import { useLoad } from '../common/load'
+import { bank } from './client'
+import Head from './parts/Head.vue'
+import PersonConsents from './PersonConsents.vue'
+
+/** The counter: staff enter what the people of one loan give, withdraw and request on paper. */
+const id = String(useRoute().params.id)
+const { data, error, reload } = useLoad(() =>
+  taken(bank.GET('/api/loans/{id}/consents', { params: { path: { id } } })),
+)
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="授权加载失败" :says="error">
+    <el-button size="small" @click="reload">重试</el-button>
+  </Blank>
+  <Blank v-else-if="!data" kind="loading" />
+  <template v-else>
+    <Head title="授权与个人信息" class="no-print">
+      {{ data.people.length ? '办理前，请核对客户本人的身份证件。' : '该笔贷款尚未登记当事人。' }}
+      <template #do><RouterLink :to="`/loans/${id}`">查看贷款</RouterLink></template>
+    </Head>
+    <PersonConsents
+      v-for="(person, i) in data.people"
+      :key="person.party"
+      :person="person"
+      :url="`/api/loans/${id}/consents/${i + 1}`"
+      :reload="reload"
+    />
+  </template>
+</template>

@@ -1,0 +1,191 @@
+<script setup lang="ts">
+import { computed, nextTick, ref } from 'vue'
+import type { components } from '../api/bank'
+import AgreementText from '../common/AgreementText.vue'
+import Mark from '../common/Mark.vue'
+import { saveAnswer } from '../common/client'
+import { may } from '../common/session'
+import Acts from './parts/Acts.vue'
+import { sendAct } from './parts/send'
+import type { Act, Field, Files, Values } from './parts/types'
+
+type Schemas = components['schemas']
+type Authorisation = Schemas['Authorisation']
+const props = defineProps<{
+  person: Schemas['PersonConsents']
+  url: string
+  reload: () => Promise<unknown>
+}>()
+
+const STATES = { none: '未授权', live: '有效', withdrawn: '已撤回', over: '已到期' }
+const choice = (key: string, label: string, choices: string[]): Field => ({
+  key,
+  label,
+  kind: 'choice',
+  choices,
+})
+const ASK: Act = {
+  key: 'ask',
+  name: '登记请求',
+  done: '已登记，由消保岗答复',
+  fields: [
+    choice('what', '请求类型', ['复制信息', '更正信息', '删除信息', '征信异议', '解释说明']),
+    {
+      key: 'text',
+      label: '具体内容',
+      kind: 'long',
+      hint: '近亲属代已故客户提出的，写明关系和联系方式',
+    },
+  ],
+}
+const WITHDRAW: Act = {
+  key: 'withdraw',
+  name: '确认撤回',
+  main: true,
+  says: '请先向客户告知以上影响。撤回立即生效。',
+  fields: [
+    choice('channel', '撤回渠道', ['柜面', '电话', '信函']),
+    { key: 'scan', label: '撤回申请书', kind: 'file', optional: true },
+  ],
+}
+
+/** The text or the effects that the customer is being shown. */
+const shown = ref<{ one: Authorisation; step: string } & Schemas['ConsentResult']>()
+const sheet = ref<HTMLElement>()
+const text = computed(() =>
+  shown.value?.step === 'read' ? shown.value.one.grants[0]?.text : shown.value?.one.current,
+)
+const purposes = computed(() => [...(text.value?.needed ?? []), ...(text.value?.free ?? [])])
+const giving = computed((): Act => ({
+  key: 'give',
+  name: '确认授权',
+  main: true,
+  says: '请按客户签字的授权书填写。本次授权取代原有的授权。',
+  fields: [
+    ...purposes.value.map((label, i) => choice(`item${i}`, label, ['同意', '不同意'])),
+    { key: 'until', label: '授权到哪一天', kind: 'date', optional: true },
+    { key: 'scan', label: '授权书', kind: 'file' },
+  ],
+}))
+
+const stepsOf = (one: Authorisation): Act[] => [
+  ...(one.grants[0]?.text ? [{ key: 'read', name: '查看全文' }] : []),
+  ...(may('consent.enter') && one.current ? [{ key: 'show', name: '登记授权' }] : []),
+  ...(may('consent.enter') && one.state === 'live' ? [{ key: 'foresee', name: '登记撤回' }] : []),
+]
+const requestActs = computed((): Act[] => [
+  ...(may('consent.enter') ? [ASK] : []),
+  ...(may('consent.answer') ? [{ key: 'copy', name: '下载信息副本' }] : []),
+])
+
+const send = (act: Act, more: object, values?: Values, files?: Files) =>
+  sendAct<Schemas['ConsentResult']>(
+    props.url,
+    { ...act, with: { ...more, party: props.person.party } },
+    values,
+    files,
+  )
+const begin = (one: Authorisation) => async (act: Act) => {
+  const { version, sm3 } = one.current ?? {}
+  const result = act.key === 'read' ? {} : await send(act, { agreement: one.key, version, sm3 })
+  shown.value = { one, step: act.key, ...result }
+  await nextTick()
+  sheet.value?.focus()
+}
+const finish = async (act: Act, values: Values, files: Files) => {
+  const items = purposes.value.filter((_, i) => values[`item${i}`] === '同意')
+  await send(act, { agreement: shown.value!.one.key, items }, values, files)
+  await props.reload()
+  shown.value = undefined
+}
+const request = async (act: Act, values: Values) => {
+  if (act.key === 'copy') return saveAnswer(`${props.url}/copy`, undefined, '个人信息副本.pdf')
+  await send(act, {}, values)
+  await props.reload()
+}
+const print = () => window.print()
+</script>
+
+<template>
+  <section
+    class="panel person"
+    :class="{ 'no-print': !shown }"
+    :aria-label="`${person.name}（${person.role}）`"
+  >
+    <h2 class="no-print">{{ person.name }}（{{ person.role }}）</h2>
+    <table class="sheet no-print">
+      <thead>
+        <tr>
+          <th>协议</th>
+          <th>状态</th>
+          <th>版本</th>
+          <th>用途</th>
+          <th>期间</th>
+          <th>操作</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="one in person.authorisations" :key="one.key">
+          <td>{{ one.name }}</td>
+          <td>
+            <Mark :tone="one.state === 'live' ? 'ok' : 'wait'">{{ STATES[one.state] }}</Mark>
+          </td>
+          <td>{{ one.grants[0]?.version }}</td>
+          <td>{{ one.grants[0]?.purposes }}</td>
+          <td>
+            <template v-if="one.grants[0]"
+              >{{ one.grants[0].from }} 至
+              {{ one.grants[0].withdrawn_on ?? one.grants[0].until ?? '撤回时' }}</template
+            >
+          </td>
+          <td><Acts quiet :acts="stepsOf(one)" :run="begin(one)" /></td>
+        </tr>
+      </tbody>
+    </table>
+    <article v-if="shown" ref="sheet" :key="shown.one.key + shown.step" tabindex="-1">
+      <h3>{{ shown.effects ? `撤回${shown.one.name}的影响` : shown.one.name }}</h3>
+      <p>合同编号：{{ person.contract_no }}</p>
+      <dl v-if="shown.effects" class="pairs">
+        <template v-for="effect in shown.effects" :key="effect.name"
+          ><dt>{{ effect.name }}</dt>
+          <dd>{{ effect.says }}</dd></template
+        >
+      </dl>
+      <AgreementText v-else-if="text" :text="text" />
+      <p v-if="shown.step === 'show'">
+        本人同意的用途：<span v-for="item in purposes" :key="item">□ {{ item }}&emsp;</span>
+      </p>
+      <p v-if="shown.step !== 'read'">
+        签名：＿＿＿＿＿＿&emsp;证件号码：＿＿＿＿＿＿＿＿＿＿&emsp;日期：＿＿＿＿＿＿
+      </p>
+      <Acts :acts="shown.step === 'read' ? [] : [shown.effects ? WITHDRAW : giving]" :run="finish">
+        <el-button @click="print">打印</el-button>
+        <el-button text @click="shown = undefined">收起</el-button>
+      </Acts>
+    </article>
+    <p v-for="one in person.requests" :key="one.number" class="no-print">
+      <Mark :tone="one.answer ? 'info' : 'warn'">{{ one.name }}</Mark>
+      {{ one.number }}，{{
+        one.answer ? `${one.answer.on} 答复：${one.answer.word}` : `答复截止 ${one.due}`
+      }}
+    </p>
+    <Acts :acts="requestActs" :run="request" />
+  </section>
+</template>
+
+<style scoped>
+.person,
+article {
+  display: grid;
+  gap: 12px;
+  padding: 14px 18px;
+}
+.person {
+  margin-bottom: var(--s4);
+}
+article {
+  border: 1px solid var(--line);
+  border-radius: var(--radius);
+  outline: none;
+}
+</style>

@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRoute } from 'vue-router'
+import State from '../State.vue'
+import Agreed from './Agreed.vue'
+import { MEANINGS, STATES, useConsents } from './shared'
+
+const loan = String(useRoute().params.loan)
+const { data, error, reload } = useConsents(loan)
+const live = computed(
+  () => data.value?.authorisations.filter(({ state }) => state === 'live').length,
+)
+</script>
+
+<template>
+  <State v-if="!data" :error="error" @again="reload" />
+  <template v-else>
+    <section class="card privacy">
+      <h2>{{ live ? `您有 ${live} 项授权，都可以撤回` : '您现在没有生效的授权' }}</h2>
+      <p v-if="live">撤回以前，会先告诉您有什么影响。</p>
+      <p class="small">合同 {{ data.contract_no }}</p>
+    </section>
+    <section class="card">
+      <RouterLink
+        v-for="one in data.authorisations"
+        :key="one.key"
+        class="link"
+        :to="`/consents/${loan}/${one.key}`"
+      >
+        <span
+          ><b>{{ MEANINGS[one.key] }}</b
+          ><i class="small below">{{ one.name }}：{{ STATES[one.state] }}</i></span
+        >
+      </RouterLink>
+    </section>
+    <section v-if="data.contract" class="card privacy">
+      <h2>借款合同</h2>
+      <p>合同不是授权，不能撤回。</p>
+      <Agreed :agreed="data.contract" :loan="loan" />
+    </section>
+  </template>
+</template>
