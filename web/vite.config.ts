@@ -7,6 +7,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { helpPages } from './tools/help-pages.ts'
 import { offlineWorker } from './tools/offline-worker.ts'
 import { programWords } from './tools/program-words.ts'
+import { selfChecking } from './tools/self-checking.ts'
 
 /** Vant's icon font is a data: URI with a fallback on somebody else's server, so it goes. */
 const noIconFont = (): Plugin => ({
@@ -19,6 +20,9 @@ const noIconFont = (): Plugin => ({
 })
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
+// verify-core is built from the same C as the program; tools/build-pages.sh says where it lies.
+const verifyCore = process.env.VERIFY_CORE ?? here('../build/verify-core')
+const target = ['chrome78', 'safari13.1', 'firefox115']
 
 export default defineConfig({
   plugins: [
@@ -26,6 +30,7 @@ export default defineConfig({
     programWords(),
     offlineWorker('open'),
     helpPages(),
+    selfChecking(verifyCore, target),
     vue(),
     Components({
       dirs: [],
@@ -33,12 +38,11 @@ export default defineConfig({
       resolvers: [ElementPlusResolver({ importStyle: 'css' }), VantResolver()],
     }),
   ],
-  // verify-core is built from the same C as the program; tools/build-pages.sh says where it lies.
-  resolve: { alias: { 'verify-core': process.env.VERIFY_CORE ?? here('../build/verify-core') } },
+  resolve: { alias: { 'verify-core': verifyCore } },
   build: {
     outDir: process.env.DIST ?? 'dist',
     emptyOutDir: true,
-    target: ['chrome78', 'safari13.1', 'firefox115'],
+    target,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rollupOptions: {

@@ -78,6 +78,12 @@ static enum gz_err expand_file(struct bytes gzip, struct buf *out)
     return status == Z_STREAM_END ? GZ_OK : GZ_CORRUPT;
 }
 
+enum gz_err page_file_read(const char *path, struct buf *out)
+{
+    const struct page_file *f = find_file(bytes_str(path));
+    return f == NULL ? GZ_MISSING : expand_file(f->gzip, out);
+}
+
 static enum gz_err write_body(const struct http_request *r, struct bytes gzip,
                               struct http_reply *reply)
 {

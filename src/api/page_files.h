@@ -9,6 +9,8 @@ struct page_file {
 /* Made by tools/embed-pages.py; none where the program was built without npm. */
 extern const struct page_file page_files[];
 extern const size_t           page_files_n;
+/* Fills an empty buffer with the uncompressed file. GZ_MISSING: it was not built. */
+enum gz_err                   page_file_read(const char *path, struct buf *out);
 
 /* What a listener shows: the file of the longest prefix that a path has, for addresses that only
  * the page itself knows ("/suits/SU-1"). */

@@ -1,5 +1,6 @@
 #include "process/bank_operation.h"
 
+#include "api/operation/exit_export_route.h"
 #include "app/procedure/complaint_channels.h"
 #include "app/record/intake_closed.h"
 #include "process/process.h"
@@ -32,6 +33,8 @@ void bank_operation_add_phone(struct bank_operation *o, struct page_site *phone)
 {
     phone->parts[phone->parts_n++] =
         (struct page_routes){&o->procedures, procedure_phone_routes_n, procedure_phone_routes};
+    phone->parts[phone->parts_n++] =
+        (struct page_routes){&o->procedures, exit_package_routes_n, exit_package_routes};
 }
 
 enum gz_err bank_operation_open(const struct config *config, struct bank_litigation *l,

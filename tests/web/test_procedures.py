@@ -30,6 +30,8 @@ class World:
         self.chain, self.desk, self.port = chain, Desk(chain), free_ports(1)
         self.office = Office(chain, check)
         self.office.operators()
+        key = run("keygen", "--purpose", "backup", "--name", "safe", "--out", chain.folder / "safe")
+        add_lines(self.desk.config, f"backup_keys: ['{key.stdout.strip()}']")
         add_lines(self.desk.config, f"pages_port: {self.port}", "robot_socket: robots.sock",
                   "call_list: ['负责人 梁振宇（虚构） 15410000002']")
         self.desk.branch = "云汀分行"
@@ -165,7 +167,9 @@ def check_exit(w, letter):
          w.command("operator", "exit", "sign", "step=shut", "proof=公告"), "满 30 日")
     w.restart_on("2026-12-30")
     w.browse("shut")
-    w.browse("finish", PROOF="导出")
+    export = ("exit", "export", "--folder", w.chain.folder / "export", "--socket", w.chain.socket)
+    done = until(lambda: run(*export), lambda done: done.returncode == 0)
+    w.browse("finish", PROOF=done.stdout.rpartition("：")[2].strip())
     says("a loan is kept for three years after its complaint", w.destroy(), "open_grievance")
     w.restart_on("2029-06-01")
     answer = w.chain.submit(w.chain.batch(2, loans=1)[0])

@@ -19,6 +19,7 @@ import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, timezone
+from itertools import cycle, islice
 from pathlib import Path
 
 from batch_files import EVERY, MAPPINGS, Batch
@@ -78,7 +79,7 @@ class Life:
         self.rng = random.Random(f"overdue/{number}")
         self.story = story
         unique = (PART - 1) * LOANS_MAX + number
-        signed = datetime.combine(days[0], time(9, 47 + number))
+        signed = datetime.combine(days[0], time(9, 47 + number % 13))
         product, purpose = PRODUCTS[story.kind]
         self.loan = Loan(
             number=f"LS{signed:%Y%m%d}{PART:02d}{number:06d}",
@@ -165,6 +166,7 @@ def read_arguments() -> argparse.Namespace:
     parser.add_argument("--mappings", type=Path, default=MAPPINGS,
                         help="the bank's, which say what columns it reads")
     parser.add_argument("--archive", type=Path, help="one more loan, whose licence goes here")
+    parser.add_argument("--loans", type=int, help="so many, repeating the stories if necessary")
     parser.add_argument("folder", type=Path)
     return parser.parse_args()
 
@@ -172,7 +174,9 @@ def read_arguments() -> argparse.Namespace:
 def main() -> None:
     options = read_arguments()
     days = shared_days(datetime.fromtimestamp(options.now, CHINA).date())
-    stories = [*STORIES, MATURED, *WAITING, *([UNKNOWN] if options.archive else [])]
+    known = [*STORIES, MATURED, *WAITING]
+    stories = [*islice(cycle(known), options.loans or len(known)),
+               *([UNKNOWN] if options.archive else [])]
     lives = list(tell_lives(days, stories))
     if options.archive:
         write_archive(lives[-1], options)

@@ -101,7 +101,8 @@ class Load(threading.Thread):
 
     def finish(self) -> None:
         self.is_over.set()
-        self.join()
+        if self.is_alive():
+            self.join()
 
     def state_of(self, record: Acknowledged) -> str:
         """As the bank tells it now; "lost" where it knows no such record, "" without an answer."""

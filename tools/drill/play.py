@@ -22,6 +22,10 @@ OVERTIME_S = 60
 class Play:
     """Each `do_` is a verb, and gives the sentence for what it has done."""
 
+    heading = "应急演练报告"
+    scope = ("演练在一台机器上、对新建的虚构银行和三家虚构法院进行，未使用本行的数据与密钥。"
+             "各步由程序接连执行：用时不含人员到场、决定、备机和迁移数据的时间，数据量也小于实际。")
+
     def __init__(self, scenario: Scenario, stage: Stage, tell: Callable[[str], None]) -> None:
         self.scenario, self.stage, self.tell = scenario, stage, tell
         self.load = Load(stage.ports["push"])
@@ -36,16 +40,19 @@ class Play:
         self.lost: int | None = None
         self.broken = ""
 
+    def play_steps(self) -> None:
+        self.stage.create()
+        self.stage.start(list(PROCESSES))
+        if not self.scenario.has_journal:
+            self.stage.must("keepers", "seal", "--config", self.stage.config("bank"),
+                            "--to", KEYS)
+        self.note_course("建立并启动虚构的银行和三家法院")
+        for verb, value in self.scenario.steps:
+            self.note_course(getattr(self, f"do_{verb}")(value))
+
     def play_all(self) -> None:
         try:
-            self.stage.create()
-            self.stage.start(list(PROCESSES))
-            if not self.scenario.has_journal:
-                self.stage.must("keepers", "seal", "--config", self.stage.config("bank"),
-                                "--to", KEYS)
-            self.note_course("建立并启动虚构的银行和三家法院")
-            for verb, value in self.scenario.steps:
-                self.note_course(getattr(self, f"do_{verb}")(value))
+            self.play_steps()
         except (StepError, OSError) as error:
             self.broken = str(error)
         finally:
@@ -56,6 +63,12 @@ class Play:
         at_s = round(time.monotonic() - self.began_at, 1)
         self.course.append({"at_s": at_s, "what": sentence})
         self.tell(f"{at_s:7.1f} 秒  {sentence}")
+
+    def note_check(self, name: str, what: str, is_met: bool, found: str) -> None:
+        self.checks.append({"name": name, "what": what, "found": found, "is_met": is_met})
+
+    def count_acknowledged(self) -> int:
+        return len(self.load.acknowledged)
 
     def do_load(self, value: dict[str, float]) -> str:
         self.load.per_second = value["records_per_second"]
@@ -211,6 +224,5 @@ class Play:
         checks = Checks(self.stage, self.load)
         self.lost = len(checks.lost)
         for name in names:
-            what, is_met, found = getattr(checks, name)()
-            self.checks.append({"name": name, "what": what, "found": found, "is_met": is_met})
+            self.note_check(name, *getattr(checks, name)())
         return "核对完毕"

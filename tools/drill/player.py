@@ -1,5 +1,6 @@
 """What `guzheng drill list` and `guzheng drill run` start (docs/ops/monitoring.md):
-player.py PROGRAM json|text [NAME FOLDER [BY]]. Without a name it lists the drills."""
+player.py PROGRAM json|text [NAME FOLDER BY RATE SECONDS USERS LOANS]. Without a name it lists the
+drills. An empty argument takes its default."""
 import getpass
 import json
 import os
@@ -9,10 +10,12 @@ from datetime import datetime
 from pathlib import Path
 
 try:
+    from exit_rehearsal import ExitRehearsal
     from load import BEIJING
+    from load_test import LoadTest
     from play import Play
     from report import report_of, report_text, report_write_pdf
-    from scenario import RefusalError, scenario_find, shipped_names
+    from scenario import RefusalError, scenario_find, shipped_names, size_read
     from small_disk import disk_mount
     from stage import BANK_MACHINE, Stage
 except ModuleNotFoundError as missing:
@@ -28,7 +31,8 @@ def list_drills(form: str) -> int:
     found = [scenario_find(name) for name in shipped_names()]
     rows = [{"name": s.name, "title": s.title, "targets": s.targets} for s in found]
     print(json.dumps(rows, ensure_ascii=False, indent=1) if form == "json" else
-          "\n".join(f"{s.name:16} {s.title}" for s in found))
+          "\n".join(f"{s.name:16} {s.title}" for s in found)
+          + f"\n{'load':16} 压力测试\n{'exit':16} 退出演练")
     return PASSED
 
 
@@ -59,21 +63,34 @@ def interrupt_once(*_: object) -> None:
     raise KeyboardInterrupt
 
 
-def run_drill(program: str, form: str, name: str, folder: str, by: str = "") -> int:
-    scenario, began = scenario_find(name), datetime.now(BEIJING)
+def tell(line: str) -> None:
+    print(line, file=sys.stderr, flush=True)
+
+
+def choose_play(program: str, name: str, numbers: tuple[str, ...]) -> Play:
+    options = zip(("rate", "seconds", "users", "loans"), numbers, strict=True)
+    size = size_read(name, {option: text for option, text in options if text})
+    if name == "load":
+        return LoadTest(program, tell, size)
+    if name == "exit":
+        return ExitRehearsal(program, tell, size["loans"])
+    scenario = scenario_find(name)
+    return Play(scenario, Stage(program, scenario.has_journal), tell)
+
+
+def run_drill(program: str, form: str, name: str, folder: str, by: str, *numbers: str) -> int:
+    play, began = choose_play(program, name, numbers), datetime.now(BEIJING)
     enter_new_folder(Path(folder))
-    if any(verb == "fill" for verb, _ in scenario.steps):
+    if any(verb == "fill" for verb, _ in play.scenario.steps):
         disk_mount(BANK_MACHINE)
-    stage = Stage(program, scenario.has_journal)
-    play = Play(scenario, stage, lambda line: print(line, file=sys.stderr, flush=True))
     try:
         play.play_all()
     finally:
-        stage.close()
+        play.stage.close()
     report = report_of(play, began, (by or name_of_user()).encode(errors="replace").decode())
     as_json = json.dumps(report, ensure_ascii=False, indent=1)
     Path("report.json").write_text(as_json + "\n", encoding="utf-8")
-    report_write_pdf(report, Path("report.pdf"))
+    report_write_pdf(report, play.heading, play.scope, Path("report.pdf"))
     print(as_json if form == "json" else
           f"{report_text(report)}\n报告：{Path(folder, 'report.pdf')}，同目录的 report.json")
     return PASSED if report["passed"] else MISSED

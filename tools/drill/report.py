@@ -14,8 +14,6 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "demo"))
 import pdf_pages
 
 Report = dict[str, Any]
-SCOPE = ("演练在一台机器上、对新建的虚构银行和三家虚构法院进行，未使用本行的数据与密钥。"
-         "各步由程序接连执行：用时不含人员到场、决定、备机和迁移数据的时间，数据量也小于实际。")
 
 
 def report_of(play: Play, began: datetime, by: str) -> Report:
@@ -28,7 +26,7 @@ def report_of(play: Play, began: datetime, by: str) -> Report:
         "version": play.stage.ask("--version").stdout.split()[-1],
         "machine": {"name": platform.node(), "processors": os.cpu_count(),
                     "load": round(os.getloadavg()[0], 1)},
-        "records": {"acknowledged": len(play.load.acknowledged), "lost": play.lost,
+        "records": {"acknowledged": play.count_acknowledged(), "lost": play.lost,
                     "repeats": play.load.repeats},
         "expectations": play.expectations, "checks": play.checks, "course": play.course}
 
@@ -38,7 +36,7 @@ def say_met(row: dict[str, Any]) -> str:
 
 
 def say_took(row: dict[str, Any]) -> str:
-    return "未出现" if row["took_s"] is None else f"{row['took_s']:.1f} 秒"
+    return "未出现" if row["took_s"] is None else f"{row['took_s']} 秒"
 
 
 def say_verdict(report: Report) -> str:
@@ -76,8 +74,8 @@ def make_heading(text: str) -> list[Any]:
     return [pdf_pages.gap(3), pdf_pages.paragraph(text, "head")]
 
 
-def report_write_pdf(report: Report, path: Path) -> None:
-    machine, title = report["machine"], f"应急演练报告：{report['title']}"
+def report_write_pdf(report: Report, heading: str, scope: str, path: Path) -> None:
+    machine, title = report["machine"], f"{heading}：{report['title']}"
     began, ended = (report[name][:19].replace("T", " ") for name in ("began_at", "ended_at"))
     pdf_pages.write_pdf(path, title, "固证", [
         pdf_pages.paragraph(escape(title), "title"), pdf_pages.gap(4),
@@ -98,4 +96,4 @@ def report_write_pdf(report: Report, path: Path) -> None:
         *make_heading("四、演练过程"),
         *(pdf_pages.paragraph(f"第 {row['at_s']:.1f} 秒　{escape(row['what'])}", "small")
           for row in report["course"]),
-        *make_heading("五、说明"), pdf_pages.paragraph(SCOPE)])
+        *make_heading("五、说明"), pdf_pages.paragraph(scope)])

@@ -14,6 +14,10 @@ PROCESSES = ("bank", *COURTS)
 COLOURS = ("yellow", "orange", "red")
 CHECKS = ("no_record_lost", "receipts_kept", "certificates_verify", "chain_agrees")
 EXPECTED = ("alarm", "ended", "records", "level", "thief", "succeeds")
+# The drills that are programs, not scenarios: each option with its default and its greatest value.
+SIZED = {"load": {"rate": (100, 1000), "seconds": (60, 3600), "users": (30, 400),
+                  "loans": (20, 1000)},
+         "exit": {"loans": (29, 1000)}}
 NAME_FORM = r"[a-z][a-z0-9-]{0,31}"
 RATE_MAX = 200
 SECONDS_MAX = 24 * 3600
@@ -131,13 +135,24 @@ def shipped_names() -> list[str]:
     return sorted(path.stem for path in SHIPPED.glob("*.yaml"))
 
 
+def size_read(name: str, given: dict[str, str]) -> dict[str, int]:
+    known = SIZED.get(name, {})
+    for option, text in given.items():
+        if option not in known:
+            raise RefusalError(f"演练 {name} 不使用 --{option}：请去掉该选项")
+        if not re.fullmatch("[0-9]{1,9}", text) or not 1 <= int(text) <= known[option][1]:
+            raise RefusalError(f"--{option} 须是 1 至 {known[option][1]} 的整数")
+    return {option: int(given.get(option, default)) for option, (default, _) in known.items()}
+
+
 def scenario_find(word: str) -> Scenario:
     """A shipped one by its name, or one's own by its file. The bank counts the shipped ones by
     name, so no other may be called so."""
     if word in shipped_names():
         return scenario_read(SHIPPED / f"{word}.yaml")
     if not word.endswith(".yaml"):
-        raise RefusalError(f"演练 {word} 不存在：内置演练有 {'、'.join(shipped_names())}；"
+        raise RefusalError(f"演练 {word} 不存在："
+                           f"内置演练有 {'、'.join([*shipped_names(), *SIZED])}；"
                            "自定义脚本请给出其文件名 (.yaml)")
     own = scenario_read(Path(word))
     if own.name in shipped_names():

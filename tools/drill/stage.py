@@ -44,12 +44,13 @@ def wait_until(holds: Callable[[], bool], seconds: float) -> bool:
 
 
 def free_ports(count: int) -> list[int]:
-    ports = []
-    for port in random.sample(PORTS, len(PORTS)):
-        with socket.socket() as trial, contextlib.suppress(OSError):
-            trial.bind(("127.0.0.1", port))
-            ports.append(port)
-        if len(ports) == count:
+    """They are consecutive."""
+    for first in random.sample(PORTS[:-count], len(PORTS) - count):
+        ports = list(range(first, first + count))
+        with contextlib.suppress(OSError):
+            for port in ports:
+                with socket.socket() as trial:
+                    trial.bind(("127.0.0.1", port))
             return ports
     raise StepError(f"端口 {PORTS.start} 至 {PORTS.stop} 中没有 {count} 个空闲端口")
 
@@ -67,18 +68,18 @@ class Stage:
                 if not name.lower().endswith("_proxy") and name != "NOTIFY_SOCKET"}
         return kept | {"GUZHENG_SOCKET": str(self.folders["bank"] / "bank.sock")}
 
-    def ask(self, *words: object) -> subprocess.CompletedProcess[str]:
+    def ask(self, *words: object, typed: str = "") -> subprocess.CompletedProcess[str]:
         try:
             return subprocess.run(
-                [*ENDS_WITH_US, self.program, *map(str, words)], stdin=subprocess.DEVNULL,
+                [*ENDS_WITH_US, self.program, *map(str, words)], input=typed and f"{typed}\n",
                 capture_output=True, encoding="utf-8", errors="replace", timeout=COMMAND_S,
                 env=self.environment(), check=False, start_new_session=True)
         except subprocess.TimeoutExpired as error:
             raise StepError(f"guzheng {words[0]} 超过 {COMMAND_S} 秒仍未结束") from error
 
-    def must(self, *words: object) -> str:
+    def must(self, *words: object, typed: str = "") -> str:
         """Its standard output. commands.log has what each such command said."""
-        done = self.ask(*words)
+        done = self.ask(*words, typed=typed)
         line = shlex.join(["guzheng", *map(str, words)])
         with open(LOGS / "commands.log", "a", encoding="utf-8") as log:
             log.write(f"$ {line}\n{done.stdout}{done.stderr}")
@@ -120,12 +121,17 @@ class Stage:
         self.must("init-bank", "--join", "shared", "--folder", bank)
         for court in COURTS:
             self.must("init-court", "--join", "shared", "--folder", court)
+        self.make_archive_keys()
+        if self.has_journal:
+            self.configure({"journal_folder": str(JOURNAL.resolve())})
+
+    def make_archive_keys(self) -> None:
         safe, *keepers = (self.must("keygen", "--purpose", "backup", "--name", name, "--out",
                                     KEYS / f"{name}.pem").strip()
                           for name in ("backup", "keeper-1", "keeper-2"))
-        rows: dict[str, Any] = {"backup_keys": [safe], "keeper_keys": keepers}
-        if self.has_journal:
-            rows["journal_folder"] = str(JOURNAL.resolve())
+        self.configure({"backup_keys": [safe], "keeper_keys": keepers})
+
+    def configure(self, rows: dict[str, Any]) -> None:
         with open(self.config("bank"), "a", encoding="utf-8") as config:
             config.writelines(f"{name}: {json.dumps(value, ensure_ascii=False)}\n"
                               for name, value in rows.items())
@@ -136,7 +142,7 @@ class Stage:
             if name in self.children and self.children[name].poll() is None:
                 self.children[name].send_signal(signal.SIGCONT)
                 continue
-            role = "bank" if name == "bank" else "witness"
+            role = name if name in ("bank", "court") else "witness"
             with open(LOGS / f"{name}.log", "ab") as log:
                 self.children[name] = subprocess.Popen(
                     [*ENDS_WITH_US, self.program, role, "--config", self.config(name)],

@@ -2,6 +2,7 @@ api_sources += files(
   'alarm_control.c',
   'alarms_page.c',
   'drill_route.c',
+  'exit_export_route.c',
   'indicator_words.c',
   'procedure_facts.c',
   'procedure_routes.c',

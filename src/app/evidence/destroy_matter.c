@@ -7,6 +7,7 @@
 #include "app/evidence/destroy_finish.h"
 #include "app/loan/join_matters.h"
 #include "app/outage.h"
+#include "app/record/retention.h"
 #include "compliance/procedure.h"
 #include "host/alarm.h"
 #include "host/file.h"
@@ -92,25 +93,6 @@ static enum gz_err find_matter(struct job *j)
 
 /* --- may it be destroyed? --------------------------------------------------------------------- */
 
-struct retention {
-    const struct catalog *catalog;
-    int64_t               last_id, until_ms;
-    size_t                n;
-    bool                  is_unknown; /* of a kind that is not there any more */
-};
-static enum gz_err note_record(void *ctx, const struct record *r)
-{
-    struct retention  *t = ctx;
-    const struct kind *kind = catalog_kind(t->catalog, bytes_str(r->kind));
-    t->last_id = r->id;
-    t->n++;
-    t->is_unknown |= kind == NULL;
-    if (kind == NULL) return GZ_OK;
-    const int64_t until = r->received_ms + (int64_t)kind->retention_days * 24 * 3600 * 1000;
-    if (until > t->until_ms) t->until_ms = until;
-    return GZ_OK;
-}
-
 static enum gz_err refuse_until(struct job *j, int64_t until_s)
 {
     char text[TIME_TEXT_SIZE], why[128];
@@ -123,12 +105,9 @@ static enum gz_err refuse_until(struct job *j, int64_t until_s)
 /* LAW 个人信息保护法#19: as long as it is needed, and not longer. */
 static enum gz_err check_retention(struct job *j)
 {
-    struct retention t = {.catalog = j->bank->catalog};
+    struct retention t;
     const int64_t    stated = date_to_days(j->order.retention_until);
-    do {
-        t.n = 0;
-        TRY(search_by_loan(j->db, j->matter.id, t.last_id, note_record, &t));
-    } while (t.n == SEARCH_PAGE);
+    TRY(retention_of_loan(j->bank, j->db, j->matter.id, &t));
     if (t.is_unknown)
         return refuse(j, GZ_CONFLICT, "其中有的记录类别已不在类别目录中，期限无从核对");
     if (stated * 24 * 3600 >= j->now.s)

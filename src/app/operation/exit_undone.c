@@ -1,5 +1,6 @@
 #include "app/operation/exit_undone.h"
 
+#include "app/operation/exit_export.h"
 #include "app/procedure/procedure_file.h"
 #include "store/litigation/filing.h"
 #include "store/operation/work_count.h"
@@ -37,8 +38,20 @@ enum gz_err exit_undone_count(const struct bank *bank, struct db *db, struct byt
                               int64_t *undone, struct buf *what)
 {
     struct procedure_row row;
-    (void)bank, (void)proof;
+    struct exit_export   report;
     *undone = 0;
     TRY(procedure_row_of_exit(db, &row));
-    return row.state + 1 == EXIT_SHUT ? count_open_work(db, undone, what) : GZ_OK;
+    const unsigned step = row.state + 1;
+    if (step == EXIT_SHUT) return count_open_work(db, undone, what);
+    if (step != EXIT_EXPORTED && step != EXIT_DELETED) return GZ_OK;
+    const enum gz_err e = exit_export_find(bank, db, proof, &report);
+    if (e == GZ_MISSING || (e == GZ_OK && !report.is_final)) {
+        *undone = 1;
+        return buf_add_str(what, "“依据编号”须为终止服务后的导出报告的编号");
+    }
+    TRY(e);
+    if (step == EXIT_DELETED)
+        return add_undone("未列入留存清单的贷款", report.unlisted, undone, what);
+    TRY(add_undone("未通过核验的记录", report.unverified, undone, what));
+    return add_undone("未生成的证据包", report.failed_packages, undone, what);
 }

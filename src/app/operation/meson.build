@@ -12,6 +12,8 @@ app_sources += files(
   'alarm_message.c',
   'alarm_message_text.c',
   'drill_register.c',
+  'exit_export.c',
+  'exit_package.c',
   'indicators.c',
   'kept_json.c',
   'report_daily.c',

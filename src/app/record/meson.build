@@ -30,6 +30,7 @@ app_sources += files(
   'record_pipeline.c',
   'record_value.c',
   'restored_backup.c',
+  'retention.c',
   'running_contract.c',
   'seal_originals.c',
 )

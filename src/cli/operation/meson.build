@@ -3,6 +3,7 @@ cli_sources += files(
   'custody.c',
   'database.c',
   'drill.c',
+  'exit_work.c',
   'alarm.c',
   'alarm_rules.c',
   'check_addresses.c',

@@ -5,6 +5,7 @@
 #include "app/procedure/procedure_file.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/operation/exit_work.h"
 #include "cli/read_password.h"
 #include "cli/shown_text.h"
 #include "host/json_member.h"
@@ -48,6 +49,7 @@ static int print_procedure_usage(enum procedure_kind kind, FILE *out, int status
             print_member_usage(out, m);
     }
     fputs("退出码：0 已办理，1 被拒绝或未能办理，2 参数错误\n", out);
+    if (kind == PROCEDURE_EXIT) fputs(exit_work_usage, out);
     return status;
 }
 
@@ -183,5 +185,6 @@ int command_incident(int argc, char **argv)
 
 int command_exit(int argc, char **argv)
 {
+    if (exit_work_is_meant(argc, argv)) return exit_work_run(argc, argv);
     return run_procedure_words(PROCEDURE_EXIT, argc, argv);
 }

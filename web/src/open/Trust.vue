@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useWords } from './language'
+import { isServed } from './verify/source'
 import { pageDigest, policy } from './verify/trust'
 
 /** Fingerprints of what the result rests on, to be compared with a court's notice. */
@@ -11,10 +12,10 @@ const grouped = (digest: string) => digest.match(/.{8}/g)?.join(' ')
 <template>
   <section class="trust">
     <h2>{{ t.trust }}</h2>
-    <p>{{ t.trustWhy }}</p>
+    <p v-if="isServed">{{ t.trustWhy }}</p>
     <dl>
-      <dt>{{ t.page }}</dt>
-      <dd class="mono">{{ grouped(pageDigest) ?? t.noPage }}</dd>
+      <dt v-if="isServed">{{ t.page }}</dt>
+      <dd v-if="isServed" class="mono">{{ grouped(pageDigest) ?? t.noPage }}</dd>
       <dt>{{ policy?.isOwn ? t.keysOwn : t.keys }}</dt>
       <dd class="mono">{{ policy && grouped(policy.digest) }}</dd>
     </dl>

@@ -16,6 +16,8 @@ import {
   takeServedPolicy,
 } from './verify/trust'
 
+/** `given` is verified at once. */
+const props = defineProps<{ given?: Dropped[] }>()
 const t = useWords()
 const judgement = shallowRef<Judgement>()
 const chosen = ref<number>()
@@ -102,6 +104,7 @@ const changePolicy = async (file?: File) => {
 void loadVerifier().catch(() => {})
 void takeServedPolicy().catch(() => {})
 void takePageDigest().catch(() => {})
+if (props.given) void verify(props.given)
 </script>
 
 <template>

@@ -41,6 +41,11 @@ const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
       </p>
       <ProcedureActs :acts="item.acts" :url="`${path}/${item.key}/events`" @done="reload" />
     </section>
+    <section v-if="list === 'exit' && items.length" class="card">
+      <a class="link" href="/phone/api/exit/package"
+        ><span>下载我的证据包<i class="small">用浏览器打开，没有网络也能核验</i></span></a
+      >
+    </section>
     <section class="card">
       <h2>其他投诉渠道</h2>
       <a v-for="one in data.channels" :key="one.phone" class="link" :href="`tel:${one.phone}`"

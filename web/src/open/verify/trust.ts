@@ -1,6 +1,6 @@
-import { Verifier } from 'verify-core'
+import type { Verifier } from 'verify-core'
 import { ref, shallowRef } from 'vue'
-import { open } from '../client'
+import { createVerifier, isServed, readPolicy } from './source'
 
 /** What a result rests on: the verifier, the keys of the courts, and this page itself. */
 
@@ -14,7 +14,7 @@ export interface Policy {
 
 let loading: Promise<Verifier> | undefined
 export const loadVerifier = (): Promise<Verifier> =>
-  (loading ??= Verifier.load().catch((e) => {
+  (loading ??= createVerifier().catch((e) => {
     loading = undefined
     throw e
   }))
@@ -31,13 +31,14 @@ export const takeOwnPolicy = async (file: File): Promise<void> =>
 
 /** The one of whoever serves the page; from the worker where there is no network. */
 export const takeServedPolicy = async (): Promise<void> => {
-  const { data } = await open.GET('/open/api/policy', { parseAs: 'arrayBuffer' })
-  if (data) await set(new Uint8Array(data as ArrayBuffer), false)
+  const data = await readPolicy()
+  if (data) await set(new Uint8Array(data), false)
 }
 
 /** SHA-256 of the worker's script, which names the digest of every file of this page. */
 export const pageDigest = ref('')
 export const takePageDigest = async (): Promise<void> => {
+  if (!isServed) return
   const answer = await fetch('/open-worker.js')
   if (answer.ok) pageDigest.value = await digestOf(new Uint8Array(await answer.arrayBuffer()))
 }

@@ -1,0 +1,300 @@
+#include "app/operation/exit_export.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+
+#include "app/loan/loan_people.h"
+#include "app/loan/verify_evidence.h"
+#include "app/operation/report_record.h"
+#include "app/record/intake_closed.h"
+#include "app/record/issue_certificate.h"
+#include "app/record/lookup_hash.h"
+#include "app/record/retention.h"
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "store/evidence/joined_matter.h"
+#include "store/evidence/matter.h"
+#include "store/evidence/search.h"
+
+#define EXPORT_NUMBER "export-" /* followed by 1, 2, … */
+
+enum { EXPORT_NUMBER_SIZE = 32 };
+
+struct export_run {
+    const struct exit_packer *p;
+    const char               *folder;
+    struct exit_export        sums;
+    struct buf                list;    /* kept.txt */
+    json_t                   *remarks; /* on each package that was tried, by its name */
+};
+
+static void export_run_fini(struct export_run *x)
+{
+    buf_fini(&x->list);
+    json_unref(&x->remarks);
+}
+
+/* Other errors concern one record or loan, and are counted. */
+static bool ends_export(enum gz_err e)
+{
+    return e == GZ_IO || e == GZ_MEMORY;
+}
+
+static enum gz_err make_export_folder(const struct export_run *x, const char *name)
+{
+    char path[PATH_MAX];
+    TRY(path_join(x->folder, name, path, sizeof path));
+    return folder_make(path, 0700);
+}
+
+static enum gz_err save_exported(const struct export_run *x, const char *name, const struct buf *b)
+{
+    char path[PATH_MAX];
+    TRY(path_join(x->folder, name, path, sizeof path));
+    return file_replace(path, buf_bytes(b), 0600);
+}
+
+/* --- records ---------------------------------------------------------------------------------- */
+
+/* The layout is that of `guzheng certificate --every`, which can add later records. */
+static enum gz_err create_original_file(const struct export_run *x, const char *id,
+                                        const struct certificate_file *file, int *fd)
+{
+    DEFER(buf_fini) struct buf path = {0};
+    if (strchr(file->name, '/') != NULL) return GZ_MALFORMED;
+    TRY(buf_addf(&path, "%s/certificates/files/%s%c", x->folder, id, 0));
+    TRY(folder_make((const char *)path.p, 0700));
+    path.n--;
+    TRY(buf_addf(&path, "/%u-%s%c", file->n, file->name, 0));
+    return file_open((const char *)path.p, O_WRONLY | O_CREAT | O_TRUNC, 0600, fd);
+}
+
+static enum gz_err export_original(const struct export_run *x, const char *id,
+                                   const struct certificate_file *file, struct verify_file *out)
+{
+    DEFER(file_close) int fd = -1;
+    struct blob_reader   *reader = NULL;
+    struct hasher         sm3, sha256;
+    struct bytes          piece;
+    enum gz_err           e;
+    hasher_init(&sm3, SUITE_GM);
+    hasher_init(&sha256, SUITE_INTL);
+    TRY(create_original_file(x, id, file, &fd));
+    TRY(issue_original(x->p->bank, x->p->db, bytes_str(id), file->n, &reader, &out->size));
+    while ((e = blob_reader_next(reader, &piece)) == GZ_OK &&
+           (e = file_write_all(fd, piece.p, piece.n, sm3.total)) == GZ_OK) {
+        hasher_add(&sm3, piece);
+        hasher_add(&sha256, piece);
+    }
+    blob_reader_close(&reader);
+    key_gate_return(x->p->bank->gate);
+    out->sm3 = hasher_end(&sm3);
+    out->sha256 = hasher_end(&sha256);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* The bank issues a certificate only if it verifies, with the originals if they are given. */
+static enum gz_err export_record(const struct export_run *x, const char *id)
+{
+    DEFER(issued_certificate_fini) struct issued_certificate alone = {0}, whole = {0};
+    DEFER(buf_fini) struct buf                               path = {0};
+    DEFER(file_close) int                                    fd = -1;
+    struct verify_file                                       files[CERTIFICATE_FILES_MAX];
+    struct certificate_choice                                choice = {.all = true, .files = files};
+    const char                                              *why;
+    TRY(issue_certificate(x->p->bank, x->p->db, bytes_str(id), &choice, &alone, &why));
+    for (size_t i = 0; i < alone.files_n; i++)
+        TRY(export_original(x, id, &alone.files[i], &files[i]));
+    choice.files_n = alone.files_n;
+    if (choice.files_n > 0)
+        TRY(issue_certificate(x->p->bank, x->p->db, bytes_str(id), &choice, &whole, &why));
+    TRY(buf_addf(&path, "%s/certificates/%s.gzcert%c", x->folder, id, 0));
+    TRY(file_open((const char *)path.p, O_WRONLY | O_CREAT | O_TRUNC, 0600, &fd));
+    return file_write_all(fd, alone.gzcert.p, alone.gzcert.n, 0);
+}
+
+static enum gz_err export_records(struct export_run *x, int64_t last_id)
+{
+    for (int64_t id = 1; id <= last_id; id++) {
+        DEFER(record_fini) struct record r = {0};
+        enum gz_err                      e = record_get_head(x->p->db, id, &r);
+        if (e == GZ_MISSING) continue;
+        if (e == GZ_OK) e = export_record(x, r.uuid);
+        if (ends_export(e)) return e;
+        progress_note();
+        x->sums.records += e != GZ_ERASED;
+        if (e == GZ_OK || e == GZ_ERASED) continue;
+        x->sums.unverified++;
+        TRY(buf_addf(&x->list, "! 记录 %s %s\n", r.uuid, e == GZ_BUSY ? "尚未固证" : "未通过核验"));
+    }
+    return GZ_OK;
+}
+
+/* --- loans and their customers ---------------------------------------------------------------- */
+
+static enum gz_err export_package(struct export_run *x, const uint8_t *person, const char *name)
+{
+    DEFER(buf_fini) struct buf page = {0};
+    bool                       is_partial = false;
+    const enum gz_err          e = exit_package_write(x->p, person, &page, &is_partial);
+    if (ends_export(e)) return e;
+    if (e == GZ_OK) TRY(save_exported(x, name, &page));
+    x->sums.packages += e == GZ_OK;
+    x->sums.failed_packages += e != GZ_OK;
+    x->sums.partial_packages += is_partial;
+    const char *remark = is_partial ? "  ! 部分资料须人工交付" : "";
+    json_t     *text = json_string(e == GZ_OK ? remark : "  ! 未能生成");
+    return json_object_set_new(x->remarks, name, text) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err export_customer(struct export_run *x, const struct loan_facts *f,
+                                   const struct loan_person *who)
+{
+    uint8_t            person[PERSON_HASH_SIZE];
+    char               hex[2 * PERSON_HASH_SIZE + 1], file[sizeof hex + sizeof "customers/.html"];
+    const struct bytes role = loan_fact(f, who->party, "role"),
+                       name = loan_fact(f, who->party, "name");
+    lookup_hash_person(x->p->bank, who->id_number, person);
+    text_to_hex(BYTES_OF(person), hex);
+    (void)snprintf(file, sizeof file, "customers/%s.html", hex);
+    if (json_object_get(x->remarks, file) == NULL) TRY(export_package(x, person, file));
+    return buf_addf(&x->list, "  %s  %.*s  %.*s%s\n", file, (int)role.n, role.p, (int)name.n,
+                    name.p, json_member_str(x->remarks, file));
+}
+
+static enum gz_err export_customers(struct export_run *x, const struct loan_facts *f)
+{
+    const struct bytes number = loan_fact(f, loan_first_contract(f), "contract_no");
+    bool               has_customer = false;
+    if (number.n > 0) TRY(buf_addf(&x->list, "  合同编号 %.*s\n", (int)number.n, number.p));
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        struct loan_person who;
+        if (!loan_person_of(f, &f->rows.records[i], &who)) continue;
+        has_customer = true;
+        TRY(export_customer(x, f, &who));
+    }
+    if (has_customer || number.n == 0) return GZ_OK;
+    x->sums.without_customer++;
+    return buf_add_str(&x->list, "  ! 没有带证件号码的当事人记录，须人工交付\n");
+}
+
+static enum gz_err export_matter(struct export_run *x, const struct matter *m)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct retention                         r;
+    int64_t                                  loan_id;
+    char                                     day[DATE_TEXT_SIZE];
+    TRY(joined_matter_loan(x->p->db, m->id, &loan_id));
+    if (loan_id != m->id || m->last_seq == 0 || matter_is_erased(m)) return GZ_OK;
+    TRY(retention_of_loan(x->p->bank, x->p->db, m->id, &r));
+    x->sums.kept += !r.is_unknown;
+    x->sums.unlisted += r.is_unknown;
+    TRY(buf_addf(&x->list, "事项 %s  记录 %zu 条  保存至 %s\n", m->handle, r.records,
+                 r.is_unknown ? "! 记录类别已不在目录中" : date_encode(r.last_day, day)));
+    const enum gz_err e = loan_facts_read_people(x->p->bank, x->p->db, bytes_str(m->handle), &f);
+    if (e == GZ_OK) return export_customers(x, &f);
+    x->sums.failed_packages++;
+    return ends_export(e) ? e : buf_add_str(&x->list, "  ! 当事人记录无法读取\n");
+}
+
+static enum gz_err export_matters(struct export_run *x)
+{
+    struct matter m = {0};
+    enum gz_err   e;
+    while ((e = matter_next(x->p->db, m.id, &m)) == GZ_OK) {
+        TRY(export_matter(x, &m));
+        progress_note();
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- the report ------------------------------------------------------------------------------- */
+
+static enum gz_err take_report_id(void *id, const struct record *r)
+{
+    if (strcmp(r->kind, "operation.report") == 0) memcpy(id, r->uuid, sizeof r->uuid);
+    return GZ_OK;
+}
+
+/* Walks the reports up to the wanted one, or all. `id` ends as that of the last one found, and
+ * `number` as the wanted or the first unused one. */
+static enum gz_err walk_export_reports(struct db *db, struct bytes wanted,
+                                       char number[EXPORT_NUMBER_SIZE], char id[ENTRY_ID_SIZE + 1])
+{
+    for (unsigned n = 1;; n++) {
+        char found[ENTRY_ID_SIZE + 1] = "";
+        (void)snprintf(number, EXPORT_NUMBER_SIZE, EXPORT_NUMBER "%u", n);
+        TRY(search_by_event(db, BYTES_LIT("guzheng"), bytes_str(number), take_report_id, found));
+        if (found[0] == 0) return wanted.n == 0 ? GZ_OK : GZ_MISSING;
+        memcpy(id, found, sizeof found);
+        if (bytes_eq(wanted, bytes_str(number))) return GZ_OK;
+    }
+}
+
+static enum gz_err record_export(const struct export_run *x, json_t **report)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct exit_export  *s = &x->sums;
+    const bool                 passed = s->unverified + s->failed_packages + s->unlisted == 0;
+    char number[EXPORT_NUMBER_SIZE], id[ENTRY_ID_SIZE + 1], at[TIME_TEXT_SIZE];
+    TRY(walk_export_reports(x->p->db, (struct bytes){0}, number, id));
+    *report = json_pack(
+        "{ss ss ss sb sb sI sI sI sI sI sI sI sI}", "type", "guzheng/exit-export/v1", "number",
+        number, "at", time_encode(s->at, BEIJING_MINUTES, at), "passed", passed, "is_final",
+        s->is_final, "records", s->records, "unverified", s->unverified, "packages", s->packages,
+        "failed_packages", s->failed_packages, "partial_packages", s->partial_packages, "kept",
+        s->kept, "unlisted", s->unlisted, "without_customer", s->without_customer);
+    if (*report == NULL) return GZ_MEMORY;
+    TRY(json_add_text(*report, &text));
+    TRY(save_exported(x, "report.json", &text));
+    const struct operation_report r = {number, "退出", passed ? "通过" : "未通过",
+                                       "导出", s->at,  buf_bytes(&text)};
+    return operation_report_record(x->p->bank, x->p->db, &r);
+}
+
+enum gz_err exit_export_write(const struct exit_packer *p, const char *folder, json_t **report)
+{
+    DEFER(export_run_fini)
+    struct export_run x = {p, folder, .sums = {.at = clock_now(), .is_final = intake_is_closed()},
+                           .remarks = json_object()};
+    DEFER(file_close) int fd = -1;
+    int64_t               record_id, matter_id, last_id;
+    const enum gz_err     waiting = person_feed_next(p->db, &record_id, &matter_id);
+    if (waiting != GZ_MISSING) return waiting == GZ_OK ? GZ_BUSY : waiting;
+    TRY(record_last_id(p->db, &last_id));
+    TRY(make_export_folder(&x, "customers"));
+    TRY(make_export_folder(&x, "certificates"));
+    TRY(file_open(folder, O_RDONLY | O_DIRECTORY, 0, &fd));
+    TRY(buf_add_str(&x.list, "留存与交付清单\n\n"));
+    TRY(export_matters(&x));
+    TRY(export_records(&x, last_id));
+    TRY(file_system_sync(fd));
+    TRY(save_exported(&x, "kept.txt", &x.list));
+    TRY(save_exported(&x, "policy.txt", &p->policy));
+    return record_export(&x, report);
+}
+
+enum gz_err exit_export_find(const struct bank *bank, struct db *db, struct bytes number,
+                             struct exit_export *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       last[EXPORT_NUMBER_SIZE], id[ENTRY_ID_SIZE + 1] = "";
+    TRY(walk_export_reports(db, number, last, id));
+    if (id[0] == 0) return GZ_MISSING;
+    TRY(evidence_original(bank, db, bytes_str(id), &text));
+    DEFER(json_unref) json_t *report = json_loadb((const char *)text.p, text.n, 0, NULL);
+    if (json_unpack(report, "{sI sI sI sI sI sI sI sI}", "records", &out->records, "unverified",
+                    &out->unverified, "packages", &out->packages, "failed_packages",
+                    &out->failed_packages, "partial_packages", &out->partial_packages, "kept",
+                    &out->kept, "unlisted", &out->unlisted, "without_customer",
+                    &out->without_customer) != 0)
+        return GZ_CORRUPT;
+    out->is_final = json_is_true(json_object_get(report, "is_final"));
+    return time_decode(json_member_bytes(report, "at"), &out->at);
+}

@@ -1,0 +1,124 @@
+#include "app/operation/exit_package.h"
+
+#include <stdio.h>
+
+#include "app/loan/loan_stranger.h"
+#include "app/loan/own_records.h"
+#include "app/loan/verify_evidence.h"
+#include "app/record/issue_certificate.h"
+#include "app/record/retention.h"
+#include "document/self_checking.h"
+#include "store/evidence/matter.h"
+
+struct customer_package {
+    const struct exit_packer *packer;
+    const uint8_t            *person;
+    struct self_checking      page;
+    struct buf                kept, omitted; /* lines of the cover */
+    size_t                    rows_n, loans_n;
+    int64_t                   loans[PERSON_LOANS_MAX];
+};
+
+void exit_packer_fini(struct exit_packer *p)
+{
+    buf_fini(&p->blank_page);
+    buf_fini(&p->notice);
+    buf_fini(&p->policy);
+}
+
+static void customer_package_fini(struct customer_package *c)
+{
+    self_checking_fini(&c->page);
+    buf_fini(&c->kept);
+    buf_fini(&c->omitted);
+}
+
+static enum gz_err pack_original(struct customer_package *c, struct self_checking_item item,
+                                 struct bytes id, const struct certificate_file *file)
+{
+    DEFER(buf_fini) struct buf content = {0};
+    enum gz_err e = evidence_file(c->packer->bank, c->packer->db, id, file->n, &content);
+    if (e == GZ_OK)
+        e = self_checking_add_original(&c->page, item, file->n, file->name, buf_bytes(&content));
+    if (e != GZ_LIMIT) return e;
+    return buf_addf(&c->omitted, "%s：原件“%s”太大。\n", item.group, file->name);
+}
+
+static enum gz_err pack_record(struct customer_package *c, const char *group, size_t number,
+                               const struct voucher_record *r)
+{
+    DEFER(issued_certificate_fini) struct issued_certificate issued = {0};
+    DEFER(buf_fini) struct buf                               name = {0};
+    const struct certificate_choice choice = {.shows = own_record_shows_field};
+    const char                     *why;
+    TRY(buf_addf(&name, "%03zu-%.*s%c", number, (int)r->kind_label.n, r->kind_label.p, 0));
+    const struct self_checking_item item = {group, (const char *)name.p};
+    TRY(issue_certificate(c->packer->bank, c->packer->db, r->id, &choice, &issued, &why));
+    TRY(self_checking_add_certificate(&c->page, item, buf_bytes(&issued.gzcert)));
+    for (size_t i = 0; i < issued.files_n; i++)
+        TRY(pack_original(c, item, r->id, &issued.files[i]));
+    return GZ_OK;
+}
+
+static enum gz_err list_kept_loan(struct customer_package *c, const char *group,
+                                  const struct loan_facts *f, const struct loan_person *me)
+{
+    const struct bytes number = loan_fact(f, me->party, "contract_no");
+    struct retention   r;
+    TRY(retention_of_loan(c->packer->bank, c->packer->db, f->matter_id, &r));
+    TRY(buf_addf(&c->kept, "%s（合同编号 %.*s）的全部记录和原件，", group, (int)number.n,
+                 number.p));
+    if (r.is_unknown) return buf_add_str(&c->kept, "保存期限请向支行查询。\n");
+    return buf_addf(&c->kept, "保存至%d年%d月%d日。\n", r.last_day.year, r.last_day.month,
+                    r.last_day.day);
+}
+
+static enum gz_err pack_loan(struct customer_package *c, size_t index)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const struct exit_packer                *p = c->packer;
+    struct loan_person                       me;
+    struct matter                            m;
+    char                                     group[32];
+    size_t                                   packed = 0;
+    (void)snprintf(group, sizeof group, "贷款%zu", index + 1);
+    TRY(matter_get_id(p->db, c->loans[index], &m));
+    TRY(loan_facts_read_unlimited(p->bank, p->db, bytes_str(m.handle), &f));
+    if (!loan_person_find(p->bank, &f, c->person, &me)) return GZ_OK; /* corrected since */
+    TRY(list_kept_loan(c, group, &f, &me));
+    if (loan_stranger_is_among(&f))
+        return buf_addf(&c->omitted, "%s：记录需要银行先核对。\n", group);
+    for (size_t i = 0; i < f.rows.records_n; i++)
+        if (own_record_is_shown(&f, &me, &f.rows.records[i]))
+            TRY(pack_record(c, group, ++packed, &f.rows.records[i]));
+    return GZ_OK;
+}
+
+/* A person with two roles in a loan has two neighbouring rows. */
+static enum gz_err collect_own_loan(void *ctx, const struct person_loan *row)
+{
+    struct customer_package *c = ctx;
+    if (c->loans_n == 0 || c->loans[c->loans_n - 1] != row->matter_id)
+        c->loans[c->loans_n++] = row->matter_id;
+    return ++c->rows_n < PERSON_LOANS_MAX ? GZ_OK : buf_add_str(&c->omitted, "更早的贷款。\n");
+}
+
+enum gz_err exit_package_write(const struct exit_packer *p, const uint8_t person[PERSON_HASH_SIZE],
+                               struct buf *out, bool *is_partial)
+{
+    DEFER(customer_package_fini)
+    struct customer_package c = {.packer = p, .person = person, .page.title = "我的证据包"};
+    TRY(person_loan_list(p->db, person, collect_own_loan, &c));
+    for (size_t i = 0; i < c.loans_n; i++) TRY(pack_loan(&c, i));
+    /* LAW 个人信息保护法#47 */
+    TRY(buf_add_str(&c.kept, c.kept.n == 0
+                                 ? "本服务没有保存您的贷款记录。"
+                                 : "保存期限内不能删除。依照《个人信息保护法》第四十七条，"
+                                   "服务终止后，本服务对这些资料只作保存，期满后销毁。"));
+    TRY(self_checking_add_section(&c.page, "服务终止通知", buf_bytes(&p->notice)));
+    TRY(self_checking_add_section(&c.page, "银行继续保存的资料", buf_bytes(&c.kept)));
+    *is_partial = c.omitted.n > 0;
+    if (*is_partial)
+        TRY(self_checking_add_section(&c.page, "请到支行领取的资料", buf_bytes(&c.omitted)));
+    return self_checking_write(&c.page, buf_bytes(&p->blank_page), buf_bytes(&p->policy), out);
+}

@@ -1,0 +1,13 @@
+/* How long the records of a loan must be kept, by the retention_days of their kinds. */
+#pragma once
+#include "app/bank.h"
+#include "base/date.h"
+
+struct retention {
+    int64_t     until_ms;
+    struct date last_day; /* in Beijing */
+    size_t      records;
+    bool        is_unknown; /* a record's kind is no longer in the catalogue */
+};
+enum gz_err retention_of_loan(const struct bank *bank, struct db *db, int64_t loan_id,
+                              struct retention *out);

@@ -1,0 +1,121 @@
+#include "cli/operation/exit_work.h"
+
+#include <getopt.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "cli/bank_client.h"
+#include "cli/commands.h"
+#include "host/file.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+#define WORD(text) ((char[]){text}) /* commands take arguments that are not const */
+
+enum { EXPORT_INCOMPLETE = 1, EXPORT_NO_ANSWER = 4, REHEARSAL_WORDS_MAX = 32 };
+
+const char exit_work_usage[] =
+    "usage: guzheng exit export --folder F [--socket PATH]\n"
+    "       guzheng exit --rehearse --folder NEW [--loans N] [--by NAMES] [--socket PATH]\n"
+    "  export      导出每位客户的证据包、留存清单、全部证书和加密封存的档案\n"
+    "  --rehearse  在虚构的银行上演练退出的全过程；选项和报告同 guzheng drill run\n";
+
+static bool has_exit_word(int argc, char **argv, const char *word)
+{
+    for (int i = 1; i < argc; i++)
+        if (strcmp(argv[i], word) == 0) return true;
+    return false;
+}
+
+bool exit_work_is_meant(int argc, char **argv)
+{
+    if (argc < 2 || has_exit_word(argc, argv, "--help")) return false;
+    return strcmp(argv[1], "export") == 0 || has_exit_word(argc, argv, "--rehearse");
+}
+
+static int refuse_exit_work(void)
+{
+    fputs(exit_work_usage, stderr);
+    return STATUS_USAGE;
+}
+
+/* The words end at the first NULL. */
+static int run_other_command(int (*command)(int, char **), char **words)
+{
+    int n = 0;
+    while (words[n] != NULL) n++;
+    optind = 0;
+    return command(n, words);
+}
+
+static int rehearse_exit(int argc, char **argv)
+{
+    char *words[REHEARSAL_WORDS_MAX] = {WORD("drill"), WORD("run"), WORD("exit")};
+    int   n = 3;
+    if (argc == 2 || argc > REHEARSAL_WORDS_MAX - n) return refuse_exit_work();
+    for (int i = 1; i < argc; i++)
+        if (strcmp(argv[i], "--rehearse") != 0) words[n++] = argv[i];
+    return run_other_command(command_drill, words);
+}
+
+static void print_export(const json_t *report)
+{
+    static const char *const rows[][2] = {{"records", "记录"},
+                                          {"unverified", "未通过核验的记录"},
+                                          {"packages", "客户的证据包"},
+                                          {"failed_packages", "未能生成的证据包"},
+                                          {"partial_packages", "须人工补充的证据包"},
+                                          {"without_customer", "须人工交付的贷款"},
+                                          {"kept", "继续保存的事项"},
+                                          {"unlisted", "保存期限不明的事项"}};
+    for (size_t i = 0; i < COUNT_OF(rows); i++)
+        printf("%s：%lld\n", rows[i][1], json_integer_value(json_object_get(report, rows[i][0])));
+}
+
+static int seal_archive(char *folder, char *socket)
+{
+    char *option = socket == NULL ? NULL : WORD("--socket");
+    char *words[] = {WORD("backup"), WORD("--to"), folder, option, socket, NULL};
+    return run_other_command(command_backup, words);
+}
+
+static int export_everything(const char *given, char *socket)
+{
+    DEFER(bank_client_close) struct bank_client *bank = NULL;
+    char                                         folder[PATH_MAX];
+    if (folder_make(given, 0700) != GZ_OK || realpath(given, folder) == NULL) {
+        fprintf(stderr, "guzheng exit: 无法建立目录 %s，请另行指定\n", given);
+        return STATUS_USAGE;
+    }
+    DEFER(json_unref) json_t *report = NULL, *request = json_pack("{ss}", "folder", folder);
+    enum gz_err               e = bank_client_open(socket, &bank);
+    if (e == GZ_OK) e = bank_client_call(bank, "/control/export", request, &report);
+    if (e != GZ_OK) return e == GZ_IO ? EXPORT_NO_ANSWER : EXPORT_INCOMPLETE;
+    print_export(report);
+    if (!json_is_true(json_object_get(report, "passed"))) {
+        fprintf(stderr, "guzheng exit: 请处理 %s/kept.txt 中标有 ! 的各项，再重新导出\n", given);
+        return EXPORT_INCOMPLETE;
+    }
+    const int status = seal_archive(folder, socket);
+    if (status != STATUS_OK) fputs("guzheng exit: 档案未封存。请排除原因，再重新导出\n", stderr);
+    else if (!json_is_true(json_object_get(report, "is_final")))
+        puts("导出完成。本行仍在接收数据，终止服务后须重新导出。");
+    else printf("导出完成。签署时填写的报告编号：%s\n", json_member_str(report, "number"));
+    return status;
+}
+
+int exit_work_run(int argc, char **argv)
+{
+    static const struct option longs[] = {
+        {"folder", required_argument, NULL, 'f'}, {"socket", required_argument, NULL, 's'}, {0}};
+    char *folder = NULL, *socket = NULL;
+    if (has_exit_word(argc, argv, "--rehearse")) return rehearse_exit(argc, argv);
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 'f') folder = optarg;
+        else if (c == 's') socket = optarg;
+        else return refuse_exit_work();
+    }
+    if (folder == NULL || folder[0] == 0 || argc - optind != 1) return refuse_exit_work();
+    return export_everything(folder, socket);
+}

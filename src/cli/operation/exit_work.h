@@ -1,0 +1,8 @@
+/* `guzheng exit export` and `guzheng exit --rehearse`. */
+#pragma once
+#include <stdbool.h>
+
+extern const char exit_work_usage[];
+
+bool exit_work_is_meant(int argc, char **argv);
+int  exit_work_run(int argc, char **argv);

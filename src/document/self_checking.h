@@ -1,0 +1,36 @@
+/* A self-checking file: one HTML page that holds certificates with their originals and a trust
+ * policy, and verifies them in the browser without a network. The page can save them as a ZIP of
+ * policy.txt, 说明.txt and 证据/, a folder that `guzheng verify` reads. */
+#pragma once
+#include "base/buf.h"
+
+#define SELF_CHECKING_TEMPLATE "/self-checking.html" /* among the built pages */
+/* A phone's browser must hold the page in memory several times. */
+enum { SELF_CHECKING_SIZE_MAX = 128 * 1024 * 1024 };
+
+/* {.title = …} is an empty one. */
+struct self_checking {
+    const char *title;
+    struct buf  cover_html, cover_text, members;
+    size_t      size; /* of all members */
+};
+void self_checking_fini(struct self_checking *s); /* for DEFER */
+
+/* Adds plain text to the cover, which is readable without scripts. */
+enum gz_err self_checking_add_section(struct self_checking *s, const char *heading,
+                                      struct bytes text);
+
+/* An item is listed as GROUP/NAME.gzcert. Characters that a file name cannot have are replaced. */
+struct self_checking_item {
+    const char *group, *name;
+};
+enum gz_err self_checking_add_certificate(struct self_checking *s, struct self_checking_item item,
+                                          struct bytes gzcert);
+/* Adds the item's original file/<n>. GZ_LIMIT: the page would be too large; nothing was added. */
+enum gz_err self_checking_add_original(struct self_checking *s, struct self_checking_item item,
+                                       unsigned n, const char *name, struct bytes content);
+
+/* Appends the page; call it once. GZ_MALFORMED: two items have one name, or the template is not
+ * SELF_CHECKING_TEMPLATE. */
+enum gz_err self_checking_write(struct self_checking *s, struct bytes blank_page,
+                                struct bytes policy, struct buf *out);

@@ -1,0 +1,82 @@
+<script setup lang="ts">
+import { ref, shallowRef } from 'vue'
+import Verify from '../open/Verify.vue'
+import type { Dropped } from '../open/verify/dropped'
+import { policy } from '../open/verify/trust'
+import { archive, readEvidence } from './source'
+
+const files = shallowRef<Dropped[]>()
+const originals = shallowRef<{ label: string; name: string; url: string }[]>([])
+const archiveUrl = ref('')
+const isDamaged = ref(false)
+const title = document.title
+
+const load = async () => {
+  files.value = await readEvidence()
+  archiveUrl.value = URL.createObjectURL(archive())
+  originals.value = files.value
+    .filter(({ path }) => path.includes('/files/'))
+    .map(({ path, file }) => ({
+      label: path.replace('/files/', '/'),
+      name: file.name,
+      url: URL.createObjectURL(new Blob([file], { type: 'application/octet-stream' })),
+    }))
+}
+load().catch(() => (isDamaged.value = true))
+</script>
+
+<template>
+  <section class="cover">
+    <h2 v-if="isDamaged" role="alert">本文件已损坏，无法核验。请向出具方重新索取。</h2>
+    <template v-else-if="files">
+      <h2>保存和核验</h2>
+      <p>
+        <a :href="archiveUrl" :download="`${title}.zip`">保存全部证书和原件（ZIP）</a>
+      </p>
+      <details v-if="originals.length > 0">
+        <summary>逐份保存原件（{{ originals.length }} 份）</summary>
+        <p v-for="one in originals" :key="one.url">
+          <a :href="one.url" :download="one.name">{{ one.label }}</a>
+        </p>
+      </details>
+      <p>
+        下面的核验在本设备上完成，不需要网络，不包括上面的说明文字。本文件由他人转交的，请保存并解压
+        ZIP，用从法院取得的核验工具和公钥再核验一次。
+      </p>
+      <p v-if="policy" class="soft">
+        所用公钥的指纹：<span class="mono">{{ policy.digest.match(/.{8}/g)?.join(' ') }}</span>
+      </p>
+    </template>
+  </section>
+  <Verify v-if="files?.length" :given="files" />
+</template>
+
+<style>
+body {
+  background: var(--paper);
+  font-size: 15px;
+}
+.cover {
+  max-width: 1120px;
+  margin: 0 auto;
+  padding: 0 24px;
+  overflow-wrap: anywhere;
+}
+.cover h1 {
+  padding-top: 32px;
+  font-size: 27px;
+}
+.cover h2 {
+  margin-top: 24px;
+}
+.cover p,
+.cover details {
+  margin-top: 8px;
+  white-space: pre-line;
+}
+@media (max-width: 800px) {
+  .cover {
+    padding: 0 16px;
+  }
+}
+</style>
