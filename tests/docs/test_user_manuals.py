@@ -12,7 +12,7 @@ READMES = [ROOT / "README.md", ROOT / "README.zh.md"]
 BANK = ["web/src/bank", "web/src/common", "src/api", "src/app", "src/litigation"]
 COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 TOUR = [*BANK, *COURT, "web/src/phone"]
-SCREENS = {"personal-data": BANK,
+SCREENS = {"personal-data": BANK, "privacy": BANK,
            "officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
            "callers": BANK,
            "borrower": ["web/src/phone"], "defendant": ["web/src/party"],

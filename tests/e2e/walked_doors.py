@@ -85,6 +85,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
                  "GET /api/agreements", "GET /api/consents", "POST /api/consents/{number}/events",
                  "POST /api/agreements/{number}/events",
+                 "GET /api/loans/{id}/consents/{number}/copy",  # Its role reaches every loan.
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES
