@@ -258,6 +258,10 @@ prepare_suits() {
     drawn overdue
     grep -q '^suits:' "$bank" ||
         echo "suits: ../overdue/suit-facts.json  # 诉讼设置" >>"$bank"
+    if ! grep -q '^declaration:' "$bank"; then
+        cp "$home/data/operation/declaration.yaml" "$folder/bank/"
+        echo "declaration: declaration.yaml  # /about 公示的声明书" >>"$bank"
+    fi
     add_pages "$bank" 7
     [ ! -f "$high/platform.yaml" ] || add_pages "$high/platform.yaml" 8
     if [ -f "$high/platform.yaml" ] && ! grep -q '^court_url:' "$bank"; then

@@ -68,9 +68,11 @@ static const char *door_name(enum route_door door)
     return door == AT_ROBOT_SOCKET ? "robot" : "api";
 }
 
-static void copy_if_made_of(const char *text, const char *characters, char out[AUDIT_WORD_SIZE])
+/* Only a code word is kept, because a refused body may hold anything. */
+static void note_event(const char *word, struct audit_entry *entry)
 {
-    if (text[strspn(text, characters)] == 0) audit_copy_text(bytes_str(text), out, AUDIT_WORD_SIZE);
+    if (word[strspn(word, "abcdefghijklmnopqrstuvwxyz_-")] == 0)
+        audit_copy_text(bytes_str(word), entry->event, sizeof entry->event);
 }
 
 static struct bytes named_thing(const struct http_request *r, const json_t *body,
@@ -98,7 +100,7 @@ void audit_request_routed(enum route_door door, const struct http_request *r, co
     audit_copy_text(page_client_address(r), x->from, sizeof x->from);
     audit_copy_text(bytes_str(r->id), x->request, sizeof x->request);
     audit_copy_text(named_thing(r, body, found), x->thing.number, sizeof x->thing.number);
-    copy_if_made_of(json_member_str(body, "act"), "abcdefghijklmnopqrstuvwxyz_-", x->event);
+    note_event(json_member_str(body, "act"), x);
     if (permission_of(route->act)->needs_reason && request_reason(r, body, &reason) == GZ_OK &&
         reason.n > 0)
         audit_entry_set_reason(x, buf_bytes(&reason));

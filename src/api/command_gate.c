@@ -49,14 +49,6 @@ static enum gz_err sign_in_command(void *ctx, const struct http_request *r,
     return request_answer(e, answer, &why, reply);
 }
 
-static enum gz_err sign_out_command(void *ctx, const struct http_request *r,
-                                    struct http_reply *reply)
-{
-    DB_SESSION(db, ((const struct command_gate *)ctx)->pool);
-    TRY(page_session_end(db, command_session_token(r)));
-    return page_write_json(reply, 200, NULL);
-}
-
 static enum gz_err refuse_command(struct http_reply *reply, int status, const char *code,
                                   const char *detail)
 {
@@ -74,6 +66,18 @@ static enum gz_err identify_command(const struct command_gate *g, struct db *db,
     TRY(account_get_id(db, session.row.who, &call->who));
     if (call->who.is_disabled) return GZ_MISSING;
     return page_session_assurance(db, &session, &call->who, &call->assurance);
+}
+
+static enum gz_err sign_out_command(void *ctx, const struct http_request *r,
+                                    struct http_reply *reply)
+{
+    const struct command_gate *g = ctx;
+    struct page_call           call = {.request = r, .now = clock_now()};
+    TRY(route_find(g->door, r, NULL, &(struct routed){0}));
+    DB_SESSION(db, g->pool);
+    if (identify_command(g, db, &call) == GZ_OK) audit_note_account(&call.who);
+    TRY(page_session_end(db, command_session_token(r)));
+    return page_write_json(reply, 200, NULL);
 }
 
 static enum gz_err admit_named_person(const struct command_gate *g, const struct route *route,

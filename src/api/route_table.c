@@ -40,6 +40,10 @@ const struct route route_table[] = {
     {PAGES, "POST /api/accounts/{name}/events", ACT_ACCOUNT_ASK, ASKS_ROLE},
 
     /* The bank's pages. */
+    {BANK, "GET /api/about", ACT_OPEN, ASKS_ROLE},
+    {BANK, "GET /api/about/{month}/report", ACT_OPEN, ASKS_ROLE},
+    {BANK, "GET /api/about/{month}/certificate", ACT_OPEN, ASKS_ROLE},
+    {BANK, "GET /api/compliance", ACT_STATUS, ASKS_ROLE},
     {BANK, "GET /api/publishing", ACT_STATUS, ASKS_ROLE},
     {BANK, "GET /api/alarms", ACT_ALARM_READ, ASKS_ROLE},
     {BANK, "POST /api/alarms/note", ACT_ALARM_NOTE, ASKS_ROLE},

@@ -61,20 +61,21 @@ static enum gz_err write_audit_entry(struct db *db, struct audit_entry x, struct
     TRY(resolve_claimed_name(db, &x));
     TRY(audit_find_loan(db, x.thing.matter_id, bytes_str(x.thing.number), loan, sizeof loan));
     if (loan[0] == 0 && strcmp(result, AUDIT_DONE) != 0) mask_unknown_number(&x.thing);
-    const char *const         members[][2] = {{"at", time_encode(x.at, BEIJING_MINUTES, at)},
-                                              {"by", x.by},
-                                              {"role", x.role == ROLE_NOBODY ? "" : role_name(x.role)},
-                                              {"unit", x.unit},
-                                              {"act", x.act},
-                                              {"event", x.event},
-                                              {"door", x.door},
-                                              {"route", x.route},
-                                              {"from", x.from},
-                                              {"thing", x.thing.number[0] != 0 ? x.thing.number : loan},
-                                              {"loan", loan},
-                                              {"result", result},
-                                              {"reason", x.reason},
-                                              {"request", x.request}};
+    const char *const members[][2] = {{"at", time_encode(x.at, BEIJING_MINUTES, at)},
+                                      {"by", x.by},
+                                      {"role", x.role == ROLE_NOBODY ? "" : role_name(x.role)},
+                                      {"unit", x.unit},
+                                      {"act", x.act},
+                                      {"event", x.event},
+                                      {"door", x.door},
+                                      {"route", x.route},
+                                      {"from", x.from},
+                                      {"thing", x.thing.number[0] != 0 ? x.thing.number : loan},
+                                      {"loan", loan},
+                                      {"result", result},
+                                      {"reason", x.reason},
+                                      {"request", x.request}};
+
     DEFER(json_unref) json_t *line = json_pack("{sI}", "n", (json_int_t)last->count + 1);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         json_member_set(line, members[i][0], bytes_str(members[i][1]));

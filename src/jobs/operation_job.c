@@ -6,6 +6,7 @@
 #include "app/operation/alarm_message.h"
 #include "app/operation/drill_register.h"
 #include "app/operation/indicators.h"
+#include "app/operation/public_figures.h"
 #include "app/operation/report_daily.h"
 #include "app/procedure/procedure_watch.h"
 #include "host/alarm.h"
@@ -86,6 +87,9 @@ static enum gz_err make_due_reports(struct operation_job *j)
     DB_SESSION(db, j->o.bank->pool);
     enum gz_err e = GZ_MISSING;
     while (!j->is_ending && (e = daily_report_make_next(&j->report, db, clock_now())) == GZ_OK)
+        j->o.recorded(j->o.ctx);
+    if (e != GZ_MISSING) return e;
+    while (!j->is_ending && (e = month_report_make_next(j->o.bank, db, clock_now())) == GZ_OK)
         j->o.recorded(j->o.ctx);
     return e == GZ_MISSING ? GZ_OK : e;
 }

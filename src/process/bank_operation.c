@@ -50,6 +50,11 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
                                             .recorded = out->recorded,
                                             .reconciliations = out->reconciliations};
     TRY(process_say("bank", "到期日不可用 (expires)", expiry_check_config(config, &why), &why));
+    out->about.config = config;
+    out->about.bank = o.bank;
+    TRY(process_say("bank", "声明书不可用 (declaration)", about_page_open(&out->about, &why),
+                    &why));
+    pages_add(pages, &out->about, about_page_routes, about_page_routes_n);
     TRY(expiry_watch_open(config, &out->expiries));
     out->page.has_messages = reminder_ways_exist(&l->ways);
     pages_add(pages, &out->page, alarms_page_routes, alarms_page_routes_n);
@@ -62,4 +67,5 @@ void bank_operation_close(struct bank_operation *o)
     operation_job_close(&o->job);
     expiry_watch_close(&o->expiries);
     buf_fini(&o->procedures.call_list);
+    about_page_close(&o->about);
 }

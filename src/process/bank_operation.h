@@ -1,6 +1,7 @@
 /* The bank's process watches over its own work: indicators, the page of alarms, messages about
  * them, and the daily report. */
 #pragma once
+#include "api/operation/about_page.h"
 #include "api/operation/alarms_page.h"
 #include "api/operation/procedure_routes.h"
 #include "jobs/operation_job.h"
@@ -13,7 +14,8 @@ struct bank_operation {
     struct operation_job *job;
     struct alarms_page    page;
     struct procedure_site procedures;
-    void                 *ctx; /* these three are set before it is opened */
+    struct about_page     about; /* its audit is set before it is opened */
+    void                 *ctx;   /* these three are set before it is opened */
     void (*recorded)(void *ctx);
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);
 };

@@ -11,11 +11,12 @@ enum {
     PROCESS_LOGS_MAX = 15, /* beside the first one */
 };
 
-#define AUDIT_ROW                                                                                      \
-    {                                                                                                  \
-        .name = "audit_head_after", .type = CONFIG_DURATION, .max = 24LL * 3600 * 1000,                \
-        .preset = "10m", .sentence = "出现新的操作日志后，间隔多久将日志摘要上链" \
-    }
+#define AUDIT_ROW                                                                                  \
+    {.name = "audit_head_after",                                                                   \
+     .type = CONFIG_DURATION,                                                                      \
+     .max = 24LL * 3600 * 1000,                                                                    \
+     .preset = "10m",                                                                              \
+     .sentence = "出现新的操作日志后，间隔多久将日志摘要上链"}
 
 /* Of the pages of a bank and of a court alike. */
 #define PAGES_ROWS                                                                                 \
@@ -32,21 +33,21 @@ enum {
      .sentence = "网页的监听端口，只在本机回环地址，对外由网关转发；0 为不开放"},                  \
     {                                                                                              \
         .name = "pages_url", .type = CONFIG_STRING, .max = PROCESS_URL_MAX, .preset = "",          \
-        .sentence = "用户访问网页所用的地址，如 https://suits.bank.example；"        \
+        .sentence = "用户访问网页所用的地址，如 https://suits.bank.example；"                      \
                     "以 https 开头的，登录状态只经加密链路传送"                   \
     }
 
 /* Likewise: PostgreSQL in place of the files `database` and `identity_database`. */
-#define DATABASE_SERVER_ROWS                                                                               \
-    {.name = "database_url",                                                                               \
-     .type = CONFIG_STRING,                                                                                \
-     .max = PROCESS_PATH_MAX,                                                                              \
-     .preset = "",                                                                                         \
-     .sentence = "改用 PostgreSQL：如 postgresql://guzheng@db1,db2/bank，列出主库和各备库；" \
-                 "留空为 SQLite"},                                                                         \
-    {                                                                                                      \
-        .name = "database_password_file", .type = CONFIG_PATH, .max = PROCESS_PATH_MAX,                    \
-        .preset = "", .sentence = "PostgreSQL 账号口令的文件，权限 0600；不需口令的留空" \
+#define DATABASE_SERVER_ROWS                                                                       \
+    {.name = "database_url",                                                                       \
+     .type = CONFIG_STRING,                                                                        \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "改用 PostgreSQL：如 postgresql://guzheng@db1,db2/bank，列出主库和各备库；"       \
+                 "留空为 SQLite"},                                                                 \
+    {                                                                                              \
+        .name = "database_password_file", .type = CONFIG_PATH, .max = PROCESS_PATH_MAX,            \
+        .preset = "", .sentence = "PostgreSQL 账号口令的文件，权限 0600；不需口令的留空"           \
     }
 
 /* Likewise: an S3 store for the originals of both vaults. */
@@ -56,25 +57,26 @@ enum {
      .max = PROCESS_URL_MAX,                                                                       \
      .preset = "",                                                                                 \
      .sentence = "原件改存 S3 对象存储：https://主机/桶名 或 https://桶名.主机；留空为文件"},      \
-        {.name = "object_store_prefix",                                                            \
-         .type = CONFIG_STRING,                                                                    \
-         .max = 128,                                                                               \
-         .preset = "guzheng",                                                                      \
-         .sentence = "原件在存储桶内的目录"},                                                      \
-        {.name = "object_store_region",                                                            \
-         .type = CONFIG_STRING,                                                                    \
-         .max = 128,                                                                               \
-         .preset = "us-east-1",                                                                    \
-         .sentence = "对象存储的区域代号，用于签名"},                                              \
-        {.name = "object_store_key_file",                                                          \
-         .type = CONFIG_PATH,                                                                      \
-         .max = PROCESS_PATH_MAX,                                                                  \
-         .preset = "",                                                                             \
-         .sentence = "访问密钥的文件，权限 0600；两行：Access Key ID、Secret Access Key"},         \
-    {                                                                                              \
-        .name = "object_store_roots", .type = CONFIG_PATH, .max = PROCESS_PATH_MAX, .preset = "",  \
-        .sentence = "对象存储的根证书 (PEM)；留空使用系统根证书"                 \
-    }
+    {.name = "object_store_prefix",                                                                \
+     .type = CONFIG_STRING,                                                                        \
+     .max = 128,                                                                                   \
+     .preset = "guzheng",                                                                          \
+     .sentence = "原件在存储桶内的目录"},                                                          \
+    {.name = "object_store_region",                                                                \
+     .type = CONFIG_STRING,                                                                        \
+     .max = 128,                                                                                   \
+     .preset = "us-east-1",                                                                        \
+     .sentence = "对象存储的区域代号，用于签名"},                                                  \
+    {.name = "object_store_key_file",                                                              \
+     .type = CONFIG_PATH,                                                                          \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "访问密钥的文件，权限 0600；两行：Access Key ID、Secret Access Key"},             \
+    {.name = "object_store_roots",                                                                 \
+     .type = CONFIG_PATH,                                                                          \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "对象存储的根证书 (PEM)；留空使用系统根证书"}
 
 extern const struct config_row bank_config[];
 extern const size_t            bank_config_n;

@@ -3,15 +3,18 @@
 and export, and changes to the stored log, which the comparison must find and name."""
 import csv
 import json
+import os
 import sqlite3
 from urllib.parse import quote
 
 from support.audit_log import add_account, line_hash, opened, stored_lines
 from support.bank_desk import PASSWORDS, Desk, typed
-from support.consortium import Checks, free_ports
+from support.consortium import Checks, Consortium, free_ports
 from support.court_client import Platform
 from support.evidence_client import Api, repayment
+from support.named import Named
 from support.page_client import PageClient
+from support.reminded_bank import set_clock
 from support.waiting import until
 
 PASSWORD = PASSWORDS["yu"]
@@ -79,7 +82,8 @@ def check_reads(bank, desk, check):
           ["officer", desk.branch, reference, "192.0.2.7"], lines[-1])
     yu.call("POST", "loans/find", {"text": drafts[1]["contract_no"]})
     check("a search is one line, which counts the loans and names none",
-          [(line["loan"], line.get("count")) for line in bank.find(action="loan.find")] == [("", 1)])
+          [(line["loan"], line.get("count")) for line in bank.find(action="loan.find")]
+          == [("", 1)])
     for typed_text in (quote("林晓岚"), ID_NUMBER):
         yu.call("GET", f"loans/{typed_text}")
     bank.find(thing="林晓岚")
@@ -88,7 +92,8 @@ def check_reads(bank, desk, check):
 
 def check_transaction(bank, reference, check):
     yu = bank.sign_in("yu")
-    order = {"act": "drop", "reason": f"=客户{ID_NUMBER}来电 154 3000 0001，已还 123456 元"}
+    order = {"act": "drop", "version": 1,
+             "reason": f"=客户{ID_NUMBER}来电 154 3000 0001，已还 123456 元"}
     bank.find()
     with opened(bank.database) as db:
         db.execute("CREATE TRIGGER jam BEFORE INSERT ON audit_line WHEN new.json LIKE '%\"done\"%'"
@@ -102,7 +107,8 @@ def check_transaction(bank, reference, check):
     lines = [line for line in stored_lines(bank.database)
              if (line["act"], line["result"]) == ("suit.drop", "done")]
     check("otherwise its line is stored with it, with long numbers masked", status == 200 and
-          [line["reason"] for line in lines] == ["=客户****来电 ****，已还 123456 元"], (said, lines))
+          [line["reason"] for line in lines] == ["=客户****来电 ****，已还 123456 元"],
+          (said, lines))
 
 
 def check_interfaces(chain, bank, court, check):
@@ -110,7 +116,8 @@ def check_interfaces(chain, bank, court, check):
         PageClient(bank.port).call("POST", "session", {"user": user, "password": "a wrong one"})
     bank.sign_in("xue").call("POST", "session/end")
     lines = [(line["act_label"], line["result"] == "done") for line in bank.find(account="xue")]
-    check("sign-ins and sign-outs", lines == [("退出", True), ("登录", True), ("登录", False)], lines)
+    check("sign-ins and sign-outs",
+          lines == [("退出", True), ("登录", True), ("登录", False)], lines)
     PageClient(bank.port, "phone").call("GET", "home")
     check("the phone", bank.results(action="phone.read") == ["signed_out"])
     api = Api(chain)
@@ -118,7 +125,8 @@ def check_interfaces(chain, bank, court, check):
     api.post(repayment("A-2", principal="much"))
     api.get(f"/v1/evidence/{record}")
     results = bank.results(action="evidence.add")
-    check("of pushed evidence, only the refusal", len(results) == 1 and results != ["done"], results)
+    check("of pushed evidence, only the refusal",
+          len(results) == 1 and results != ["done"], results)
     check("a caller's read", bank.results(account="local", thing=record) == ["done"])
     typed("", "hold", "add", "--config", bank.config, "--record", record, "--reason", "保全",
           "--by", "wang")
@@ -127,7 +135,8 @@ def check_interfaces(chain, bank, court, check):
     filer.put(b"%PDF-1.4\n%%EOF\n")
     filer.send("GET", "/v1/filings")
     lines = [(line["role"], line["result"] == "done") for line in court.find(action="filing.make")]
-    check("the court's filing API, signed and unsigned", lines[:2] == [("", False), ("filer", True)], lines)
+    check("the court's filing API, signed and unsigned",
+          lines[:2] == [("", False), ("filer", True)], lines)
     court.auditor.call("GET", "inbox")
     check("the court's pages, found by a person's name",
           court.results(account="费思远", action="desk.read") == ["role"])
@@ -181,7 +190,8 @@ def rewrite(db):
 def check_alterations(house, check):
     house.await_head()
     done = house.log("check")
-    check(f"{house.side}: the log is whole", done.returncode == 0 and "日志完整" in done.stdout, done)
+    check(f"{house.side}: the log is whole",
+          done.returncode == 0 and "日志完整" in done.stdout, done)
     with opened(house.database) as db:
         try:
             db.execute("DELETE FROM audit_line")
@@ -216,6 +226,29 @@ def check_against_the_chain(chain, bank, court, check):
           done.returncode == 3 and "被改写" in done.stdout, done)
 
 
+def check_named_people(chain, check):
+    config, port = chain.chain / "bank/config.yaml", free_ports(1)
+    with open(config, "a", encoding="utf-8") as file:
+        file.write(f"pages_port: {port}\n")
+    house = Named(config)
+    chain.start_all()
+    house.open(port)
+    statuses = [send("POST", "log/file")[0] for send in (house.aud.call, house.aud.confirmed)]
+    line = next(line for line in house.aud.call("POST", "log", {"action": "log.take"})[1]["lines"]
+                if line["result"] == "done")
+    check("a named auditor exports with a reason and a code",
+          statuses == [422, 200] and line["reason"] == "按制度办理", (statuses, line))
+    check("the head of such an action does not wait ten minutes", until(
+        lambda: house.aud.call("GET", "log")[1].get("head", {}).get("count", 0) >= line["n"]))
+    chain.stop_all()
+    set_clock(f"{line['at'][:10]}T02:59:57")
+    house.ahead_s = int(os.environ["GUZHENG_TEST_CLOCK_OFFSET_S"])
+    chain.start("bank")
+    house.aud.sign_in()
+    check("the log is compared at three in the night", until(
+        lambda: "T03:0" in house.aud.call("GET", "log")[1].get("compared_at", "")))
+
+
 def main():
     check = Checks()
     with Platform() as chain:
@@ -234,6 +267,8 @@ def main():
         for house in (bank, court):
             check_alterations(house, check)
         check_against_the_chain(chain, bank, court, check)
+    with Consortium() as chain:
+        check_named_people(chain, check)
     check.finish()
 
 

@@ -32,7 +32,7 @@ NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit"
          "records": "record", "notices": "letter", "motions": "motion", "settlements": "loan",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
-         "sm3": "0" * 64, "place": "4", "step": "1"}
+         "sm3": "0" * 64, "place": "4", "step": "1", "month": "2026-01"}
 # What else names a thing: the query, or the body. $suit stands for that thing.
 SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},

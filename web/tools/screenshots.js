@@ -344,6 +344,16 @@ const takePrivacy = async () => {
   await take('agreements', staff, [staff.locator('main .pairs')])
 }
 
+const takeAudit = async () => {
+  const auditor = await openDesk(BANK, 'zhengping')
+  await auditor.goto('/log')
+  await take('audit-log', auditor, [auditor.locator('main tbody tr')])
+  await auditor.goto('/compliance')
+  await take('compliance', auditor, [auditor.locator('main tbody tr')])
+  await auditor.goto('/about')
+  await take('about', auditor, ['95533'])
+}
+
 const takePublic = async () => {
   const visitor = await openPage(BANK, DESK)
   await visitor.goto('/verify')
@@ -369,6 +379,7 @@ try {
   await takeCourse(suits[1])
   await takeJudgment(judged)
   await takeAccounts()
+  await takeAudit()
   await takePublic()
   await takeContestedCase(suits)
 } finally {

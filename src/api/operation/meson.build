@@ -1,4 +1,5 @@
 api_sources += files(
+  'about_page.c',
   'alarm_control.c',
   'alarms_page.c',
   'drill_route.c',

@@ -10,6 +10,7 @@ struct audit_page {
 };
 extern const struct page_route audit_page_routes[];
 extern const size_t            audit_page_routes_n;
+
 /* POST /control/log, for `guzheng log`. */
-enum gz_err                    audit_handle_control(struct audit_page *page, enum route_door door,
-                                                    const struct http_request *r, struct http_reply *reply);
+enum gz_err audit_handle_control(struct audit_page *page, enum route_door door,
+                                 const struct http_request *r, struct http_reply *reply);

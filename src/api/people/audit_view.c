@@ -50,6 +50,8 @@ static const char *action_label(const json_t *line)
     const enum act act = permission_find(bytes_str(name));
     if (act == ACT_SESSION)
         return strstr(json_member_str(line, "route"), "/end") != NULL ? "退出" : "登录";
+    if (act == ACT_SUIT_REVIEW && bytes_starts(json_member_bytes(line, "route"), BYTES_LIT("GET ")))
+        return "查看待复核的材料";
     return act == ACT_NONE ? find_label(command_words, name, name) : permission_of(act)->what;
 }
 

@@ -8,8 +8,6 @@
 #include "host/turn.h"
 #include "store/people/audit_line.h"
 
-enum { LINES_PER_READ = 2000 }; /* A longer read would hold up SQLite's checkpoints. */
-
 enum gz_err audit_state_describe(const struct audit_state *state, struct buf *out)
 {
     const long long first = state->first_bad, last = state->last_bad;
@@ -83,8 +81,8 @@ static enum gz_err verify_new_lines(struct audit_watch *w, struct db *db, struct
         if (w->is_ending) return GZ_BUSY;
         after = walk->state->seen.count;
         walk->state->seen_at = clock_now();
-        TRY(audit_lines_after(db, after, LINES_PER_READ, verify_next_line, walk));
-    } while (walk->state->seen.count - after >= LINES_PER_READ);
+        TRY(audit_lines_after(db, after, verify_next_line, walk));
+    } while (walk->state->seen.count - after >= AUDIT_LINES_PER_READ);
     return GZ_OK;
 }
 

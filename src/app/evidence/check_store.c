@@ -12,6 +12,7 @@
 #include "store/evidence/given_consent.h"
 #include "store/evidence/outbox.h"
 #include "store/evidence/search.h"
+#include "store/people/audit_line.h"
 #include "vault/blob_stream.h"
 
 enum { ENTRY_MEMORY = 4 * ENTRY_SIZE_MAX, DISCLOSURE_MEMORY = 4 * DISCLOSURE_SIZE_MAX };
@@ -298,7 +299,8 @@ static enum gz_err check_audit(struct db *db, const struct store_listener *liste
                                struct store_check *counts)
 {
     const struct found_in_store f = {.what = FOUND_AUDIT};
-    const enum gz_err           e = audit_list(db, pass_audit, NULL);
+    enum gz_err                 e = audit_list(db, pass_audit, NULL);
+    if (e == GZ_OK) e = audit_lines_verify(db);
     if (e == GZ_OK || is_about_us(e)) return e;
     counts->damaged++;
     listener->found(listener->ctx, &f);

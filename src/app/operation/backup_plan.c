@@ -33,6 +33,7 @@ static const struct {
                     " receipt_key http_key "},
     {BACKUP_OPTIONAL,
      " calls_seal_key"
+     " declaration"
      " court_key kinds mappings flows suits policies recognition_rules signature_roots seal_roots"
      " app_key seal_key"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"

@@ -1,6 +1,7 @@
 app_sources += files(
   'exit_notice.c',
   'exit_undone.c',
+  'declaration.c',
   'journal.c',
   'journal_file.c',
   'journal_lay.c',
@@ -16,6 +17,8 @@ app_sources += files(
   'exit_package.c',
   'indicators.c',
   'kept_json.c',
+  'promises.c',
+  'public_figures.c',
   'report_daily.c',
   'report_record.c',
   'report_tally.c',

@@ -1,9 +1,11 @@
 #include "app/operation/report_record.h"
 
 #include "app/record/make_record.h"
+#include "app/record/record_value.h"
 #include "base/beijing.h"
 #include "core/json.h"
 #include "host/host.h"
+#include "store/operation/public_count.h"
 
 enum { REPORT_TEXTS = 4 };
 
@@ -57,4 +59,20 @@ enum gz_err operation_report_record(const struct bank *bank, struct db *db,
     DB_BEGIN(db);
     TRY(record_make(bank, db, &item, 0, clock_now(), &answer));
     return answer.result == INTAKE_ACCEPTED ? db_commit(db) : GZ_CONFLICT;
+}
+
+enum gz_err report_read_newest(const struct bank *bank, struct db *db, const char *prefix,
+                               struct report_summary *out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(buf_fini) struct buf             at = {0}, verdict = {0};
+    int64_t                                id = 0;
+    const enum gz_err                      e = public_last_report(db, prefix, &id);
+    *out = (struct report_summary){0};
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(record_value_read(bank, db, id, "occurred_at", &at));
+    TRY(record_value_read(bank, db, id, "verdict", &verdict));
+    if (verdict.n > 0 && verdict.n < sizeof out->verdict)
+        memcpy(out->verdict, verdict.p, verdict.n);
+    return time_decode(buf_bytes(&at), &out->at);
 }

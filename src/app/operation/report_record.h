@@ -14,3 +14,11 @@ struct operation_report {
  * this number is there. GZ_MALFORMED: the bank has added a required field to the kind. */
 enum gz_err operation_report_record(const struct bank *bank, struct db *db,
                                     const struct operation_report *r);
+
+struct report_summary {
+    struct time at; /* 0: there is no such report */
+    char        verdict[32];
+};
+/* Reads the newest of the program's own reports whose event number has this prefix. */
+enum gz_err report_read_newest(const struct bank *bank, struct db *db, const char *prefix,
+                               struct report_summary *out);

@@ -4,6 +4,7 @@
 #include "app/evidence/take_inbox.h"
 #include "app/litigation/settings/settings_defects.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/operation/declaration.h"
 #include "cli/operation/check_addresses.h"
 #include "cli/operation/check_keys.h"
 #include "cli/operation/check_places.h"
@@ -195,6 +196,14 @@ static void check_signed_port(const struct check *c)
                      "请按 docs/ops/callers.md 改正");
 }
 
+static void check_declaration(const struct check *c)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t  *declaration = NULL;
+    check_take_error(c, "declaration", declaration_read(c->config, &declaration, &why), &why,
+                     "请按 docs/ops/compliance.md 改正");
+}
+
 static void check_fonts(const struct check *c)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -222,6 +231,7 @@ void check_bank(const struct check *c)
     check_sealing(c);
     check_reminders(c);
     check_expiries(c);
+    check_declaration(c);
     check_flows(c);
     check_recognition(c);
     check_fonts(c);

@@ -21,7 +21,7 @@ static const char usage[] =
     "  find       从新到旧列出 100 条；--before N 从第 N 条之后继续\n"
     "  export     导出为 CSV，单次至多 100000 条；不覆盖已有文件\n"
     "  check      逐条校验哈希值，并与链上的全部摘要比对\n"
-    "  --user     登录名；密码从标准输入读取\n"
+    "  --user     登录名；密码从标准输入读取。已用 guzheng sign-in 登录的可省略\n"
     "  --socket   进程的本机套接字\n"
     "条件：\n"
     "  --account  操作人的登录名或姓名\n"

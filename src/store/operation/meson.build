@@ -3,6 +3,7 @@ store_sources += files(
   'cluster.c',
   'exit_customer.c',
   'procedure_row.c',
+  'public_count.c',
   'work_count.c',
   'work_due.c',
 )

@@ -98,14 +98,28 @@ static enum gz_err visit_audit_lines(struct statement *q, audit_line_visitor vis
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err audit_lines_after(struct db *db, int64_t after, int64_t limit, audit_line_visitor visit,
-                              void *ctx)
+enum gz_err audit_lines_after(struct db *db, int64_t after, audit_line_visitor visit, void *ctx)
 {
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, SELECT_LINES "l.id > ? ORDER BY l.id LIMIT ?", &q));
     bind_i64(&q, after);
-    bind_i64(&q, limit);
+    bind_i64(&q, AUDIT_LINES_PER_READ);
     return visit_audit_lines(&q, visit, ctx);
+}
+
+static enum gz_err count_intact_line(void *ctx, const struct audit_line *line)
+{
+    int64_t *count = ctx;
+    return ++*count == line->n && line->is_intact ? GZ_OK : GZ_CORRUPT;
+}
+
+enum gz_err audit_lines_verify(struct db *db)
+{
+    for (int64_t count = 0, after = -1; count > after;) {
+        after = count;
+        TRY(audit_lines_after(db, after, count_intact_line, &count));
+    }
+    return GZ_OK;
 }
 
 #define NEWEST_FIRST                                                                               \

@@ -8,6 +8,8 @@
 #define AUDIT_DONE        "done"   /* the result of an action that succeeded */
 #define AUDIT_HEAD_NUMBER "audit-" /* begins the event number of each audit.head record */
 
+enum { AUDIT_LINES_PER_READ = 2000 }; /* A longer read would hold up SQLite's checkpoints. */
+
 enum gz_err audit_line_last(struct db *db, struct audit_head *out);
 /* GZ_MISSING: the log has no line n. */
 enum gz_err audit_line_hash(struct db *db, int64_t n, struct hash *out);
@@ -22,9 +24,10 @@ struct audit_line {
     bool          is_intact; /* it follows from the previous hash, and its search columns agree */
 };
 typedef enum gz_err (*audit_line_visitor)(void *ctx, const struct audit_line *line);
-/* Visits at most `limit` lines behind line `after`, in order. */
-enum gz_err audit_lines_after(struct db *db, int64_t after, int64_t limit, audit_line_visitor visit,
-                              void *ctx);
+/* Visits at most AUDIT_LINES_PER_READ lines behind line `after`, in order. */
+enum gz_err audit_lines_after(struct db *db, int64_t after, audit_line_visitor visit, void *ctx);
+/* GZ_CORRUPT: a line is missing or not intact. This does not look at the heads on the chain. */
+enum gz_err audit_lines_verify(struct db *db);
 
 /* An empty text matches every line. */
 struct audit_query {

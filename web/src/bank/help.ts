@@ -18,6 +18,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/consents/, 'privacy.html#答复个人信息请求'],
   [/^\/agreements/, 'privacy.html#发布协议文本'],
   [/^\/log/, 'auditor.html#查询操作日志'],
+  [/^\/compliance/, 'auditor.html#查看合规对照'],
   [/^\/notices/, 'officer.html#发送通知'],
   [/^\/settlements/, 'officer.html#与借款人和解'],
   [/^\/grievances/, 'procedures.html#办理投诉'],

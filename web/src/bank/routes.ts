@@ -54,6 +54,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/intake/:id', component: () => import('./intake/Batch.vue') },
   { path: '/alarms', component: () => import('./Alarms.vue') },
   { path: '/log', component: () => import('../common/AuditLog.vue') },
+  { path: '/compliance', component: () => import('./Compliance.vue') },
   { path: '/restored', component: () => import('./Restored.vue') },
   { path: '/robots', component: () => import('./Robots.vue') },
   { path: '/robots/tasks/:id', component: () => import('./robots/Run.vue') },

@@ -62,8 +62,12 @@ void search()
 
 <template>
   <Head :title="title">
-    <span v-if="isAltered" class="urgent" role="alert">请立即报告负责人，并保留数据库和此前的备份。</span>
-    <template v-else-if="state?.head">{{ longTime(state.head.at) }} 之前的 {{ state.head.count }} 条已将摘要上链。</template>
+    <span v-if="isAltered" class="urgent" role="alert"
+      >请立即报告负责人，并保留数据库和此前的备份。</span
+    >
+    <template v-else-if="state?.head"
+      >{{ longTime(state.head.at) }} 之前的 {{ state.head.count }} 条已将摘要上链。</template
+    >
     <template v-else-if="state">尚无摘要上链。</template>
     <template v-if="state?.compared_at">上次全量比对：{{ longTime(state.compared_at) }}。</template>
     <template #do>
@@ -78,15 +82,27 @@ void search()
       <el-input v-model="typed.account" placeholder="姓名或登录名" aria-label="操作人" />
       <select v-model="typed.action" aria-label="操作">
         <option value="">全部操作</option>
-        <option v-for="one in state?.actions" :key="one.name" :value="one.name">{{ one.label }}</option>
+        <option v-for="one in state?.actions" :key="one.name" :value="one.name">
+          {{ one.label }}
+        </option>
       </select>
       <el-input v-model="typed.thing" placeholder="合同、案件等编号" aria-label="对象" />
-      <DayField v-model="typed.from" label="开始日期" />至<DayField v-model="typed.to" label="结束日期" />
+      <DayField v-model="typed.from" label="开始日期" />至<DayField
+        v-model="typed.to"
+        label="结束日期"
+      />
       <el-button type="primary" native-type="submit" :disabled="isBusy">查询</el-button>
     </form>
     <table v-if="lines?.length" class="sheet">
       <thead>
-        <tr><th>序号</th><th>时间</th><th>操作人</th><th>操作</th><th>对象</th><th>结果</th></tr>
+        <tr>
+          <th>序号</th>
+          <th>时间</th>
+          <th>操作人</th>
+          <th>操作</th>
+          <th>对象</th>
+          <th>结果</th>
+        </tr>
       </thead>
       <tbody>
         <tr v-for="line in lines" :key="line.n">
@@ -94,23 +110,41 @@ void search()
           <td class="num nowrap">{{ line.at.slice(0, 19).replace('T', ' ') }}</td>
           <td>
             {{ line.person || line.by || '未登录' }} <span class="note">{{ line.role_label }}</span>
-            <p class="note">{{ [line.unit, line.door_label, line.from].filter(Boolean).join(' · ') }}</p>
+            <p class="note">
+              {{ [line.unit, line.door_label, line.from].filter(Boolean).join(' · ') }}
+            </p>
           </td>
           <td>
             {{ line.act_label }} <span class="note">{{ line.event }}</span>
             <p v-if="line.reason" class="note">理由：{{ line.reason }}</p>
           </td>
-          <td>{{ line.thing }} <span v-if="line.count !== undefined" class="note">{{ line.count }} 条</span></td>
+          <td>
+            {{ line.thing }}
+            <span v-if="line.count !== undefined" class="note">{{ line.count }} 条</span>
+          </td>
           <td>
             <Mark v-if="!line.is_intact" tone="bad" plain>本条校验不符</Mark>
-            <Mark v-else :tone="line.result === 'done' ? 'ok' : 'warn'" plain :title="line.result">{{ line.result_label }}</Mark>
+            <Mark
+              v-else
+              :tone="line.result === 'done' ? 'ok' : 'warn'"
+              plain
+              :title="line.result"
+              >{{ line.result_label }}</Mark
+            >
           </td>
         </tr>
       </tbody>
     </table>
-    <Blank v-else-if="lines" kind="empty" title="无符合条件的日志" says="姓名和编号须填写完整。日志不含客户姓名，请按合同编号或案件编号查询。" />
+    <Blank
+      v-else-if="lines"
+      kind="empty"
+      title="无符合条件的日志"
+      says="姓名和编号须填写完整。日志不含客户姓名，请按合同编号或案件编号查询。"
+    />
     <Blank v-else-if="isBusy" kind="loading" />
-    <p v-if="hasMore" class="bar no-print"><el-button :disabled="isBusy" @click="loadMore">加载更早的日志</el-button></p>
+    <p v-if="hasMore" class="bar no-print">
+      <el-button :disabled="isBusy" @click="loadMore">加载更早的日志</el-button>
+    </p>
   </section>
 </template>
 
@@ -119,7 +153,6 @@ void search()
   margin-bottom: var(--s4);
 }
 form > .el-input,
-form :deep(.el-date-editor),
 select {
   width: 170px;
 }

@@ -15,9 +15,14 @@ const turned = computed(() => ({
   query: { ...route.query, lang: language.value === 'en' ? undefined : 'en' },
 }))
 const to = (path: string) => ({ path, query: { lang: route.query.lang } })
+const page = computed(() => {
+  if (route.path === '/about') return { name: '服务公示', help: 'auditor.html#查看服务公示' }
+  if (route.path === '/chain') return { name: t.value.chain, help: 'verify.html#查看链上状态' }
+  return { name: t.value.verify, help: 'verify.html#核验证书' }
+})
 watchEffect(() => {
   document.documentElement.lang = language.value === 'en' ? 'en' : 'zh-CN'
-  document.title = `${t.value.brand} · ${route.path === '/chain' ? t.value.chain : t.value.verify}`
+  document.title = `${t.value.brand} · ${page.value.name}`
 })
 </script>
 
@@ -36,10 +41,7 @@ watchEffect(() => {
     <RouterLink class="lang no-print" :to="turned" :lang="language === 'en' ? 'zh-CN' : 'en'">{{
       t.other
     }}</RouterLink>
-    <HelpLink
-      :chapter="route.path === '/chain' ? 'verify.html#查看链上状态' : 'verify.html#核验证书'"
-      :label="t.help"
-    />
+    <HelpLink :chapter="page.help" :label="t.help" />
   </header>
   <main id="main" ref="main" tabindex="-1">
     <!-- What was verified stays while somebody looks at the chain. -->

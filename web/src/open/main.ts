@@ -10,6 +10,7 @@ const router = createRouter({
   routes: [
     { path: '/verify', component: Verify },
     { path: '/chain', component: () => import('./Chain.vue') },
+    { path: '/about', component: () => import('./About.vue') },
     { path: '/:rest(.*)', redirect: '/verify' },
   ],
   scrollBehavior: (_to, _from, saved) => saved ?? { top: 0 },

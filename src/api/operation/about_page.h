@@ -1,0 +1,20 @@
+/* The endpoints of /about, which needs no sign-in, and of /compliance. */
+#pragma once
+#include "api/page_site.h"
+#include "app/operation/promises.h"
+
+struct about_page {
+    const struct config *config;
+    struct audit_watch  *audit;
+    const struct bank   *bank;
+    json_t              *declaration; /* may be NULL */
+    pthread_mutex_t      turn;        /* lets one visitor count for all, and guards the rest */
+    struct buf           answer;
+    int64_t              fresh_until_ms;
+};
+/* The caller has set the first three members. *why names the defects of the declaration. */
+enum gz_err about_page_open(struct about_page *page, struct buf *why);
+void        about_page_close(struct about_page *page);
+
+extern const struct page_route about_page_routes[];
+extern const size_t            about_page_routes_n;

@@ -1,0 +1,11 @@
+/* What the bank has declared to its regulator, in the form of data/operation/declaration.yaml. */
+#pragma once
+#include <jansson.h>
+
+#include "host/config.h"
+
+/* Reads the file that the setting `declaration` names. *out is a new Declaration
+ * (data/api/pages/bank/about.json), or NULL without the setting. *why names every defect. */
+enum gz_err declaration_read(const struct config *bank, json_t **out, struct buf *why);
+/* The earliest last day among the rows of `expires` whose name contains this word, or NULL. */
+const char *declaration_valid_until(const struct config *bank, const char *word);

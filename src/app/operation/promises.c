@@ -1,0 +1,223 @@
+#include "app/operation/promises.h"
+
+#include <stdio.h>
+
+#include "app/operation/declaration.h"
+#include "app/operation/report_record.h"
+#include "base/beijing.h"
+#include "host/alarm.h"
+#include "host/json_member.h"
+#include "store/operation/public_count.h"
+#include "store/operation/work_due.h"
+#include "store/people/audit_line.h"
+
+enum { PROOF_TEXT_SIZE = 256, RECENT_AUDIT_LINES = 200 };
+
+struct promise_proof {
+    struct time at; /* 0: nothing is on record */
+    bool        is_broken;
+    char        result[PROOF_TEXT_SIZE];
+};
+enum promise_keeper { KEPT_BY_PRODUCT, KEPT_BY_OPERATOR, KEPT_OUTSIDE };
+struct promise {
+    const char *key, *text, *command;
+    enum gz_err (*prove)(const struct promise_sources *s, const char *subject,
+                         struct promise_proof *out);
+    const char         *subject, *label; /* the argument of prove, and what it finds */
+    const char         *alarms[4];       /* codes that contradict the promise */
+    enum promise_keeper keeper;
+    const char         *note;
+};
+
+static enum gz_err prove_cosigned(const struct promise_sources *s, const char *subject,
+                                  struct promise_proof *out)
+{
+    (void)subject;
+    return public_last_cosigned(s->db, &out->at);
+}
+
+static enum gz_err prove_filed(const struct promise_sources *s, const char *subject,
+                               struct promise_proof *out)
+{
+    (void)subject;
+    return public_last_filed(s->db, &out->at);
+}
+
+static enum gz_err prove_watching(const struct promise_sources *s, const char *subject,
+                                  struct promise_proof *out)
+{
+    (void)s, (void)subject;
+    out->at = alarm_last_tick();
+    return GZ_OK;
+}
+
+static enum gz_err prove_log_whole(const struct promise_sources *s, const char *subject,
+                                   struct promise_proof *out)
+{
+    (void)subject;
+    out->at = s->audit.compared_at;
+    out->is_broken = s->audit.verdict != AUDIT_WHOLE;
+    (void)snprintf(out->result, sizeof out->result, "：%s", out->is_broken ? "被改动" : "完整");
+    return GZ_OK;
+}
+
+static enum gz_err prove_by_report(const struct promise_sources *s, const char *prefix,
+                                   struct promise_proof *out)
+{
+    struct report_summary report;
+    TRY(report_read_newest(s->bank, s->db, prefix, &report));
+    if (report.verdict[0] == 0) return GZ_OK;
+    out->at = report.at;
+    out->is_broken = strcmp(report.verdict, "一致") != 0 && strcmp(report.verdict, "通过") != 0;
+    (void)snprintf(out->result, sizeof out->result, "：%s", report.verdict);
+    return GZ_OK;
+}
+
+static enum gz_err prove_by_drill(const struct promise_sources *s, const char *name,
+                                  struct promise_proof *out)
+{
+    static const char *const outcomes[] = {"passed", "failed"};
+    for (size_t i = 0; i < COUNT_OF(outcomes); i++) {
+        struct promise_proof proof = {0};
+        char                 prefix[PROOF_TEXT_SIZE];
+        (void)snprintf(prefix, sizeof prefix, "drill:%s:%s:", outcomes[i], name);
+        TRY(prove_by_report(s, prefix, &proof));
+        if (proof.at.s >= out->at.s) *out = proof;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err keep_newest_success(void *ctx, const struct audit_line *line)
+{
+    struct time *at = ctx;
+    if (at->s != 0 || !line->is_intact || !json_member_is(line->json, "result", AUDIT_DONE))
+        return GZ_OK;
+    if (bytes_starts(json_member_bytes(line->json, "route"), BYTES_LIT("GET "))) return GZ_OK;
+    return time_decode(json_member_bytes(line->json, "at"), at);
+}
+
+static enum gz_err prove_by_action(const struct promise_sources *s, const char *action,
+                                   struct promise_proof *out)
+{
+    const struct audit_query query = {
+        .act = bytes_str(action), .last_day = INT32_MAX, .limit = RECENT_AUDIT_LINES};
+    return audit_lines_find(s->db, &query, keep_newest_success, &out->at);
+}
+
+struct late_grievances {
+    struct time today;
+    size_t      n;
+};
+
+static enum gz_err count_late_grievance(void *ctx, const struct work_due *due)
+{
+    struct late_grievances *late = ctx;
+    if (bytes_eq(due->list, BYTES_LIT("grievances")) && due->at.s < late->today.s) late->n++;
+    return GZ_OK;
+}
+
+static enum gz_err prove_answered_in_time(const struct promise_sources *s, const char *action,
+                                          struct promise_proof *out)
+{
+    struct late_grievances late = {.today = beijing_midnight(date_in_beijing(s->now))};
+    TRY(work_due_each(s->db, count_late_grievance, &late));
+    if (late.n == 0) return prove_by_action(s, action, out);
+    out->is_broken = true;
+    (void)snprintf(out->result, sizeof out->result, "%zu 件投诉已超过办理期限", late.n);
+    return GZ_OK;
+}
+
+static enum gz_err prove_by_validity(const struct promise_sources *s, const char *word,
+                                     struct promise_proof *out)
+{
+    const char *until = declaration_valid_until(s->config, word);
+    char        today[DATE_TEXT_SIZE];
+    if (until == NULL) return GZ_OK;
+    out->is_broken = strcmp(until, date_encode(date_in_beijing(s->now), today)) < 0;
+    (void)snprintf(out->result, sizeof out->result, "%s有效期至 %s",
+                   out->is_broken ? "已过期：" : "", until);
+    return GZ_OK;
+}
+
+#define PAPER(word) NULL, prove_by_validity, (word), "", .keeper = KEPT_OUTSIDE
+
+static const struct promise promises[] = {
+    {"recorded", "数字指纹及时上链", "guzheng status", prove_cosigned, .label = "获得法院共签",
+     .alarms = {"quorum_lost", "publish_slow", "publish_stopped", "log_stopped"}},
+    {"compared", "定期比对链上链下数据", "guzheng reconcile --record", prove_by_report,
+     "reconcile-", "比对", .alarms = {"evidence_differs", "compare_failed"}},
+    {"fingerprints", "上链的只有数字指纹", "guzheng chain entry --index N URL", prove_cosigned,
+     .label = "指纹写入账本", .note = "由账本格式保证；起诉材料另行提交法院"},
+    {"consent", "授权同意、最小必要、脱敏展示（JR/T 0171）", "guzheng history --contract N",
+     prove_by_action, "consent.enter", "办理客户授权或请求", .note = "缺少所需授权的数据不予接收"},
+    {"encrypted", "数据加密，身份与业务数据分库保存", "guzheng fsck --config F", prove_by_report,
+     "reconcile-", "比对", .alarms = {"store_damaged", "master_key_wrong"}},
+    {"logged", "操作留痕，日志改动可发现", "guzheng log check", prove_log_whole,
+     .label = "日志比对", .alarms = {"audit_altered", "audit_unwritten"}},
+    {"filed", "向三级法院批量在线申请立案", "guzheng case status", prove_filed,
+     .label = "法院收到申请", .alarms = {"filing_stuck", "court_refuses_us"}},
+    {"reviewed", "不由系统单独作出起诉决定（JR/T 0258）", "guzheng log find --action suit.review",
+     prove_by_action, "suit.review", .label = "人工复核"},
+    {"watched", "7×24 小时风险监控（JR/T 0200）", "guzheng alarm list", prove_watching,
+     .label = "检查告警", .alarms = {"message_fails"}, .note = "值班人员由本行安排"},
+    {"incidents", "事件分级处置，可单独暂停新业务", "guzheng incident list", prove_by_action,
+     "incident.lead", .label = "处置事件"},
+    {"grievances", "投诉在 7 个工作日内答复，公示两种渠道", "guzheng grievance list --late",
+     prove_answered_in_time, "grievance.handle", .label = "办理投诉"},
+    {"compensation", "风险补偿与拨备", "guzheng compensation fund", prove_by_action,
+     "compensation.pay", "登记拨备或支付", .alarms = {"fund_low"},
+     .note = "资金和保单在产品范围外"},
+    {"exit", "有序退出", "guzheng exit --rehearse", prove_by_drill, "exit", .label = "退出演练"},
+    {"channels", "传输加密（JR/T 0185）", "guzheng chain status URL", .keeper = KEPT_BY_OPERATOR,
+     .note = "须部署网关或国密隧道（TLCP）"},
+    {"load", "上线前压力测试", "guzheng drill run load", prove_by_drill, "load", "压力测试",
+     .keeper = KEPT_BY_OPERATOR},
+    {"drills", "定期演练和培训", "guzheng drill list", prove_by_report, "drill:", "演练",
+     .alarms = {"drill_due"}, .keeper = KEPT_BY_OPERATOR},
+    {"assessments", "各项评估在有效期内", NULL, prove_by_validity, "评估", "",
+     .keeper = KEPT_BY_OPERATOR},
+    {"level", "等保测评", PAPER("等保")},
+    {"cryptography", "密评及经认证的密码模块", PAPER("密评")},
+    {"registration", "区块链信息服务备案", PAPER("备案")},
+    {"authorities", "持牌的电子认证、时间戳和电子印章服务", PAPER("电子认证")},
+    {"independence", "节点分设机房、采用相互独立的实现（JR/T 0193）", PAPER("机房")},
+};
+
+static const struct alarm_row *find_contradicting_alarm(const struct promise    *p,
+                                                        const struct alarm_list *standing)
+{
+    for (size_t i = 0; i < standing->n; i++) {
+        const struct alarm_row *row = alarm_row_of(standing->alarms[i].code);
+        for (size_t k = 0; k < COUNT_OF(p->alarms) && p->alarms[k] != NULL; k++)
+            if (strcmp(p->alarms[k], row->code) == 0) return row;
+    }
+    return NULL;
+}
+
+static const char *promise_state(const struct promise *p, const struct promise_proof *proof)
+{
+    if (proof->is_broken) return "broken";
+    if (p->keeper != KEPT_BY_PRODUCT) return p->keeper == KEPT_OUTSIDE ? "outside" : "operator";
+    return proof->at.s != 0 ? "held" : "unproven";
+}
+
+enum gz_err promises_encode(const struct promise_sources *sources, json_t *list)
+{
+    DEFER(alarm_list_fini) struct alarm_list standing = {0};
+    TRY(alarm_list_init(&standing));
+    for (const struct promise *p = promises; p < promises + COUNT_OF(promises); p++) {
+        const struct alarm_row *alarm = find_contradicting_alarm(p, &standing);
+        struct promise_proof    proof = {0};
+        char                    at[TIME_TEXT_SIZE];
+        if (p->prove != NULL) TRY(p->prove(sources, p->subject, &proof));
+        proof.is_broken |= alarm != NULL;
+        json_t *row =
+            json_pack("{ss ss ss ss* ss* so ss* ss*}", "key", p->key, "promise", p->text, "state",
+                      promise_state(p, &proof), "command", p->command, "note", p->note, "result",
+                      json_sprintf("%s%s", proof.at.s != 0 ? p->label : "", proof.result), "at",
+                      proof.at.s != 0 ? time_encode(proof.at, BEIJING_MINUTES, at) : NULL, "alarm",
+                      alarm != NULL ? alarm->sentence : NULL);
+        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,154 @@
+#include "app/operation/public_figures.h"
+
+#include <stdio.h>
+
+#include "app/loan/verify_evidence.h"
+#include "app/operation/report_record.h"
+#include "app/procedure/procedure_figures.h"
+#include "base/beijing.h"
+#include "compliance/small_groups.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "store/evidence/search.h"
+#include "store/operation/public_count.h"
+#include "store/operation/work_count.h"
+
+#define MONTH_NUMBER "month-"
+
+enum { MONTHS_SHOWN = 12, MONTH_NAME_LENGTH = 7, MONTH_NUMBER_SIZE = 32 };
+
+struct month {
+    char        name[DATE_TEXT_SIZE];
+    struct time from, to;
+    bool        is_finished;
+};
+
+static struct date first_of_month(int months)
+{
+    return (struct date){months / 12, months % 12 + 1, 1};
+}
+
+static struct month months_before(struct time now, int back)
+{
+    const struct date today = date_in_beijing(now);
+    const int         months = today.year * 12 + today.month - 1 - back;
+    struct month      m = {.from = beijing_midnight(first_of_month(months)),
+                           .to = back == 0 ? time_add_s(now, 1)
+                                           : beijing_midnight(first_of_month(months + 1)),
+                           .is_finished = back > 0};
+    (void)date_encode(first_of_month(months), m.name);
+    m.name[MONTH_NAME_LENGTH] = 0;
+    return m;
+}
+
+/* A figure about fewer than five persons is left out. */
+static json_t *figure_about(int64_t persons, int64_t value)
+{
+    bool is_hidden = false;
+    (void)small_groups_hide(&persons, 1, &is_hidden);
+    return is_hidden ? NULL : json_integer(value);
+}
+
+static enum gz_err count_month(const struct bank *bank, struct db *db, const struct month *m,
+                               json_t **out)
+{
+    struct fixed_counts      fixed;
+    struct procedure_figures f;
+    TRY(procedure_figures_count(bank, db, m->from, m->to, &f));
+    TRY(public_count_fixed(db, m->from, m->to, &fixed));
+    /* A running total would give each new payment away. */
+    json_t *paid = m->is_finished ? figure_about(f.persons_paid, f.paid_fen) : NULL;
+    *out = json_pack("{ss sI sI so* so* so* so* sI sI}", "month", m->name, "records",
+                     (json_int_t)fixed.records, "within_minute", (json_int_t)fixed.within_minute,
+                     "grievances", figure_about(f.complainants, f.grievances), "answered",
+                     figure_about(f.complainants, f.answered), "answered_in_time",
+                     figure_about(f.complainants, f.answered_in_time), "paid_fen", paid,
+                     "stopped_s", (json_int_t)f.stopped_s, "incidents", (json_int_t)f.incidents);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err keep_report_uuid(void *uuid, const struct record *r)
+{
+    if (strcmp(r->kind, "operation.report") == 0) memcpy(uuid, r->uuid, sizeof r->uuid);
+    return GZ_OK;
+}
+
+enum gz_err month_report_find(struct db *db, struct bytes month, char uuid[ENTRY_ID_SIZE + 1])
+{
+    char        number[MONTH_NUMBER_SIZE];
+    struct date first;
+    if (month.n != MONTH_NAME_LENGTH) return GZ_MISSING;
+    (void)snprintf(number, sizeof number, "%.7s-01", (const char *)month.p);
+    if (date_decode(bytes_str(number), &first) != GZ_OK) return GZ_MISSING;
+    (void)snprintf(number, sizeof number, MONTH_NUMBER "%.7s", (const char *)month.p);
+    uuid[0] = 0;
+    TRY(search_by_event(db, BYTES_LIT("guzheng"), bytes_str(number), keep_report_uuid, uuid));
+    return uuid[0] == 0 ? GZ_MISSING : GZ_OK;
+}
+
+static enum gz_err record_month_if_due(const struct bank *bank, struct db *db,
+                                       const struct month *m, struct time now)
+{
+    DEFER(json_unref) json_t  *figures = NULL;
+    DEFER(buf_fini) struct buf text = {0};
+    char                       uuid[ENTRY_ID_SIZE + 1], number[MONTH_NUMBER_SIZE];
+    const struct date          last_day = date_in_beijing(time_add_s(m->to, -1));
+    struct date                reported;
+    TRY(work_last_reported(db, last_day, &reported));
+    if (date_to_days(reported) != date_to_days(last_day)) return GZ_MISSING;
+    const enum gz_err e = month_report_find(db, bytes_str(m->name), uuid);
+    if (e != GZ_MISSING) return e == GZ_OK ? GZ_MISSING : e;
+    TRY(count_month(bank, db, m, &figures));
+    TRY(json_add_text(figures, &text));
+    (void)snprintf(number, sizeof number, MONTH_NUMBER "%s", m->name);
+    const struct operation_report r = {number, "月报", "见报告", m->name, now, buf_bytes(&text)};
+    return operation_report_record(bank, db, &r);
+}
+
+enum gz_err month_report_make_next(const struct bank *bank, struct db *db, struct time now)
+{
+    enum gz_err e = GZ_MISSING;
+    for (int back = MONTHS_SHOWN; back > 0 && e == GZ_MISSING; back--) {
+        const struct month m = months_before(now, back);
+        e = record_month_if_due(bank, db, &m, now);
+    }
+    return e;
+}
+
+/* A finished month is shown as it was recorded, so that the page agrees with its certificate. */
+static enum gz_err read_month(const struct bank *bank, struct db *db, const struct month *m,
+                              json_t **out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       uuid[ENTRY_ID_SIZE + 1];
+    if (!m->is_finished) return count_month(bank, db, m, out);
+    TRY(month_report_find(db, bytes_str(m->name), uuid));
+    TRY(evidence_original(bank, db, bytes_str(uuid), &text));
+    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return json_object_set_new(*out, "record", json_string(uuid)) == 0 ? GZ_OK : GZ_CORRUPT;
+}
+
+enum gz_err public_figures_encode(const struct bank *bank, struct db *db, struct time now,
+                                  json_t **out)
+{
+    DEFER(json_unref) json_t *months = json_array();
+    struct work_counts        counts;
+    struct report_summary     drill;
+    char                      at[TIME_TEXT_SIZE], drilled[TIME_TEXT_SIZE];
+    for (int back = 0; back <= MONTHS_SHOWN; back++) {
+        DEFER(json_unref) json_t *figures = NULL;
+        const struct month        m = months_before(now, back);
+        const enum gz_err         e = read_month(bank, db, &m, &figures);
+        if (e != GZ_MISSING) TRY(e);
+        if (e == GZ_OK && json_array_append(months, figures) != 0) return GZ_MEMORY;
+    }
+    TRY(work_count(db, beijing_midnight((struct date){date_in_beijing(now).year, 1, 1}).s,
+                   &counts));
+    TRY(report_read_newest(bank, db, "drill:", &drill));
+    const int64_t users = (int64_t)counts.accounts, suits = (int64_t)counts.suits;
+    *out = json_pack(
+        "{ss so* so* ss* sO}", "at", time_encode(now, BEIJING_MINUTES, at), "users",
+        figure_about(users, users), "suits_this_year", figure_about(suits, suits), "drilled_at",
+        drill.at.s == 0 ? NULL : time_encode(drill.at, BEIJING_MINUTES, drilled), "months", months);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

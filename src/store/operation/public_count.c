@@ -1,0 +1,57 @@
+#include "store/operation/public_count.h"
+
+#include "litigation/filing_step.h"
+#include "store/db/statement.h"
+
+enum gz_err public_count_fixed(struct db *db, struct time from, struct time to,
+                               struct fixed_counts *out)
+{
+    static const char sql[] =
+        "SELECT p.count, (SELECT u.published_ms FROM publication u"
+        " WHERE u.size >= p.log_index + p.count ORDER BY u.size LIMIT 1) - r.received_ms"
+        " FROM record r CROSS JOIN place p ON p.record_id = r.id"
+        " WHERE r.received_ms >= ? AND r.received_ms < ?";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    *out = (struct fixed_counts){0};
+    TRY(statement_read_long(db, sql, &q));
+    bind_i64(&q, time_to_ms(from));
+    bind_i64(&q, time_to_ms(to));
+    while ((e = statement_row(&q)) == GZ_OK) {
+        if (column_is_null(&q, 1)) continue;
+        out->records += column_i64(&q, 0);
+        if (column_i64(&q, 1) <= INT64_C(60000)) out->within_minute += column_i64(&q, 0);
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err public_last_cosigned(struct db *db, struct time *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT published_ms FROM publication ORDER BY size DESC LIMIT 1", &q));
+    const enum gz_err e = statement_row(&q);
+    *out = (struct time){e == GZ_OK ? column_i64(&q, 0) / 1000 : 0, 0};
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err public_last_filed(struct db *db, struct time *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT coalesce(max(sent_s), 0) FROM filing WHERE state = ?", &q));
+    bind_i64(&q, FILING_FILED);
+    TRY(statement_row(&q));
+    *out = (struct time){column_i64(&q, 0), 0};
+    return GZ_OK;
+}
+
+enum gz_err public_last_report(struct db *db, const char *prefix, int64_t *record_id)
+{
+    static const char sql[] = "SELECT id FROM record WHERE source = 'guzheng' AND number >= ?1"
+                              " AND number < ?1 || '~' ORDER BY +id DESC LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, bytes_str(prefix));
+    TRY(statement_row(&q));
+    *record_id = column_i64(&q, 0);
+    return GZ_OK;
+}

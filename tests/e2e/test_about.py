@@ -1,0 +1,111 @@
+#!/usr/bin/python3
+"""The public page across the end of a month, and the page for inspectors."""
+import json
+
+from support.audit_log import add_account, opened
+from support.bank_pages import PASSWORD, Pages
+from support.consortium import ROOT, Checks, Consortium, free_ports, run
+from support.evidence_client import open_api, repayment, wait_published
+from support.page_client import PageClient
+from support.reminded_bank import set_clock
+from support.waiting import is_listening, until
+
+EXAMPLE = (ROOT / "data/operation/declaration.yaml").read_text(encoding="utf-8")
+EXPIRES = "[{what: 技术安全性评估, until: 2026-09-01}, {what: 等保测评, until: 2030-01-01}]"
+
+
+def about(port, is_so):
+    until(lambda: is_listening(port))
+    return until(lambda: PageClient(port).call("GET", "about")[1],
+                 lambda said: is_so(said["figures"]))
+
+
+def check_declaration(config, check):
+    path = config.with_name("declaration.yaml")
+    path.write_text(EXAMPLE.replace("users: 400", "users: 很多"), encoding="utf-8")
+    for command in (("bank", "--config", config), ("check-config", "--config", config)):
+        done = run(*command)
+        check(f"{command[0]} names the wrong line of a declaration",
+              done.returncode != 0 and "declaration.yaml:9" in done.stdout + done.stderr, done)
+    path.write_text(EXAMPLE, encoding="gbk", newline="\r\n")
+
+
+def check_running_month(chain, config, port, check):
+    api = open_api(chain)
+    for number in range(3):
+        wait_published(api, api.post(repayment(f"A-{number}"))[2]["id"])
+    add_account(config, "fei", "费思远", "auditor", "云汀分行", PASSWORD)
+    said = about(port, lambda figures: figures["months"][0]["records"] >= 3)
+    check("anybody reads the declaration and the validity of its assessments",
+          [one.get("until") for one in said["declaration"]["assessments"]] == [None, "2026-09-01"])
+    check("and both channels",
+          [one["phone"] for one in said["channels"]] == ["95533", "010-66001918"],
+          said["channels"])
+    check("a figure about one person is left out", "users" not in said["figures"], said["figures"])
+    for number in range(4):
+        add_account(config, f"staff{number}", "于雅静", "officer", "云汀分行", PASSWORD)
+    check("one about five is shown", about(port, lambda figures: figures.get("users") == 5))
+
+
+def check_promises(chain, config, port, check):
+    auditor = Pages(port, "fei")
+
+    def states():
+        return {row["key"]: row["state"] for row in auditor.ask("GET", "compliance")[1]["promises"]}
+
+    check("the promises need a sign-in", PageClient(port).call("GET", "compliance")[0] == 401)
+    commands = [row.get("command", "") for row in auditor.ask("GET", "compliance")[1]["promises"]]
+    unknown = [words for words in map(str.split, commands) if words and not all(
+        word in run(words[1], "--help").stdout for word in words[1:3])]
+    check("the commands that the page names exist", not unknown, unknown)
+    first = until(states, lambda now: now["logged"] == "held")
+    check("never says 「已落实」: of what has not happened, has expired or lies outside",
+          [first[key] for key in ("compared", "exit", "assessments", "level", "channels")] ==
+          ["unproven", "unproven", "broken", "outside", "operator"], first)
+    until(lambda: run("reconcile", "--record", "--socket", chain.socket)
+          and states()["compared"] == "held")
+    with opened(config.with_name("bank.sqlite")) as db:
+        db.executescript("DROP TRIGGER audit_line_remains; DELETE FROM audit_line WHERE id = 1")
+    says = auditor.ask("POST", "log/check")[1]["says"]
+    check("never says 「日志完整」: of an altered log, whose promise is then broken",
+          "日志完整" not in says and states()["logged"] == "broken")
+
+
+def check_finished_month(chain, port, check):
+    chain.stop_all()
+    said = run("fsck", "--config", chain.chain / "bank/config.yaml")
+    check("fsck finds the altered log too", said.returncode == 1 and "(audit" in said.stdout, said)
+    set_clock("2026-10-01T10:00")
+    chain.start_all()
+    month = about(port, lambda figures: len(figures["months"]) == 2)["figures"]["months"][1]
+    visitor = PageClient(port)
+    files = {"certificate": chain.folder / "2026-09.gzcert",
+             "report": chain.folder / "2026-09.json"}
+    for name, path in files.items():
+        path.write_bytes(until(lambda name=name: visitor.call("GET", f"about/2026-09/{name}"),
+                               lambda answer: answer[0] == 200)[1])
+    del month["record"]
+    check("a finished month shows exactly what its certificate proves",
+          chain.verify(*files.values())[0] == 0 and month["records"] >= 3
+          and json.loads(files["report"].read_bytes()) == month, month)
+    check("no other record is public", all(visitor.call("GET", f"about/{name}/report")[0] == 404
+                                           for name in ("2026-10", "day-2026-09-30", "%FF234567")))
+
+
+def main():
+    check = Checks()
+    set_clock("2026-09-30T10:00")
+    with Consortium() as chain:
+        config, port = chain.chain / "bank/config.yaml", free_ports(1)
+        with open(config, "a", encoding="utf-8") as file:
+            file.write(f"pages_port: {port}\ndaily_report: true\nexpires: {EXPIRES}\n"
+                       "declaration: declaration.yaml\n")
+        check_declaration(config, check)
+        check_running_month(chain, config, port, check)
+        check_promises(chain, config, port, check)
+        check_finished_month(chain, port, check)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import Blank from '../common/Blank.vue'
+import Mark from '../common/Mark.vue'
+import { taken } from '../common/client'
+import { longTime } from '../common/format'
+import { useLoad } from '../common/load'
+import { bank } from './client'
+import Head from './parts/Head.vue'
+
+/** Each promise of the bank's declaration, with what this installation can show for it. */
+const STATES = {
+  held: { tone: 'ok', word: '已落实' },
+  broken: { tone: 'bad', word: '须处理' },
+  unproven: { tone: 'wait', word: '尚无记录' },
+  operator: { tone: 'info', word: '由本行落实' },
+  outside: { tone: 'wait', word: '产品范围外' },
+} as const
+const { data, error } = useLoad(() => taken(bank.GET('/api/compliance')))
+const title = computed(() =>
+  Object.entries(STATES)
+    .map(([state, { word }]) => ({
+      word,
+      n: data.value?.promises.filter((one) => one.state === state).length,
+    }))
+    .filter(({ n }) => n)
+    .map(({ word, n }) => `${word} ${n} 项`)
+    .join('，'),
+)
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="合规对照加载失败" :says="error" />
+  <Blank v-else-if="!data" kind="loading" />
+  <template v-else>
+    <Head :title="title">
+      依据本系统截至 {{ longTime(data.at) }} 的运行记录，不代替测评结论。对外公示的内容见<a
+        href="/about"
+        >服务公示</a
+      >。
+    </Head>
+    <section class="panel">
+      <table class="sheet">
+        <thead>
+          <tr>
+            <th>承诺或规定</th>
+            <th>状态</th>
+            <th>最近记录</th>
+            <th>核查方法</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="one in data.promises" :key="one.key">
+            <td>
+              {{ one.promise }}
+              <p v-if="one.note" class="note">{{ one.note }}</p>
+            </td>
+            <td>
+              <Mark :tone="STATES[one.state].tone" plain>{{ STATES[one.state].word }}</Mark>
+            </td>
+            <td>
+              <p v-if="one.alarm" class="urgent">告警：{{ one.alarm }}</p>
+              {{ one.result || '—' }}
+              <p v-if="one.at" class="note num">{{ longTime(one.at) }}</p>
+            </td>
+            <td>
+              <code v-if="one.command" class="mono">{{ one.command }}</code
+              ><template v-else>查阅书面材料</template>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </section>
+  </template>
+</template>

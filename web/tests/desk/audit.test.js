@@ -1,0 +1,42 @@
+// The auditor finds who opened a loan and exports it; then the two pages about the bank's promises.
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { after, before, test } from 'node:test'
+import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
+import { until } from '../wait.js'
+import { callsOf, press } from './calls.js'
+
+let browser, page
+before(async () => (browser = await openBrowser()))
+after(() => closeBrowser(browser))
+
+test('the auditor lands on the log, searches by contract number and exports', async () => {
+  const yu = await callsOf('yu')
+  const loan = await until(async () => (await yu('suits')).loans[0])
+  await yu(`loans/${loan.id}`)
+  page = await openPage(browser, BANK)
+  await signIn(page, 'fei')
+  await page.getByRole('heading', { name: /^日志完整/ }).waitFor()
+  await page.getByRole('cell', { name: loan.id }).waitFor()
+  assert.equal(await page.getByText('角色无权').count(), 0, 'the frame asks nothing forbidden')
+  await checkPage(page, 'audit-log')
+  await page.getByLabel('对象').fill(loan.contract_no)
+  await press(page, '查询')
+  await page.locator('main tbody tr').nth(1).waitFor({ state: 'detached' })
+  assert.match(await page.locator('main tbody tr').innerText(), /于雅静[^]*成功/)
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, '导出查询结果')])
+  assert.match(readFileSync(await file.path(), 'utf8'), /^\uFEFF"导出人：费思远[^]*于雅静/)
+  await press(page, '立即比对')
+  await page.getByText('比对完成').waitFor()
+})
+
+test('an inspector reads the promises, and anybody the declaration', async () => {
+  await page.getByRole('link', { name: '合规对照' }).click()
+  await page.getByRole('row', { name: /等保测评 产品范围外/ }).waitFor()
+  await checkPage(page, 'compliance')
+  const visitor = await openPage(browser, `${BANK}/about`)
+  await visitor.getByRole('link', { name: '95533' }).waitFor()
+  await checkPage(visitor, 'about')
+  await visitor.setViewportSize({ width: 360, height: 800 })
+  await checkPage(visitor, 'about-360')
+})
