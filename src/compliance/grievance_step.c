@@ -40,7 +40,8 @@ static int64_t promised_day(const struct grievance *g)
 
 bool grievance_is_late(const struct procedure *p, int64_t today)
 {
-    return p->grievance.is_late || (p->state < GRIEVANCE_ANSWERED && today > promised_day(&p->grievance));
+    return p->grievance.is_late ||
+           (p->state < GRIEVANCE_ANSWERED && today > promised_day(&p->grievance));
 }
 
 static enum step_refusal check_extension(const struct grievance *g, const struct step_actor *by)

@@ -71,11 +71,11 @@ def write_news(loans, folder, day):
 class Staff(PageClient):
     side, command = "bank", ("account", "add")
 
-    def __init__(self, port, config, name, role, branch="云汀分行"):
+    def __init__(self, port, config, name, role, branch="云汀分行", *, person=None):
         super().__init__(port, self.side)
         self.name = name
         made = typed(PASSWORD, *self.command, "--config", config, "--name", name, "--person",
-                     f"行员{name}", "--branch", branch, "--role", role, "--by", "test")
+                     person or f"行员{name}", "--branch", branch, "--role", role, "--by", "test")
         assert made.returncode == 0, made.stderr
 
     def sign_in(self):

@@ -22,6 +22,9 @@ from add_borrowers import parties
 ROOT = Path(__file__).resolve().parents[2]
 REAL_CLOCK = dict(os.environ)
 FIRST_DAY = "2026-09-28"
+FIRST_MORNING = int(datetime.fromisoformat(f"{FIRST_DAY}T09:00+08:00").timestamp())
+INVENTED_STAFF = {"officer": "于雅静", "protection": "白若兰", "chief": "梁振宇",
+                  "treasurer": "莫慧敏", "operator": "任建军"}
 check = Checks()
 
 
@@ -35,9 +38,9 @@ class World:
         add_lines(self.desk.config, f"pages_port: {self.port}", "robot_socket: robots.sock",
                   "call_list: ['负责人 梁振宇（虚构） 15410000002']")
         self.desk.branch = "云汀分行"
-        self.desk.set_up(int(datetime.fromisoformat(f"{FIRST_DAY}T09:00+08:00").timestamp()))
-        self.staff = {role: Staff(self.port, self.desk.config, role, role)
-                      for role in ("officer", "protection", "chief", "treasurer", "operator")}
+        self.desk.set_up(FIRST_MORNING)
+        self.staff = {role: Staff(self.port, self.desk.config, role, role, person=person)
+                      for role, person in INVENTED_STAFF.items()}
         self.staff["far"] = Staff(self.port, self.desk.config, "far", "officer", "别处支行")
         first, *_, last = parties(chain.folder / "overdue")
         self.sued, self.unsued = first["合同编号"], last["合同编号"]
@@ -98,6 +101,7 @@ def check_access(w):
             w["officer"].ask(f"loans/{loan}/records"),
             w["officer"].send(f"loans/{loan}/records/{step['id']}")]
     check("only handlers read its words", "重复扣" not in str(seen), seen[-1])
+    says("they see who has complained", w["protection"].ask(path)["facts"], "'客户'")
     w["protection"].ask(f"{path}/events", {"act": "add", "whose": "staff", "reason": "内部意见"})
     check("the customer does not read a note of staff", "内部" not in str(w.customer.ask(path)))
     again = {"act": "receive", "reason": "还款被重复扣了一次，请退回"}
@@ -118,9 +122,11 @@ def check_stop(w):
             ("collecting", w["officer"].send("robots/collect", {"contracts": [w.unsued]}))):
         says(f"the stop refuses {what}", answer, "new_business_stopped")
     check("a suit goes on", w.desk.ask("yu", "draft", w.sued)[0] == 0)
-    answer = w.chain.submit(w.chain.batch(1, loans=1)[0])
+    answer = w.chain.submit(w.chain.batch(1, loans=1, now=FIRST_MORNING)[0])
     check("evidence of a new loan is recorded",
           count(answer, "accepted") > 0 == count(answer, "refused"), answer)
+    says("an incident without data warns no customer",
+         w.command("operator", "incident", "warn", "Y20260928-001"), "当前状态")
     says("who stopped cannot resume",
          w.command("operator", "incident", "resume_new", "Y20260928-001", "reason=好了"), "另一人")
 
@@ -171,9 +177,10 @@ def check_exit(w, letter):
     done = until(lambda: run(*export), lambda done: done.returncode == 0)
     w.browse("finish", PROOF=done.stdout.rpartition("：")[2].strip())
     says("a loan is kept for three years after its complaint", w.destroy(), "open_grievance")
-    w.restart_on("2029-06-01")
-    answer = w.chain.submit(w.chain.batch(2, loans=1)[0])
-    check("intake stays closed", count(answer, "refused") > 0 == count(answer, "accepted"), answer)
+    rows = w["officer"].ask(f"suits/{w.records(w.unsued)[0]['matter']}/days")["rows"]
+    w.restart_on(min(row["last"] for row in rows if row["code"] == "limitation"))
+    answer = w.chain.submit(w.chain.batch(2, loans=1, now=FIRST_MORNING)[0])
+    check("intake stays closed", "已终止" in str(answer) and not count(answer, "accepted"), answer)
     answer = w.desk.ask("yu", "draft", w.unsued)
     check("the stop spares a loan whose limitation period is about to end",
           "drafts" in answer[1] and "new_business_stopped" not in str(answer), answer)
@@ -192,6 +199,11 @@ def check_timer(w):
         file.write(f"{ahead + 31 * 60:+}\n")
     says("31 minutes without a quorum open an incident", until(
         lambda: w.command("operator", "incident", "list"), lambda text: "处置中" in text), "中断")
+    path = f"incidents/{items(w['operator'], 'incidents')[0]['key']}"
+    w["operator"].ask(f"{path}/events", {"act": "update", "reason": "疑似入侵", "leaked": "3"})
+    says("a leak asks to warn the customers", w["operator"].ask(path), "尚未告知")
+    w["operator"].ask(f"{path}/events", {"act": "warn", "person": w.customer.number})
+    check("until that is done", "尚未告知" not in str(w["operator"].ask(path)))
 
 
 def main():

@@ -9,8 +9,8 @@ enum { EVIDENCE_READERS_MAX = 256, EVIDENCE_READER_KEEPS = 1024 * 1024 };
 
 struct evidence_site {
     struct evidence_options  o;
-    pthread_mutex_t          lock;         /* over all below */
-    size_t                   readers_n;    /* idle ones: each holds its memory ready */
+    pthread_mutex_t          lock;      /* over all below */
+    size_t                   readers_n; /* idle ones: each holds its memory ready */
     struct json_item_reader *readers[EVIDENCE_READERS_MAX];
     uint64_t                 kept;        /* bytes of batches in multipart that are kept whole */
     size_t                   in_flight_n; /* Idempotency-Keys that somebody works on */

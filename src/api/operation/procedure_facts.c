@@ -1,5 +1,7 @@
 #include "api/operation/procedure_view.h"
+#include "app/loan/loan_people.h"
 #include "app/procedure/procedure_text.h"
+#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "compliance/masking.h"
 #include "host/json_member.h"
@@ -129,6 +131,25 @@ static enum gz_err add_contract_fact(const struct fact_sheet *s)
     return end_fact(s, "合同编号", "");
 }
 
+/* A loan may have several borrowers and guarantors, so staff need the name to answer or to pay. */
+static enum gz_err add_customer_fact(const struct fact_sheet *s)
+{
+    DEFER(loan_facts_fini) struct loan_facts facts = {0};
+    const struct procedure_user             *u = &s->v->user;
+    const bool                               is_clear = procedure_is_readable(s->v, s->f);
+    uint8_t                                  hash[PERSON_HASH_SIZE];
+    struct loan_person                       person;
+    if (!is_clear && !account_may(u->who, ACT_COMPENSATION_PAY)) return GZ_OK;
+    TRY(text_from_hex(bytes_str(s->f->row.person), hash, sizeof hash));
+    TRY(loan_facts_read_people(u->bank, u->db,
+                               json_member_bytes(json_array_get(s->f->events, 0), "loan"), &facts));
+    if (!loan_person_find(u->bank, &facts, hash, &person)) return GZ_OK;
+    struct bytes name = loan_fact(&facts, person.party, "person.name");
+    if (name.n == 0) name = loan_fact(&facts, person.party, "name");
+    TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, name, s->text));
+    return end_fact(s, "客户", "");
+}
+
 static enum gz_err add_handlers_facts(const struct fact_sheet *s)
 {
     const struct procedure_file *f = s->f;
@@ -162,6 +183,7 @@ enum gz_err procedure_facts_add(const struct procedure_view *v, const struct pro
     const struct fact_sheet          s = {v, f, facts, &text, role_is_customer(v->user.who->role)};
     const int64_t                    due = procedure_due(&f->machine);
     if (f->row.matter_id != 0) TRY(add_contract_fact(&s));
+    if (f->row.matter_id != 0 && f->row.person[0] != 0) TRY(add_customer_fact(&s));
     TRY(of_kind[f->row.kind](&s));
     if (due != 0 && f->row.kind != PROCEDURE_EXIT && !working_year_is_known(date_of_days(due).year))
         TRY(end_fact(&s, "期限说明", "该年的节假日安排尚未收录，暂只扣除周末"));

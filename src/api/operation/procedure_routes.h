@@ -7,10 +7,10 @@
 enum { PROCEDURE_REQUEST_MAX = 64 * 1024 };
 
 struct procedure_site {
-    const struct bank       *bank;
-    struct page_house house;
-    struct buf               call_list; /* a line for each person to call in an incident */
-    void                    *ctx;
+    const struct bank *bank;
+    struct page_house  house;
+    struct buf         call_list; /* a line for each person to call in an incident */
+    void              *ctx;
     void (*recorded)(void *ctx);
 };
 /* ctx = struct procedure_site * */

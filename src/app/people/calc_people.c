@@ -108,15 +108,15 @@ enum gz_err people_line_answer(struct bytes text, struct buf *out)
         if (strcmp(name, machines[i].name) == 0) e = answer_events(&machines[i], line, &answer);
     if (e == GZ_MISSING)
         return calc_line_refuse("enum",
-                           "machine 须为 account、allow、consent、entry、groups、log、"
-                           "party、sealed、settlement 或 totp。",
-                           out);
+                                "machine 须为 account、allow、consent、entry、groups、log、"
+                                "party、sealed、settlement 或 totp。",
+                                out);
     if (e == GZ_MALFORMED)
         return calc_line_refuse("type",
-                           "请核对成员：allow 须有 at 和 who；groups 须有 groups；"
-                           "sealed 须有 key、id 和 file；其余须有 events，"
-                           "entry 还须有 parties。",
-                           out);
+                                "请核对成员：allow 须有 at 和 who；groups 须有 groups；"
+                                "sealed 须有 key、id 和 file；其余须有 events，"
+                                "entry 还须有 parties。",
+                                out);
     TRY(e);
     return calc_line_add(answer, out);
 }

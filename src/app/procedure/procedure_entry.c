@@ -19,7 +19,8 @@ enum gz_err procedure_user_admit(const struct procedure_user *u, const struct pr
     uint8_t          person[PERSON_HASH_SIZE];
     struct exit_roll roll;
     if (!role_is_customer(u->who->role)) {
-        if (row->matter_id != 0) return loan_check_reach(u->bank, u->db, &u->permit, row->matter_id);
+        if (row->matter_id != 0)
+            return loan_check_reach(u->bank, u->db, &u->permit, row->matter_id);
         return is_public || permit_reaches(&u->permit, &(struct thing){0}) ? GZ_OK : GZ_MISSING;
     }
     if (row->kind != PROCEDURE_EXIT)

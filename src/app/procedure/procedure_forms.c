@@ -31,7 +31,7 @@ const struct form_choice exit_step_choices[] = {
 static const struct procedure_state grievance_states[] = {
     [GRIEVANCE_OPEN] = {"open", "待答复", "warn", "答复投诉", ACT_GRIEVANCE_HANDLE},
     [GRIEVANCE_PAUSED] = {"paused", "已中止", "wait", "调解或鉴定结束后恢复办理", ACT_NONE},
-    [GRIEVANCE_ANSWERED] = {"answered", "已答复", "info", "对答复有异议的可申请核查", ACT_NONE},
+    [GRIEVANCE_ANSWERED] = {"answered", "已答复", "info", "可以申请核查", ACT_NONE},
     [GRIEVANCE_REVIEW] = {"review", "核查中", "warn", "核查投诉", ACT_GRIEVANCE_DECIDE},
     [GRIEVANCE_CLOSED] = {"closed", "已办结", "ok"},
 };

@@ -72,6 +72,10 @@ const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
   padding: 0;
   font-size: var(--title);
 }
+.link i {
+  display: block;
+  font-style: normal;
+}
 .step {
   display: grid;
   padding-top: 12px;
