@@ -5,7 +5,7 @@
 #include "app/record/intake_closed.h"
 #include "process/process.h"
 #include "process/process_config.h"
-#include "store/operation/procedure_row.h"
+#include "store/people/procedure_row.h"
 
 enum gz_err bank_operation_recall_exit(struct db_pool *pool)
 {

@@ -14,8 +14,9 @@ COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 TOUR = [*BANK, *COURT, "web/src/phone"]
 SCREENS = {"personal-data": BANK, "privacy": BANK,
            "officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
-           "callers": BANK,
-           "borrower": ["web/src/phone"], "defendant": ["web/src/party"],
+           "callers": BANK, "procedures": BANK,
+           "borrower": ["web/src/phone", "src/app/procedure"],
+           "defendant": ["web/src/party"],
            "accounts": BANK,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR}

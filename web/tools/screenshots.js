@@ -354,6 +354,27 @@ const takeAudit = async () => {
   await take('about', auditor, ['95533'])
 }
 
+const takeProcedures = async () => {
+  const [person] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
+  const handler = await openDesk(BANK, 'ruolan')
+  const complaint = { act: 'receive', channel: 'phone', reason: '还款被重复扣了一次', person }
+  const { number } = await call(handler, 'grievances', complaint)
+  await call(handler, `grievances/${number}/events`, { act: 'assign', to: 'ruolan' })
+  await handler.goto('/grievances')
+  await take('grievances', handler, [number])
+  const answer = { outcome: 'rejected', way: 'message', loss: 'false', reason: '两笔扣款分属两期' }
+  await call(handler, `grievances/${number}/events`, { act: 'answer', ...answer })
+  const phone = await openPhone(person)
+  await phone.click('a[href$="/grievances"]')
+  await take('phone-grievance', phone, [answer.reason])
+
+  const operator = await openDesk(BANK, 'ren')
+  await call(operator, 'incidents', { act: 'open', reason: '两家法院同时失联', unclear: 'true' })
+  await operator.goto('/incidents')
+  await operator.locator('article summary').first().click()
+  await take('incidents', operator, [operator.locator('.draft')])
+}
+
 const takePublic = async () => {
   const visitor = await openPage(BANK, DESK)
   await visitor.goto('/verify')
@@ -382,6 +403,7 @@ try {
   await takeAudit()
   await takePublic()
   await takeContestedCase(suits)
+  await takeProcedures()
 } finally {
   await browser.close()
 }

@@ -180,7 +180,7 @@ enum gz_err procedure_facts_add(const struct procedure_view *v, const struct pro
     static enum gz_err (*const of_kind[])(const struct fact_sheet *) = {
         add_grievance_facts, add_compensation_facts, add_incident_facts, add_exit_facts};
     DEFER(wiped_buf_fini) struct buf text = {0};
-    const struct fact_sheet          s = {v, f, facts, &text, role_is_customer(v->user.who->role)};
+    const struct fact_sheet          s = {v, f, facts, &text, procedure_user_is_customer(&v->user)};
     const int64_t                    due = procedure_due(&f->machine);
     if (f->row.matter_id != 0) TRY(add_contract_fact(&s));
     if (f->row.matter_id != 0 && f->row.person[0] != 0) TRY(add_customer_fact(&s));

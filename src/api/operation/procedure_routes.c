@@ -222,7 +222,7 @@ static enum gz_err run_procedure_command(struct procedure_site *site, struct pag
     DB_SESSION(db, site->bank->pool);
     TRY(request_admit(db, found.route, call->body, &call->who, &call->why));
     call->permit = account_permit(&call->who, found.route->act);
-    call->permit.house = site->house.name(site->house.ctx, bytes_str(call->who.branch));
+    call->permit.house = site->house.name(site->house.ctx, permit_unit(&call->permit));
     if (json_member_is(call->body, "act", "list")) return list_procedure(site, call, answer);
     if (json_member_is(call->body, "act", "show")) return show_procedure(site, call, answer);
     const char *first = procedure_machines[procedure_of_call(call)]->rows[0].name;

@@ -7,13 +7,13 @@
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "store/operation/exit_customer.h"
+#include "store/people/exit_customer.h"
 
 enum { ENDED_LISTED_S = 90 * 24 * 3600, TITLE_CHARACTERS = 24 };
 
 static bool is_customer_view(const struct procedure_view *v)
 {
-    return role_is_customer(v->user.who->role);
+    return procedure_user_is_customer(&v->user);
 }
 
 bool procedure_is_readable(const struct procedure_view *v, const struct procedure_file *f)
@@ -44,11 +44,13 @@ static json_t *staff_name_json(const struct procedure_view *v, struct bytes name
     return name.n > 0 && account_get(v->user.db, name, &a) == GZ_OK ? json_string(a.person) : NULL;
 }
 
-static json_t *actor_name_json(const struct procedure_view *v, const struct step_actor *by)
+static json_t *actor_name_json(const struct procedure_view *v, const json_t *event)
 {
-    if (is_customer_view(v)) return json_string(role_is_customer(by->role) ? "您" : "银行");
-    if (role_is_customer(by->role)) return json_string("客户");
-    return role_is_staff(by->role) ? staff_name_json(v, by->account) : json_string("系统");
+    const bool is_by_customer = json_member_is(event, "role", "customer");
+    if (is_customer_view(v)) return json_string(is_by_customer ? "您" : "银行");
+    if (is_by_customer) return json_string("客户");
+    if (json_member_is(event, "role", "timer")) return json_string("系统");
+    return staff_name_json(v, json_member_bytes(event, "by"));
 }
 
 static enum gz_err add_case_story(const struct procedure_view *v, const struct procedure_file *f,
@@ -68,7 +70,7 @@ static enum gz_err add_case_story(const struct procedure_view *v, const struct p
                               json_pack("{ss% ss so ss%}", "at", json_member_str(event, "at"),
                                         strlen("2026-03-05T09:30"), "what",
                                         is_customer_view(v) ? form->on_phone : form->label, "by",
-                                        actor_name_json(v, &e.by), "says", says.p, says.n));
+                                        actor_name_json(v, event), "says", says.p, says.n));
     }
     return GZ_OK;
 }
@@ -77,8 +79,7 @@ static enum gz_err add_case_story(const struct procedure_view *v, const struct p
 static struct procedure_event likely_event(const struct procedure_view *v,
                                            const struct procedure *p, unsigned kind)
 {
-    struct procedure_event e = {.kind = kind,
-                                .by = {v->now, bytes_str(v->user.who->name), v->user.who->role}};
+    struct procedure_event e = {.kind = kind, .by = procedure_actor(&v->user, v->now)};
     struct incident_report due[INCIDENT_REPORTS];
     if (p->kind == PROCEDURE_EXIT && p->state >= EXIT_PLANNED && p->state < EXIT_FINISHED)
         e.choice = p->state - EXIT_PLANNED;

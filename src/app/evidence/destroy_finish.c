@@ -12,14 +12,14 @@
 #include "store/evidence/record.h"
 #include "store/evidence/stray.h"
 #include "store/litigation/setting_change.h"
-#include "store/operation/exit_customer.h"
-#include "store/operation/procedure_row.h"
 #include "store/people/consent_showing.h"
 #include "store/people/customer_message.h"
 #include "store/people/data_request_row.h"
+#include "store/people/exit_customer.h"
 #include "store/people/loan_branch.h"
 #include "store/people/loan_index.h"
 #include "store/people/person_loan.h"
+#include "store/people/procedure_row.h"
 #include "store/robot/robot_access.h"
 
 /* --- new master keys, under which all but one key is wrapped ---------------------------------- */

@@ -19,7 +19,7 @@
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 #include "store/evidence/search.h"
-#include "store/operation/procedure_row.h"
+#include "store/people/procedure_row.h"
 #include "vault/blob.h"
 
 enum { ORDER_MEMORY = 4 * DESTROY_ORDER_MAX, LENT_WAIT_MS = 60 * 1000 };

@@ -9,7 +9,7 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
-#include "store/operation/exit_customer.h"
+#include "store/people/exit_customer.h"
 #include "store/people/customer_message.h"
 
 enum { CUSTOMER_OPEN_CASES_MAX = 10, CUSTOMER_STEPS_MAX = 100, ATTACHMENT_MAX = 20 << 20 };
@@ -96,7 +96,7 @@ static enum gz_err begin_case(struct procedure_turn *t, struct date today)
     (void)snprintf(row->person, sizeof row->person, "%s", json_member_str(t->event, "person"));
     if (json_object_get(t->event, "loan") != NULL)
         TRY(search_matter(db, json_member_bytes(t->event, "loan"), &row->matter_id));
-    if (!role_is_customer(t->u->who->role)) return GZ_OK;
+    if (!procedure_user_is_customer(t->u)) return GZ_OK;
     return procedure_rows_each(db, row->kind, PROCEDURE_NOT_ENDED, refuse_repeated_case, t);
 }
 
@@ -147,7 +147,7 @@ static enum gz_err check_turn(struct procedure_turn *t)
                            procedure_refusal_text(refusal));
     if (json_member_is(t->event, "why", "mediation") && t->attachment.n == 0)
         return refuse_turn(t, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
-    if (is_grievance && t->e.kind == GRIEVANCE_ADD && role_is_customer(t->e.by.role) &&
+    if (is_grievance && t->e.kind == GRIEVANCE_ADD && procedure_user_is_customer(t->u) &&
         json_array_size(t->file.events) >= CUSTOMER_STEPS_MAX)
         return refuse_turn(t, GZ_CONFLICT, "补充的次数太多：请拨打客服电话");
     if (!is_of_fund || t->e.kind != FUND_RELEASE) return GZ_OK;
@@ -194,10 +194,9 @@ static enum gz_err take_turn(struct procedure_turn *t)
     struct procedure_file *f = &t->file;
     struct step_reader     r = {.object = t->event};
     char                   at[TIME_TEXT_SIZE];
-    if (json_object_update_new(
-            t->event,
-            json_pack("{ss ss ss}", "at", procedure_time_encode(now.s, at), "by", who->name, "role",
-                      role_is_customer(who->role) ? "customer" : role_name(who->role))) != 0)
+    if (json_object_update_new(t->event,
+                               json_pack("{ss ss ss}", "at", procedure_time_encode(now.s, at), "by",
+                                         who->name, "role", procedure_role_word(t->u))) != 0)
         return GZ_MEMORY;
     t->e = procedure_event_take(f->row.kind, &r);
     if (r.is_wrong) return refuse_turn(t, GZ_MALFORMED, procedure_refusal_text(STEP_FORM));

@@ -11,14 +11,14 @@
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "store/operation/exit_customer.h"
+#include "store/people/exit_customer.h"
 
 enum gz_err procedure_user_admit(const struct procedure_user *u, const struct procedure_row *row)
 {
     const bool       is_public = row->kind == PROCEDURE_INCIDENT || row->kind == PROCEDURE_EXIT;
     uint8_t          person[PERSON_HASH_SIZE];
     struct exit_roll roll;
-    if (!role_is_customer(u->who->role)) {
+    if (!procedure_user_is_customer(u)) {
         if (row->matter_id != 0)
             return loan_check_reach(u->bank, u->db, &u->permit, row->matter_id);
         return is_public || permit_reaches(&u->permit, &(struct thing){0}) ? GZ_OK : GZ_MISSING;
@@ -75,7 +75,7 @@ static enum gz_err read_entered_loan(struct form_value *v)
     struct matter                m;
     int64_t                      id = 0;
     enum gz_err e = loan_number_search(u->bank, u->db, BYTES_LIT(""), v->text, &id);
-    if (e == GZ_OK && !role_is_customer(u->who->role))
+    if (e == GZ_OK && !procedure_user_is_customer(u))
         e = loan_check_reach(u->bank, u->db, &u->permit, id);
     if (e == GZ_MISSING) return form_refuse(v, "不存在，或属于其他支行：请核对");
     TRY(e);
@@ -172,14 +172,15 @@ static void ask_incident_facts(struct form *form)
     json_t *facts = json_object();
     for (size_t i = 0; i < INCIDENT_FACTS; i++) {
         const struct incident_fact *x = &incident_facts[i];
-        const struct form_field     f = {x->key,
-                                         x->label,
-                                         .type = x->is_flag ? TYPED_CHOICE : TYPED_WHOLE,
-                                         .is_optional = true,
-                                         .choices = x->is_flag ? yes_no_choices : NULL,
-                                         .max = i == INCIDENT_FACT_ORDERED ? INCIDENT_LOWEST_GRADE - 1
-                                                                           : INT32_MAX,
-                                         .check = x->is_flag ? read_entered_flag : read_entered_whole};
+
+        const struct form_field f = {x->key,
+                                     x->label,
+                                     .type = x->is_flag ? TYPED_CHOICE : TYPED_WHOLE,
+                                     .is_optional = true,
+                                     .choices = x->is_flag ? yes_no_choices : NULL,
+                                     .max = i == INCIDENT_FACT_ORDERED ? INCIDENT_LOWEST_GRADE - 1
+                                                                       : INT32_MAX,
+                                     .check = x->is_flag ? read_entered_flag : read_entered_whole};
         form_ask(form, &f, NULL);
         json_object_set(facts, x->key, json_object_get(form->values, x->key));
         json_object_del(form->values, x->key);
@@ -198,12 +199,12 @@ static enum gz_err ask_entry_member(const struct procedure_user   *u,
     DEFER(json_unref) json_t *contracts = json_array();
     struct form_field         f = m->field;
     f.check = readers[m->slot];
-    if (role_is_customer(u->who->role) && m->of_customer != NULL) {
+    if (procedure_user_is_customer(u) && m->of_customer != NULL) {
         const char *answer = m->slot == SLOT_PERSON ? u->who->name : m->of_customer;
         if (answer[0] != 0) json_object_set_new(form->values, f.key, json_string(answer));
         return GZ_OK;
     }
-    if (role_is_customer(u->who->role) && m->slot == SLOT_LOAN) {
+    if (procedure_user_is_customer(u) && m->slot == SLOT_LOAN) {
         TRY(list_own_contracts(u, contracts));
         if (json_array_size(contracts) == 0) return GZ_OK;
         f.type = TYPED_CHOICE;
@@ -225,7 +226,7 @@ enum gz_err procedure_entry_ask(const struct procedure_user *u, const struct pro
         if (m->slot == SLOT_FACTS) ask_incident_facts(form);
         else if (m->field.label != NULL) TRY(ask_entry_member(u, m, form));
     }
-    if (!has_reason && !role_is_customer(u->who->role)) form_ask(form, &remark, NULL);
+    if (!has_reason && !procedure_user_is_customer(u)) form_ask(form, &remark, NULL);
     return form->failure;
 }
 

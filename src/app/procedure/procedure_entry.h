@@ -10,6 +10,20 @@ struct procedure_user {
     const struct account *who;
     struct permit         permit;
 };
+static inline bool procedure_user_is_customer(const struct procedure_user *u)
+{
+    return role_is_customer(u->who->role);
+}
+static inline struct step_actor procedure_actor(const struct procedure_user *u, struct time at)
+{
+    return (struct step_actor){at, bytes_str(u->who->name), u->who->role};
+}
+/* The role as a stored event names it. */
+static inline const char *procedure_role_word(const struct procedure_user *u)
+{
+    return procedure_user_is_customer(u) ? "customer" : role_name(u->who->role);
+}
+
 /* GZ_MISSING: the case is another customer's or another sub-branch's. */
 enum gz_err procedure_user_admit(const struct procedure_user *u, const struct procedure_row *row);
 enum gz_err procedure_contract_number(const struct procedure_user *u, int64_t matter_id,

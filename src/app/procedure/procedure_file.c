@@ -12,7 +12,7 @@
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "store/operation/exit_customer.h"
+#include "store/people/exit_customer.h"
 #include "store/operation/work_due.h"
 
 void procedure_file_fini(struct procedure_file *f)

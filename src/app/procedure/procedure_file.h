@@ -3,7 +3,7 @@
 #pragma once
 #include "app/bank.h"
 #include "app/procedure/procedure_forms.h"
-#include "store/operation/procedure_row.h"
+#include "store/people/procedure_row.h"
 
 #define FUND_NUMBER "fund"
 

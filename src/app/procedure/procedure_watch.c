@@ -97,9 +97,10 @@ static enum gz_err check_open_case(void *ctx, const struct procedure_row *row)
 
 static enum gz_err note_long_failure(struct procedure_timer *t, struct time now)
 {
-    static const enum alarm_code             failures[] = {ALARM_QUORUM_LOST,   ALARM_LOG_STOPPED,
-                                                           ALARM_NODE_STOPPED,  ALARM_PUBLISH_STOPPED,
-                                                           ALARM_PUBLISH_FAILS, ALARM_DISK_REFUSED};
+    static const enum alarm_code failures[] = {ALARM_QUORUM_LOST,   ALARM_LOG_STOPPED,
+                                               ALARM_NODE_STOPPED,  ALARM_PUBLISH_STOPPED,
+                                               ALARM_PUBLISH_FAILS, ALARM_DISK_REFUSED};
+
     DEFER(alarm_list_fini) struct alarm_list list = {0};
     TRY(alarm_list_init(&list));
     for (size_t n = 0; n < list.n; n++) {

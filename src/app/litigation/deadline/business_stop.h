@@ -2,7 +2,7 @@
  * limitation or guarantee period is about to end. */
 #pragma once
 #include "app/litigation/litigation.h"
-#include "store/operation/procedure_row.h"
+#include "store/people/procedure_row.h"
 
 #define BUSINESS_STOP_REFUSAL NEW_BUSINESS_STOPPED "：该笔贷款没有将满的期限，请在恢复后办理"
 

@@ -1,4 +1,4 @@
-#include "store/operation/exit_customer.h"
+#include "store/people/exit_customer.h"
 
 #include "store/db/statement.h"
 
@@ -46,8 +46,9 @@ enum gz_err exit_customers_set_sent(struct db *db, const uint8_t *person, int64_
 enum gz_err exit_customers_set_told(struct db *db, const uint8_t *person, int64_t day,
                                     int64_t sent_until)
 {
-    static const char                     sql[] = "UPDATE exit_customer SET told_day = ?3"
-                                                  " WHERE person BETWEEN ?1 AND ?2 AND told_day = 0 AND sent_day <= ?4";
+    static const char sql[] = "UPDATE exit_customer SET told_day = ?3"
+                              " WHERE person BETWEEN ?1 AND ?2 AND told_day = 0 AND sent_day <= ?4";
+
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_person_range(&q, person);

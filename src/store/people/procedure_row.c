@@ -1,4 +1,4 @@
-#include "store/operation/procedure_row.h"
+#include "store/people/procedure_row.h"
 
 #include "store/db/statement.h"
 #include "store/loan_matters.h"
@@ -50,8 +50,9 @@ enum gz_err procedure_row_get(struct db *db, struct bytes number, struct procedu
 static enum gz_err collect_procedure_rows(struct db *db, enum procedure_kind kind, int64_t since_s,
                                           struct buf *out)
 {
-    static const char                     sql[] = "SELECT " PROCEDURE_COLUMNS " FROM procedure_case"
-                                                  " WHERE kind = ? AND ended_s >= ? ORDER BY ended_s, number";
+    static const char sql[] = "SELECT " PROCEDURE_COLUMNS " FROM procedure_case"
+                              " WHERE kind = ? AND ended_s >= ? ORDER BY ended_s, number";
+
     DEFER(statement_end) struct statement q = {0};
     struct procedure_row                  row;
     enum gz_err                           e;
@@ -112,8 +113,9 @@ static enum gz_err read_procedure_figure(struct statement *q, int64_t *out)
 
 enum gz_err procedure_step_next(struct db *db, const char *number, int64_t *record_id)
 {
-    static const char                     sql[] = "SELECT record_id FROM procedure_step"
-                                                  " WHERE number = ? AND record_id > ? ORDER BY record_id LIMIT 1";
+    static const char sql[] = "SELECT record_id FROM procedure_step"
+                              " WHERE number = ? AND record_id > ? ORDER BY record_id LIMIT 1";
+
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_text(&q, bytes_str(number));
