@@ -33,7 +33,7 @@ static int64_t number_at(const json_t *object, const char *key)
 static enum gz_err find_played_case(struct played_line *l, const char *name, struct procedure **out)
 {
     const struct procedure fresh = {.kind = l->kind};
-    if (json_object_get(l->places, name) == NULL) {
+    if (l->cases.p == NULL || json_object_get(l->places, name) == NULL) {
         json_object_set_new(l->places, name, json_integer((json_int_t)l->cases.n));
         TRY(buf_add(&l->cases, (struct bytes){(const uint8_t *)&fresh, sizeof fresh}));
     }
