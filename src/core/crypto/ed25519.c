@@ -223,7 +223,7 @@ enum gz_err ed25519_verify(const uint8_t key[ED25519_KEY_SIZE], struct bytes mes
 
 static void fill_table(struct point power, struct ed25519_table *out)
 {
-    static_assert(sizeof power == sizeof out->rows[0][0], "an entry is a point");
+    _Static_assert(sizeof power == sizeof out->rows[0][0], "an entry is a point");
     for (unsigned i = 0; i < ED25519_TABLE_DIGITS; i++) {
         struct point multiple = power;
         for (unsigned j = 0; j < ED25519_TABLE_MULTIPLES; j++) {
