@@ -64,8 +64,9 @@ const title = computed(() =>
               <p v-if="one.at" class="note num">{{ longTime(one.at) }}</p>
             </td>
             <td>
-              <code v-if="one.command" class="mono">{{ one.command }}</code
-              ><template v-else>查阅书面材料</template>
+              <code v-if="one.command" class="mono">{{ one.command }}</code><template v-else
+                >查阅书面材料</template
+              >
             </td>
           </tr>
         </tbody>

@@ -1,0 +1,40 @@
+#include "process/bank_litigation_pages.h"
+
+#include "api/litigation/board/board_pages.h"
+#include "api/litigation/board/restored_page.h"
+#include "api/litigation/board/review_page.h"
+#include "api/litigation/board/today_page.h"
+#include "api/litigation/loan/disclosure_page.h"
+#include "api/litigation/loan/loans_page.h"
+#include "api/litigation/loan/notices_page.h"
+#include "api/litigation/loan/scan_page.h"
+#include "api/litigation/loan/settlements_page.h"
+#include "api/litigation/progress/course_page.h"
+#include "api/litigation/progress/deadline_page.h"
+#include "api/litigation/progress/judged_page.h"
+#include "api/litigation/suit/motion_page.h"
+#include "api/litigation/suit/settings_page.h"
+#include "api/litigation/suit/suit_page.h"
+
+void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
+{
+    pages_add(pages, &l->page, suits_page_routes, suits_page_routes_n);
+    pages_add(pages, &l->site, suit_page_routes, suit_page_routes_n);
+    pages_add(pages, &l->page, disclosure_page_routes, disclosure_page_routes_n);
+    pages_add(pages, &l->page, loans_page_routes, loans_page_routes_n);
+    pages_add(pages, &l->page, notices_page_routes, notices_page_routes_n);
+    pages_add(pages, &l->page, settlements_page_routes, settlements_page_routes_n);
+    pages_add(pages, &l->site, settings_page_routes, settings_page_routes_n);
+    pages_add(pages, &l->page, today_routes, today_routes_n);
+    pages_add(pages, &l->page, board_routes, board_routes_n);
+    pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);
+    pages_add(pages, &l->page, course_page_routes, course_page_routes_n);
+    pages_add(pages, &l->page, motion_routes, motion_routes_n);
+    pages_add(pages, &l->page, judged_page_routes, judged_page_routes_n);
+    pages_add(pages, &l->page, review_routes, review_routes_n);
+    pages_add(pages, &l->page, restored_routes, restored_routes_n);
+    pages_add(pages, &l->page, scan_routes, scan_routes_n);
+    pages_add(pages, &l->seals, seal_routes, seal_routes_n);
+    pages_add_upload(pages, &l->page, &withdrawal_upload);
+    pages_add_upload(pages, &l->page, &amendment_upload);
+}
