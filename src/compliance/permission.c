@@ -156,6 +156,8 @@ static const struct permission permissions[ACTS] = {
                           .code = CODE_FRESH, .other_than = ACT_EXPORT_ASK},
     [ACT_EXPORT_TAKE] = {ROW("export.take", LOAN_READERS, OWN, CLEAR, "下载已批准的导出文件"),
                          .code = CODE_RECENT},
+    [ACT_LIST_SAVE] = {ROW("list.save", STAFF | SECURITY | AUDITOR | CLERK | JUDGE | SUPERVISOR,
+                           ANY, NOTHING, "导出或打印页面上的清单")},
     [ACT_REVEAL] = {ROW("reveal", LOAN_READERS, UNIT, CLEAR, "查看一个脱敏字段的完整内容"),
                     .code = CODE_RECENT, .needs_reason = true},
     [ACT_HOLD_READ] = {ROW("hold.read", STAFF, UNIT, NOTHING, "查看暂停销毁的贷款")},
