@@ -1,7 +1,8 @@
 #!/bin/bash
 # The consensus engine of the chain: CometBFT, unmodified, at one pinned version from the Go module
 # proxy, whose checksum database vouches for it. `install-cometbft.sh FOLDER` makes
-# FOLDER/cometbft. Exit status 77: Go is missing or too old, or the proxy is out of reach, so that
+# FOLDER/cometbft, a static executable, and FOLDER/cometbft-licences.gz. PROCESSOR=aarch64 or x86_64
+# builds for another machine. Exit status 77: Go is missing or the proxy is out of reach, so that
 # tests say "skipped".
 #
 # `install-cometbft.sh --test-clock FOLDER` makes FOLDER/cometbft-test-clock, for tests alone: the
@@ -10,6 +11,10 @@
 set -euo pipefail
 version=v0.38.26
 module=github.com/cometbft/cometbft
+# The Go that is fetched where the installed one is too old, as Debian 12's is.
+toolchain=golang.org/toolchain@v0.0.1-go1.26.8
+declare -A toolchain_sums=([amd64]=h1:ZOmGe1OnfREDMIdb1Qi4G9JSuDPBLGExZMQ4nis1RXM=
+    [arm64]=h1:sYL/O6MqS68ML0kjsQ36WoYIpJqkw60TxizWUYUKQMc=)
 name=cometbft
 if [ "${1:-}" = --test-clock ]; then
     name=cometbft-test-clock
@@ -18,9 +23,11 @@ fi
 tools=$(cd "$(dirname "$0")" && pwd)
 folder=${1:?usage: $0 [--test-clock] FOLDER}
 folder=$(mkdir -p "$folder" && cd "$folder" && pwd)
-export GOTOOLCHAIN=local GOFLAGS=-trimpath
-
-says() { "$folder/$name" version 2>/dev/null | tr -d '[:space:]'; }
+export GOTOOLCHAIN=local GOFLAGS=-trimpath CGO_ENABLED=0 GOBIN=
+case "${PROCESSOR:=$(uname -m)}" in
+    x86_64) export GOARCH=amd64 ;;
+    aarch64) export GOARCH=arm64 ;;
+esac
 
 unavailable() {
     echo "CometBFT $version is not installed: $*" >&2
@@ -30,21 +37,53 @@ unavailable() {
 # Two tests that find it missing at once do not build it twice.
 exec 9>"$folder/.cometbft-lock"
 flock 9
-# The one for tests is made of what stands here, too.
+# It is built again if the recipe or the executable has changed.
 origin=$folder/.$name-origin
-sum=$(cat "$tools/install-cometbft.sh" "$tools/cometbft-test-clock.go.txt" | sha256sum)
-is_of_today() { [ "$name" = cometbft ] || [ "$(cat "$origin" 2>/dev/null)" = "$sum" ]; }
-[ -x "$folder/$name" ] && [ "v$(says)" = "$version" ] && is_of_today && exit 0
+sum() {
+    echo "$PROCESSOR" | cat - "$tools/install-cometbft.sh" "$tools/cometbft-test-clock.go.txt" \
+        "$folder/$name" | sha256sum
+}
+[ -x "$folder/$name" ] && [ "$(cat "$origin" 2>/dev/null)" = "$(sum)" ] && exit 0
 
-command -v go >/dev/null || unavailable "Go 1.22 or newer is needed (Debian 12 has 1.19)"
-go=$(cd / && go env GOVERSION)
-minor=$(echo "$go" | sed -n 's/^go1\.\([0-9]*\).*/\1/p')
-[ "${minor:-0}" -ge 22 ] || unavailable "Go 1.22 or newer is needed, this is $go"
-
+command -v go >/dev/null || unavailable "Go is needed (Debian package golang-go)"
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
+cd /
+GOMODCACHE=$(go env GOMODCACHE)
+export GOMODCACHE
 
-unmodified() { cd / && GOBIN="$folder" go install "$module/cmd/cometbft@$version"; }
+use_recent_go() {
+    local minor host wanted
+    minor=$(go env GOVERSION | sed -n 's/^go1\.\([0-9]*\).*/\1/p')
+    [ "${minor:-0}" -lt 23 ] || return 0
+    host=$(go env GOHOSTARCH)
+    wanted=$toolchain.linux-$host
+    go mod download -json "$wanted" | grep -F "\"${toolchain_sums[$host]}\"" ||
+        { echo "$wanted could not be fetched, or has another checksum" && return 1; }
+    export GOROOT=$GOMODCACHE/$wanted PATH=$GOMODCACHE/$wanted/bin:$PATH
+    chmod +x "$GOROOT"/bin/* "$GOROOT"/pkg/tool/*/*
+}
+
+# Those of Go's own library and of every module that is linked in. The module cache writes a capital
+# letter as "!" and the small one.
+print_licences() {
+    local linked
+    printf '==== Go ====\n'
+    cat "$(go env GOROOT)/LICENSE" || cat /usr/share/doc/golang-*-go/copyright || return
+    for linked in $(go version -m "$folder/$name" | awk '$1 ~ /^(mod|dep)$/ {print $2 "@" $3}'); do
+        printf '\n==== %s ====\n' "$linked"
+        find "$GOMODCACHE/$(sed 's/[A-Z]/!\l&/g' <<<"$linked")" -type f -regextype egrep \
+            -iregex '.*/(licen[cs]e|copying|notice|patents)[^/]*' ! -name '*.go' -print0 |
+            sort -z | xargs -0r cat | grep '' || { echo "$linked has no licence" >&2 && return 1; }
+    done
+}
+
+# Go refuses GOBIN for another processor, and installs into a subfolder of GOPATH/bin.
+unmodified() {
+    GOPATH=$scratch go install -ldflags='-s -w' "$module/cmd/cometbft@$version" &&
+        mv "$(find "$scratch/bin" -type f)" "$folder/$name" &&
+        print_licences | gzip -9n >"$folder/cometbft-licences.gz"
+}
 
 # In a copy: Go lets nobody overlay a file of its module cache.
 with_test_clock() {
@@ -64,13 +103,8 @@ with_test_clock() {
 make=unmodified
 [ "$name" = cometbft ] || make=with_test_clock
 echo "installing CometBFT $version as $name (some minutes of compiling)" >&2
-if ! ($make) >"$scratch/log" 2>&1 </dev/null; then
+if ! (use_recent_go && $make) >"$scratch/log" 2>&1 </dev/null; then
     tail -5 "$scratch/log" >&2
     unavailable "it could not be built (see above)"
 fi
-if [ "v$(says)" != "$version" ]; then
-    echo "what was installed says version $(says), not $version" >&2
-    rm -f "$folder/$name"
-    exit 1
-fi
-[ "$name" = cometbft ] || echo "$sum" >"$origin"
+sum >"$origin"

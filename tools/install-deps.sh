@@ -1,5 +1,5 @@
 #!/bin/bash
-# Install what is missing on Debian 12. `install-deps.sh [run|test|campaigns|soak|fuzz]`:
+# Install what is missing on Debian 12. `install-deps.sh [run|test|campaigns|soak|fuzz|engine]`:
 # what `make run` needs (default), what the targets of the other names need besides.
 # `install-deps.sh libraries` only names those that are compiled against.
 # Where nothing is missing it asks dpkg only, and is done in a fraction of a second.
@@ -33,9 +33,10 @@ case "${1:-run}" in
     test | wide) wanted="$run $test" ;;
     campaigns) wanted="$run $test $campaigns" ;;
     soak) wanted="$run $test $soak" ;;
+    engine) wanted="$run golang-go" ;;
     fuzz) wanted="$run $test $fuzz" ;;
     libraries) printf '%s\n' $run | grep 'lib.*-dev$'; exit ;;
-    *) echo "usage: $0 [run|test|campaigns|soak|fuzz|libraries]" >&2; exit 2 ;;
+    *) echo "usage: $0 [run|test|campaigns|soak|fuzz|engine|libraries]" >&2; exit 2 ;;
 esac
 
 if ! command -v dpkg-query >/dev/null; then

@@ -23,9 +23,9 @@ static const char *const metric_meanings[] = {
 static json_t *setting_json(const struct config_row *row)
 {
     static const char *const types[] = {
-        [CONFIG_STRING] = "string", [CONFIG_INTEGER] = "integer", [CONFIG_DURATION] = "duration",
-        [CONFIG_PATH] = "path",     [CONFIG_CHOICE] = "choice",   [CONFIG_STRINGS] = "strings",
-        [CONFIG_MAPS] = "maps"};
+        [CONFIG_STRING] = "string",   [CONFIG_INTEGER] = "integer", [CONFIG_DURATION] = "duration",
+        [CONFIG_PATH] = "path",       [CONFIG_CHOICE] = "choice",   [CONFIG_STRINGS] = "strings",
+        [CONFIG_SEVERAL] = "strings", [CONFIG_MAPS] = "maps"};
     return json_pack("{ss ss sI sI ss? ss? ss ss? s[]}", "name", row->name, "type",
                      types[row->type], "min", (json_int_t)row->min, "max", (json_int_t)row->max,
                      "preset", row->preset, "unit", row->unit, "sentence", row->sentence, "choices",

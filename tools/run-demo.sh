@@ -9,6 +9,7 @@
 # and altered copies of it are caught.
 #   SUITE=intl      SHA-256 and Ed25519 in place of SM3 and SM2, under var/demo-intl
 #   DATABASE=postgres  bank and platform on a PostgreSQL server of their own: var/demo-postgres
+#   LEDGER=chain    on four validators of the consortium chain: var/demo-chain, 19 ports from 18200
 #   BASE_PORT=N     nine ports from N on (18080; 18090 with SUITE=intl; 20 more on PostgreSQL)
 #   LOANS=N         so many loans besides those in default (20)
 #   FOLDER=F        in place of var/demo and var/demo-intl
@@ -35,13 +36,22 @@ case "$database" in
     postgres) folder+=-postgres default_port=$((default_port + 20)) ;;
     *) echo "DATABASE 只能是 sqlite 或 postgres" >&2; exit 2 ;;
 esac
+ledger=${LEDGER:-log}
+ports=({0..8})
+case "$ledger" in
+    log) ;;
+    chain) folder+=-chain default_port=$((18200 + 2 * (default_port - 18080))) ports+=({10..18}) ;;
+    *) echo "LEDGER 只能是 log 或 chain" >&2; exit 2 ;;
+esac
 folder=${FOLDER:-$folder}
 program=${GUZHENG:-$home/build/guzheng}
 # Shorter to read; a name without a slash would be looked for on the PATH.
 [[ ${program#"$PWD/"} != */* ]] || program=${program#"$PWD/"}
 again=${AGAIN:-make run}
 [ "$database" = sqlite ] || again="DATABASE=$database $again"
+[ "$ledger" = log ] || again="LEDGER=$ledger $again"
 children=()
+validators=() # nodes and engines: the demonstration goes on when one of them is killed
 server=() # PostgreSQL, which outlasts the children
 clock=() # before a command: at another time than now
 declare -A database_urls=()
@@ -54,6 +64,7 @@ fail() { echo "错误：$*" >&2; exit 1; }
 
 # Children end first with SIGTERM and get ten seconds to sync and close.
 stop_children() {
+    children+=("${validators[@]}") validators=()
     [ ${#children[@]} -eq 0 ] && return
     kill -TERM "${children[@]}" 2>/dev/null
     for _ in $(seq 100); do
@@ -85,7 +96,7 @@ choose_port() {
     if [ -n "$kept" ] && [ "$kept" != "$base_port" ]; then
         fail "$folder 建立时使用的端口为 $kept；请用 BASE_PORT=$kept，或先删去该目录"
     fi
-    for n in 0 1 2 3 4 5 6 7 8; do
+    for n in "${ports[@]}"; do
         port_is_taken $((base_port + n)) || continue
         fail "端口 $((base_port + n)) 已被占用（另一份演示在运行?）。" \
             "请更换端口范围和目录：BASE_PORT=$((base_port + 100)) FOLDER=var/demo-2 $again"
@@ -138,6 +149,28 @@ prepare_seal() {
 	END
 }
 
+without_witnesses() { if [ "$ledger" = log ]; then cat; else sed -n 1,2p; fi; }
+
+# A folder stays with the ledger that it began with.
+check_ledger() {
+    local kept=$ledger
+    [ ! -f "$folder/policy" ] || kept=log
+    [ ! -d "$folder/chain" ] || kept=chain
+    [ "$kept" = "$ledger" ] || fail "$folder 建立时用的账本是 $kept；请用 LEDGER=$kept，或换一个目录"
+    [ "$ledger" = chain ] || return
+    "$program" engine version >/dev/null || exit 1
+    mkdir -p "$folder/chain"
+}
+
+prepare_chain() {
+    [ "$ledger" = chain ] && [ ! -f "$folder/chain/ready" ] || return
+    set_clock "7 months ago"
+    "${clock[@]}" "$home/tools/drill/local_chain.py" "$program" "$folder" "$base_port" ||
+        fail "无法建立联盟链"
+    touch "$folder/chain/ready"
+    echo "  联盟链 (chain) 四家机构各有一个节点和一个共识引擎：$folder/chain"
+}
+
 prepare() {
     if [ ! -f "$folder/policy" ]; then
         say "一、建立演示联盟：银行一家，高级、中级、基层法院各一（密码套件 $suite)"
@@ -145,7 +178,7 @@ prepare() {
         touch "$folder/past" # to be played back; gone when that is done
         set_clock "7 months ago" # before the first loan that make_overdue.py tells of
         "${clock[@]}" "$program" init-demo --suite "$suite" --folder "$folder" \
-            --base-port "$base_port" || fail "无法建立演示联盟"
+            --base-port "$base_port" | without_witnesses || fail "无法建立演示联盟"
         cp "$folder/signer/root.pem" "$folder/bank/roots/" || fail "无法建立演示签章"
         prepare_seal
         echo "$base_port" >"$folder/base-port"
@@ -209,10 +242,30 @@ bank_is_ready() {
     [ $? -le 1 ] && ! grep '^! [^[]' <<<"$said" | grep -qv 'guzheng case status'
 }
 
-start_all() {
+start_witnesses() {
     for court in $courts; do
         start "$court" "$program" witness --config "$folder/$court/config.yaml"
     done
+}
+
+# The engines keep the true time on the past days: certificates show the times of the nodes.
+start_validators() {
+    local member n before=${#children[@]}
+    for member in bank-node $courts; do
+        start "$member" "$program" node --config "$folder/chain/$member/node.yaml"
+    done
+    for n in 10 1 2 3; do wait_for "节点就绪" port_is_taken $((base_port + n)); done
+    local clock=()
+    for member in bank-node $courts; do
+        start "$member-engine" "$program" engine start --home "$folder/chain/$member/engine" \
+            --proxy_app "unix://$folder/chain/$member/engine.sock"
+    done
+    for n in {11..18}; do wait_for "共识引擎就绪" port_is_taken $((base_port + n)); done
+    validators=("${children[@]:before}") children=("${children[@]:0:before}")
+}
+
+start_all() {
+    if [ "$ledger" = chain ]; then start_validators; else start_witnesses; fi
     start bank "$program" bank --config "$folder/bank/config.yaml"
     wait_for "银行就绪" bank_is_ready
 }
@@ -619,6 +672,10 @@ next_online() {
   curl -s http://127.0.0.1:$base_port/checkpoint               # 法院共签的检查点
   curl -s http://127.0.0.1:$((base_port + 4))/v1/kinds         # 推送接口：类别与字段；说明见 /docs
 EOF
+    [ "$ledger" = log ] || cat <<EOF
+  $program chain status http://127.0.0.1:$((base_port + 1))    # 联盟链；其网页在 /chain
+  kill ${validators[0]}    # 停止银行的节点：其余三家照常固证
+EOF
     [ "$database" = sqlite ] || echo "  psql '${database_urls[bank]}' -c '\\dt business.*'"
 }
 
@@ -629,8 +686,10 @@ socket=$folder/bank/bank.sock
 command -v "$program" >/dev/null || fail "未找到 $program：请先执行 make build"
 lock
 choose_port
+check_ledger
 start_database
 prepare
+prepare_chain
 add_database "$folder/bank/config.yaml" bank
 add_database "$folder/court-high/platform.yaml" court
 # Versions that did not note what was taken made certificates of it.

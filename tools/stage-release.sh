@@ -27,6 +27,9 @@ for name, package in sorted(packages.items()):
             print(text.read_text(), "\n")'
 }
 
+PROCESSOR=$(tools/build-for.sh "$build" processor) tools/install-cometbft.sh "$build/bin" ||
+    echo "Warning: this release has no consensus engine, so it cannot run a node of the chain." >&2
+
 # Nothing that is installed knows its prefix, so the build can keep the one that it has.
 DESTDIR=$work/staged meson install -C "$build" --no-rebuild --strip >"$work/log" 2>&1 ||
     { tail -20 "$work/log" >&2 && exit 1; }

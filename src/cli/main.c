@@ -17,6 +17,7 @@ static const struct command {
     {"bank", "银行进程：受理、固证、出证 (the bank's process)", command_bank},
     {"court", "法院受理平台及其操作 (the courts' filing platform)", command_court},
     {"node", "联盟链成员节点 (a member's node of the chain)", command_node},
+    {"engine", "节点的共识引擎 (the node's consensus engine)", command_engine},
     {"submit", "向银行进程提交批量文件 (load batch files)", command_submit},
     {"certificate", "获取存证证书与原件 (fetch certificates)", command_certificate},
     {"voucher", "生成借据、还款明细 (readable vouchers)", command_voucher},

@@ -150,6 +150,8 @@ static enum gz_err take_item(struct reading *r, const struct config_row *row,
         return take_map(r, item, row->fields, row->fields_n, item->line, &out->maps[i]);
     }
     if (item->kind != YAML_SCALAR) return say(r, item->line, row->name, "must hold texts");
+    if (row->type == CONFIG_SEVERAL && item->text.n == 0)
+        return say(r, item->line, row->name, "has an empty item");
     out->texts[i] = strndup((const char *)item->text.p, item->text.n);
     out->n++;
     return out->texts[i] == NULL ? GZ_MEMORY : GZ_OK;
@@ -169,14 +171,24 @@ static enum gz_err take_list(struct reading *r, const struct config_row *row,
     return GZ_OK;
 }
 
+static enum gz_err take_single(struct reading *r, const struct config_row *row,
+                               const struct yaml_node *text, struct value *out)
+{
+    if (text->text.n == 0) return GZ_OK;
+    out->texts = calloc(1, sizeof *out->texts);
+    return out->texts == NULL ? GZ_MEMORY : take_item(r, row, text, out);
+}
+
 static bool is_list(const struct config_row *row)
 {
-    return row->type == CONFIG_STRINGS || row->type == CONFIG_MAPS;
+    return row->type == CONFIG_STRINGS || row->type == CONFIG_SEVERAL || row->type == CONFIG_MAPS;
 }
 
 static enum gz_err take_row(struct reading *r, const struct config_row *row,
                             const struct yaml_node *node, unsigned line, struct value *out)
 {
+    if (node != NULL && row->type == CONFIG_SEVERAL && node->kind == YAML_SCALAR)
+        return take_single(r, row, node, out);
     if (node != NULL && is_list(row)) return take_list(r, row, node, out);
     if (node != NULL && node->kind != YAML_SCALAR) return say(r, node->line, row->name, "no value");
     if (node != NULL) return take_scalar(r, row, node->line, node->text, out);
@@ -346,8 +358,9 @@ struct config_source config_source(const struct config *c)
 
 const char *config_text(const struct config *c, const char *name)
 {
-    const struct value *v =
-        value_of(c, name, 1u << CONFIG_STRING | 1u << CONFIG_PATH | 1u << CONFIG_CHOICE);
+    const struct value *v = value_of(c, name,
+                                     1u << CONFIG_STRING | 1u << CONFIG_PATH | 1u << CONFIG_CHOICE |
+                                         1u << CONFIG_SEVERAL);
     return v->n == 0 ? "" : v->texts[0];
 }
 
@@ -358,12 +371,12 @@ int64_t config_integer(const struct config *c, const char *name)
 
 size_t config_count(const struct config *c, const char *name)
 {
-    return value_of(c, name, 1u << CONFIG_STRINGS | 1u << CONFIG_MAPS)->n;
+    return value_of(c, name, 1u << CONFIG_STRINGS | 1u << CONFIG_SEVERAL | 1u << CONFIG_MAPS)->n;
 }
 
 const char *config_text_at(const struct config *c, const char *name, size_t i)
 {
-    const struct value *v = value_of(c, name, 1u << CONFIG_STRINGS);
+    const struct value *v = value_of(c, name, 1u << CONFIG_STRINGS | 1u << CONFIG_SEVERAL);
     assert(i < v->n);
     return v->texts[i];
 }
@@ -383,6 +396,7 @@ static enum gz_err bounds_of(const struct config_row *row, struct buf *out)
                                  [CONFIG_DURATION] = "duration, %lld to %lld ms",
                                  [CONFIG_PATH] = "path of %lld to %lld bytes",
                                  [CONFIG_STRINGS] = "list of %lld to %lld texts",
+                                 [CONFIG_SEVERAL] = "text, or list of %lld to %lld texts",
                                  [CONFIG_MAPS] = "list of %lld to %lld maps"};
     char              text[96];
     if (row->type == CONFIG_CHOICE) return buf_add_str(out, row->choices);

@@ -13,6 +13,7 @@ enum config_type {
     CONFIG_PATH,     /* min to max bytes; a relative one is taken from the file's folder */
     CONFIG_CHOICE,   /* one of the words in choices, apart by '|' */
     CONFIG_STRINGS,  /* a list of min to max texts */
+    CONFIG_SEVERAL,  /* the same, or one text without a list; config_text gives the first */
     CONFIG_MAPS      /* a list of min to max maps, each against fields */
 };
 

@@ -32,6 +32,7 @@
 #include "process/commands.h"
 #include "process/court_config.h"
 #include "process/expiry_watch.h"
+#include "process/node_urls.h"
 #include "process/outage_watch.h"
 #include "process/pages.h"
 #include "process/party_listener.h"
@@ -224,6 +225,7 @@ static enum gz_err open_log(struct platform *p)
                                   .genesis = buf_bytes(&p->genesis.wire),
                                   .earlier = buf_bytes(&p->genesis.earlier),
                                   .node_url = is_chain ? node : p->mirror,
+                                  .spare_nodes = spare_nodes_of(p->config),
                                   .submit_url = is_chain ? NULL : log};
     return process_say("court", "链上副本无法打开 (folder)", log_service_open(&o, &p->log, &why),
                        &why);

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "process/alarm_watch.h"
 #include "process/backup_config.h"
+#include "process/node_urls.h"
 #include "process/process_journal.h"
 
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45, DAY_TEXT = 10, HEADER_MAX = 64 };
@@ -43,8 +44,7 @@ const struct config_row court_config[] = {
     TEXT_ROW("mirror_url", PROCESS_URL_MAX / 2, "",
              "本院共签进程的地址，如 http://127.0.0.1:18081；只按其中的链上副本核验"),
     TEXT_ROW("log_url", PROCESS_URL_MAX / 2, "", "日志的地址：本院的交易发往该地址"),
-    TEXT_ROW("node_url", PROCESS_URL_MAX / 2, "",
-             "联盟链：本院节点的地址，代替 mirror_url 与 log_url"),
+    NODE_URL_ROW("代替 mirror_url 与 log_url"),
     TEXT_ROW("listen_address", ADDRESS_MAX, "127.0.0.1",
              "监听的 IP 地址；明文 HTTP 只在本机回环地址提供，对外由网关转发"),
     {.name = "listen_port",

@@ -11,6 +11,7 @@
 #include "process/alarm_watch.h"
 #include "process/backup_config.h"
 #include "process/expiry_watch.h"
+#include "process/node_urls.h"
 #include "process/process_journal.h"
 
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
@@ -131,11 +132,7 @@ const struct config_row bank_config[] = {
      .max = PROCESS_PATH_MAX,
      .preset = "",
      .sentence = "日志私钥（检查点签名），PKCS#8 PEM，权限 0600；设有 node_url 的无需填写"},
-    {.name = "node_url",
-     .type = CONFIG_STRING,
-     .max = PROCESS_URL_MAX - 1,
-     .preset = "",
-     .sentence = "联盟链：本机构节点的地址，如 http://127.0.0.1:19080；留空为自行保存日志"},
+    NODE_URL_ROW("留空为自行保存日志"),
     PATH_ROW("submission_key", NULL, "链上交易私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("receipt_key", NULL, "回执私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("folder", "data", "数据目录；日志在其中的 log 目录"),

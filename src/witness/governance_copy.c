@@ -104,3 +104,14 @@ enum gz_err governance_copy_agree(struct governance_file *g, struct policies *p,
         TRY(governance_file_visit(g, UINT64_MAX, p, policies_see));
     }
 }
+
+enum gz_err governance_copy_confirm(struct governance_file *g, struct policies *p,
+                                    struct http_client *http, const char *node)
+{
+    DEFER(http_answer_fini) struct http_answer a = {0};
+    const uint64_t                             known = governance_file_size(g);
+    TRY(fetch(http, bytes_str(node), known, &a));
+    if (a.body.n == 0) return GZ_OK;
+    TRY(governance_copy_agree(g, p, http));
+    return governance_file_size(g) > known ? GZ_OK : GZ_BUSY;
+}

@@ -18,3 +18,6 @@ enum gz_err governance_copy_follow(struct governance_file *g, struct policies *p
 /* From the members' nodes that the policy in force names. GZ_OK also where nothing new is sure. */
 enum gz_err governance_copy_agree(struct governance_file *g, struct policies *p,
                                   struct http_client *http);
+/* Follows another member's node: its news count only if enough members agree, else GZ_BUSY. */
+enum gz_err governance_copy_confirm(struct governance_file *g, struct policies *p,
+                                    struct http_client *http, const char *node);

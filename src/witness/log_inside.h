@@ -52,8 +52,8 @@ struct log_service {
     char                     submit_url[REMOTE_URL_MAX]; /* empty: the node takes submissions */
     struct log_remote        remote;
     struct http_pool        *senders; /* to the node */
-    struct http_client      *follow_http;
-    struct worker           *follower;
+    struct http_client      *follow_http, *survey_http;
+    struct worker           *follower, *surveyor;
     pthread_t                thread;
     bool                     has_thread;
 };

@@ -23,9 +23,14 @@ static enum gz_err url_at(const char *base, const char *path, char out[URL_SIZE]
     return n < 0 || n >= URL_SIZE ? GZ_LIMIT : GZ_OK;
 }
 
+static const char *current_url(const struct log_remote *r)
+{
+    return node_choice_url(r->nodes, node_choice_current(r->nodes));
+}
+
 static enum gz_err url_of(const struct log_remote *r, const char *path, char out[URL_SIZE])
 {
-    return url_at(r->url, path, out);
+    return url_at(current_url(r), path, out);
 }
 
 /* --- submitting ------------------------------------------------------------------------------- */
@@ -78,16 +83,26 @@ static enum gz_err take_answer(const struct http_answer *a, struct log_answer *o
     return GZ_OK;
 }
 
-enum gz_err log_remote_submit(const struct log_remote *r, struct http_client *http,
-                              struct bytes wire, struct log_answer *out)
+static enum gz_err submit_at(const char *base, struct http_client *http, struct bytes wire,
+                             struct log_answer *out)
 {
     DEFER(http_answer_fini) struct http_answer a = {0};
     char                                       url[URL_SIZE];
-    TRY(url_at(r->submit_url == NULL ? r->url : r->submit_url, "/submission", url));
+    TRY(url_at(base, "/submission", url));
     if (http_post(http, url, "application/vnd.guzheng.submission", wire, REMOTE_SUBMIT_MS,
                   REMOTE_ANSWER_MAX, &a) != GZ_OK)
         return GZ_BUSY;
     return take_answer(&a, out);
+}
+
+enum gz_err log_remote_submit(const struct log_remote *r, struct http_client *http,
+                              struct bytes wire, struct log_answer *out)
+{
+    if (r->submit_url != NULL) return submit_at(r->submit_url, http, wire, out);
+    const size_t      node = node_choice_current(r->nodes);
+    const enum gz_err e = submit_at(node_choice_url(r->nodes, node), http, wire, out);
+    if (e == GZ_BUSY) node_choice_note_failure(r->nodes, node);
+    return e;
 }
 
 /* --- following -------------------------------------------------------------------------------- */
@@ -121,7 +136,10 @@ enum gz_err log_remote_size(const struct log_remote *r, struct http_client *http
     if (http_get(http, url, REMOTE_SUBMIT_MS, REMOTE_ANSWER_MAX, &a) != GZ_OK || a.status != 200)
         return GZ_BUSY;
     DEFER(json_free) json_t *j = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
-    return number_at(j, "size", INT64_MAX, out) ? GZ_OK : GZ_BUSY;
+    if (!number_at(j, "size", INT64_MAX, out)) return GZ_BUSY;
+    const uint64_t newest = node_choice_newest(r->nodes);
+    if (newest > *out) *out = newest;
+    return GZ_OK;
 }
 
 /* Does it meet the policy, and is it of our chain? */
@@ -143,11 +161,30 @@ static bool is_good(const struct log_remote *r, struct bytes wire, const struct 
     return quorum_time_of(r, wire, c) > 0;
 }
 
+void log_remote_survey(const struct log_remote *r, struct http_client *http)
+{
+    struct node_seen seen[NODES_MAX] = {0};
+    for (size_t i = 0; i < node_choice_count(r->nodes); i++) {
+        DEFER(http_answer_fini) struct http_answer a = {0};
+        char                                       url[URL_SIZE];
+        struct checkpoint                          c;
+        seen[i].answers = url_at(node_choice_url(r->nodes, i), "/checkpoint", url) == GZ_OK &&
+                          http_get(http, url, REMOTE_LOOKUP_MS, CHECKPOINT_NOTE_MAX, &a) == GZ_OK &&
+                          (a.status == 200 || a.status == 404);
+        if (read_checkpoint(buf_bytes(&a.body), &c) && is_good(r, buf_bytes(&a.body), &c))
+            seen[i].size = c.size;
+    }
+    node_choice_note_survey(r->nodes, seen);
+}
+
 /* What the members have decided since: the new entries may be signed with new keys. */
-static enum gz_err follow_governance(const struct log_remote *r, struct http_client *http)
+static enum gz_err follow_governance(const struct log_remote *r, struct http_client *http,
+                                     size_t node)
 {
     const uint64_t known = governance_file_size(r->governance);
-    TRY(governance_copy_follow(r->governance, r->policies, http, r->url));
+    const char    *url = node_choice_url(r->nodes, node);
+    if (node == NODE_OWN) TRY(governance_copy_follow(r->governance, r->policies, http, url));
+    else TRY(governance_copy_confirm(r->governance, r->policies, http, url));
     if (governance_file_size(r->governance) == known) return GZ_OK;
     pthread_mutex_lock(r->ledger_lock);
     const enum gz_err e = chain_govern(r->chain, governance_file_state(r->governance));
@@ -156,9 +193,10 @@ static enum gz_err follow_governance(const struct log_remote *r, struct http_cli
 }
 
 /* NEWS: the mirror may go on. */
-static enum log_remote_result learn(const struct log_remote *r, struct http_client *http)
+static enum log_remote_result learn(const struct log_remote *r, struct http_client *http,
+                                    size_t node)
 {
-    const enum gz_err e = follow_governance(r, http);
+    const enum gz_err e = follow_governance(r, http, node);
     if (e == GZ_CORRUPT)
         alarm_raise(ALARM_GOVERNANCE_WRONG, "", "remote",
                     "the node's statements of governance are not in order");
@@ -173,7 +211,7 @@ static enum log_remote_result reach(const struct log_remote *r, struct http_clie
     struct mirror_rules                            rules = {.span_max = MIRROR_SPAN_MAX};
     rules.ledger_lock = r->ledger_lock;
     rules.policy = policies_at(r->policies, target->size).policy;
-    if (mirror_catch_up(r->chain, http, r->url, target, &rules, &report) != GZ_OK)
+    if (mirror_catch_up(r->chain, http, current_url(r), target, &rules, &report) != GZ_OK)
         return chain_is_unwritten(r->chain) ? LOG_REMOTE_UNWRITTEN : LOG_REMOTE_FAILED;
     if (report.result == MIRROR_REACHED) return LOG_REMOTE_NEWS;
     log_line(LOG_WARNING, "remote", "the mirror does not reach size=%llu: %s",
@@ -204,7 +242,7 @@ enum gz_err log_remote_first_time(const struct log_remote *r, struct http_client
     char                                       path[64], url[URL_SIZE];
     struct checkpoint                          c;
     (void)snprintf(path, sizeof path, "/checkpoint?covers=%llu", (unsigned long long)index);
-    TRY(url_at(r->submit_url != NULL ? r->submit_url : r->url, path, url));
+    TRY(url_at(r->submit_url != NULL ? r->submit_url : current_url(r), path, url));
     if (http_get(http, url, REMOTE_LOOKUP_MS, CHECKPOINT_NOTE_MAX, &a) != GZ_OK ||
         a.status != 200 || !read_checkpoint(buf_bytes(&a.body), &c) || c.size <= index ||
         !is_in_mirror(r, &c))
@@ -270,7 +308,7 @@ static enum log_remote_result follow_witness(const struct log_remote *r, struct 
 {
     DEFER(http_answer_fini) struct http_answer own = {0}, published = {0};
     struct checkpoint                          c = {0};
-    enum log_remote_result                     e = fetch_checkpoint(r, http, r->url, &own, &c);
+    enum log_remote_result e = fetch_checkpoint(r, http, current_url(r), &own, &c);
     if (e == LOG_REMOTE_NEWS && c.size > chain_size(r->chain)) e = reach(r, http, &c);
     if (e != LOG_REMOTE_NEWS) return e;
     e = fetch_checkpoint(r, http, r->submit_url, &published, &c);
@@ -296,11 +334,13 @@ enum log_remote_result log_remote_follow(const struct log_remote *r, struct http
                                 ledger_continued_root(ledger)};
         return reach(r, http, &c);
     }
-    if (url_of(r, "/checkpoint", url) != GZ_OK) return LOG_REMOTE_FAILED;
+    const size_t node = node_choice_current(r->nodes);
+    if (url_at(node_choice_url(r->nodes, node), "/checkpoint", url) != GZ_OK)
+        return LOG_REMOTE_FAILED;
     if (http_get(http, url, REMOTE_SUBMIT_MS, CHECKPOINT_NOTE_MAX, &a) != GZ_OK)
         return LOG_REMOTE_UNREACHABLE;
     /* After the checkpoint, so that all its keys are known; also where nothing else has come. */
-    const enum log_remote_result learned = learn(r, http);
+    const enum log_remote_result learned = learn(r, http, node);
     if (learned != LOG_REMOTE_NEWS) return learned;
     if (a.status == 404) return LOG_REMOTE_EQUAL; /* nothing published yet */
     if (a.status != 200 || !read_checkpoint(buf_bytes(&a.body), &c)) return LOG_REMOTE_UNREACHABLE;

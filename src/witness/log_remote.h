@@ -16,8 +16,8 @@ enum {
 };
 
 struct log_remote {
-    const char              *url;        /* of the node, without final '/' */
-    const char              *submit_url; /* of the log whose mirror url is; or NULL */
+    struct node_choice      *nodes;
+    const char              *submit_url; /* of the log that the node mirrors; or NULL */
     struct chain_files      *chain;
     struct governance_file  *governance; /* a copy, for keys and policies */
     struct policies         *policies;
@@ -43,5 +43,7 @@ enum log_remote_result log_remote_follow(const struct log_remote *r, struct http
  * verified by the policy and the mirror. GZ_BUSY: no such answer within REMOTE_LOOKUP_MS. */
 enum gz_err            log_remote_first_time(const struct log_remote *r, struct http_client *http,
                                              uint64_t index, uint64_t *out);
+/* Asks every node for its newest checkpoint, and tells r->nodes. */
+void log_remote_survey(const struct log_remote *r, struct http_client *http);
 /* Entries that the node has now, published or not. GZ_BUSY: no answer. */
 enum gz_err log_remote_size(const struct log_remote *r, struct http_client *http, uint64_t *out);

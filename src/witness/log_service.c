@@ -334,16 +334,28 @@ static enum gz_err open_publisher(struct log_service *s)
     return publisher_open(&p, &s->publisher);
 }
 
-static enum gz_err open_remote(struct log_service *s)
+/* It has its own thread, so that a node that hangs does not hold up the mirror. */
+static int64_t survey_round(void *ctx)
 {
-    s->remote = (struct log_remote){.url = s->node_url,
-                                    .submit_url = s->submit_url[0] == 0 ? NULL : s->submit_url,
+    struct log_service *s = ctx;
+    log_remote_survey(&s->remote, s->survey_http);
+    return FOLLOW_REST_MS;
+}
+
+static enum gz_err open_remote(struct log_service *s, const struct spare_nodes *spare)
+{
+    s->remote = (struct log_remote){.submit_url = s->submit_url[0] == 0 ? NULL : s->submit_url,
                                     .chain = s->chain,
                                     .governance = s->governance,
                                     .policies = s->policies,
                                     .store = s->store,
                                     .ledger_lock = &s->ledger_lock,
                                     .origin = ledger_origin(chain_ledger(s->chain))};
+    TRY(node_choice_new(s->node_url, spare, &s->remote.nodes));
+    if (spare->n > 0) {
+        TRY(http_client_new(&s->survey_http));
+        TRY(worker_start(survey_round, s, &s->surveyor));
+    }
     TRY(http_pool_new(&s->senders));
     TRY(http_client_new(&s->follow_http));
     return worker_start(follow_round, s, &s->follower);
@@ -370,7 +382,7 @@ enum gz_err log_service_open(const struct log_options *o, struct log_service **o
     if (e != GZ_OK && why->n == 0) (void)!buf_addf(why, "%s: %s", s->folder, err_sentence(e));
     TRY(e);
     if (!o->only_reads) {
-        TRY(s->node_url[0] != 0 ? open_remote(s) : open_publisher(s));
+        TRY(s->node_url[0] != 0 ? open_remote(s, &o->spare_nodes) : open_publisher(s));
         s->has_thread = pthread_create(&s->thread, NULL, run, s) == 0;
         if (!s->has_thread) return GZ_MEMORY;
     }
@@ -390,6 +402,9 @@ void log_service_close(struct log_service **out)
     pthread_mutex_unlock(&s->lock);
     if (s->has_thread) pthread_join(s->thread, NULL);
     worker_stop(&s->follower);
+    worker_stop(&s->surveyor);
+    node_choice_free(&s->remote.nodes);
+    http_client_free(&s->survey_http);
     http_client_free(&s->follow_http);
     http_pool_free(&s->senders);
     publisher_close(&s->publisher);

@@ -5,6 +5,7 @@
 #include "host/signer.h"
 #include "log/chain_files.h"
 #include "log/checkpoint_store.h"
+#include "witness/node_choice.h"
 #include "witness/publish_times.h"
 
 enum {
@@ -24,6 +25,7 @@ struct log_options {
     /* On the consortium chain: a member's node, without final '/', that takes the submissions; the
      * log here is then a mirror of its published chain, and signer is not used. NULL: none. */
     const char *node_url;
+    struct spare_nodes spare_nodes; /* used while that node fails */
     struct bytes earlier; /* policies_add_earlier; or empty */
     /* Of a log that another organisation keeps: where that takes submissions. node_url is then a
      * witness' mirror of it ("http://host:port/<hash of the origin>"). NULL: the node takes them.

@@ -196,13 +196,22 @@ def bank_beside_its_node(root):
     of_court = init_bank("court.sd", "desk")
     check("init-bank: a court's node is refused", of_court.returncode == 1 and
           "receipt.pem" in of_court.stderr and not (root / "desk").exists(), of_court)
-    made = run("init-bank", "--node", os.path.relpath(root / "ccb.sd"), "--folder", root / "desk")
+    made = run("init-bank", "--node", os.path.relpath(root / "ccb.sd"), "--folder", root / "desk",
+               "--pages", "https://suits.example", "--platform", "https://filing.example")
     config = root / "desk/config.yaml"
     check("init-bank: made", made.returncode == 0, made)
-    named = f"submitted: {(root / 'ccb.sd').resolve()}/submitted "
+    named = f'submitted: "{(root / "ccb.sd").resolve()}/submitted"'
     check("it names the node's own file, wherever it was called", named in config.read_text(),
           config.read_text())
     check("it reports each day", "\ndaily_report: true\n" in config.read_text())
+    check("it has what the witnessed form gets", all(
+        f"\n{name}: " in config.read_text() for name in ("pages_port", "inbox", "suits"))
+        and all((root / "desk" / name).exists() for name in ("http.vkey", "master.key", "in"))
+        and "listen 127.0.0.1:8700;" in (root / "desk/nginx.conf").read_text())
+    check("it names its own node first, then the others",
+          'node_url: ["http://127.0.0.1:19080", "http://10.1.0.' in config.read_text())
+    check("the node has a gateway",
+          "listen 10.1.0.0:19080;" in (root / "ccb.sd/nginx.conf").read_text())
     masters = run("make-master", "--config", config)
     check("its configuration holds, and master keys are made by it", masters.returncode == 0 and
           (root / "desk/identity-master.key").exists(), masters)

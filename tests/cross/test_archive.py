@@ -60,6 +60,12 @@ def check_installing(check, system, unpacked):
     licences = system.path / "opt/guzheng/share/doc/guzheng/libraries"
     check("licences and sources are named", (licences / "libc6.txt").exists()
           and "\nlibc6 glibc 2.36" in (licences / "SOURCES.txt").read_text())
+    engine = system.path / "opt/guzheng/lib/guzheng/cometbft"
+    done = (subprocess.run(["qemu-aarch64", engine, "version"], capture_output=True, text=True,
+                           check=False)
+            if system.is_emulated else system.run("/opt/guzheng/bin/guzheng", "engine", "version"))
+    check("the engine runs, and has its licences", done.stdout.startswith("0.38.")
+          and licences.with_name("cometbft-licences.gz").exists(), done)
     return install
 
 

@@ -145,7 +145,7 @@ def rules(check, chain, bank):
     text = run("alarm", "rules").stdout
     found = yaml.safe_load(text)["groups"][0]["rules"]
     check("three rules, with the table's sentences", len(found) == 3
-          and '"court_away" }}法院无响应' in found[0]["annotations"]["summary"], text)
+          and '"court_away" }}成员或法院无响应' in found[0]["annotations"]["summary"], text)
     if not shutil.which("promtool"):
         print("     no promtool here: rules and metrics are not shown to it")
         return

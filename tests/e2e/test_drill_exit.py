@@ -86,7 +86,7 @@ def main():
         check("the report counts borrower and guarantor",
               "客户2人，证据包2份，有效2份" in pdf_text(folder), done.stdout)
         check("all servers are off", not processes_in(folder))
-        stage = rehearsal.DemoStage(os.path.abspath(PROGRAM))
+        stage = rehearsal.DemoStage(os.path.abspath(PROGRAM), is_chain=False)
         with chdir(folder):
             pages = sorted(Path("export/customers").iterdir())
             check_offline(check, stage, pages)

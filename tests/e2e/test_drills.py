@@ -3,11 +3,13 @@
 printed. Whether these meet their targets depends on the machine, and is not asked here."""
 import os
 import signal
+import sys
 import tempfile
 from pathlib import Path
 
 import yaml
 
+from support.cluster import need_engine
 from support.consortium import ROOT, Checks, remove
 from support.drilled import finish_drill, pdf_text, processes_in, start_drill
 from support.waiting import until
@@ -15,8 +17,8 @@ from support.waiting import until
 SHIPPED = ROOT / "data/operation/drills"
 
 
-def play_shipped(check, name, folder):
-    drill = start_drill(name, folder)
+def play_shipped(check, name, folder, ledger):
+    drill = start_drill(name, folder, "--ledger", ledger)
     said, report = finish_drill(drill, folder)
     if drill.returncode == 2 and "不允许挂载" in said:
         print(f"skipped {name}: {said}")
@@ -76,11 +78,15 @@ def player_killed(check, folder):
 
 def main():
     check, folder = Checks(), Path(tempfile.mkdtemp(prefix="guzheng-e2e-"))
-    without_journal(check, folder / "no-journal")
-    broken_off(check, folder / "broken")
-    player_killed(check, folder / "killed")
+    ledger = sys.argv[1] if sys.argv[1:] else "log"
+    if ledger == "chain":
+        need_engine()
+    else:
+        without_journal(check, folder / "no-journal")
+        broken_off(check, folder / "broken")
+        player_killed(check, folder / "killed")
     for path in sorted(SHIPPED.glob("*.yaml")):
-        play_shipped(check, path.stem, folder / path.stem)
+        play_shipped(check, path.stem, folder / path.stem, ledger)
     if check.failed:
         print(f"kept for a look: {folder}")
     else:

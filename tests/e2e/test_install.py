@@ -72,6 +72,15 @@ def check_demonstration(check, root, program):
     check("all its state lies under ./var", not strewn(root), strewn(root))
 
 
+def check_engine(check, root):
+    if not (BUILD / "bin/cometbft").exists():
+        print("skipped the engine: it could not be built")
+        return
+    done = root.run("guzheng", "engine", "version")
+    check("the engine ships with its licences", done.stdout.startswith("0.38.")
+          and (root.path / "usr/share/doc/guzheng/cometbft-licences.gz").exists(), done)
+
+
 def main():
     if why := why_not():
         print(f"skipped: {why}")
@@ -91,6 +100,7 @@ def main():
             elif install_package(check, root, package):
                 check_demonstration(check, root, "guzheng-demo")
                 check_installed_bank(check, root)
+                check_engine(check, root)
     check.finish()
 
 

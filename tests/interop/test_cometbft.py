@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """The engine that `make cometbft` installs is the pinned one, and a second call builds nothing;
 where a program of another version lies in its place, that is not taken for it."""
+import gzip
 import os
 import shutil
 import subprocess
@@ -27,6 +28,10 @@ if first.returncode == SKIPPED:
 assert first.returncode == 0, first.stderr
 says = subprocess.run([OUT / "cometbft", "version"], capture_output=True, text=True, timeout=60)
 assert says.stdout.strip() == VERSION, says.stdout
+assert b"INTERP" not in subprocess.check_output(["readelf", "-l", OUT / "cometbft"]), "not static"
+licences = gzip.decompress((OUT / "cometbft-licences.gz").read_bytes()).decode()
+for words in (f"cometbft@v{VERSION}", "goleveldb@", "Apache License", "Mozilla Public License"):
+    assert words in licences, words
 made = (OUT / "cometbft").stat().st_mtime_ns
 assert install(OUT).returncode == 0
 assert (OUT / "cometbft").stat().st_mtime_ns == made, "built again"
@@ -38,5 +43,5 @@ with tempfile.TemporaryDirectory() as folder:
     if shutil.which("go", path="/usr/bin:/bin") is None:
         refused = install(folder, path="/usr/bin:/bin")
         assert refused.returncode == SKIPPED, refused
-        assert "Go 1.22" in refused.stderr, refused.stderr
+        assert "golang-go" in refused.stderr, refused.stderr
 print("ok: CometBFT", VERSION)

@@ -25,10 +25,7 @@ class Bank:
         if self.config.exists():
             return
         call(PROGRAM, "init-bank", "--node", self.member.folder, "--port", self.port, "--api-port",
-             self.port + 1, "--folder", self.folder)
-        with open(self.config, "a", encoding="utf-8") as config:
-            config.write("clock_check: peers    # 仅用于演示；正式部署用 kernel\n")
-        call(PROGRAM, "make-master", "--config", self.config)
+             self.port + 1, "--clock-check", "peers", "--folder", self.folder)
 
     def start(self, logs: Path) -> None:
         self.prepare()

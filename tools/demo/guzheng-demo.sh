@@ -5,7 +5,7 @@ set -euo pipefail
 usage() {
     cat <<'END'
 usage: guzheng-demo [--once] [--port N] [--folder F] [--loans N] [--suite gm|intl]
-                    [--database sqlite|postgres]
+                    [--database sqlite|postgres] [--ledger log|chain]
   银行、三家法院、法院受理平台与办案系统，全部在本机回环地址上运行，并给出网页地址与账号。
   数据均为虚构，存放在当前目录的 ./var 下；再次启动时继续使用，删除该目录即重新开始。
   --once      完成主要步骤后即结束；否则持续运行，直至按 Ctrl-C
@@ -15,6 +15,7 @@ usage: guzheng-demo [--once] [--port N] [--folder F] [--loans N] [--suite gm|int
   --suite     gm：SM2、SM3；intl：Ed25519、SHA-256
   --database  postgres：银行与受理平台用 PostgreSQL（需 Debian 软件包 postgresql），随演示启停，
               放在 ./var/demo-postgres，端口从 18100 起
+  --ledger    chain：在四个节点的联盟链上运行，放在 ./var/demo-chain，用 18200 起的 19 个端口
 The demonstration: a bank, three courts, their platform and a case system, on loopback only. It says
 where its pages are and who signs in there. Its state lies under ./var of this folder.
 exit status: 0 done, 1 failed, 2 usage
@@ -30,6 +31,7 @@ while [ $# -gt 0 ]; do
         --loans) name=LOANS ;;
         --suite) name=SUITE ;;
         --database) name=DATABASE ;;
+        --ledger) name=LEDGER ;;
         *) usage >&2 && exit 2 ;;
     esac
     [ $# -ge 2 ] || { usage >&2 && exit 2; }

@@ -8,7 +8,8 @@ import time
 from pathlib import Path
 from typing import Any
 
-from stage import ENDS_WITH_US, KEYS, LOGS, START_S, Stage, StepError, free_ports, wait_until
+from local_chain import move_demo
+from stage import ENDS_WITH_US, KEYS, LOGS, START_S, Stage, StepError, wait_until
 
 HOME = Path("consortium")
 DEMO = Path(__file__).resolve().parents[1] / "demo"
@@ -16,11 +17,11 @@ WITNESSES = ["court-high", "court-intermediate", "court-basic"]
 
 
 class DemoStage(Stage):
-    def __init__(self, program: str) -> None:
-        super().__init__(program, has_journal=False)
+    def __init__(self, program: str, is_chain: bool) -> None:
+        super().__init__(program, has_journal=False, is_chain=is_chain)
         names = ["bank", *WITNESSES, "push", "court", "pages"]  # as init-demo numbers them
-        self.ports = dict(zip(names, free_ports(len(names)), strict=True))
         self.folders = {name: HOME / name for name in ["bank", *WITNESSES]}
+        self.place_members(WITNESSES, names, HOME / "chain")
         self.password = secrets.token_urlsafe(16)
         self.clock: dict[str, str] = {}
 
@@ -40,6 +41,8 @@ class DemoStage(Stage):
         for folder in (KEYS, LOGS):
             folder.mkdir()
         self.must("init-demo", "--suite", "gm", "--folder", HOME, "--base-port", self.ports["bank"])
+        if self.is_chain:
+            move_demo(self.must, HOME, self.chain_ports)
         self.configure({"pages_port": self.ports["pages"]})
 
     def connect_platform(self) -> None:
@@ -67,7 +70,7 @@ class DemoStage(Stage):
         return [loan["contract_no"] for loan in json.loads(facts.read_bytes())["matters"]]
 
     def start_chain(self) -> None:
-        self.start([*WITNESSES, "bank"])
+        self.start([*self.members, "bank"])
         if not wait_until(lambda: bool((self.status() or {}).get("clock_is_trusted")), START_S):
             raise StepError(f"银行未能就绪：原因见 {LOGS}/bank.log")
 

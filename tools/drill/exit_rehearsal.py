@@ -44,9 +44,9 @@ class ExitRehearsal(Play):
              "时钟代替。向监管部门报告、公告和实物交接只登记，不实际办理；虚构的贷款均在保存期内，"
              "因此全部封存，没有销毁。")
 
-    def __init__(self, program: str, tell: Callable[[str], None], loans: int) -> None:
+    def __init__(self, stage: DemoStage, tell: Callable[[str], None], loans: int) -> None:
         scenario = Scenario("exit", f"{loans} 笔贷款", False, {}, [])
-        super().__init__(scenario, DemoStage(program), tell)
+        super().__init__(scenario, stage, tell)
         self.loans, self.records = loans, 0
 
     def count_acknowledged(self) -> int:

@@ -29,9 +29,9 @@ class LoadTest(Play):
     scope = ("测试在一台机器上、对新建的虚构银行和法院进行，未使用本行的数据与密钥。各进程与负载"
              "共用这台机器，使用 SQLite。结果不含网关、请求签名、网络、电子印章和存量数据的影响。")
 
-    def __init__(self, program: str, tell: Callable[[str], None], size: dict[str, int]) -> None:
+    def __init__(self, stage: DemoStage, tell: Callable[[str], None], size: dict[str, int]) -> None:
         title = "每秒 {rate} 条记录，持续 {seconds} 秒".format_map(size)
-        super().__init__(Scenario("load", title, False, TARGETS, []), DemoStage(program), tell)
+        super().__init__(Scenario("load", title, False, TARGETS, []), stage, tell)
         self.size = size
         self.times: dict[str, list[float]] = defaultdict(list)
         self.failures: list[str] = []

@@ -10,9 +10,9 @@ from typing import Any
 
 from checks import Checks
 from load import Load
-from scenario import COLOURS, PROCESSES, Scenario
+from scenario import BANK_NODE, COLOURS, COURTS, Scenario
 from small_disk import disk_fill
-from stage import BANK_MACHINE, KEYS, START_S, Stage, StepError, wait_until
+from stage import BANK_MACHINE, BANK_NAME, KEYS, START_S, Stage, StepError, wait_until
 from thief import Thief
 
 # An expectation is awaited so long behind its target, so that a miss has its time too.
@@ -42,7 +42,7 @@ class Play:
 
     def play_steps(self) -> None:
         self.stage.create()
-        self.stage.start(list(PROCESSES))
+        self.stage.start(["bank", *self.stage.members])
         if not self.scenario.has_journal:
             self.stage.must("keepers", "seal", "--config", self.stage.config("bank"),
                             "--to", KEYS)
@@ -136,6 +136,20 @@ class Play:
         if (status := self.submit_as_thief()) not in (200, 202):
             raise StepError(f"账本未接受冒名的记录 (HTTP {status})，本演练无法进行")
         return "他人使用银行的提交密钥向账本写入了一条记录"
+
+    def do_rotate(self, _: str) -> str:
+        """Follows docs/ops/keys.md. The courts decide, because the bank's key is not trusted."""
+        must, node, key = self.stage.must, self.stage.nodes[BANK_NODE], KEYS / "next.pem"
+        public = must("keygen", "--suite", "gm", "--purpose", "submission", "--name", BANK_NAME,
+                      "--out", key).strip()
+        proposal = json.loads(must("gov", "propose", "rotate-key", BANK_NAME, "--new", public,
+                                   "--json", "--member", COURTS[0]))["proposal"]
+        for court in COURTS[1:]:
+            must("gov", "vote", proposal, "yes", "--member", court, "--url",
+                 self.stage.url(COURTS[0]))
+        key.replace(node / "submission.pem")
+        (node / "data/stopped").unlink(missing_ok=True)
+        return "三家法院表决更换银行的提交密钥 (gov propose rotate-key)；银行的节点恢复共签"
 
     def words_of(self, command: str) -> list[str]:
         try:

@@ -1,6 +1,6 @@
 """What `guzheng drill list` and `guzheng drill run` start (docs/ops/monitoring.md):
-player.py PROGRAM json|text [NAME FOLDER BY RATE SECONDS USERS LOANS]. Without a name it lists the
-drills. An empty argument takes its default."""
+player.py PROGRAM json|text [NAME FOLDER BY LEDGER RATE SECONDS USERS LOANS]. Without a name it
+lists the drills. An empty argument takes its default."""
 import getpass
 import json
 import os
@@ -10,6 +10,7 @@ from datetime import datetime
 from pathlib import Path
 
 try:
+    from demo_stage import DemoStage
     from exit_rehearsal import ExitRehearsal
     from load import BEIJING
     from load_test import LoadTest
@@ -67,19 +68,24 @@ def tell(line: str) -> None:
     print(line, file=sys.stderr, flush=True)
 
 
-def choose_play(program: str, name: str, numbers: tuple[str, ...]) -> Play:
+def choose_play(program: str, name: str, ledger: str, *numbers: str) -> Play:
+    if ledger not in ("", "log", "chain"):
+        raise RefusalError("--ledger 须是 log 或 chain")
+    is_chain = ledger == "chain"
     options = zip(("rate", "seconds", "users", "loans"), numbers, strict=True)
     size = size_read(name, {option: text for option, text in options if text})
     if name == "load":
-        return LoadTest(program, tell, size)
+        return LoadTest(DemoStage(program, is_chain), tell, size)
     if name == "exit":
-        return ExitRehearsal(program, tell, size["loans"])
-    scenario = scenario_find(name)
-    return Play(scenario, Stage(program, scenario.has_journal), tell)
+        return ExitRehearsal(DemoStage(program, is_chain), tell, size["loans"])
+    scenario = scenario_find(name, is_chain)
+    return Play(scenario, Stage(program, scenario.has_journal, is_chain), tell)
 
 
-def run_drill(program: str, form: str, name: str, folder: str, by: str, *numbers: str) -> int:
-    play, began = choose_play(program, name, numbers), datetime.now(BEIJING)
+def run_drill(program: str, form: str, name: str, folder: str, by: str, *options: str) -> int:
+    play, began = choose_play(program, name, *options), datetime.now(BEIJING)
+    if play.stage.is_chain and (engine := play.stage.ask("engine", "version")).returncode != 0:
+        raise RefusalError(engine.stderr.strip().removeprefix("guzheng: "))
     enter_new_folder(Path(folder))
     if any(verb == "fill" for verb, _ in play.scenario.steps):
         disk_mount(BANK_MACHINE)

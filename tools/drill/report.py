@@ -19,7 +19,8 @@ Report = dict[str, Any]
 def report_of(play: Play, began: datetime, by: str) -> Report:
     is_met = all(row["is_met"] for row in play.expectations + play.checks)
     return {
-        "type": "guzheng/drill/v1", "name": play.scenario.name, "title": play.scenario.title,
+        "type": "guzheng/drill/v1", "name": play.scenario.name,
+        "title": play.scenario.title + ("（联盟链）" if play.stage.is_chain else ""),
         "passed": is_met and not play.broken, "broken": play.broken or None, "by": by,
         "began_at": began.isoformat(timespec="seconds"),
         "ended_at": datetime.now(BEIJING).isoformat(timespec="seconds"),

@@ -11,6 +11,7 @@ import yaml
 SHIPPED = Path(__file__).resolve().parents[2] / "data/operation/drills"
 COURTS = ("court-1", "court-2", "court-3")
 PROCESSES = ("bank", *COURTS)
+BANK_NODE = "bank-node"  # on the chain only
 COLOURS = ("yellow", "orange", "red")
 CHECKS = ("no_record_lost", "receipts_kept", "certificates_verify", "chain_agrees")
 EXPECTED = ("alarm", "ended", "records", "level", "thief", "succeeds")
@@ -70,7 +71,8 @@ def is_expectation(value: Any) -> bool:
 
 
 is_seconds = number_in(0, SECONDS_MAX)
-PROCESS_LIST = (list_of(*PROCESSES), f"[{', '.join(PROCESSES)} 中的一个或几个]")
+PROCESS_LIST = (list_of(*PROCESSES, BANK_NODE),
+                f"[{', '.join(PROCESSES)} 中的一个或几个]，联盟链上另有 {BANK_NODE}")
 # Each verb with the test of its value, and how that is written.
 VERBS: dict[str, tuple[Test, str]] = {
     "load": (members_of({"records_per_second": number_in(1, RATE_MAX)}),
@@ -82,6 +84,7 @@ VERBS: dict[str, tuple[Test, str]] = {
     "restore": (one_of("bank"), "bank"),
     "fill": (members_of({"free_percent": number_in(0, 100)}), "{free_percent: 0 至 100}"),
     "forge": (one_of("bank"), "bank"),
+    "rotate": (one_of("bank"), "bank"),
     "run": (members_of({"command": is_text}, {"save": lambda v: str(v).isidentifier()}),
             "{command: guzheng 之后的命令, save: 名称（选填）}"),
     "expect": (is_expectation, f"{{{' 或 '.join(EXPECTED)}: …, within: 目标的名称, say: 说明}}"),
@@ -89,7 +92,7 @@ VERBS: dict[str, tuple[Test, str]] = {
 }
 
 
-def step_defects(steps: list[Any], targets: dict[str, float]) -> list[str]:
+def step_defects(steps: list[Any], targets: dict[str, float], is_chain: bool) -> list[str]:
     defects, verbs = [], []
     for number, step in enumerate(steps, 1):
         verb, value = next(iter(step.items())) if isinstance(step, dict) and step else ("", {})
@@ -97,6 +100,9 @@ def step_defects(steps: list[Any], targets: dict[str, float]) -> list[str]:
             defects.append(f"第 {number} 步须是其中一个：{', '.join(VERBS)}")
         elif not VERBS[verb][0](value):
             defects.append(f"第 {number} 步应写作 {verb}: {VERBS[verb][1]}")
+        elif not is_chain and (verb == "rotate" or (isinstance(value, list)
+                                                    and BANK_NODE in value)):
+            defects.append(f"第 {number} 步只能用于联盟链：请加上 --ledger chain")
         elif verb == "expect" and value["within"] not in targets:
             defects.append(f"第 {number} 步的目标 {value['within']} 不在 targets 中")
         elif verb == "expect" and "clock" not in verbs:
@@ -111,7 +117,7 @@ def step_defects(steps: list[Any], targets: dict[str, float]) -> list[str]:
     return defects
 
 
-def scenario_read(path: Path) -> Scenario:
+def scenario_read(path: Path, is_chain: bool) -> Scenario:
     try:
         read = yaml.safe_load(path.read_text(encoding="utf-8"))
     except (OSError, ValueError, yaml.YAMLError) as error:
@@ -121,7 +127,7 @@ def scenario_read(path: Path) -> Scenario:
         "title": is_text, "steps": lambda v: isinstance(v, list),
         "targets": lambda v: isinstance(v, dict) and all(map(is_seconds, v.values())),
     }, {"journal": lambda v: isinstance(v, bool)})
-    defects = step_defects(read["steps"], read["targets"]) if is_whole(read) else [
+    defects = step_defects(read["steps"], read["targets"], is_chain) if is_whole(read) else [
         "须有 name（至多 32 个小写字母、数字与 -）、title、targets（名字: 秒数）与 steps；"
         "此外只可有 journal: false"]
     if defects:
@@ -145,16 +151,18 @@ def size_read(name: str, given: dict[str, str]) -> dict[str, int]:
     return {option: int(given.get(option, default)) for option, (default, _) in known.items()}
 
 
-def scenario_find(word: str) -> Scenario:
+def scenario_find(word: str, is_chain: bool = False) -> Scenario:
     """A shipped one by its name, or one's own by its file. The bank counts the shipped ones by
     name, so no other may be called so."""
     if word in shipped_names():
-        return scenario_read(SHIPPED / f"{word}.yaml")
+        variant = SHIPPED / "chain" / f"{word}.yaml"
+        return scenario_read(variant if is_chain and variant.exists() else SHIPPED / variant.name,
+                             is_chain)
     if not word.endswith(".yaml"):
         raise RefusalError(f"演练 {word} 不存在："
                            f"内置演练有 {'、'.join([*shipped_names(), *SIZED])}；"
                            "自定义脚本请给出其文件名 (.yaml)")
-    own = scenario_read(Path(word))
+    own = scenario_read(Path(word), is_chain)
     if own.name in shipped_names():
         raise RefusalError(f"{own.name} 是内置演练的名称：请为 {word} 另取名称 name")
     return own

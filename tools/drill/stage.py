@@ -15,7 +15,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from scenario import COURTS, PROCESSES
+from local_chain import ENGINE_PORTS, create_nodes
+from scenario import BANK_NODE, COURTS, PROCESSES
 
 BANK_NAME = "bank.drill"
 BANK_MACHINE = Path("bank-machine")
@@ -56,11 +57,21 @@ def free_ports(count: int) -> list[int]:
 
 
 class Stage:
-    def __init__(self, program: str, has_journal: bool) -> None:
-        self.program, self.has_journal = program, has_journal
+    def __init__(self, program: str, has_journal: bool, is_chain: bool) -> None:
+        self.program, self.has_journal, self.is_chain = program, has_journal, is_chain
         self.folders = {"bank": BANK_MACHINE / "bank"} | {c: Path(c, "witness") for c in COURTS}
-        self.ports = dict(zip([*PROCESSES, "push"], free_ports(len(PROCESSES) + 1), strict=True))
+        self.place_members(list(COURTS), [*PROCESSES, "push"], Path())
+        self.engines: dict[str, subprocess.Popen[bytes]] = {}
         self.children: dict[str, subprocess.Popen[bytes]] = {}
+
+    def place_members(self, courts: list[str], listeners: list[str], chain: Path) -> None:
+        """The members are those who cosign. On the chain, each is a node with its engine."""
+        ports = free_ports(len(listeners) + 1 + ENGINE_PORTS)
+        self.ports = dict(zip([*listeners, BANK_NODE], ports, strict=False))
+        self.members = [BANK_NODE, *courts] if self.is_chain else courts
+        self.nodes = {name: chain / name for name in self.members if self.is_chain}
+        self.chain_ports = [self.ports[name] for name in self.nodes] + ports[-ENGINE_PORTS:]
+        self.folders |= self.nodes
 
     def environment(self) -> dict[str, str]:
         """No command finds the real bank by default, and nothing goes through a proxy."""
@@ -94,7 +105,7 @@ class Stage:
         return json.loads(done.stdout) if done.returncode == 0 else None
 
     def config(self, name: str) -> Path:
-        return self.folders[name] / "config.yaml"
+        return self.folders[name] / ("node.yaml" if name in self.nodes else "config.yaml")
 
     def url(self, name: str) -> str:
         return f"http://127.0.0.1:{self.ports[name]}"
@@ -110,6 +121,21 @@ class Stage:
     def create(self) -> None:
         for folder in (BANK_MACHINE, BACKUPS, JOURNAL, KEYS, LOGS):
             folder.mkdir(exist_ok=True)
+        if self.is_chain:
+            self.create_chain()
+        else:
+            self.create_witnessed_log()
+        self.make_archive_keys()
+        if self.has_journal:
+            self.configure({"journal_folder": str(JOURNAL.resolve())})
+
+    def create_chain(self) -> None:
+        organisations = {BANK_NODE: BANK_NAME} | {court: court for court in COURTS}
+        create_nodes(self.must, Path(), "gm", organisations, self.chain_ports)
+        self.must("init-bank", "--node", BANK_NODE, "--port", self.ports["bank"], "--push",
+                  self.url("push"), "--clock-check", "peers", "--folder", self.folders["bank"])
+
+    def create_witnessed_log(self) -> None:
         bank = self.folders["bank"]
         self.must("init-bank", "--name", BANK_NAME, "--url", self.url("bank"), "--push",
                   self.url("push"), "--clock-check", "peers", "--folder", bank)
@@ -121,9 +147,6 @@ class Stage:
         self.must("init-bank", "--join", "shared", "--folder", bank)
         for court in COURTS:
             self.must("init-court", "--join", "shared", "--folder", court)
-        self.make_archive_keys()
-        if self.has_journal:
-            self.configure({"journal_folder": str(JOURNAL.resolve())})
 
     def make_archive_keys(self) -> None:
         safe, *keepers = (self.must("keygen", "--purpose", "backup", "--name", name, "--out",
@@ -140,16 +163,22 @@ class Stage:
         """Returns when each answers. One that hangs goes on."""
         for name in names:
             if name in self.children and self.children[name].poll() is None:
-                self.children[name].send_signal(signal.SIGCONT)
+                self.send(name, signal.SIGCONT)
                 continue
-            role = name if name in ("bank", "court") else "witness"
-            with open(LOGS / f"{name}.log", "ab") as log:
-                self.children[name] = subprocess.Popen(
-                    [*ENDS_WITH_US, self.program, role, "--config", self.config(name)],
-                    stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self.environment(),
-                    start_new_session=True)
+            role = name if name not in self.members else "node" if self.is_chain else "witness"
+            self.children[name] = self.spawn(name, role, "--config", self.config(name))
         for name in names:
             self.wait_answering(name)
+            if name in self.nodes and name not in self.engines:
+                self.engines[name] = self.spawn(
+                    f"{name}-engine", "engine", "start", "--home", self.nodes[name] / "engine",
+                    "--proxy_app", f"unix://{self.nodes[name]}/engine.sock")
+
+    def spawn(self, log_name: str, *words: str | Path) -> subprocess.Popen[bytes]:
+        with open(LOGS / f"{log_name}.log", "ab") as log:
+            return subprocess.Popen(
+                [*ENDS_WITH_US, self.program, *words], stdin=subprocess.DEVNULL, stdout=log,
+                stderr=log, env=self.environment(), start_new_session=True)
 
     def wait_answering(self, name: str) -> None:
         child = self.children[name]
@@ -162,6 +191,8 @@ class Stage:
         if name not in self.children:
             raise StepError(f"{name} 未在运行")
         self.children[name].send_signal(number)
+        if name in self.engines:
+            self.engines[name].send_signal(number)
 
     def end(self, name: str, number: signal.Signals) -> None:
         self.send(name, number)
@@ -171,6 +202,9 @@ class Stage:
         except subprocess.TimeoutExpired as error:
             raise StepError(f"{name} 超过 {STOP_S} 秒仍未停止") from error
         del self.children[name]
+        if engine := self.engines.pop(name, None):
+            engine.kill()
+            engine.wait()
 
     def lose_bank(self) -> None:
         self.end("bank", signal.SIGKILL)
@@ -188,6 +222,6 @@ class Stage:
                   KEYS / "keeper-1.pem", "--from", JOURNAL if self.has_journal else KEYS)
 
     def close(self) -> None:
-        for child in self.children.values():
+        for child in [*self.children.values(), *self.engines.values()]:
             child.kill()
             child.wait()

@@ -8,6 +8,7 @@ import shutil
 import subprocess
 
 from load import ask_port
+from scenario import BANK_NODE
 from stage import BANK_NAME, KEYS, Stage, StepError
 
 SM2_USER = "1234567812345678"
@@ -30,8 +31,9 @@ class Thief:
         public = next(row["submission"] for row in genesis["organisations"]
                       if row["name"] == BANK_NAME and row["until_index"] is None)
         self.key_id = base64.b16decode(public.split("+")[1], casefold=True)
-        self.key = shutil.copy(stage.folders["bank"] / "submission.pem", KEYS / "stolen.pem")
-        self.origin, self.port, self.number = genesis["origin"], stage.ports["bank"], 1
+        holder = BANK_NODE if stage.is_chain else "bank"
+        self.key = shutil.copy(stage.folders[holder] / "submission.pem", KEYS / "stolen.pem")
+        self.origin, self.port, self.number = genesis["origin"], stage.ports[holder], 1
 
     def sign(self, message: bytes) -> bytes:
         """r and s, from the two integers of DER."""

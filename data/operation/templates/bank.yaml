@@ -2,12 +2,20 @@
 
 # ==== 账本 ====
 organisation: @name@
-genesis: genesis.json
 listen_port: @url_local@
+@if node
+genesis: @node_genesis@
+node_url: @node_urls@
+submission_key: @node_key@
+receipt_key: @node_receipt_key@
+submitted: @node_submitted@
+@else
+genesis: genesis.json
 log_key: log.pem
 submission_key: submission.pem
 receipt_key: receipt.pem
 submitted: submitted
+@end
 clock_check: @clock-check@
 
 # ==== 保存 ====
@@ -59,7 +67,7 @@ suits: suits.json
 pages_port: @pages_local@
 pages_url: @pages@
 @end
-@if platform
+@if platform_key
 @if platform_tls
 court_url: http://127.0.0.1:@platform_local@
 @else

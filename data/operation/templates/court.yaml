@@ -5,7 +5,7 @@
 organisation: @name@
 @if node
 genesis: @node_genesis@
-node_url: http://127.0.0.1:@node_port@
+node_url: @node_urls@
 submission_key: @node_key@
 submitted: @node_submitted@
 @else

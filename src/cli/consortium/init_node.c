@@ -12,6 +12,9 @@
 #include "cli/consortium/chain_trust.h"
 #include "cli/consortium/continued_log.h"
 #include "cli/consortium/engine_files.h"
+#include "cli/consortium/engine_program.h"
+#include "cli/operation/init_address.h"
+#include "cli/operation/init_template.h"
 #include "consortium/block_log.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -27,9 +30,8 @@ static const char usage[] =
     "       guzheng init-node --join C [--rpc-port P] [--import LOG | --snapshot]\n"
     "                         --folder F\n"
     "  第一步（各机构各自执行）：生成本机构的密钥，写出 F/member.json 交给联盟（其中没有私钥）。\n"
-    "    此前须先执行：cometbft init --home F/engine\n"
     "  第二步（任一机构）：guzheng init-chain 由全部 member.json 汇成联盟目录 C，各方逐字节相同。\n"
-    "  第三步（各机构）：--join C 核对 C 登记了本机构的密钥，写出节点与引擎的配置及 systemd "
+    "  第三步（各机构）：--join C 核对 C 登记了本机构的密钥，写出节点、引擎、网关的配置及 systemd "
     "单元。\n"
     "  --organisation  机构名，如 court.sd      --role  bank|court|notary|forensic|other\n"
     "  --origin        链名，如 guzheng/shandong\n"
@@ -127,10 +129,13 @@ static enum gz_err create(const struct options *o)
     DEFER(json_unref) json_t *validator = NULL;
     char                      home[PATH_SIZE], id[ENGINE_ID_SIZE];
     TRY(path_join(o->folder, "engine", home, sizeof home));
-    const enum gz_err e = engine_read_keys(home, &validator, id);
+    TRY(folder_make(o->folder, FOLDER_MODE));
+    enum gz_err e = engine_read_keys(home, &validator, id);
+    if (e == GZ_MISSING && engine_program_init(home) == GZ_OK)
+        e = engine_read_keys(home, &validator, id);
     if (e != GZ_OK)
         fprintf(stderr,
-                "guzheng init-node: 没有引擎的密钥，请先执行：cometbft init --home %s\n"
+                "guzheng init-node: 未能取得引擎的密钥 (cometbft init --home %s)\n"
                 "  (the engine's keys are missing)\n",
                 home);
     TRY(e);
@@ -281,12 +286,25 @@ static enum gz_err write_units(const char *folder)
                  "[Unit]\nDescription=Consensus engine of the Guzheng node\n"
                  "BindsTo=guzheng-node.service\nAfter=guzheng-node.service\n"
                  "StartLimitIntervalSec=0\n\n"
-                 "[Service]\nUser=guzheng\nExecStart=/usr/bin/cometbft start --home %s/engine\n"
+                 "[Service]\nUser=guzheng\n"
+                 "ExecStart=/usr/bin/guzheng engine start --home %s/engine\n"
                  "Restart=always\nRestartSec=1\n%sReadWritePaths=%s\n\n"
                  "[Install]\nWantedBy=guzheng-node.service\n",
                  folder, hardened, folder));
     TRY(write_text(folder, "guzheng-node.service", &node));
     return write_text(folder, "guzheng-engine.service", &engine);
+}
+
+/* A node listens on loopback only, so the other members reach it through nginx. */
+static enum gz_err write_gateway(const json_t *member, const char *folder)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    struct init_address        at;
+    if (!init_address_decode(text_of(member, "url"), &at) || at.way != INIT_TUNNEL) return GZ_OK;
+    DEFER(json_unref) json_t *values = json_pack("{s:s, s:i}", "host", at.host, "port", at.port);
+    if (values == NULL) return GZ_MEMORY;
+    TRY(init_template_fill("node-nginx.conf", values, &text));
+    return write_text(folder, "nginx.conf", &text);
 }
 
 static enum gz_err import_log(const char *log, const char *folder)
@@ -320,11 +338,12 @@ static enum gz_err join(const struct options *o)
     TRY(write_node(o, member, folder));
     TRY(write_engine(o, member, folder));
     TRY(write_units(folder));
+    TRY(write_gateway(member, folder));
     if (o->with_snapshot) TRY(note_snapshot(folder));
     if (o->import != NULL) TRY(import_log(o->import, folder));
     printf("配置已写入 %s\n"
            "  节点 (node)    guzheng node --config %s/node.yaml\n"
-           "  引擎 (engine)  cometbft start --home %s/engine\n"
+           "  引擎 (engine)  guzheng engine start --home %s/engine\n"
            "  systemd        %s/guzheng-node.service, guzheng-engine.service\n",
            folder, folder, folder, folder);
     return GZ_OK;

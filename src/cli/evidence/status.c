@@ -79,12 +79,12 @@ static void print_records(const json_t *r)
     putchar('\n');
 }
 
-static void print_witness(const json_t *w)
+static void print_witness(const json_t *log, const json_t *w)
 {
     const long long size = member_number(w, "size"),
                     failures = member_number(w, "failures_in_a_row");
     const char *state = member_text(w, "state");
-    printf("法院    %s：", member_text(w, "name"));
+    printf("%s    %s：", status_cosigner_word(log), member_text(w, "name"));
     if (size > 0) printf("共签至 %lld 条", size);
     else printf("尚未共签");
     if (strcmp(state, "silent") == 0) {
@@ -99,16 +99,17 @@ static void print_log(const json_t *log, bool is_held)
 {
     size_t  i;
     json_t *w;
-    printf("账本    %s：%lld 条，其中 %lld 条已由法院共签",
+    printf("账本    %s：%lld 条，其中 %lld 条已由%s共签",
            is_held ? "等待人工确认，尚不写入"
                    : word_of(log_words, COUNT_OF(log_words), member_text(log, "state")),
-           member_number(log, "size"), member_number(log, "published_size"));
+           member_number(log, "size"), member_number(log, "published_size"),
+           status_cosigner_word(log));
     if (member_number(log, "quorum_time") > 0) {
         printf("，最近一次 ");
         print_time(member_number(log, "quorum_time"));
     }
     putchar('\n');
-    json_array_foreach(json_object_get(log, "witnesses"), i, w) print_witness(w);
+    json_array_foreach(json_object_get(log, "witnesses"), i, w) print_witness(log, w);
 }
 
 static bool has_silent(const json_t *log)
@@ -124,6 +125,9 @@ static const char *publishing_word(const json_t *status)
 {
     const char   *name = member_text(status, "publishing");
     const json_t *log = json_object_get(status, "log");
+    const bool    is_chain = json_is_true(json_object_get(log, "is_chain"));
+    if (strcmp(name, "running") == 0 && is_chain && has_silent(log))
+        return "照常进行：部分成员无响应，其余成员达到共签门限";
     if (strcmp(name, "running") == 0)
         return has_silent(log) ? "照常进行：部分法院无响应，其余法院达到共签门限" : "正常";
     if (strcmp(name, "starting") == 0) return "启动中";

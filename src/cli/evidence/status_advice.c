@@ -20,6 +20,11 @@ const char *status_time(long long seconds, char out[static STATUS_TIME_SIZE])
     return out;
 }
 
+const char *status_cosigner_word(const json_t *log)
+{
+    return json_is_true(json_object_get(log, "is_chain")) ? "成员" : "法院";
+}
+
 static bool member_is(const json_t *of, const char *name, const char *value)
 {
     const char *text = json_string_value(json_object_get(of, name));
@@ -98,22 +103,22 @@ static void advise_on_quorum(struct advice *a, const json_t *status, const json_
         a->is_said[ALARM_COURT_AWAY] = true; /* the line names them */
         if (needed > 0)
             say_advice(a, ALARM_QUORUM_LOST,
-                       "无响应：%s。%zu 家中须有 %lld 家共签方可固证。%s。请联系无响应的法院，"
+                       "无响应：%s。%zu 家中须有 %lld 家共签方可固证。%s。请联系无响应的%s，"
                        "或检查本行至各法院的网络",
-                       names, n, needed, meaning_of(status));
+                       names, n, needed, meaning_of(status), status_cosigner_word(log));
         else
             say_advice(a, ALARM_QUORUM_LOST,
-                       "无响应：%s。其余法院未达到共签门限，无法固证。%s。请联系无响应的法院，"
+                       "无响应：%s。其余法院未达到共签门限，无法固证。%s。请联系无响应的%s，"
                        "或检查本行至各法院的网络",
-                       names, meaning_of(status));
+                       names, meaning_of(status), status_cosigner_word(log));
         return;
     }
     if (waits == 0) return;
     list_late(log, names);
     say_advice(a, ALARM_COSIGN_LATE,
                "自 %s 起无新的共签，记录待共签，不会丢失。尚未共签：%s。"
-               "请这些法院查看其进程日志中的 alarm，常见原因是时钟或磁盘故障",
-               status_time(waits, time), names);
+               "请这些%s查看其进程日志中的 alarm，常见原因是时钟或磁盘故障",
+               status_time(waits, time), names, status_cosigner_word(log));
 }
 
 static void advise_on_court(struct advice *a, const json_t *w)

@@ -8,3 +8,5 @@ unsigned status_print_advice(const json_t *status);
 /* "2026-12-22 01:42:10", in China. */
 enum { STATUS_TIME_SIZE = 24 };
 const char *status_time(long long seconds, char out[static STATUS_TIME_SIZE]);
+/* What those who cosign this log are called: on the chain, the bank is one of them. */
+const char *status_cosigner_word(const json_t *log);

@@ -24,14 +24,18 @@ static const struct {
     [PEER_ANY] = {"", "服务"},
 };
 
-bool check_base_url(const struct check *c, const char *row)
+static bool check_url_form(const struct check *c, const char *row, const char *url)
 {
-    const char *url = check_text(c, row);
     if (url[0] == 0 || process_is_base_url(url)) return url[0] != 0;
     check_say(
         c, CHECK_DEFECT, row,
         "须以 http:// 开头，不以 / 结尾：请写成 http://127.0.0.1:端口；加密由本机的网关或隧道负责");
     return false;
+}
+
+bool check_base_url(const struct check *c, const char *row)
+{
+    return check_url_form(c, row, check_text(c, row));
 }
 
 /* --- one question ----------------------------------------------------------------------------- */
@@ -158,6 +162,15 @@ void check_peer(const struct check *c, const char *row, enum check_peer peer,
     if (peer == PEER_ANY ? bytes_starts(bytes_str(url), BYTES_LIT("http://"))
                          : check_base_url(c, row))
         ask_peer(c, &(struct asked){row, peer == PEER_ANY ? name : peers[peer].name, url, peer}, g);
+}
+
+void check_nodes(const struct check *c, const struct genesis *g)
+{
+    for (size_t i = 0; i < config_count(c->config, "node_url"); i++) {
+        const char *url = config_text_at(c->config, "node_url", i);
+        if (check_url_form(c, "node_url", url))
+            ask_peer(c, &(struct asked){"node_url", peers[PEER_NODE].name, url, PEER_NODE}, g);
+    }
 }
 
 static void ask_listed(const struct check *c, const struct asked *list, const struct policy *p,

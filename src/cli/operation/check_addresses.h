@@ -21,6 +21,8 @@ enum check_peer {
 /* The address in this row, where it is given. g NULL: whose chain it serves is not compared. */
 void check_peer(const struct check *c, const char *row, enum check_peer peer,
                 const struct genesis *g);
+/* Each address in node_url. */
+void check_nodes(const struct check *c, const struct genesis *g);
 /* Each witness of a policy that this row names; each other founder's node. */
 void check_witnesses(const struct check *c, const char *row, const struct policy *p,
                      const struct genesis *g);

@@ -244,7 +244,7 @@ void check_bank(const struct check *c)
     check_signed_port(c);
     check_pages_url(c);
     check_clock(c);
-    if (check_text(c, "node_url")[0] != 0) check_peer(c, "node_url", PEER_NODE, g);
+    if (check_text(c, "node_url")[0] != 0) check_nodes(c, g);
     else if (g != NULL) check_witnesses(c, "genesis", g->policy, g);
     else check_note_skipped(c, "各法院的响应（须先有创世文件）");
     check_filing(c, g);

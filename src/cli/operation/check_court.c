@@ -85,7 +85,7 @@ static void check_chain_addresses(const struct check *c, const struct genesis *g
     if (is_chain == is_log)
         check_say(c, CHECK_DEFECT, is_chain ? "node_url" : "mirror_url",
                   "未指定链的读取来源：请填写 node_url，或者 mirror_url 与 log_url，二者选一");
-    check_peer(c, "node_url", PEER_NODE, g);
+    check_nodes(c, g);
     check_peer(c, "mirror_url", PEER_WITNESS, g);
     check_peer(c, "log_url", PEER_LOG, g);
 }

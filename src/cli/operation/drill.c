@@ -22,7 +22,8 @@ enum { STATUS_MISSED = 1, STATUS_NOT_RECORDED = 1, STATUS_NO_ANSWER = 4, STATUS_
 
 static const char usage[] =
     "usage: guzheng drill list [--socket PATH] [--json]\n"
-    "       guzheng drill run NAME --folder NEW [--by NAMES] [--socket PATH] [--json]\n"
+    "       guzheng drill run NAME --folder NEW [--ledger log|chain] [--by NAMES]\n"
+    "                         [--socket PATH] [--json]\n"
     "       guzheng drill run load --folder NEW [--rate N] [--seconds N] [--users N] [--loans N]\n"
     "       guzheng drill record REPORT.json [--socket PATH]\n"
     "  list    内置的演练；加 --socket 则列出本行各项最近一次通过的时间\n"
@@ -33,6 +34,7 @@ static const char usage[] =
     "  load    压力测试：同时推送、固证、起草、提交和查询。默认每秒 100 条记录（--rate），\n"
     "          持续 60 秒（--seconds），30 人查询（--users），起诉 20 笔贷款（--loans）\n"
     "  record  将其他机器上演练的报告登记到本行\n"
+    "  --ledger  log：有见证的日志（默认）；chain：四个节点的联盟链\n"
     "  --by      参加人，写入报告；默认为当前系统用户\n"
     "  --socket  本行银行进程的套接字：报告登记为运行报告并上链，通过的演练重新起算一年\n"
     "退出码：0 通过，或已登记；1 未通过，或未登记；2 参数错误，或无法演练；\n"
@@ -40,7 +42,7 @@ static const char usage[] =
 
 struct drill_arguments {
     const char *name, *folder, *by, *socket;
-    const char *rate, *seconds, *users, *loans; /* the player checks them */
+    const char *ledger, *rate, *seconds, *users, *loans; /* the player checks them */
     bool        as_json;
 };
 
@@ -80,9 +82,9 @@ static void become_player(const struct player *p, const struct drill_arguments *
     (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
     (void)sigprocmask(SIG_SETMASK, mask, NULL);
     (void)execl(PYTHON, PYTHON, "-BEsXutf8", p->script, p->program, a->as_json ? "json" : "text",
-                a->name, a->folder, given_or_empty(a->by), given_or_empty(a->rate),
-                given_or_empty(a->seconds), given_or_empty(a->users), given_or_empty(a->loans),
-                NULL);
+                a->name, a->folder, given_or_empty(a->by), given_or_empty(a->ledger),
+                given_or_empty(a->rate), given_or_empty(a->seconds), given_or_empty(a->users),
+                given_or_empty(a->loans), NULL);
     perror("guzheng drill: " PYTHON);
     _exit(STATUS_USAGE);
 }
@@ -192,13 +194,18 @@ static int refuse_usage(void)
 
 int command_drill(int argc, char **argv)
 {
-    static const struct option longs[] = {
-        {"folder", required_argument, NULL, 'f'}, {"by", required_argument, NULL, 'b'},
-        {"socket", required_argument, NULL, 's'}, {"json", no_argument, NULL, 'j'},
-        {"rate", required_argument, NULL, 'r'},   {"seconds", required_argument, NULL, 't'},
-        {"users", required_argument, NULL, 'u'},  {"loans", required_argument, NULL, 'l'},
-        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
-    struct drill_arguments a = {0};
+    static const struct option longs[] = {{"folder", required_argument, NULL, 'f'},
+                                          {"by", required_argument, NULL, 'b'},
+                                          {"socket", required_argument, NULL, 's'},
+                                          {"json", no_argument, NULL, 'j'},
+                                          {"rate", required_argument, NULL, 'r'},
+                                          {"seconds", required_argument, NULL, 't'},
+                                          {"users", required_argument, NULL, 'u'},
+                                          {"loans", required_argument, NULL, 'l'},
+                                          {"ledger", required_argument, NULL, 'g'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
+    struct drill_arguments     a = {0};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         switch (c) {
         case 'h': return fputs(usage, stdout) < 0;
@@ -209,6 +216,7 @@ int command_drill(int argc, char **argv)
         case 't': a.seconds = optarg; break;
         case 'u': a.users = optarg; break;
         case 'l': a.loans = optarg; break;
+        case 'g': a.ledger = optarg; break;
         case 'j': a.as_json = true; break;
         default: return refuse_usage();
         }
@@ -219,7 +227,7 @@ int command_drill(int argc, char **argv)
     if (words == 2 && strcmp(verb, "run") == 0 && a.folder != NULL && a.folder[0] != 0)
         return run_drill(&a);
     if (a.folder != NULL || a.by != NULL || a.rate != NULL || a.seconds != NULL ||
-        a.users != NULL || a.loans != NULL)
+        a.users != NULL || a.loans != NULL || a.ledger != NULL)
         return refuse_usage();
     if (words == 1 && strcmp(verb, "list") == 0)
         return a.socket == NULL ? run_player(&a) : list_passed(&a);

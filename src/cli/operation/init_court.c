@@ -1,11 +1,10 @@
 /* guzheng init-court: a court as a witness of a bank's log, in two steps as the bank; with
  * --platform also the courts' platform; with --node that alone, beside a node of the chain. */
-#include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "cli/commands.h"
 #include "cli/operation/init_members.h"
+#include "cli/operation/init_node_values.h"
 #include "cli/operation/init_platform.h"
 #include "cli/operation/init_template.h"
 #include "host/file.h"
@@ -31,7 +30,7 @@ static const char usage[] =
     "  --folder       默认 " INIT_STATE_FOLDER "，主密钥在 " INIT_MASTER_FOLDER
     "；另行指定目录的，全部文件均在其中\n"
     "  --node         联盟链的成员：只在本院节点旁建立受理平台，一步完成；\n"
-    "                 --filer 为银行 keygen --purpose http 输出的公钥，可给多个\n"
+    "                 --filer 为银行的请求签名公钥 (http.vkey)，可给多个\n"
     "受理平台 (F/court)，各法院中只有一家设：\n"
     "  --platform     银行提交诉讼的地址，须客户端证书，如 https://filing.court.example\n"
     "  --court        平台为之收件的法院，每家一次：代字=全称，如 鲁9902=云汀市青棠区人民法院\n"
@@ -124,47 +123,13 @@ static enum gz_err join_court(struct court_setup *c)
 
 /* --- beside a node of the chain --------------------------------------------------------------- */
 
-/* A path as YAML takes it whatever it holds. */
-static json_t *quoted_path(const char *folder, const char *name)
-{
-    DEFER(json_unref) json_t *path = json_sprintf("%s%s", folder, name);
-    char                     *text = json_dumps(path, JSON_ENCODE_ANY);
-    json_t                   *quoted = json_string(text);
-    free(text);
-    return quoted;
-}
-
-/* The platform sends in the court's name, so it shares the node's key and file of what was sent. */
-static enum gz_err add_node_values(struct init_run *r, json_t *values)
-{
-    DEFER(config_free) struct config                  *node = NULL;
-    DEFER(process_genesis_fini) struct process_genesis g = {0};
-    DEFER(buf_fini) struct buf                         why = {0};
-    const char                                        *given = json_member_str(values, "node");
-    char                                               at[PATH_MAX], path[INIT_PATH_SIZE];
-    if (realpath(given, at) == NULL || !init_is_there(at, "node.yaml"))
-        return init_refuse(r, "没有 %s/node.yaml：请先执行 guzheng init-node --join", given);
-    if (init_is_there(at, "receipt.pem")) return init_refuse(r, "%s 是银行的节点", given);
-    TRY(path_join(at, "node.yaml", path, sizeof path));
-    if (config_read(path, node_config, node_config_n, &node, &why) != GZ_OK)
-        return init_refuse(r, "%.*s", (int)why.n, why.n == 0 ? "" : (const char *)why.p);
-    if (config_text(node, "submitted")[0] == 0)
-        return init_refuse(r, "%s 须填写 submitted：平台以本院名义发送交易", path);
-    TRY(process_read_genesis(config_text(node, "genesis"), &g));
-    json_t *more = json_pack(
-        "{s:s, s:s, s:I, s:o, s:o, s:o}", "name", config_text(node, "organisation"), "suite",
-        suite_name(g.genesis.suite), "node_port", (json_int_t)config_integer(node, "listen_port"),
-        "node_genesis", quoted_path(config_text(node, "genesis"), ""), "node_key",
-        quoted_path(at, "/submission.pem"), "node_submitted",
-        quoted_path(config_text(node, "submitted"), ""));
-    return json_object_update_new(values, more) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
 static enum gz_err create_beside_node(struct court_setup *c)
 {
     struct init_run *r = &c->run;
     json_t          *values = c->options.given;
-    TRY(add_node_values(r, values));
+    if (init_is_there(json_member_str(values, "node"), "receipt.pem"))
+        return init_refuse(r, "%s 是银行的节点", json_member_str(values, "node"));
+    TRY(init_add_node_values(r, values));
     DEFER(json_unref) json_t *described = init_describe(&c->options, "court");
     TRY(init_platform_values(r, &c->options, values));
     TRY(init_claim_folder(r, c->platform, INIT_PRIVATE));

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/text.h"
 #include "cli/operation/init_members.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -17,7 +18,7 @@
 #include "process/process.h"
 #include "process/process_config.h"
 
-enum { OPTIONS_MAX = 16, NAME_SIZE = 40, PORTS_BEHIND = 3 /* taken behind that of --url */ };
+enum { OPTIONS_MAX = 20, NAME_SIZE = 40, PORTS_BEHIND = 3 /* taken behind that of --url */ };
 
 void init_options_fini(struct init_options *o)
 {
@@ -83,6 +84,12 @@ static bool is_request_key(const char *text)
            init_is_name(key.name);
 }
 
+static bool is_port_text(const char *text)
+{
+    uint64_t port;
+    return text_to_u64(bytes_str(text), INIT_PORT_MAX, &port) == GZ_OK;
+}
+
 static bool is_path_text(const char *text)
 {
     return text[0] != 0 && strlen(text) <= PROCESS_PATH_MAX;
@@ -112,7 +119,9 @@ static const struct option_rule {
     {"case-system-key", is_path_text, "须为一个文件", false},
     {"court", is_court_row, "须为 代字=全称，如 鲁9902=云汀市青棠区人民法院", true},
     {"filer", is_request_key, "须为 keygen --purpose http 输出的公钥", true},
-    {"node", is_path_text, "须为本院节点的目录", false},
+    {"port", is_port_text, "须为端口号", false},
+    {"api-port", is_port_text, "须为端口号", false},
+    {"node", is_path_text, "须为本机构节点的目录", false},
     {"folder", is_path_text, "须为一个目录", false},
     {"join", is_path_text, "须为 init-chain --witnessed 写出的目录", false},
 };

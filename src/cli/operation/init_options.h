@@ -1,4 +1,4 @@
-/* What init-bank (without --node) and init-court have alike: their options, where they write, and
+/* What init-bank and init-court have alike: their options, where they write, and
  * setup.json, in which the first step leaves for the second what was chosen. */
 #pragma once
 #include "cli/operation/init_address.h"

@@ -592,7 +592,8 @@ static void print_limits(FILE *out, enum lang lang, const struct verify_report *
                "  - that nothing came after, such as a correction or a repayment;\n"
                "  - what printed pages or pictures around the certificate show;\n"),
           out);
-    if (r->version == NULL || policy_count_logs(r->version->policy) == 1)
+    if (r->version == NULL) return; /* it failed before its policy was chosen */
+    if (policy_count_logs(r->version->policy) == 1)
         fputs(
             pick(lang,
                  "  - 账本是联盟链：该账本由一家机构记录，各见证机构留存副本并共签，不是联盟链。\n",

@@ -13,12 +13,13 @@ static void a_digest_counts_what_does_not_fit(void **state)
     const struct alarm_digest  d = {"https://b.example", lines, COUNT_OF(lines), 400};
     (void)state;
     assert_ok(alarm_digest_write(&d, &subject, &text));
-    assert_true(bytes_eq(buf_bytes(&subject), BYTES_LIT("固证告警【橙】法院无响应，等 3 项")));
+    assert_true(
+        bytes_eq(buf_bytes(&subject), BYTES_LIT("固证告警【橙】成员或法院无响应，等 3 项")));
     assert_ok(buf_add_byte(&text, 0));
     assert_string_equal(
         (const char *)text.p,
-        "固证告警 3 项\n\n【橙】法院无响应（court_away court-high）\n"
-        "尚无人处理。请运维岗、负责人办理：联系该法院；其余法院达到门限时不影响固证\n"
+        "固证告警 3 项\n\n【橙】成员或法院无响应（court_away court-high）\n"
+        "尚无人处理。请运维岗、负责人办理：联系该机构；其余各方达到门限时不影响固证\n"
         "https://b.example/alarms?code=court_away\n\n"
         "另有 2 项：https://b.example/alarms\n");
 }

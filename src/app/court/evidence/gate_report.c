@@ -231,7 +231,9 @@ enum gz_err gate_report_write(const struct court *c, const struct filing_row *fi
                  gate_result_word(checked_evidence_worst(e))));
     /* LAW 人民法院在线诉讼规则#16 speaks of storage by blockchain technology. */
     TRY(buf_add_str(
-        out, is_chain ? "存证方式：联盟链。核验一致的，依在线诉讼规则第十六条推定上链后未经篡改，"
+        out, is_chain ? "存证方式：联盟链，由多个节点记录并共签；是否符合联盟链的全部条件，"
+                        "以联盟的公告为准。\n"
+                        "符合条件且核验一致的，依在线诉讼规则第十六条推定上链后未经篡改，"
                         "有相反证据足以推翻的除外。\n"
                       : "存证方式：由法院共签的日志，不是联盟链，不适用在线诉讼规则第十六条。\n"));
     TRY(buf_add(out, e->report));

@@ -1,9 +1,10 @@
-/* guzheng init-bank without --node: a bank that keeps its own log, which courts cosign. First its
- * keys and all that staff can edit meanwhile; then, with the shared folder, its configuration. */
+/* guzheng init-bank. A bank that keeps its own log takes two steps: first its keys and the files
+ * that staff can edit meanwhile, then its configuration. A bank on the chain (--node) takes one. */
 #include <stdio.h>
 
 #include "cli/commands.h"
 #include "cli/operation/init_members.h"
+#include "cli/operation/init_node_values.h"
 #include "cli/operation/init_options.h"
 #include "cli/operation/init_template.h"
 #include "host/file.h"
@@ -17,10 +18,15 @@
 /* Ports on loopback, counted from that of --url. */
 enum { PAGES_AFTER = 1, PUSH_AFTER = 2, COURT_AFTER = 3, CALLS_AFTER = 4 };
 
-const char init_witnessed_bank_usage[] =
+/* The port that court-joined.txt tells a bank on the chain to use as court_url. */
+enum { CHAIN_COURT_PORT = 8700 };
+
+static const char usage[] =
     "usage: guzheng init-bank --name N --url U [--pages U] [--calls U] [--push U] [--origin O]\n"
     "                         [--suite gm|intl] [--clock-check kernel|peers] [--folder F]\n"
     "       guzheng init-bank --join C [--folder F]\n"
+    "       guzheng init-bank --node 节点目录 [--port P] [--platform U] [--pages U] [--calls U]\n"
+    "                         [--push U | --api-port P] [--clock-check kernel|peers] [--folder F]\n"
     "  新建自行保存账本、由法院共签的银行。第一步生成密钥，"
     "写出交给各方的 N.json（不含私钥）；\n"
     "  guzheng init-chain --witnessed 汇总生成共同目录 C 之后，"
@@ -40,13 +46,24 @@ const char init_witnessed_bank_usage[] =
     "  --folder       默认 " INIT_STATE_FOLDER "/bank，主密钥在 " INIT_MASTER_FOLDER
     "，收件目录为 " INIT_DROP_FOLDER "；\n"
     "                 另行指定目录的，全部文件均在其中\n"
-    "  写成 http://127.0.0.1:端口 的地址不经网关，供在一台机器上试用。\n";
+    "  --node         联盟链的成员：在本行节点旁一步完成，沿用节点的名称和密钥\n"
+    "  --port         银行进程的端口，默认 18080；另用其后的四个端口\n"
+    "  --platform     法院受理平台的地址，用于生成网关配置\n"
+    "  --api-port     即 --push http://127.0.0.1:P\n"
+    "  写成 http://127.0.0.1:端口 的地址不经网关，供在一台机器上试用。\n"
+    "退出码：0 完成，1 未完成（不留下任何文件），2 参数错误\n";
 
-static const char *const      bank_options[] = {"name",  "url",         "pages", "push", "origin",
-                                                "suite", "clock-check", "calls", NULL};
-static const struct init_form bank_form = {"init-bank", init_witnessed_bank_usage,
-                                           INIT_STATE_FOLDER "/bank", bank_options};
+static const char *const bank_options[] = {"name",     "url",         "pages", "push", "origin",
+                                           "suite",    "clock-check", "calls", "node", "port",
+                                           "api-port", "platform",    NULL};
+static const struct init_form bank_form = {"init-bank", usage, INIT_STATE_FOLDER "/bank",
+                                           bank_options};
 static const enum key_purpose bank_keys[] = {KEY_LOG, KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
+
+static bool is_given(const struct init_options *o, const char *option)
+{
+    return json_object_get(o->given, option) != NULL;
+}
 
 static unsigned own_port(const json_t *values)
 {
@@ -71,7 +88,8 @@ static enum gz_err add_own_values(struct init_run *r, const struct init_options 
 /* --- the first step --------------------------------------------------------------------------- */
 
 /* The demonstration's mappings are examples only: in force they would take the bank's files of
- * those names, and record them under the source "demo". */
+ * those names, and record them under the source "demo". With --node they are in force, because
+ * scripts rely on that. */
 static enum gz_err write_bank_data(struct init_run *r, const struct init_options *o)
 {
     static const char *const   folders[] = {"mappings", "roots"};
@@ -84,7 +102,8 @@ static enum gz_err write_bank_data(struct init_run *r, const struct init_options
     for (size_t i = 0; i < built_in_n; i++) {
         const char *name = built_in[i].name;
         const bool  is_mapping = bytes_starts(bytes_str(name), BYTES_LIT("mappings/"));
-        (void)snprintf(path, sizeof path, "%s%s", is_mapping ? "example-" : "", name);
+        (void)snprintf(path, sizeof path, "%s%s",
+                       is_mapping && !is_given(o, "node") ? "example-" : "", name);
         TRY(init_write(r, o->folder, path, built_in[i].content));
     }
     TRY(init_template_fill("suits.json", NULL, &suits));
@@ -131,12 +150,11 @@ static enum gz_err make_drop_folders(struct init_run *r, const char *folder)
 
 /* The configuration comes last: the unit waits for it, and it says that this step is done. */
 static enum gz_err write_bank_files(struct init_run *r, const struct init_options *o,
-                                    const struct init_members *m, const json_t *values)
+                                    const json_t *values)
 {
     DEFER(buf_fini) struct buf gateway = {0}, config = {0};
     TRY(init_template_fill("bank-nginx.conf", values, &gateway));
     TRY(init_template_config("bank.yaml", values, bank_config, bank_config_n, &config));
-    TRY(init_members_write(r, m, o->folder));
     TRY(init_write_masters(r, o->is_packaged ? INIT_MASTER_FOLDER "/bank" : o->folder,
                            init_is_there(o->folder, "bank.sqlite") ||
                                init_is_there(o->folder, STORE_ENGINE_FILE)));
@@ -157,24 +175,87 @@ static enum gz_err join_bank(struct init_run *r, const struct init_options *o, s
     TRY(init_members_check_keys(r, own, o->folder, bank_keys, COUNT_OF(bank_keys)));
     TRY(add_own_values(r, o, values));
     TRY(add_court_values(members.platform, values));
-    TRY(write_bank_files(r, o, &members, values));
+    TRY(init_members_write(r, &members, o->folder));
+    TRY(write_bank_files(r, o, values));
     init_members_print(&members);
     return init_template_fill("bank-joined.txt", values, said);
 }
 
-int command_init_witnessed_bank(int argc, char **argv)
+/* --- beside a node of the chain --------------------------------------------------------------- */
+
+/* Port 0 gives no address: the bank then listens on any port, or has no push API. */
+static enum gz_err add_loopback(json_t *values, const char *name, const char *port)
+{
+    if (port[0] == 0 || strcmp(port, "0") == 0) return GZ_OK;
+    return json_object_set_new(values, name, json_sprintf("http://127.0.0.1:%s", port)) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+static enum gz_err add_chain_addresses(struct init_run *r, const struct init_options *o,
+                                       json_t *values)
+{
+    TRY(add_loopback(values, "url", "18080"));
+    TRY(add_loopback(values, "url", json_member_str(values, "port")));
+    TRY(add_loopback(values, "push", json_member_str(values, "api-port")));
+    TRY(add_own_values(r, o, values));
+    if (is_given(o, "port") &&
+        json_object_set(values, "url_local", json_object_get(values, "port")) != 0)
+        return GZ_MEMORY;
+    return init_add_address(values, "platform", CHAIN_COURT_PORT);
+}
+
+static enum gz_err create_beside_node(struct init_run *r, const struct init_options *o,
+                                      struct buf *said)
+{
+    json_t     *values = o->given;
+    const char *node = json_member_str(values, "node");
+    TRY(init_add_node_values(r, values));
+    if (!init_is_there(node, "receipt.pem"))
+        return init_refuse(r, "%s 不是银行的节点：其中没有回执密钥 receipt.pem", node);
+    TRY(add_chain_addresses(r, o, values));
+    DEFER(json_unref) json_t *described = init_describe(o, "bank");
+    TRY(init_claim_folder(r, o->folder, INIT_PRIVATE));
+    TRY(init_write_key(r, o->folder, KEY_HTTP, described));
+    TRY(init_write(r, o->folder, "http.vkey", json_member_bytes(described, "http")));
+    TRY(write_bank_data(r, o));
+    TRY(write_bank_files(r, o, values));
+    return init_template_fill("bank-joined.txt", values, said);
+}
+
+/* --- arguments -------------------------------------------------------------------------------- */
+
+/* PROCESS_GO_ON or the exit status. */
+static int check_bank_options(const struct init_options *o)
+{
+    static const char *const conflicts[][2] = {
+        {"node", "name"}, {"node", "url"},      {"node", "origin"},   {"node", "suite"},
+        {"name", "port"}, {"name", "api-port"}, {"name", "platform"}, {"push", "api-port"}};
+    for (size_t i = 0; i < COUNT_OF(conflicts); i++)
+        if (is_given(o, conflicts[i][0]) && is_given(o, conflicts[i][1]))
+            return init_refuse_usage(&bank_form, "--%s 不能与 --%s 同用", conflicts[i][0],
+                                     conflicts[i][1]);
+    if (o->join != NULL || is_given(o, "node") || (is_given(o, "name") && is_given(o, "url")))
+        return PROCESS_GO_ON;
+    return init_refuse_usage(&bank_form, "第一步须给出 --name 与 --url；联盟链的成员给出 --node");
+}
+
+static enum gz_err set_up_bank(struct init_run *r, const struct init_options *o, struct buf *said)
+{
+    TRY(init_check_places(r, o));
+    if (o->join != NULL) return join_bank(r, o, said);
+    return is_given(o, "node") ? create_beside_node(r, o, said) : create_bank(r, o, said);
+}
+
+int command_init_bank(int argc, char **argv)
 {
     DEFER(init_options_fini) struct init_options o = {0};
     DEFER(buf_fini) struct buf                   said = {0};
     int status = init_options_parse(&bank_form, argc, argv, &o);
+    if (status == PROCESS_GO_ON) status = check_bank_options(&o);
     if (status != PROCESS_GO_ON) return status;
-    if (o.join == NULL &&
-        (json_object_get(o.given, "name") == NULL || json_object_get(o.given, "url") == NULL))
-        return init_refuse_usage(&bank_form, "第一步须给出 --name 与 --url");
     struct init_run run = init_run_begin(bank_form.command);
-    enum gz_err     e = init_check_places(&run, &o);
-    if (e == GZ_OK) e = (o.join == NULL ? create_bank : join_bank)(&run, &o, &said);
-    status = init_run_end(&run, e);
+    status = init_run_end(&run, set_up_bank(&run, &o, &said));
     if (status == STATUS_OK) fwrite(said.p, 1, said.n, stdout);
     return status;
 }

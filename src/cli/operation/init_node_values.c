@@ -1,0 +1,62 @@
+#include "cli/operation/init_node_values.h"
+
+#include <limits.h>
+#include <stdlib.h>
+
+#include "host/file.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "process/process.h"
+#include "process/process_config.h"
+#include "witness/node_choice.h"
+
+/* JSON text is valid YAML, whatever the value holds. Takes over the reference. */
+static json_t *yaml_text_of(json_t *value)
+{
+    char   *text = json_dumps(value, JSON_ENCODE_ANY);
+    json_t *quoted = json_string(text);
+    free(text);
+    json_decref(value);
+    return quoted;
+}
+
+static enum gz_err list_nodes(const struct config *node, const struct policy *policy, json_t *urls)
+{
+    int failed = json_array_append_new(
+        urls, json_sprintf("http://127.0.0.1:%d", (int)config_integer(node, "listen_port")));
+    for (size_t i = 0; i < policy_count_witnesses(policy) && json_array_size(urls) < NODES_MAX;
+         i++) {
+        struct bytes      url;
+        const struct key *member = policy_witness(policy, i, &url);
+        if (url.n > 0 && strcmp(member->name, config_text(node, "organisation")) != 0)
+            failed |= json_array_append_new(urls, json_stringn((const char *)url.p, url.n));
+    }
+    return failed ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err init_add_node_values(struct init_run *r, json_t *values)
+{
+    DEFER(config_free) struct config                  *node = NULL;
+    DEFER(process_genesis_fini) struct process_genesis g = {0};
+    DEFER(buf_fini) struct buf                         why = {0};
+    DEFER(json_unref) json_t                          *urls = json_array();
+    const char                                        *given = json_member_str(values, "node");
+    char                                               at[PATH_MAX], path[INIT_PATH_SIZE];
+    if (realpath(given, at) == NULL || !init_is_there(at, "node.yaml"))
+        return init_refuse(r, "没有 %s/node.yaml：请先执行 guzheng init-node --join", given);
+    TRY(path_join(at, "node.yaml", path, sizeof path));
+    if (config_read(path, node_config, node_config_n, &node, &why) != GZ_OK)
+        return init_refuse(r, "%.*s", (int)why.n, why.n == 0 ? "" : (const char *)why.p);
+    if (config_text(node, "submitted")[0] == 0)
+        return init_refuse(r, "%s 须填写 submitted：本进程以该机构的名义发送交易", path);
+    TRY(process_read_genesis(config_text(node, "genesis"), &g));
+    TRY(list_nodes(node, g.genesis.policy, urls));
+    json_t *more = json_pack(
+        "{s:s, s:s, s:o, s:o, s:o, s:o, s:o}", "name", config_text(node, "organisation"), "suite",
+        suite_name(g.genesis.suite), "node_urls", yaml_text_of(json_incref(urls)), "node_genesis",
+        yaml_text_of(json_string(config_text(node, "genesis"))), "node_key",
+        yaml_text_of(json_sprintf("%s/submission.pem", at)), "node_receipt_key",
+        yaml_text_of(json_sprintf("%s/receipt.pem", at)), "node_submitted",
+        yaml_text_of(json_string(config_text(node, "submitted"))));
+    return json_object_update_new(values, more) == 0 ? GZ_OK : GZ_MEMORY;
+}

@@ -1,0 +1,33 @@
+/* Chooses the node of the chain through which a bank or platform works: the first one in its list
+ * that answers and keeps up with the others. The organisation's own node is the first in the list,
+ * so work returns to it after it has recovered. All functions are thread-safe. */
+#pragma once
+#include "base/buf.h"
+
+enum { NODES_MAX = 16, NODE_OWN = 0 };
+
+struct spare_nodes {
+    size_t      n;
+    const char *urls[NODES_MAX - 1];
+};
+struct node_seen {
+    bool     answers;
+    uint64_t size; /* of its newest checkpoint with a quorum; 0 if it has none */
+};
+
+struct node_choice;
+enum gz_err node_choice_new(const char *own, const struct spare_nodes *spare,
+                            struct node_choice **out);
+void        node_choice_free(struct node_choice **c);
+
+size_t      node_choice_count(const struct node_choice *c);
+const char *node_choice_url(const struct node_choice *c, size_t node);
+size_t      node_choice_current(struct node_choice *c);
+/* The largest checkpoint that any node has shown. */
+uint64_t    node_choice_newest(struct node_choice *c);
+
+/* Moves on from a node that did not decide a submission. The node is preferred again once it shows
+ * a newer checkpoint, which proves that its engine works. */
+void node_choice_note_failure(struct node_choice *c, size_t node);
+/* Takes one observation for each node. */
+void node_choice_note_survey(struct node_choice *c, const struct node_seen *seen);
