@@ -93,14 +93,16 @@ class Tree:
         return sorted(str(path.relative_to(self.root)) for path in self.pages.keys() - reached)
 
     def english_words(self):
-        return sum(len(page.text.split()) for page in self.pages.values() if page.is_english())
+        """The bars of tables and the marks of lists and headings are not words."""
+        return sum(any(map(str.isalnum, word)) for page in self.pages.values()
+                   if page.is_english() for word in page.text.split())
 
 
 def check_the_checker(check):
     pages = {INDEX: "# 目录\n[a](a.md#第一步-x) [b](b.md) [c](a.md#none) ![d](d.png) `[e](e.md)`\n"
                     "[f](https://example.org/f.md) [g](#目录)\n",
              "docs/a.md": "## 第一步 `X`\n中文的页面不计入字数\n",
-             "docs/alone.md": "Three English words\n",
+             "docs/alone.md": "| Three | English words |\n",
              "source.c": "/* docs/a.md, docs/gone.md, docs/a.md#none */\n"}
     with tempfile.TemporaryDirectory() as name:
         root = Path(name).resolve()
