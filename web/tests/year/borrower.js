@@ -29,6 +29,11 @@ const checkRecords = async (phone) => {
   await phone.route('**/files/1', (route) => route.fulfill({ path: SLIP }))
   await phone.reload()
   await sees(phone, '和存证时不一样')
+  assert.doesNotMatch(
+    await phone.innerText('body'),
+    /存证以后没有改过/,
+    'never says 「存证以后没有改过」: of a swapped file',
+  )
   await phone.unroute('**/files/1')
   await tap(phone, '返回')
 }
@@ -50,6 +55,11 @@ const march = async (phone) => {
   const heic = { name: 'IMG.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('\0\0\0 ftypheic') }
   await phone.setInputFiles('[type=file]', heic)
   await sees(phone, '截一张图再留')
+  assert.doesNotMatch(
+    await phone.innerText('body'),
+    /已经留好了/,
+    'never says 「已经留好了」: of a refused file',
+  )
   await phone.setInputFiles('[type=file]', SLIP)
   await phone.getByLabel('起个名字').fill('交现金的收据')
   await look(phone, 'keep')
