@@ -15,6 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 
+from support.backups import answer_of, make_key, restore
 from support.callers import SignedPort, day, ticket_request
 from support.consortium import PROGRAM, Checks, Consortium, run
 from support.evidence_client import (
@@ -36,6 +37,7 @@ from support.waiting import is_listening, until
 PUSH, BATCHES, DRY_RUN = "/v1/evidence", "/v1/evidence/batches", "/v1/evidence/check"
 SEALED = "application/vnd.guzheng.sealed"
 BORROWER, STRANGER = "379999199001010010", "379999198704120115"  # invented
+FIRM = "91379999MA00000016"  # invented
 check = Checks()
 
 
@@ -270,7 +272,7 @@ def enter(calls, **credentials):
 
 def check_tickets(calls, app):
     party = {"contract_no": "HT-1", "role": "小微企业主", "name": "测试", "id_type": "居民身份证",
-             "id_number": BORROWER, "occurred_at": "2026-03-05T09:30:00+08:00"}
+             "id_number": BORROWER, "credit_code": FIRM, "occurred_at": "2026-03-05T09:30:00+08:00"}
     expect("a borrower is recorded", app.post(repayment("P", kind="loan.party", fields=party)), 201)
     until(lambda: enter(calls, ticket=app.ticket(BORROWER))[0] == 200)
     phone, ticket = PageClient(calls.pages_port, "phone"), app.ticket(BORROWER)
@@ -283,6 +285,61 @@ def check_tickets(calls, app):
            app.post(ticket_request(BORROWER, 302), "/v1/tickets"), 400)
     expect("nor does the unsigned port give one",
            Api(calls.chain).post(ticket_request(BORROWER), "/v1/tickets"), 403, "right")
+    names = [app.post(ticket_request(number), "/v1/tickets")[2]["customer"]
+             for number in (BORROWER, BORROWER, STRANGER)]
+    check("the answer names each customer by his own lasting code",
+          phone.call("GET", "session")[1]["user"] == names[0] == names[1] != names[2], names)
+    check_firms(calls, app, party, phone.call("GET", "home")[1]["loans"][0]["id"])
+
+
+def visit(calls, ticket):
+    phone = PageClient(calls.pages_port, "phone")
+    phone.start_session(ticket=ticket)
+    return phone
+
+
+def check_firms(calls, app, owner, personal_loan):
+    loan = contract("FIRM", matter="HT-F")
+    loan["fields"]["contract_no"] = "HT-F"
+    app.post(loan)
+    firm = owner | {"contract_no": "HT-F", "role": "小微企业"}
+    wait_published(app, app.post(repayment("F", "HT-F", kind="loan.party", fields=firm))[2]["id"])
+    until(lambda: enter(calls, ticket=app.ticket(STRANGER, FIRM))[0] == 200)
+    agent = visit(calls, app.ticket(STRANGER, "OTHER", FIRM))
+    [shown] = until(lambda: agent.call("GET", "home")[1]["loans"])
+    path = f"loans/{shown['id']}"
+    expect("who acts for a firm sees its loan", agent.call("GET", path), 200)
+    expect("but not its owner's personal loan", agent.call("GET", f"loans/{personal_loan}"), 404)
+    kinds = list(agent.call("GET", f"{path}/records")[1]["kinds"])
+    check("nor the record of the owner's identity", kinds == ["loan.contract"], kinds)
+    for closed in f"{path}/kept", f"{path}/data", f"settlements/{shown['id']}":
+        expect(f"nor {closed}", agent.call("GET", closed), 404)
+    expect("a ticket without the firm ends that",
+           visit(calls, app.ticket(STRANGER)).call("GET", path), 404)
+
+
+def check_fresh_identity(calls, app):
+    def is_asked_again(phone, act):
+        loan = phone.call("GET", "home")[1]["loans"][0]["id"]
+        answer = phone.call("POST", f"settlements/{loan}/events", {"act": act, "number": 0})
+        return answer[0] == 403 and "本人" in answer[1]["detail"]
+
+    phone = visit(calls, app.post(ticket_request(BORROWER, 200), "/v1/tickets")[2]["ticket"])
+    calls.chain.databases["bank"].sql("UPDATE customer_visit SET checked_s = checked_s - 101")
+    asked = [act for act in ("agree", "propose", "refuse", "preview") if is_asked_again(phone, act)]
+    check("what binds a customer needs a fresh check", asked == ["agree", "propose"], asked)
+    check("which a new ticket brings",
+          not is_asked_again(visit(calls, app.ticket(BORROWER)), "agree"))
+
+
+def check_backup(chain):
+    made = answer_of("backup", "--socket", chain.socket, "--to", chain.folder / "shelf")
+    done = restore(chain, made["file"], chain.folder / "restored")
+    config = chain.folder / "restored/config.yaml"
+    key = config.parent / re.findall(r"calls_seal_key: ['\"]?([^'\"\s]+)", config.read_text())[0]
+    check("a backup brings back the key for sealed bodies",
+          key.is_relative_to(config.parent) and key.stat().st_mode & 0o077 == 0
+          and key.read_bytes() == (chain.folder / "seal.pem").read_bytes(), (key, done))
 
 
 def follow_the_guide(calls, core):
@@ -326,6 +383,7 @@ def check_stop_and_restart(calls, core, other):
     expect("another person resumes it", core.send("GET", path, None, headers), 200)
     check("the bank has no complaints",
           all("expiring" in c for c in calls.chain.complaints("bank")))
+    phone = visit(calls, core.ticket(BORROWER))
     calls.chain.kill("bank")
     calls.configure("sandbox: true")
     calls.chain.start("bank", {"LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
@@ -333,6 +391,7 @@ def check_stop_and_restart(calls, core, other):
                                "ASAN_OPTIONS": "verify_asan_link_order=0"})
     until(lambda: is_listening(calls.pages_port))
     expect("nonces survive kill -9", core.send("GET", path, None, headers), 401, "nonce_reused")
+    expect("so does a customer's session", phone.call("GET", "home"), 200)
     expect("a ticket expires after a minute", enter(calls, ticket=ticket), 403)
     expect("an ended caller stays out", look_up(other, "A", "cards"), 401, "key_unknown")
     expect("a testing caller may call a sandbox", look_up(testing, "A", "cards"), 200)
@@ -347,6 +406,8 @@ def check_named_bank(calls, core):
     expect("under named accounts, local scripts go on", look_up(local, "A"), 200)
     expect("but a gateway is refused", local.post(repayment("N"), Via="1.1 x"), 403, "gateway")
     expect("a ticket needs no code", enter(calls, ticket=core.ticket(BORROWER)), 200)
+    check_fresh_identity(calls, core)
+    expect("a script that signs needs no person", core.post(repayment("SCRIPT")), 201)
     stop = ("POST", "callers/core.bank/events", {"act": "stop", "reason": "测试"})
     expect("a stop does", house.sec.call(*stop), 403, "code")
     expect("and passes with one", house.sec.confirmed(*stop), 200)
@@ -358,7 +419,8 @@ def main():
     with Consortium() as chain:
         calls = SignedPort(chain, behind_gateway=True)
         run("keygen", "--purpose", "seal", "--name", "ccb.sd", "--out", chain.folder / "seal.pem")
-        calls.configure(f"calls_seal_key: {chain.folder}/seal.pem")
+        calls.configure(f"calls_seal_key: {chain.folder}/seal.pem",
+                        f"backup_keys: [{make_key(chain, 'safe')}]")
         local = open_api(chain)
         core = register_core(calls)
         other = calls.admit("cards.bank", sources="cards、loans", tickets="no")
@@ -371,6 +433,7 @@ def main():
         check_quotas(calls, core, other)
         core = rotate_key(calls, core)
         check_sealed_bodies(calls, other)
+        check_backup(chain)
         follow_the_guide(calls, core)
         check_stop_and_restart(calls, core, other)
         check_named_bank(calls, core)

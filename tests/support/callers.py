@@ -57,15 +57,15 @@ class Caller(Api):
         kind = headers.pop("Content_Type", "")
         return self.send(method, path, body, self.sign(method, path, body or b"", kind) | headers)
 
-    def ticket(self, number: str) -> str:
-        status, _, answer = self.post(ticket_request(number), "/v1/tickets")
+    def ticket(self, number: str, *firms: str) -> str:
+        status, _, answer = self.post(ticket_request(number, firms=firms), "/v1/tickets")
         assert status == 200, answer
         return str(answer["ticket"])
 
 
-def ticket_request(number: str, age_s: int = 1) -> str:
+def ticket_request(number: str, age_s: int = 1, firms: tuple[str, ...] = ()) -> str:
     checked = datetime.now(UTC) - timedelta(seconds=age_s)
-    return json.dumps({"number": number, "firms": [], "checked_at": checked.isoformat()})
+    return json.dumps({"number": number, "firms": firms, "checked_at": checked.isoformat()})
 
 
 class Gateway:

@@ -4,6 +4,7 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
+#include "app/people/customer_loans.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_path.h"
@@ -99,7 +100,8 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
     const char                              *why;
     TRY(matter_get_id(h->s->db, matter_id, &m));
     TRY(loan_facts_read(h->s->bank, h->s->db, false, bytes_str(m.handle), &f, &why));
-    if (!loan_person_find(h->s->bank, &f, person, &me)) return GZ_OK; /* corrected since */
+    const enum gz_err e = customer_find_party(h->s->bank, h->s->db, &f, person, &me);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e; /* corrected since */
     if (loan_stranger_is_among(&f)) { /* its figures may be another's; a suit is his once served */
         h->unread++;
         return add_suit(h, &f, &me, &p);
@@ -120,26 +122,13 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
 
 /* --- all of them ------------------------------------------------------------------------------ */
 
-struct loan_list {
-    size_t  n;
-    int64_t matters[PERSON_LOANS_MAX];
-};
-
-/* Who has several parts in a loan has it once. */
-static enum gz_err note_loan(void *ctx, const struct person_loan *p)
-{
-    struct loan_list *l = ctx;
-    if (l->n == 0 || l->matters[l->n - 1] != p->matter_id) l->matters[l->n++] = p->matter_id;
-    return GZ_OK;
-}
-
 /* One that cannot be read does not hide the others. */
 static enum gz_err add_loans(struct home *h, const uint8_t person[PERSON_HASH_SIZE])
 {
-    struct loan_list list = {0};
-    TRY(person_loan_list(h->s->db, person, note_loan, &list));
+    struct customer_loans list;
+    TRY(customer_loans_list(h->s->db, person, &list));
     for (size_t i = 0; i < list.n; i++) {
-        const enum gz_err e = add_loan(h, person, list.matters[i]);
+        const enum gz_err e = add_loan(h, person, list.ids[i]);
         if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
         if (e == GZ_OK || e == GZ_ERASED) continue;
         log_line(LOG_ERROR, "phone", "a loan cannot be shown: %s", err_name(e));

@@ -24,11 +24,19 @@ static enum gz_err read_sealing(const struct phone_loan *l, json_t **out)
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+static enum gz_err open_loan_for_keeping(void *site, struct page_call *call, struct phone_loan *l)
+{
+    TRY(phone_loan_open(site, call, RECORDS_ALL, l));
+    if (l->me.id_number.n > 0) return GZ_OK;
+    TRY(buf_add_str(&call->why, "企业的证据，请由在银行登记的法定代表人或者经营者留存。"));
+    return GZ_MISSING;
+}
+
 enum gz_err phone_get_kept(void *site, struct page_call *call, json_t **answer)
 {
     DEFER(phone_loan_fini) struct phone_loan l = {0};
     DEFER(json_unref) json_t                *kept = json_array(), *sealing = NULL;
-    TRY(phone_loan_open(site, call, RECORDS_ALL, &l));
+    TRY(open_loan_for_keeping(site, call, &l));
     TRY(read_sealing(&l, &sealing));
     for (size_t i = 0; i < l.facts.rows.records_n; i++) {
         const struct voucher_record *r = &l.facts.rows.records[i];
@@ -54,7 +62,7 @@ enum gz_err phone_post_kept(void *site, struct page_call *call, json_t **answer)
     DEFER(form_fini) struct form             form = {.body = call->body};
     (void)answer;
     TURN_TAKE(turn);
-    TRY(phone_loan_open(site, call, RECORDS_ALL, &l));
+    TRY(open_loan_for_keeping(site, call, &l));
     TRY(form_read(&form, fields, &call->why));
     struct keeping k = {
         s->bank,         l.view.db, &l.facts, &l.me, json_member_str(form.values, "title"),

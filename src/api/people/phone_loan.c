@@ -6,6 +6,7 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
+#include "app/people/customer_loans.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
@@ -27,10 +28,10 @@ static enum gz_err read_party_loan(const struct page_call *call, enum phone_loan
     const char              *why;
     TRY(phone_person(&call->who, person));
     TRY(search_matter(v->db, call->names[0], &loan_id));
-    TRY(person_loan_check(v->db, person, loan_id));
+    TRY(customer_loan_check(v->db, person, loan_id));
     TRY((which == RECORDS_ALL ? loan_facts_read_all : loan_facts_read)(
         v->bank, v->db, false, call->names[0], &l->facts, &why));
-    if (!loan_person_find(v->bank, &l->facts, person, &l->me)) return GZ_MISSING;
+    TRY(customer_find_party(v->bank, v->db, &l->facts, person, &l->me));
     return loan_stranger_is_among(&l->facts) ? GZ_MISSING : GZ_OK;
 }
 

@@ -4,11 +4,14 @@
 #include "app/litigation/settlement/settlement_act.h"
 #include "app/litigation/settlement/settlement_plan.h"
 #include "app/loan/loan_stranger.h"
+#include "app/people/customer_entry.h"
+#include "host/json_member.h"
 #include "store/evidence/search.h"
 
 bool phone_may_settle(const struct loan_facts *f, const struct loan_person *me)
 {
-    return (me->role == PERSON_BORROWER || me->role == PERSON_OWNER) && !loan_stranger_is_among(f);
+    return (me->role == PERSON_BORROWER || me->role == PERSON_OWNER) && me->id_number.n > 0 &&
+           !loan_stranger_is_among(f);
 }
 
 enum gz_err phone_add_settlement(const struct phone_view *v, const struct loan_facts *f,
@@ -112,10 +115,22 @@ static enum gz_err check_may_propose(struct own_loan *o, struct buf *why)
     return GZ_CONFLICT;
 }
 
+/* A borrower's own offer counts as his agreement. */
+static enum gz_err check_identity_if_binding(struct db *db, struct page_call *call)
+{
+    uint8_t person[PERSON_HASH_SIZE];
+    if (!json_member_is(call->body, "act", "agree") &&
+        !json_member_is(call->body, "act", "propose"))
+        return GZ_OK;
+    TRY(phone_person(&call->who, person));
+    return customer_check_is_fresh(db, person, call->now, &call->why);
+}
+
 enum gz_err phone_post_settlement(void *site, struct page_call *call, json_t **answer)
 {
     DEFER(own_loan_fini) struct own_loan o = {0};
     TRY(open_own_loan(site, call, &o));
+    TRY(check_identity_if_binding(o.l->db, call));
     if (call->permit.act == ACT_SETTLEMENT_PROPOSE) TRY(check_may_propose(&o, &call->why));
     /* A borrower belongs to no sub-branch, and has just been found among the loan's parties. */
     const struct permit       permit = account_permit(&call->who, ACT_PHONE_READ);

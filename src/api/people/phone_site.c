@@ -9,6 +9,7 @@
 #include "app/litigation/draft/link_evidence.h"
 #include "app/litigation/filing/served_papers.h"
 #include "app/people/customer_entry.h"
+#include "app/people/customer_loans.h"
 #include "app/people/log_in.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
@@ -45,7 +46,12 @@ static enum gz_err sign_in(struct phone_site *s, const json_t *request, struct t
         (void)buf_add_str(why, "身份证号码或密码不对。请再核对一遍；忘记密码，请到支行重设。");
     if (e == GZ_BUSY && wait_s > 0)
         (void)buf_addf(why, "密码连续输错了几次，请 %lld 秒后再试。", (long long)wait_s);
-    return e;
+    TRY(e);
+    struct customer_visit visit = {.checked_s = now.s};
+    memcpy(visit.person, person, sizeof person);
+    DB_BEGIN(db);
+    TRY(customer_visit_put(db, &visit));
+    return db_commit(db);
 }
 
 static enum gz_err sign_in_person(void *ctx, const json_t *request, struct time now,
@@ -91,10 +97,10 @@ static enum gz_err open_suit(const struct phone_view *s, const uint8_t person[PE
     struct loan_person                       me;
     struct matter                            m;
     const char                              *why;
-    TRY(person_loan_check(s->db, person, matter_id));
+    TRY(customer_loan_check(s->db, person, matter_id));
     TRY(matter_get_id(s->db, matter_id, &m));
     TRY(loan_facts_read(s->bank, s->db, false, bytes_str(m.handle), &facts, &why));
-    if (!loan_person_find(s->bank, &facts, person, &me)) return GZ_MISSING;
+    TRY(customer_find_party(s->bank, s->db, &facts, person, &me));
     return phone_suit_of(s, now, &facts, &me, out);
 }
 

@@ -16,12 +16,11 @@ static const struct {
     {"抵押人", PERSON_PLEDGER},      {"出质人", PERSON_PLEDGER},
 };
 
-bool loan_person_of(const struct loan_facts *f, const struct voucher_record *r,
-                    struct loan_person *out)
+static bool read_party(const struct loan_facts *f, const struct voucher_record *r,
+                       struct bytes number, struct loan_person *out)
 {
-    const struct bytes role = loan_fact(f, r, "role"), number = loan_fact(f, r, "id_number");
-    if (!bytes_eq(r->kind, BYTES_LIT("loan.party")) || voucher_is_replaced(&f->rows, r) ||
-        number.n == 0)
+    const struct bytes role = loan_fact(f, r, "role");
+    if (!bytes_eq(r->kind, BYTES_LIT("loan.party")) || voucher_is_replaced(&f->rows, r))
         return false;
     for (size_t i = 0; i < COUNT_OF(person_roles); i++) {
         if (!bytes_eq(role, bytes_str(person_roles[i].recorded))) continue;
@@ -29,6 +28,22 @@ bool loan_person_of(const struct loan_facts *f, const struct voucher_record *r,
         return true;
     }
     return false;
+}
+
+bool loan_person_of(const struct loan_facts *f, const struct voucher_record *r,
+                    struct loan_person *out)
+{
+    const struct bytes number = loan_fact(f, r, "id_number");
+    return number.n > 0 && read_party(f, r, number, out);
+}
+
+/* An owner who borrows or guarantees in person may name his firm too, but it is no party. */
+bool loan_firm_of(const struct loan_facts *f, const struct voucher_record *r,
+                  struct loan_person *out)
+{
+    return read_party(f, r, BYTES_LIT(""), out) &&
+           (out->role == PERSON_OWNER ||
+            bytes_eq(loan_fact(f, r, "id_type"), BYTES_LIT("营业执照")));
 }
 
 bool loan_person_find(const struct bank *bank, const struct loan_facts *f,

@@ -11,6 +11,9 @@ struct loan_person {
 };
 bool loan_person_of(const struct loan_facts *f, const struct voucher_record *r,
                     struct loan_person *out);
+/* The same for whoever acts for a firm, so id_number stays empty. False: the party is no firm. */
+bool loan_firm_of(const struct loan_facts *f, const struct voucher_record *r,
+                  struct loan_person *out);
 /* The person with this hash: his first record. False: he has no part in it. */
 bool loan_person_find(const struct bank *bank, const struct loan_facts *f,
                       const uint8_t person[PERSON_HASH_SIZE], struct loan_person *out);

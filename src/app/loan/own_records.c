@@ -31,7 +31,8 @@ static bool is_own_notice(const struct loan_facts *f, const struct loan_person *
 {
     const struct bytes to = loan_fact(f, r, "party.name");
     if (to.n == 0) return is_borrower(me);
-    return is_own_value(f, me, "name", to) || is_own_value(f, me, "person.name", to);
+    return is_own_value(f, me, "name", to) ||
+           (me->id_number.n > 0 && is_own_value(f, me, "person.name", to));
 }
 
 static bool concerns_person(const struct loan_facts *f, const struct loan_person *me,
@@ -39,7 +40,7 @@ static bool concerns_person(const struct loan_facts *f, const struct loan_person
 {
     if (voucher_is_replaced(&f->rows, r)) return false;
     if (IS_AMONG(r->kind, "loan.party"))
-        return bytes_eq(loan_fact(f, r, "id_number"), me->id_number);
+        return me->id_number.n > 0 && bytes_eq(loan_fact(f, r, "id_number"), me->id_number);
     if (IS_AMONG(r->kind, KEPT_KIND))
         return bytes_eq(voucher_recorded(r, BYTES_LIT("holder.id_number")), me->id_number);
     if (IS_AMONG(r->kind, "consent.grant consent.withdrawal identity.check image.recognition "

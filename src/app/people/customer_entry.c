@@ -1,27 +1,31 @@
 #include "app/people/customer_entry.h"
 
+#include "app/people/assurance.h"
+#include "app/people/customer_loans.h"
 #include "app/record/lookup_hash.h"
 #include "base/text.h"
-#include "store/people/customer_ticket.h"
+#include "host/json_member.h"
 
-enum gz_err customer_ticket_issue(const struct bank *bank, struct bytes number, struct time now,
+enum { FRESH_CHECK_S = 300 };
+_Static_assert((int)TICKET_FIRMS_MAX <= (int)VISIT_FIRMS_MAX, "a visit holds a ticket's firms");
+
+enum gz_err customer_ticket_issue(const struct bank *bank, const json_t *request, struct time now,
                                   char ticket[TICKET_TEXT_SIZE])
 {
-    uint8_t person[PERSON_HASH_SIZE];
-    lookup_hash_person(bank, number, person);
+    const json_t *firms = json_object_get(request, "firms");
+    struct time   checked;
+    TRY(time_decode(json_member_bytes(request, "checked_at"), &checked));
+    struct customer_visit visit = {.checked_s = checked.s, .firms_n = json_array_size(firms)};
+    lookup_hash_person(bank, json_member_bytes(request, "number"), visit.person);
+    for (size_t i = 0; i < visit.firms_n; i++)
+        visit.firms[i] =
+            lookup_hash_sought(bank, bytes_str(json_string_value(json_array_get(firms, i))));
     ticket_generate(ticket);
     DB_SESSION(db, bank->pool);
     DB_BEGIN(db);
-    TRY(customer_ticket_add(db, ticket_digest(bytes_str(ticket)), person, time_to_ms(now),
+    TRY(customer_ticket_add(db, ticket_digest(bytes_str(ticket)), &visit, time_to_ms(now),
                             time_to_ms(time_add_s(now, TICKET_AGE_S_MAX))));
     return db_commit(db);
-}
-
-static enum gz_err note_any_loan(void *has_loan, const struct person_loan *p)
-{
-    (void)p;
-    *(bool *)has_loan = true;
-    return GZ_OK;
 }
 
 /* GZ_MISSING: the person has neither an account nor a loan. */
@@ -29,13 +33,13 @@ static enum gz_err find_or_add_customer(struct db *db, const uint8_t person[PERS
                                         struct account *who)
 {
     struct account fresh = {.person = "本人", .branch = "手机页面", .role = ROLE_BORROWER};
-    bool           has_loan = false;
+    struct customer_loans loans;
     text_to_hex((struct bytes){person, PERSON_HASH_SIZE}, fresh.name);
     const enum gz_err e = account_get(db, bytes_str(fresh.name), who);
     if (e != GZ_MISSING) return e;
-    TRY(person_loan_list(db, person, note_any_loan, &has_loan));
+    TRY(customer_loans_list(db, person, &loans));
     *who = fresh;
-    return has_loan ? account_add(db, who) : GZ_MISSING;
+    return loans.n > 0 ? account_add(db, who) : GZ_MISSING;
 }
 
 static enum gz_err refuse_entry(struct buf *why, const char *sentence)
@@ -47,16 +51,28 @@ static enum gz_err refuse_entry(struct buf *why, const char *sentence)
 enum gz_err customer_enter(const struct bank *bank, struct bytes ticket, struct time now,
                            struct account *who, struct buf *why)
 {
-    uint8_t person[PERSON_HASH_SIZE];
+    struct customer_visit visit;
     DB_SESSION(db, bank->pool);
     DB_BEGIN(db);
-    enum gz_err e = customer_ticket_take(db, ticket_digest(ticket), time_to_ms(now), person);
+    enum gz_err e = customer_ticket_take(db, ticket_digest(ticket), time_to_ms(now), &visit);
     if (e == GZ_MISSING) return refuse_entry(why, "这个链接已经用过，或者已经过期。");
     TRY(e);
-    e = find_or_add_customer(db, person, who);
+    TRY(customer_visit_put(db, &visit));
+    e = find_or_add_customer(db, visit.person, who);
     if (e == GZ_MISSING) return refuse_entry(why, "没有查到您的贷款。如有疑问，请联系贷款的支行。");
     TRY(e);
     if (who->is_disabled || !account_may(who, ACT_PHONE_READ))
         return refuse_entry(why, "您的账号已停用，请联系贷款的支行。");
     return db_commit(db);
+}
+
+enum gz_err customer_check_is_fresh(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                    struct time now, struct buf *why)
+{
+    struct customer_visit visit;
+    if (!people_are_named()) return GZ_OK;
+    TRY(customer_visit_get(db, person, &visit));
+    if (now.s - visit.checked_s <= FRESH_CHECK_S) return GZ_OK;
+    return refuse_entry(why, "需要再确认一次是您本人。请从手机银行重新进入（或者重新登录），"
+                             "然后马上再办一次。");
 }

@@ -2,6 +2,8 @@
 
 #include "store/db/statement.h"
 
+enum { FIRM_SIZE = 8, VISIT_KEPT_S = 24 * 3600 };
+
 static enum gz_err remove_tickets(struct db *db, struct hash digest, int64_t now_ms)
 {
     DEFER(statement_end) struct statement q = {0};
@@ -11,33 +13,86 @@ static enum gz_err remove_tickets(struct db *db, struct hash digest, int64_t now
     return statement_run(&q, NULL);
 }
 
-enum gz_err customer_ticket_add(struct db *db, struct hash digest,
-                                const uint8_t person[PERSON_HASH_SIZE], int64_t now_ms,
-                                int64_t until_ms)
+/* Binds the last three parameters and runs the statement. */
+static enum gz_err insert_visit(struct statement *q, const struct customer_visit *v)
 {
-    static const char sql[] =
-        "INSERT INTO customer_ticket (digest, person, until_ms) VALUES (?, ?, ?)";
+    uint8_t firms[sizeof v->firms];
+    for (size_t i = 0; i < v->firms_n; i++)
+        write_be64(firms + i * FIRM_SIZE, (uint64_t)v->firms[i]);
+    bind_blob(q, BYTES_OF(v->person));
+    bind_i64(q, v->checked_s);
+    bind_blob(q, (struct bytes){firms, v->firms_n * FIRM_SIZE});
+    return statement_run(q, NULL);
+}
+
+static enum gz_err read_visit(struct statement *q, struct customer_visit *out)
+{
+    TRY(statement_row(q));
+    const struct bytes person = column_bytes(q, 0), firms = column_bytes(q, 2);
+    if (person.n != PERSON_HASH_SIZE || firms.n > sizeof out->firms) return GZ_CORRUPT;
+    memcpy(out->person, person.p, person.n);
+    out->checked_s = column_i64(q, 1);
+    out->firms_n = firms.n / FIRM_SIZE;
+    for (size_t i = 0; i < out->firms_n; i++)
+        out->firms[i] = (int64_t)read_be64(firms.p + i * FIRM_SIZE);
+    return GZ_OK;
+}
+
+enum gz_err customer_ticket_add(struct db *db, struct hash digest, const struct customer_visit *v,
+                                int64_t now_ms, int64_t until_ms)
+{
+    static const char sql[] = "INSERT INTO customer_ticket (digest, until_ms, person, checked_s,"
+                              " firms) VALUES (?, ?, ?, ?, ?)";
     DEFER(statement_end) struct statement q = {0};
     TRY(remove_tickets(db, digest, now_ms));
     TRY(statement_write(db, sql, &q));
     bind_blob(&q, BYTES_OF(digest.b));
-    bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
     bind_i64(&q, until_ms);
-    return statement_run(&q, NULL);
+    return insert_visit(&q, v);
 }
 
 enum gz_err customer_ticket_take(struct db *db, struct hash digest, int64_t now_ms,
-                                 uint8_t person[PERSON_HASH_SIZE])
+                                 struct customer_visit *out)
 {
     static const char sql[] =
-        "SELECT person FROM customer_ticket WHERE digest = ? AND until_ms >= ?";
+        "SELECT person, checked_s, firms FROM customer_ticket WHERE digest = ? AND until_ms >= ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_blob(&q, BYTES_OF(digest.b));
     bind_i64(&q, now_ms);
-    TRY(statement_row(&q));
-    const struct bytes stored = column_bytes(&q, 0);
-    if (stored.n != PERSON_HASH_SIZE) return GZ_CORRUPT;
-    memcpy(person, stored.p, stored.n);
+    TRY(read_visit(&q, out));
     return remove_tickets(db, digest, now_ms);
+}
+
+static enum gz_err remove_visits_before(struct db *db, const struct customer_visit *v)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM customer_visit WHERE person = ? OR checked_s < ?", &q));
+    bind_blob(&q, BYTES_OF(v->person));
+    bind_i64(&q, v->checked_s - VISIT_KEPT_S);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err customer_visit_put(struct db *db, const struct customer_visit *v)
+{
+    static const char sql[] =
+        "INSERT INTO customer_visit (person, checked_s, firms) VALUES (?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(remove_visits_before(db, v));
+    TRY(statement_write(db, sql, &q));
+    return insert_visit(&q, v);
+}
+
+enum gz_err customer_visit_get(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                               struct customer_visit *out)
+{
+    static const char sql[] =
+        "SELECT person, checked_s, firms FROM customer_visit WHERE person = ?";
+    DEFER(statement_end) struct statement q = {0};
+    *out = (struct customer_visit){0};
+    memcpy(out->person, person, sizeof out->person);
+    TRY(statement_read(db, sql, &q));
+    bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
+    const enum gz_err e = read_visit(&q, out);
+    return e == GZ_MISSING ? GZ_OK : e;
 }

@@ -1,13 +1,28 @@
-/* Tickets that wait for the customer's phone. A row holds the ticket's digest and the keyed hash of
- * the person, so a copy of the database opens no session. Both functions need a transaction. */
+/* Tickets that wait for the customer's phone, and each customer's latest visit. Rows hold only
+ * digests and keyed hashes, so a copy of the database opens no session. Writing needs a
+ * transaction. */
 #pragma once
 #include "core/crypto/hash.h"
 #include "store/people/person_loan.h"
 
+enum { VISIT_FIRMS_MAX = 100 };
+
+struct customer_visit {
+    uint8_t person[PERSON_HASH_SIZE];
+    int64_t checked_s; /* when the app checked the person, or the password was typed */
+    size_t  firms_n;
+    int64_t firms[VISIT_FIRMS_MAX]; /* those that the person acts for, as keys of loan_index.h */
+};
+
 /* Also removes the tickets that have expired. */
-enum gz_err customer_ticket_add(struct db *db, struct hash digest,
-                                const uint8_t person[PERSON_HASH_SIZE], int64_t now_ms,
-                                int64_t until_ms);
+enum gz_err customer_ticket_add(struct db *db, struct hash digest, const struct customer_visit *v,
+                                int64_t now_ms, int64_t until_ms);
 /* Removes the ticket. GZ_MISSING: it is unknown, used or expired. */
 enum gz_err customer_ticket_take(struct db *db, struct hash digest, int64_t now_ms,
-                                 uint8_t person[PERSON_HASH_SIZE]);
+                                 struct customer_visit *out);
+
+/* Replaces the person's visit, and removes those that are older than any session. */
+enum gz_err customer_visit_put(struct db *db, const struct customer_visit *v);
+/* Without a stored visit, *out has only the person. */
+enum gz_err customer_visit_get(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                               struct customer_visit *out);
