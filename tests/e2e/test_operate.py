@@ -5,7 +5,8 @@
 TRANSCRIPT=FILE keeps all that was printed.
 
 Two things differ from a real installation. The clocks are judged by the peers, since this kernel
-may not be synchronised. The second machine's disk is a folder that outlives the bank's host."""
+may not be synchronised. The second machine's disk is a folder that outlives the bank's host.
+The core system here cannot sign, so init-bank also gets --push, as the page says for that case."""
 import http.client
 import itertools
 import json
@@ -32,7 +33,7 @@ NET, HOME = "10.1.0", "/var/lib/guzheng"
 ADDRESSES = {"bank": f"{NET}.2", "court": f"{NET}.3", "court2": f"{NET}.4", "court3": f"{NET}.5"}
 COURTS = {"court": "court.sd", "court2": "court.yt", "court3": "court.qt"}
 GROUPS = {"all": list(ADDRESSES), "courts": list(COURTS)}
-SITES = {"suits.bank.example": "bank", "push.bank.example": "bank",
+SITES = {"suits.bank.example": "bank", "push.bank.example": "bank", "calls.bank.example": "bank",
          "filing.court.example": "court", "desk.court.example": "court"}
 PUSH_HOST = {"Host": "push.bank.example"}
 PASSWORD = "a password that is long enough"
@@ -147,7 +148,8 @@ class Person:
         return self.hosts[name].path(f"{HOME}/{file}")
 
     def get_certificates(self):
-        issuers = {"bank-root": ["suits.bank.example", "push.bank.example"], "filers": [BANK],
+        issuers = {"bank-root": ["suits.bank.example", "push.bank.example", "calls.bank.example"],
+                   "filers": [BANK], "callers": [],
                    "court-roots": ["filing.court.example", "desk.court.example"],
                    "push-callers": ["core"]}
         for root, names in issuers.items():
@@ -161,7 +163,7 @@ class Person:
 
     def put_certificates(self, name):
         own = [site for site, host in SITES.items() if host == name] + [BANK] * (name == "bank")
-        roots = ["push-callers", "court-roots"] if name == "bank" else ["filers"]
+        roots = ["callers", "push-callers", "court-roots"] if name == "bank" else ["filers"]
         for file in [f"{n}.crt" for n in own + roots] + [f"{n}.key" for n in own]:
             self.carry(self.tls / file, name, f"/etc/guzheng/tls/{file}", "root")
 
@@ -251,6 +253,7 @@ class Reader:
     def play(self, step, names=None):
         for name in names or GROUPS.get(step.hosts, [step.hosts]):
             host, command = self.person.hosts[name], step.filled(self.person.values)
+            command = command.replace(" --calls ", " --push https://push.bank.example --calls ")
             end = time.monotonic() + (PATIENCE_S if ASKED_AGAIN.match(command) else 0)
             while True:
                 done = host.run(command, step.user, PASSWORD + "\n")
