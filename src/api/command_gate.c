@@ -6,7 +6,13 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 
-static _Thread_local const struct account *admitted_person;
+static _Thread_local const struct account      *admitted_person;
+static _Thread_local const struct command_gate *passed_gate;
+
+const struct command_gate *command_gate_passed(void)
+{
+    return passed_gate;
+}
 
 const struct account *command_gate_person(void)
 {
@@ -80,6 +86,13 @@ static enum gz_err sign_out_command(void *ctx, const struct http_request *r,
     return page_write_json(reply, 200, NULL);
 }
 
+/* The handlers of these routes do not keep to the asker's sub-branch. */
+static bool covers_all_units(const struct route *route)
+{
+    return route->asks == ASKS_NOTHING || route_is(route, "POST /control/cases") ||
+           route_is(route, "POST /control/robots");
+}
+
 static enum gz_err admit_named_person(const struct command_gate *g, const struct route *route,
                                       struct page_call *call)
 {
@@ -93,8 +106,7 @@ static enum gz_err admit_named_person(const struct command_gate *g, const struct
     call->permit.house = g->house.name(g->house.ctx, permit_unit(&call->permit));
     if (!account_may(&call->who, route->act))
         return refuse_command(call->reply, 403, "role", permission_refusal(route->act));
-    /* The handlers of these routes do not narrow their answers to a sub-branch. */
-    if (route->asks == ASKS_NOTHING && !permit_reaches(&call->permit, &(struct thing){0}))
+    if (covers_all_units(route) && !permit_reaches(&call->permit, &(struct thing){0}))
         return refuse_command(call->reply, 403, "role",
                               "本命令涉及全部机构的数据：支行人员请在页面办理");
     return safeguard_gate_pass(g->pool, call, &call->assurance);
@@ -141,6 +153,7 @@ static enum gz_err handle_command(void *ctx, const struct http_request *r, struc
     if (handler == NULL) return GZ_MISSING;
     enum gz_err e = admit_command(g, &call);
     if (e != GZ_OK) return reply->status != 0 ? GZ_OK : request_answer(e, NULL, &call.why, reply);
+    passed_gate = g;
     admitted_person = call.who.id == 0 ? NULL : &call.who;
     e = handler(g->inner.ctx, r, reply);
     admitted_person = NULL;

@@ -18,7 +18,9 @@ struct command_gate {
 };
 /* Opens the server behind the gate, whose first three members are set. The gate and o->routes must
  * outlive the server. */
-enum gz_err           command_gate_open(struct command_gate *g, const struct http_options *o,
-                                        struct http_server **out);
+enum gz_err                command_gate_open(struct command_gate *g, const struct http_options *o,
+                                             struct http_server **out);
 /* The person whose request this thread is handling, or NULL if the gate has not asked. */
-const struct account *command_gate_person(void);
+const struct account      *command_gate_person(void);
+/* The gate through which that request came. */
+const struct command_gate *command_gate_passed(void);

@@ -12,6 +12,7 @@
 #include "api/court/court_problem.h"
 #include "api/court/court_routes.h"
 #include "api/operation/alarm_control.h"
+#include "api/people/accounts_page.h"
 #include "app/court/kept_texts.h"
 #include "app/evidence/restore_submitted.h"
 #include "app/loan/disclosed_claim.h"
@@ -380,6 +381,7 @@ static enum gz_err open_desk(struct platform *p)
         {"POST", "/control/alarms", alarm_handle_control, ALARM_REQUEST_MAX},
         {"POST", "/control/log", handle_log, 0},
         {"GET", "/control/progress", handle_backup, 0},
+        {"POST", "/control/accounts", accounts_handle_command, ACCOUNTS_COMMAND_MAX},
         {"POST", "/control/backup", handle_backup, BACKUP_BODY_MAX},
         {"POST", "/control/backup/check", handle_backup, BACKUP_BODY_MAX},
         {"POST", "/control/import", court_import_handle, COURT_DESK_BODY_MAX},

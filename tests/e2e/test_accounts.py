@@ -147,7 +147,7 @@ def check_commands(chain, house, li):
     kept = chain.folder / "session"
     os.environ["GUZHENG_SESSION"] = str(kept)
     check("a command needs a person", "sign-in" in command("alarm", "list")[1])
-    listing = "robot", "tasks"
+    listing = "incident", "list"
     expect("--user needs the code", command(*listing, "--user", "li", lines=[PASSWORD]), 1, "口令")
     expect("and works with it", command(*listing, "--user", "li", lines=[PASSWORD, li.code()]), 0)
     expect("sign-in", command("sign-in", "--user", "li", lines=[PASSWORD, li.code()]), 0)
@@ -165,6 +165,21 @@ def check_commands(chain, house, li):
                                     lines=["演练", wrong_code(house.ops)])[1]
           and "403" not in command("import", "--by", "ops", lines=["演练", house.ops.code()])[1])
     check("signing out removes it", command("sign-in", "--end")[0] == 0 and not kept.exists())
+
+
+def check_invitation_by_command(house, socket, post):
+    def invite(rows):
+        file.write_text(f"工号,姓名,角色,机构\n{rows}", "gbk")
+        done = typed(f"入职\n{house.sec.code()}", *house.command[:-3], "account", "invite",
+                     "--file", file, "--socket", socket)
+        return done.returncode, done.stdout + done.stderr
+
+    file = socket.with_name("staff.csv")
+    os.environ["GUZHENG_SESSION"] = str(socket.with_name("session"))
+    typed(f"{PASSWORD}\n{house.sec.code()}", "sign-in", "--user", "sec", "--socket", socket)
+    expect("the command names a wrong row", invite(f"C1,甲,{post}\nC2,,{post}\n"), 1, "第 3 行")
+    expect("and invites from a good list", invite(f"C1,甲,{post}\n"), 0, "申请开立 1 人")
+    expect("which waits for the second person", house.ops.change("c1", "deny"), 200)
 
 
 def rescue(house, name, *two):
@@ -300,6 +315,7 @@ def check_courts(chain, config, port):
     expect("a clerk who was invited by page works", clerk.call("GET", "counts"), 200)
     expect("a court must exist", house.sec.change("zhong", "move", role="judge", unit="鲁0000"),
            400, "代字")
+    check_invitation_by_command(house, config.with_name("court.sock"), "法官,鲁9902")
     house.ops.activate(rescue(house, "ops", house.sec, house.aud)[1], "a phone was lost on Monday")
     expect("the platform's only approver is rescued", house.ops.call("GET", "accounts"), 200)
     chain.stop("court")
@@ -328,6 +344,7 @@ def main():
         check_guessing(house, li)
         check_passwords(li)
         check_commands(chain, house, li)
+        check_invitation_by_command(house, chain.socket, "经办,青棠支行")
         check_never_stuck(house, {"officer": li.sign_in(), "reviewer": feng} | {
             role: house.person(role, role) for role in ("chief", "protection", "treasurer")})
         check_moving_and_leaving(house, feng)

@@ -44,6 +44,10 @@ def markers_in(text):
     return [marker for marker in MARKERS if marker in text]
 
 
+def covers_all_units(route):
+    return route.asks == "nothing" or route.path in ("/control/cases", "/control/robots")
+
+
 def contract_of(number, fields):
     item = contract(f"c-{number[-4:]}", matter=number)
     item["fields"] |= {"contract_no": number, "lender": "示范银行云汀分行", **fields}
@@ -156,7 +160,7 @@ class Permissions(unittest.TestCase):
         """Staff of a sub-branch cannot use commands that cover the whole house."""
         return [(route, role, person) for route, role, person in self.pairs()
                 if role in route.act.roles
-                and not (route.asks == "nothing" and role in ("officer", "reviewer"))]
+                and not (covers_all_units(route) and role in ("officer", "reviewer"))]
 
     def test_every_route_refuses_every_wrong_role(self):
         answers = {(route.door, route.name, role): self.ask_route(route, person)
@@ -204,6 +208,14 @@ class Permissions(unittest.TestCase):
         seen = [[n for n in (2, 3, 4) if self.find(who, f"HT-2026-000{n}")]
                 for who in ("officer", self.far, "protection")]
         self.assertEqual(seen, [[2], [3], [2, 3, 4]])
+
+    def test_no_command_leads_out_of_a_sub_branch(self):
+        answers = {route.name: self.ask_route(route, person) for route, role, person in self.pairs()
+                   if covers_all_units(route) and route.act.reach != "any"
+                   and role in ("officer", "reviewer") and role in route.act.roles}
+        self.assertIn("POST /control/cases:show", answers)
+        self.assertEqual({name: a for name, a in answers.items() if a != (403, "role")}, {})
+        self.command("chief", "robot", "tasks", "--socket", self.chain.socket)
 
     def test_a_reveal_gives_one_field_five_times_in_ten_minutes(self):
         [row] = self.find("protection", PARTY["phone"])
@@ -285,6 +297,26 @@ class Permissions(unittest.TestCase):
         self.assertIn("请填写", self.ask_export("officer", " \n，", expected=400))
         self.assertIn("至多 50", self.ask_export("officer", "x\n" * 51, expected=413))
         self.assertIn("请选择", self.ask_export("officer", kind="", expected=400))
+
+    def test_commands_disclose_one_loan_at_a_time(self):
+        def fetch(*words):
+            self.session_file(self.staff["chief"])
+            return typed(f"核对\n{self.staff['chief'].code()}", *words, "--socket",
+                         self.chain.socket, "-o", self.chain.folder / "".join(words))
+
+        voucher = "voucher", "repayments", "--contract", "HT-2026-0003"
+        self.assertEqual(fetch("certificate", "--all", "--contract", MARKED).returncode, 0)
+        for words in (("certificate", "--all", "--every"), voucher,
+                      ("certificate", "--disclose", "amount", self.record)):
+            done = fetch(*words)
+            self.assertEqual((done.returncode, "批量导出" in done.stderr), (1, True), done.stderr)
+        self.assertEqual(fetch("certificate", "--masked", self.record).returncode, 0)
+        self.bank.database.sql(
+            "UPDATE guarded_act SET at_s = at_s - 601 WHERE act = 'evidence.disclose'")
+        self.assertNotIn("批量导出", fetch(*voucher).stderr)
+        lines = self.post("auditor", "log", {"action": "evidence.disclose", "account": "chief"})
+        self.assertEqual(len({line.get("loan") for line in lines["lines"]
+                              if line["result"] == "done"} - {None, ""}), 2)
 
     # --- commands on the database
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/evidence/command_disclosure.h"
 #include "api/evidence/evidence_routes.h"
 #include "api/evidence/find_route.h"
 #include "api/import_route.h"
@@ -460,12 +461,15 @@ static enum gz_err post_certificates(struct control_site *s, const struct contro
         .masked = json_is_true(json_object_get(request, "masked")),
         .names = names == NULL ? (struct bytes){NULL, 0} : bytes_str(names)};
     DB_SESSION(db, s->o.bank->pool);
-    const enum gz_err e = issue_certificate(s->o.bank, db, bytes_str(id), &choice, &c, &why);
-    const char       *stop = e == GZ_BUSY ? publish_stop_why(s->o.bank, db) : NULL;
+    enum gz_err e = issue_certificate(s->o.bank, db, bytes_str(id), &choice, &c, &why);
+    const char *stop = e == GZ_BUSY ? publish_stop_why(s->o.bank, db) : NULL;
     if (outage_explains(e)) return e;
     if (e == GZ_MISSING) return reply_problem(e, why, reply);
     if (stop != NULL) return reply_problem(e, stop, reply);
     if (e == GZ_BUSY) return reply_problem(e, "该记录尚未达到法院共签门限，请稍后重试", reply);
+    TRY(e);
+    if (choice.all || names != NULL) e = command_disclose_record(db, bytes_str(id), &why);
+    if (e == GZ_CONFLICT) return reply_problem(e, why, reply);
     TRY(e);
     DEFER(json_unref) json_t *answer = certificate_json(&c);
     return reply_json(answer, reply);
@@ -497,11 +501,15 @@ static enum gz_err get_original(struct control_site *s, const struct control_cal
     const struct bytes id = call->names[0];
     uint64_t           n;
     if (text_to_u64(call->names[1], 9999, &n) != GZ_OK) return GZ_MISSING;
+    const char *why = "";
+    enum gz_err e = command_disclose_record(db, id, &why);
+    if (e == GZ_CONFLICT) return reply_problem(e, why, reply);
+    TRY(e);
     struct sent_original *o = calloc(1, sizeof *o);
     uint64_t              size = 0;
     if (o == NULL) return GZ_MEMORY;
     o->gate = s->o.bank->gate;
-    const enum gz_err e = issue_original(s->o.bank, db, id, (unsigned)n, &o->reader, &size);
+    e = issue_original(s->o.bank, db, id, (unsigned)n, &o->reader, &size);
     if (e != GZ_OK) free(o);
     TRY(e);
     reply->source = (struct http_source){o, size, next_piece, close_reader};

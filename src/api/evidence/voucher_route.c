@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/evidence/command_disclosure.h"
+#include "app/audit_note.h"
 #include "app/loan/issue_voucher.h"
 #include "core/base64.h"
 #include "host/json_ref.h"
@@ -75,6 +77,9 @@ enum gz_err voucher_route(const struct bank *bank, struct db *db, struct bytes b
         *why = "一条记录无法读取或与其哈希值不符：请运行 guzheng reconcile 定位该记录";
     if (e == GZ_MISSING) *why = "贷款不存在，请核对合同编号或事项句柄";
     TRY(e);
+    *why = "";
+    if (q.masked) audit_note_loan(s.loan_id);
+    else TRY(command_disclose_loan(db, s.loan_id, why));
     DEFER(json_unref)
     json_t *answer = json_pack("{s:s, s:o, s:o, s:I, s:I, s:O}", "matter", s.matter, "organisation",
                                text_of(bank->organisation), "origin", text_of(bank->origin),

@@ -1,11 +1,16 @@
 #include "api/people/accounts_page.h"
 
+#include "api/command_gate.h"
 #include "api/page_form.h"
 #include "api/people/accounts_view.h"
+#include "api/person_request.h"
 #include "api/request_reason.h"
 #include "app/people/staff_file.h"
 #include "base/wiped_buf.h"
+#include "core/base64.h"
+#include "host/host.h"
 #include "host/json_member.h"
+#include "host/json_ref.h"
 
 /* One request to the page. Whoever may ask it belongs to the house, and so names it. */
 struct accounts_request {
@@ -72,15 +77,20 @@ static enum gz_err act_on_newcomers(struct accounts_request *x, enum account_eve
     return buf_addf(&x->says, "已办理 %zu 人。", done);
 }
 
-static enum gz_err import_staff(struct accounts_request *x)
+static enum gz_err import_staff_file(struct accounts_request *x, struct bytes content)
 {
     struct staff_file_result n = {0};
-    struct bytes             content = {0}, second;
-    if (!page_call_file(x->call, "file", 2, &second))
-        (void)page_call_file(x->call, "file", 1, &content);
     TRY(staff_file_take(&x->office, &x->site, content, &n, &x->call->why));
     return buf_addf(&x->says, "申请开立 %u 人，更新培训 %u 人，%u 人已有账号或申请，未作改动。",
                     n.invited, n.trained, n.unchanged);
+}
+
+static enum gz_err import_staff(struct accounts_request *x)
+{
+    struct bytes content = {0}, second;
+    if (!page_call_file(x->call, "file", 2, &second))
+        (void)page_call_file(x->call, "file", 1, &content);
+    return import_staff_file(x, content);
 }
 
 static enum gz_err invite_one(struct accounts_request *x)
@@ -163,6 +173,43 @@ static enum gz_err post_to_accounts(void *ctx, struct page_call *call, json_t **
 static enum gz_err post_to_account(void *ctx, struct page_call *call, json_t **answer)
 {
     return change_accounts(ctx, call, act_on_account, answer);
+}
+
+static enum gz_err import_encoded_staff(struct accounts_request *x)
+{
+    DEFER(buf_fini) struct buf file = {0};
+    const struct bytes         text = json_member_bytes(x->call->body, "file");
+    TRY(buf_reserve(&file, text.n));
+    TRY(base64_decode(BASE64_STD_PADDED, text, file.p, text.n, &file.n));
+    return import_staff_file(x, buf_bytes(&file));
+}
+
+static enum gz_err import_by_command(struct page_call *call, json_t **answer)
+{
+    const struct command_gate *g = command_gate_passed();
+    const struct page_site     site = {.door =
+                                       g->door == AT_COURT_SOCKET ? AT_COURT_PAGES : AT_BANK_PAGES,
+                                       .pool = g->pool,
+                                       .house = g->house};
+    if (command_gate_person() == NULL) {
+        TRY(buf_add_str(&call->why, "尚未启用实名管理：请在“人员与权限”页面导入名单"));
+        return GZ_CONFLICT;
+    }
+    call->who = *command_gate_person();
+    call->permit = account_permit(&call->who, ACT_ACCOUNT_ASK);
+    return change_accounts(&site, call, import_encoded_staff, answer);
+}
+
+enum gz_err accounts_handle_command(void *ctx, const struct http_request *r,
+                                    struct http_reply *reply)
+{
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *answer = NULL;
+    struct page_call          call = {.request = r, .now = clock_now(), .body = body};
+    (void)ctx;
+    const enum gz_err          e = import_by_command(&call, &answer);
+    DEFER(buf_fini) struct buf why = call.why;
+    return request_answer(e, answer, &why, reply);
 }
 
 const struct page_route accounts_page_routes[] = {

@@ -5,7 +5,7 @@
 #include "host/json_ref.h"
 #include "intake/batch_text.h"
 
-enum { STAFF_FILE_MAX = 4 * 1024 * 1024, STAFF_ROWS_MAX = 2000 };
+enum { STAFF_ROWS_MAX = 2000 };
 
 /* The readers of batch files do the reading, and the staff number serves as the event number. */
 #define HEADER(text)                                                                               \

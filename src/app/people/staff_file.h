@@ -2,6 +2,8 @@
 #pragma once
 #include "app/people/staff_form.h"
 
+enum { STAFF_FILE_MAX = 4 * 1024 * 1024 };
+
 /* Appends a workbook that has only the header row. */
 enum gz_err staff_file_template(struct buf *out);
 

@@ -6,13 +6,18 @@
 #include <unistd.h>
 
 #include "app/audit_entry.h"
+#include "app/people/staff_file.h"
 #include "base/text.h"
+#include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/shown_text.h"
 #include "cli/people/borrower_name.h"
 #include "cli/read_password.h"
+#include "core/base64.h"
 #include "host/error_text.h"
+#include "host/file.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "process/court_config.h"
 #include "process/process_store.h"
@@ -30,6 +35,7 @@ static const char usage[] =
     "       guzheng account password --config F --name LOGIN --by NAME    (likewise)\n"
     "       guzheng account disable|enable --config F --name LOGIN --by NAME\n"
     "       guzheng account list --config F [--json]\n"
+    "       guzheng account invite --file STAFF.xlsx|STAFF.csv [--socket PATH]\n"
     "       guzheng account add|password|disable|enable --config F --role borrower --by NAME\n"
     "                 (identity number on standard input, then the password, a line each)\n"
     "  行员账号。经办 (officer) 起草诉讼，复核 (reviewer) 批准他人起草的案件。"
@@ -38,7 +44,8 @@ static const char usage[] =
     "两者的 --branch 填写分行。\n"
     "  消保岗 (protection)、财务岗 (treasurer)、安全管理员 (security)、审计管理员 (auditor) "
     "同样属于分行。\n"
-    "  启用实名管理后，行员账号改在页面办理；本命令只能列出账号、停用尚未转为实名的账号。\n"
+    "  启用实名管理后，行员账号改在页面办理；本命令只能列出账号、停用尚未转为实名的账号，\n"
+    "  以及由安全管理员登录 (guzheng sign-in) 后按名单申请开立 (invite)，再由审批人在页面批准。\n"
     "  借款人、保证人 (borrower) 在手机页面以身份证号码登录；号码不保存，"
     "只存带密钥的哈希值。\n"
     "  每次改动都记入只增不减的操作日志；账号不删除，只停用。\n"
@@ -49,6 +56,7 @@ static const char court_usage[] =
     "                       --role clerk|judge|… --by NAME         (password on standard input)\n"
     "       guzheng court account password|disable|enable --config F --name LOGIN --by NAME\n"
     "       guzheng court account list --config F [--json]\n"
+    "       guzheng court account invite --file STAFF.xlsx|STAFF.csv [--socket PATH]\n"
     "  法院人员账号。--branch 为所在法院的代字，如 鲁9902：用户仅可见本院的申请。\n"
     "  另有审判管理 (supervisor)，以及 operator、security、auditor（--branch 法院受理）。\n"
     "退出码：0 完成，1 被拒绝（未作改动），2 参数错误\n";
@@ -68,7 +76,7 @@ static const struct account_place at_court = {court_usage, court_config, &court_
 
 struct account_options {
     const struct account_place *place;
-    const char                 *verb, *config, *name, *person, *branch, *role, *by;
+    const char                 *verb, *config, *name, *person, *branch, *role, *by, *file, *socket;
     bool                        json, help;
     char                        borrower[ACCOUNT_NAME_MAX + 1]; /* what name is then */
 };
@@ -82,6 +90,8 @@ static bool take_account_option(struct account_options *o, int c)
     case 'r': o->role = optarg; return true;
     case 's': o->branch = optarg; return true;
     case 'b': o->by = optarg; return true;
+    case 'f': o->file = optarg; return true;
+    case 'k': o->socket = optarg; return true;
     case 'j': o->json = true; return true;
     case 'h': o->help = true; return true;
     default: return false;
@@ -109,6 +119,8 @@ static bool is_borrower_order(const struct account_options *o)
 static bool is_account_order(const struct account_options *o)
 {
     static const char *const changes[] = {"password", "disable", "enable"};
+    if (strcmp(o->verb, "invite") == 0) return o->file != NULL && o->config == NULL;
+    if (o->file != NULL || o->socket != NULL) return false;
     if (is_of_borrower(o)) return is_borrower_order(o);
     if (o->config == NULL) return false;
     if (strcmp(o->verb, "list") == 0) return o->name == NULL;
@@ -128,6 +140,8 @@ static bool parse_account_options(int argc, char **argv, struct account_options 
                                           {"branch", required_argument, NULL, 's'},
                                           {"role", required_argument, NULL, 'r'},
                                           {"by", required_argument, NULL, 'b'},
+                                          {"file", required_argument, NULL, 'f'},
+                                          {"socket", required_argument, NULL, 'k'},
                                           {"json", no_argument, NULL, 'j'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
@@ -292,6 +306,25 @@ static enum gz_err run_account_order(struct account_options *o, struct buf *why)
     return strcmp(o->verb, "list") == 0 ? list_accounts(db, o) : store_account(db, o, why);
 }
 
+/* Says its errors itself. */
+static enum gz_err invite_from_file(const struct account_options *o)
+{
+    DEFER(bank_client_close) struct bank_client *client = NULL;
+    DEFER(buf_fini) struct buf                   file = {0}, encoded = {0};
+    DEFER(json_unref) json_t                    *request = json_object(), *answer = NULL;
+    const enum gz_err                            e = file_read(o->file, STAFF_FILE_MAX, &file);
+    if (e != GZ_OK) fprintf(stderr, "guzheng account: 名单 %s：%s\n", o->file, error_text(e));
+    TRY(e);
+    TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&file), &encoded));
+    json_member_set(request, "file", buf_bytes(&encoded));
+    TRY(bank_client_open(o->place == &at_court ? bank_client_court_socket(o->socket) : o->socket,
+                         &client));
+    bank_client_word_refusals(client, "未能申请");
+    TRY(bank_client_call(client, "/control/accounts", request, &answer));
+    puts(json_member_str(answer, "says"));
+    return GZ_OK;
+}
+
 static int run_account_command(const struct account_place *place, int argc, char **argv)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -301,6 +334,7 @@ static int run_account_command(const struct account_place *place, int argc, char
         return STATUS_USAGE;
     }
     if (o.help) return fputs(place->usage, stdout) < 0;
+    if (o.file != NULL) return invite_from_file(&o) == GZ_OK ? STATUS_OK : STATUS_REFUSED;
     const enum gz_err e = run_account_order(&o, &why);
     if (e == GZ_OK) return STATUS_OK;
     fprintf(stderr, "%.*sguzheng account: %s\n", (int)why.n, why.n == 0 ? "" : (const char *)why.p,

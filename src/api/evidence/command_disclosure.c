@@ -1,0 +1,52 @@
+#include "api/evidence/command_disclosure.h"
+
+#include <stdio.h>
+
+#include "api/command_gate.h"
+#include "app/audit_note.h"
+#include "host/host.h"
+#include "store/evidence/joined_matter.h"
+#include "store/evidence/record.h"
+#include "store/people/guarded_act.h"
+
+enum { ONE_LOAN_IN_S = 600, LOAN_ID_TEXT_SIZE = 24 };
+
+static enum gz_err stop_at_account(void *sought, int64_t account, struct time at)
+{
+    (void)at;
+    return account == *(const int64_t *)sought ? GZ_CONFLICT : GZ_OK;
+}
+
+/* GZ_CONFLICT: the person has done the same lately. */
+static enum gz_err add_unless_recent(struct db *db, const struct guarded_act *act)
+{
+    struct guarded_act recent = *act;
+    recent.at.s -= ONE_LOAN_IN_S;
+    TRY(guarded_acts_since(db, &recent, stop_at_account, &recent.account));
+    return guarded_act_add(db, act);
+}
+
+enum gz_err command_disclose_loan(struct db *db, int64_t matter_id, const char **why)
+{
+    const struct account *who = command_gate_person();
+    char                  loan[LOAN_ID_TEXT_SIZE];
+    audit_note_loan(matter_id);
+    if (who == NULL) return GZ_OK;
+    TRY(joined_matter_loan(db, matter_id, &matter_id));
+    (void)snprintf(loan, sizeof loan, "%lld", (long long)matter_id);
+    struct guarded_act act = {ACT_EVIDENCE_DISCLOSE, loan, who->id, clock_now()};
+    DB_BEGIN(db);
+    enum gz_err e = add_unless_recent(db, &act);
+    if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e; /* it is still the same loan */
+    act.thing = "any loan";
+    e = add_unless_recent(db, &act);
+    if (e == GZ_CONFLICT) *why = "命令每 10 分钟只能披露一笔贷款：多笔贷款请在页面申请批量导出";
+    return e == GZ_OK ? db_commit(db) : e;
+}
+
+enum gz_err command_disclose_record(struct db *db, struct bytes uuid, const char **why)
+{
+    DEFER(record_fini) struct record r = {0};
+    TRY(record_get(db, uuid, &r));
+    return command_disclose_loan(db, r.matter_id, why);
+}
