@@ -18,6 +18,7 @@ from pathlib import Path
 from support.backups import answer_of, make_key, restore
 from support.callers import SignedPort, day, ticket_request
 from support.consortium import PROGRAM, Checks, Consortium, run
+from support.databases import ENGINE
 from support.evidence_client import (
     PDF,
     Api,
@@ -433,7 +434,8 @@ def main():
         check_quotas(calls, core, other)
         core = rotate_key(calls, core)
         check_sealed_bodies(calls, other)
-        check_backup(chain)
+        if ENGINE == "sqlite":  # a server that bank and court share cannot be backed up
+            check_backup(chain)
         follow_the_guide(calls, core)
         check_stop_and_restart(calls, core, other)
         check_named_bank(calls, core)
