@@ -8,7 +8,7 @@ set -euo pipefail
 run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates openssl sqlite3
      python3 libssl-dev libgcrypt20-dev libcurl4-openssl-dev
      libjansson-dev libyaml-dev libsqlite3-dev libxxhash-dev libcmocka-dev libp11-kit-dev
-     libargon2-dev libpq-dev
+     libargon2-dev libpq-dev libxlsxwriter-dev
      libpango1.0-dev libcairo2-dev libqpdf-dev libqrencode-dev libzip-dev zlib1g-dev libxml2-dev
      libleptonica-dev poppler-utils poppler-data
      protobuf-c-compiler libprotobuf-c-dev
@@ -19,11 +19,12 @@ test="g++ curl qpdf zbar-tools softhsm2 openssh-client gnupg nodejs valgrind
       iproute2 nftables nginx-light debootstrap vde-switch vde-wirefilter
       clang-tidy-14 clang-format-14 shellcheck ccache time python3-aiosmtpd
       postgresql python3-psycopg2 python3-markdown-it maven default-jdk-headless
-      fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b python3-jsonschema"
+      fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b python3-jsonschema
+      python3-openpyxl"
 # Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.24. Where
 # a newer one is on the PATH they run, else they are counted as skipped.
 [ "${DATABASE:-}" != postgres ] || run="$run postgresql"
-campaigns="python3-etcd patroni etcd-server"
+campaigns="python3-etcd patroni etcd-server libreoffice-calc-nogui libreoffice-writer-nogui"
 soak="$campaigns firefox-esr"
 fuzz="libclang-rt-14-dev"
 [ "$(uname -m)" != x86_64 ] || test="$test gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"

@@ -52,7 +52,7 @@ static bool is_silent_if_done(const struct route *route)
 static bool takes_data_out(const struct audited_request *a)
 {
     const enum act act = a->route->act;
-    return act == ACT_REVEAL || act == ACT_LOG_TAKE ||
+    return act == ACT_REVEAL || act == ACT_LOG_TAKE || act == ACT_LIST_SAVE ||
            (act == ACT_EXPORT_TAKE && !a->note.is_list) ||
            (act == ACT_EVIDENCE_DISCLOSE && a->note.entry.reason[0] != 0);
 }

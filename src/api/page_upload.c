@@ -74,6 +74,8 @@ enum gz_err page_upload_end(const struct http_request *r, struct http_reply *rep
     const struct receiving   *one = r->upload;
     DEFER(json_unref) json_t *answer = NULL;
     struct buf                why = {0};
-    const enum gz_err         e = one->upload->end(one->state, &answer, &why);
+    if (one->upload->reply != NULL)
+        return answer_error(reply, one->upload->reply(one->state, reply, &why), &why);
+    const enum gz_err e = one->upload->end(one->state, &answer, &why);
     return e == GZ_OK ? page_write_json(reply, 200, answer) : answer_error(reply, e, &why);
 }

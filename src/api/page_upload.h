@@ -11,6 +11,8 @@ struct page_upload {
                         void **state); /* before anything comes */
     enum gz_err (*take)(void *state, struct bytes piece, struct buf *why);
     enum gz_err (*end)(void *state, json_t **answer, struct buf *why); /* all has come */
+    /* In place of end, for an answer that is a file. */
+    enum gz_err (*reply)(void *state, struct http_reply *reply, struct buf *why);
     void (*close)(void *state); /* whatever came, also after an error of open that set state */
 };
 enum { PAGE_UPLOADS_MAX = 4 };

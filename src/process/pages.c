@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "api/list_output.h"
 #include "api/page_form.h"
 #include "api/people/accounts_page.h"
 #include "api/problem.h"
@@ -162,6 +163,8 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
     if (port == 0) return GZ_OK;
     pages_add(p, &p->staff, accounts_page_routes, accounts_page_routes_n);
     pages_add(p, &p->staff, own_account_routes, own_account_routes_n);
+    pages_add(p, NULL, &list_print_route, 1);
+    pages_add_upload(p, NULL, &list_file_upload);
     list_routes(p);
     page_staff_init(&p->people, owner->bank->pool);
     p->staff.door = owner->door;

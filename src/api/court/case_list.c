@@ -90,7 +90,7 @@ static int compare_rows(const void *a, const void *b)
     return order;
 }
 
-static json_t *case_list_group(const json_t *rows)
+static json_t *case_list_group(const json_t *rows, size_t max)
 {
     const size_t n = json_array_size(rows);
     json_t     **sorted = calloc(n + 1, sizeof *sorted);
@@ -98,13 +98,12 @@ static json_t *case_list_group(const json_t *rows)
     json_t *shown = json_array();
     for (size_t i = 0; i < n; i++) sorted[i] = json_array_get(rows, i);
     qsort(sorted, n, sizeof *sorted, compare_rows);
-    for (size_t i = 0; i < n && i < CASE_LIST_GROUP_MAX; i++)
-        (void)json_array_append(shown, sorted[i]);
+    for (size_t i = 0; i < n && i < max; i++) (void)json_array_append(shown, sorted[i]);
     free(sorted);
     return json_pack("{s:I, s:o}", "total", (json_int_t)n, "rows", shown);
 }
 
-enum gz_err case_list(const struct court_desk *d, json_t **out)
+enum gz_err case_list(const struct court_desk *d, size_t group_max, json_t **out)
 {
     DEFER(gathering_fini) struct gathering g = {.lister.desk = *d};
     const struct bytes                     court = permit_unit(&d->permit);
@@ -124,7 +123,8 @@ enum gz_err case_list(const struct court_desk *d, json_t **out)
     DEFER(json_unref) json_t *answer = json_pack("{s:I}", "today", hearings);
     for (i = 0; i < COUNT_OF(groups); i++)
         if (json_object_set_new(answer, groups[i],
-                                case_list_group(json_object_get(g.rows, groups[i]))) != 0)
+                                case_list_group(json_object_get(g.rows, groups[i]), group_max)) !=
+            0)
             return GZ_MEMORY;
     *out = json_incref(answer);
     return GZ_OK;

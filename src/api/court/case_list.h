@@ -7,4 +7,4 @@ enum { CASE_LIST_GROUP_MAX = 300 }; /* rows of a group that are shown: those of 
 
 /* {"decide", "hearing", "others": each {"total", "rows"}; "today": how many hearings}: Cases of
  * data/api/pages/court/. */
-enum gz_err case_list(const struct court_desk *d, json_t **out);
+enum gz_err case_list(const struct court_desk *d, size_t group_max, json_t **out);

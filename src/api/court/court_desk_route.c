@@ -132,7 +132,8 @@ static enum gz_err run_request(struct court_desk_site *s, const struct route *ro
     }
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("notice")))
         return desk_list_unnoticed(&d, answer);
-    if (bytes_eq(request_text(request, "state"), BYTES_LIT("cases"))) return case_list(&d, answer);
+    if (bytes_eq(request_text(request, "state"), BYTES_LIT("cases")))
+        return case_list(&d, CASE_LIST_GROUP_MAX, answer);
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("told")))
         return told_entries_filings(&d, answer);
     if (read_state(request_text(request, "state"), &state) == GZ_OK)

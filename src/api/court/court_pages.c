@@ -36,6 +36,13 @@ static struct court_desk desk_of(const struct court_desk_site *s, struct db *db,
 
 /* --- lists ------------------------------------------------------------------------------------ */
 
+/* A page asks for all rows when it saves or prints its list. */
+static size_t rows_wanted(const struct page_call *call, size_t usual)
+{
+    const char *rows = http_query(call->request, "rows");
+    return rows != NULL && strcmp(rows, "all") == 0 ? INT32_MAX : usual;
+}
+
 static enum gz_err get_counts(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site *s = ctx;
@@ -51,7 +58,7 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
     const struct court_desk d = desk_of(s, db, call);
     const char             *view = http_query(call->request, "view");
     const char             *text = http_query(call->request, "q");
-    struct desk_search      search = {.view = VIEWS};
+    struct desk_search search = {.view = VIEWS, .rows_max = rows_wanted(call, DESK_LISTED_MAX)};
     (void)answer;
     if (text != NULL) search.text = bytes_str(text);
     if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK) {
@@ -131,7 +138,7 @@ static enum gz_err get_cases(void *ctx, struct page_call *call, json_t **answer)
     struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
-    return case_list(&d, answer);
+    return case_list(&d, rows_wanted(call, CASE_LIST_GROUP_MAX), answer);
 }
 
 static enum gz_err get_case(void *ctx, struct page_call *call, json_t **answer)
@@ -222,7 +229,7 @@ static enum gz_err get_forwards(void *ctx, struct page_call *call, json_t **answ
     struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
-    return defendants_forward_list(&d, answer);
+    return defendants_forward_list(&d, rows_wanted(call, CASE_LIST_GROUP_MAX), answer);
 }
 
 static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **answer)

@@ -1,6 +1,5 @@
 #include "api/court/defendants_page.h"
 
-#include "api/court/case_list.h"
 #include "app/court/desk/listed_work.h"
 #include "app/court/party/party_agent.h"
 #include "host/json_member.h"
@@ -89,11 +88,11 @@ enum gz_err defendants_page(const struct contest *c, json_t **out)
 /* --- the clerk's list ------------------------------------------------------------------------- */
 
 /* The groups are cut separately, so that many unserved complaints hide no paper. */
-enum gz_err defendants_forward_list(const struct court_desk *d, json_t **out)
+enum gz_err defendants_forward_list(const struct court_desk *d, size_t group_max, json_t **out)
 {
     DEFER(json_unref) json_t *papers = NULL, *services = NULL;
-    TRY(listed_work_read(d, WORK_LIST_PAPERS, CASE_LIST_GROUP_MAX, &papers));
-    TRY(listed_work_read(d, WORK_LIST_SERVICES, CASE_LIST_GROUP_MAX, &services));
+    TRY(listed_work_read(d, WORK_LIST_PAPERS, group_max, &papers));
+    TRY(listed_work_read(d, WORK_LIST_SERVICES, group_max, &services));
     *out = json_pack("{s:O, s:O}", "papers", papers, "services", services);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

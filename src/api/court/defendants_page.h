@@ -6,4 +6,4 @@
 /* A new Defendants. */
 enum gz_err defendants_page(const struct contest *c, json_t **out);
 /* A new Forwards: what must be served, forwarded or allowed, the earliest deadline first. */
-enum gz_err defendants_forward_list(const struct court_desk *d, json_t **out);
+enum gz_err defendants_forward_list(const struct court_desk *d, size_t group_max, json_t **out);

@@ -209,7 +209,7 @@ static enum gz_err write_found(struct listing *l, struct buf *out)
     const size_t   n = l->found.n / sizeof *found;
     if (n > 0) qsort(found, n, sizeof *found, compare_listed);
     TRY(buf_add_str(out, "{\"filings\":["));
-    for (size_t i = 0; i < n && i < DESK_LISTED_MAX; i++) {
+    for (size_t i = 0; i < n && i < l->search->rows_max; i++) {
         if (i > 0) TRY(buf_add_byte(out, ','));
         TRY(listed_suit_write(&l->lister, &found[i].row, desk_view_name(found[i].view), out));
     }

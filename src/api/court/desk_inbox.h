@@ -37,6 +37,7 @@ enum gz_err desk_counts(const struct court_desk *d, json_t **out);
 struct desk_search {
     enum desk_view view;
     struct bytes   text; /* empty: all */
+    size_t         rows_max;
 };
 /* Appends the JSON {"filings":[…],"total"}: those whose last day comes first; data/api/pages/court/
  * says the rest. */

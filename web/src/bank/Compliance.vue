@@ -5,6 +5,8 @@ import Mark from '../common/Mark.vue'
 import { taken } from '../common/client'
 import { longTime } from '../common/format'
 import { useLoad } from '../common/load'
+import ListOutput from '../common/ListOutput.vue'
+import type { Column } from '../common/list-output'
 import { bank } from './client'
 import Head from './parts/Head.vue'
 
@@ -27,6 +29,16 @@ const title = computed(() =>
     .map(({ word, n }) => `${word} ${n} 项`)
     .join('，'),
 )
+
+const COLUMNS: Column<NonNullable<typeof data.value>['promises'][number]>[] = [
+  ['承诺或规定', (one) => one.promise],
+  ['说明', (one) => one.note],
+  ['状态', (one) => STATES[one.state].word],
+  ['告警', (one) => one.alarm],
+  ['最近记录', (one) => one.result],
+  ['日期', (one) => one.at, 'date'],
+  ['核查方法', (one) => one.command || '查阅书面材料'],
+]
 </script>
 
 <template>
@@ -38,6 +50,9 @@ const title = computed(() =>
         href="/about"
         >服务公示</a
       >。
+      <template #do>
+        <ListOutput name="合规对照" :rows="data.promises" :columns="COLUMNS" />
+      </template>
     </Head>
     <section class="panel">
       <table class="sheet">

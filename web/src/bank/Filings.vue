@@ -7,7 +7,9 @@ import { sentTimes } from '../common/acts'
 import { daysBetween, yuan } from '../common/format'
 import { useKeys } from '../common/keys'
 import { may, session } from '../common/session'
-import { CASE_STATES, STAGES_AT_COURT, boardStateOf } from '../common/states'
+import { CASE_STATES, CHANGED, STAGES_AT_COURT, boardStateOf } from '../common/states'
+import ListOutput from '../common/ListOutput.vue'
+import { describeFilter, type Column } from '../common/list-output'
 import FilingCase from './FilingCase.vue'
 import FilingRows from './FilingRows.vue'
 import HandIn from './HandIn.vue'
@@ -125,7 +127,17 @@ const toggle = (reference: string) => {
 }
 const changed = () => Promise.all([board.reload(), counts.reload()])
 watch(sentTimes, changed)
-const print = () => window.print()
+
+const COLUMNS: Column<Case>[] = [
+  ['被告', (one) => one.borrower],
+  ['案件编号', (one) => one.reference],
+  ['标的额（元）', (one) => one.total, 'money'],
+  ['状态', (one) => (one.is_changed ? CHANGED : boardStateOf(one)).word],
+  ['本行期限', (one) => one.due_on, 'date'],
+  ['案号或问题', (one) => one.says],
+  ['法院首次收件', (one) => one.received_on, 'date'],
+  ['法院审查截止日', (one) => one.review_by, 'date'],
+]
 </script>
 
 <template>
@@ -141,7 +153,13 @@ const print = () => window.print()
         <span class="num">{{ yuan(sumOf(cases.map((c) => c.total))) }}</span> 元
       </p>
     </div>
-    <el-button v-if="rows.length" class="no-print" @click="print">打印清单</el-button>
+    <ListOutput
+      v-if="rows.length"
+      name="批量立案"
+      :rows="rows"
+      :columns="COLUMNS"
+      :filter="describeFilter(batch, stage && states[stage]?.word, asked?.says)"
+    />
   </div>
 
   <Blank

@@ -5,6 +5,8 @@ import { taken } from '../common/client'
 import { left, weekday } from '../common/format'
 import { useLoad } from '../common/load'
 import { may, session } from '../common/session'
+import ListOutput from '../common/ListOutput.vue'
+import type { Column } from '../common/list-output'
 import { bank } from './client'
 import type { Hearing } from './course/types'
 import Acts from './parts/Acts.vue'
@@ -50,14 +52,25 @@ const attend = async (one: Hearing, act: Act, values: Values) => {
   said.value = { says: `${one.borrower}：${answer.says}`, isBad: answer.has_clash }
   choosing.value = undefined
 }
-const print = () => window.print()
+
+const COLUMNS: Column<Hearing>[] = [
+  ['日期', (one) => one.on, 'date'],
+  ['时间', (one) => one.hour ?? '见传票'],
+  ['法院', (one) => one.court],
+  ['法庭', (one) => one.room],
+  ['审判员', (one) => one.judge],
+  ['被告', (one) => one.borrower],
+  ['案号', (one) => one.case_number],
+  ['出庭人员', (one) => one.goer ?? '未指定'],
+  ['冲突', (one) => one.clash],
+]
 </script>
 
 <template>
   <Head :title="title">
     无人到庭的，案件按撤诉处理。日历文件仅含法院和案号；改期后请重新导出。
     <template v-if="hearings.length" #do>
-      <el-button @click="print">打印</el-button>
+      <ListOutput name="开庭安排" :rows="hearings" :columns="COLUMNS" />
       <el-button v-if="data?.mine" tag="a" href="/api/hearings/calendar?whose=mine" download
         >导出本人日历（{{ data.mine }} 场）</el-button
       >

@@ -6,6 +6,8 @@ import Mark from '../common/Mark.vue'
 import { taken } from '../common/client'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
+import ListOutput from '../common/ListOutput.vue'
+import type { Column } from '../common/list-output'
 import { bank } from './client'
 import { loanState, owedCell, principalOf } from './loan/owed'
 import Head from './parts/Head.vue'
@@ -56,6 +58,15 @@ useKeys({
     if (loan ?? suit) void router.push(loan ? `/loans/${loan.id}` : `/suits/${suit?.reference}`)
   },
 })
+
+const COLUMNS: Column<(typeof loans.value)[number]>[] = [
+  ['借款人', (loan) => loan.borrower],
+  ['合同号', (loan) => loan.contract_no],
+  ['尚欠本金（元）', (loan) => principalOf(loan)?.replace(/,/g, ''), 'money'],
+  ['当前欠款（元）', (loan) => loan.owed && (loan.owed.total ?? owedCell(loan.owed)), 'money'],
+  ['状态', (loan) => loanState(loan).word],
+  ['支行', (loan) => loan.sub_branch],
+]
 </script>
 
 <template>
@@ -120,6 +131,14 @@ useKeys({
           </tr>
         </tbody>
       </table>
+      <ListOutput
+        name="贷款查询结果"
+        :rows="loans"
+        :columns="COLUMNS"
+        class="in-panel"
+        small
+        :filter="found.has_more ? '仅最新的记录' : ''"
+      />
     </section>
     <p v-if="found?.has_more" class="note">仅列出最新的记录。请补全查询条件，或改用号码查询。</p>
     <section v-if="found?.suits.length" class="panel wide" tabindex="0" aria-label="案件查询结果">

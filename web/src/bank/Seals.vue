@@ -6,6 +6,8 @@ import Mark from '../common/Mark.vue'
 import { isHeld } from '../common/acts'
 import { taken } from '../common/client'
 import { may } from '../common/session'
+import ListOutput from '../common/ListOutput.vue'
+import type { Column } from '../common/list-output'
 import { bank } from './client'
 import { holdHandIn } from './held'
 import ToSeal from './motions/ToSeal.vue'
@@ -152,6 +154,21 @@ const sealAll = async (act: Act) => {
   if (act.key === 'file' && firstOf(sealed).length) await handIn(sealed)
   if (whys.length) throw new Error(`${whys.length} 件盖章失败。${whys[0]}`)
 }
+
+const COLUMNS: Column<(typeof suits.value)[number]>[] = [
+  ['被告', (suit) => suit.borrower],
+  ['案件编号', (suit) => suit.reference],
+  [
+    '需盖章的文书',
+    (suit) =>
+      needed(suit)
+        .map((p) => p.title)
+        .join('、'),
+  ],
+  ['页数', (suit) => pagesOf(needed(suit)), 'number'],
+  ['扫描件位置', (suit) => sheetsOf(suit)],
+  ['结果', (suit) => (isGood(suit) ? '已盖章' : doubtsOf(suit).length ? '待核对' : '待盖章')],
+]
 </script>
 
 <template>
@@ -265,6 +282,14 @@ const sealAll = async (act: Act) => {
           </tr>
         </tbody>
       </table>
+      <ListOutput
+        name="盖章清单"
+        :rows="suits"
+        :columns="COLUMNS"
+        class="in-panel"
+        small
+        :filter="data?.more ? `另有 ${data.more} 件未列出` : ''"
+      />
     </section>
   </template>
 </template>

@@ -10,6 +10,8 @@ import { useLoad } from '../common/load'
 import { isPrinting } from '../common/print'
 import { may, session } from '../common/session'
 import { useWindow } from '../common/window'
+import ListOutput from '../common/ListOutput.vue'
+import { describeFilter, type Column } from '../common/list-output'
 import { bank } from './client'
 import { useCollecting } from './robots/collecting'
 import Bulk from './suits/Bulk.vue'
@@ -17,7 +19,7 @@ import Filters from './suits/Filters.vue'
 import Screening from './suits/Screening.vue'
 import { useFilter } from './suits/address'
 import { draft, drafting } from './suits/drafting'
-import { matches, rowOfLoan, rowOfSuit, type Loan, type Row } from './suits/rows'
+import { VIEWS, matches, rowOfLoan, rowOfSuit, type Loan, type Row } from './suits/rows'
 import { useColumns } from './suits/columns'
 import { useCursor } from './suits/cursor'
 
@@ -120,19 +122,50 @@ useKeys({
 const title = computed(() =>
   data.value?.counts.ready ? `${data.value.counts.ready} 笔逾期贷款可起诉` : '诉讼案件',
 )
+
+const COLUMNS: Column<Row>[] = [
+  ['借款人', (row) => row.borrower],
+  ['合同号', (row) => row.contractNo],
+  ['欠款（元）', (row) => row.total, 'money'],
+  ['金额说明', (row) => row.totalLabel],
+  ['逾期起始日', (row) => row.since, 'date'],
+  ['状态', (row) => row.state.word],
+  ['案号或说明', (row) => row.reason],
+  ['最早届满', (row) => row.expiry?.on, 'date'],
+  ['届满事项', (row) => row.expiry && (row.expiry.guarantor ? '保证期间' : '诉讼时效')],
+  ['支行', (row) => row.branch],
+]
+const conditions = computed(() => {
+  const { view, stage, text, branch, within } = filter.value
+  return describeFilter(
+    VIEWS.find(({ key }) => key === view)?.name,
+    stage && '按阶段筛选',
+    branch,
+    within && `${within} 天内届满`,
+    text && `含“${text}”`,
+    data.value?.left && `另有 ${data.value.left} 笔筛查中`,
+  )
+})
 </script>
 
 <template>
   <div class="top">
     <h1>{{ title }}</h1>
-    <p class="soft">逾期贷款每日自动筛查，按期限届满先后排序。</p>
+    <p class="soft context">逾期贷款每日自动筛查，按期限届满先后排序。</p>
     <el-button
       v-if="may('robot.collect') && lacking.length"
-      class="collect no-print"
+      class="no-print"
       :loading="robots.isSending.value"
       @click="collect(lacking)"
       >采集缺失信息（{{ lacking.length }} 件）</el-button
     >
+    <ListOutput
+      v-if="found.length"
+      name="诉讼案件"
+      :rows="found"
+      :columns="COLUMNS"
+      :filter="conditions"
+    />
   </div>
   <section class="panel" aria-label="诉讼案件">
     <Filters v-model="filter" :rows="all" />

@@ -2,8 +2,11 @@
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
+import { taken } from '../common/client'
 import { dayOf, daysBetween, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
+import ListOutput from '../common/ListOutput.vue'
+import { describeFilter, type Column } from '../common/list-output'
 import { countDueToday, reloadBusiness, workDue } from './business'
 import { bank } from './client'
 import DutyRow from './duties/DutyRow.vue'
@@ -19,6 +22,7 @@ import { useToday, type Duty, type Today } from './today'
 /** Rights and duties by their last day, whatever state the loan or suit is in. What has changed in
  * a suit under way stands right behind what ends today, since it must not go on as it is. */
 const MORE = 100
+const LISTED_MAX = 100_000
 const LISTED_DAYS = 30
 const route = useRoute()
 const router = useRouter()
@@ -109,6 +113,25 @@ useKeys({
   },
 })
 const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as const)
+
+const COLUMNS: Column<Partial<Duty>>[] = [
+  ['截止日期', (duty) => duty.on, 'date'],
+  ['事项', (duty) => duty.kind],
+  ['当事人', (duty) => duty.who],
+  ['合同号', (duty) => duty.contract_no],
+  ['金额（元）', (duty) => duty.amount, 'money'],
+  ['说明', (duty) => duty.says],
+  ['处理人', (duty) => duty.owner],
+]
+/** One row for each loan, also of the groups that the screen folds or cuts. */
+const fetchAll = async (): Promise<Partial<Duty>[]> => {
+  const whole = { ...query.value, open: 'all', rows: LISTED_MAX, loans: LISTED_MAX }
+  const { duties = [] } = await taken(bank.GET('/api/today', { params: { query: whole } }))
+  return [
+    ...work.value.map(({ on, what, key }) => ({ on, kind: what, says: key })),
+    ...duties.flatMap((duty) => (duty.loans?.length ? duty.loans : [duty])),
+  ]
+}
 </script>
 
 <template>
@@ -127,6 +150,15 @@ const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as 
       >
         转办我的待办
       </button>
+      <ListOutput
+        v-if="groups.length || work.length"
+        name="待办事项"
+        :rows="fetchAll"
+        :columns="COLUMNS"
+        :filter="
+          describeFilter(whose === 'mine' ? '本人' : '全部', day, today?.unseen && '尚不完整')
+        "
+      />
       <div class="whose" role="group" aria-label="待办范围">
         <button type="button" :aria-pressed="whose === 'mine'" @click="showWhose(false)">
           我的</button

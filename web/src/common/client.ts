@@ -81,7 +81,10 @@ export const saveAnswer = async (
   name: string | ((type: string) => string),
 ): Promise<void> => {
   const ask = async () => {
-    const init = body && { method: 'POST', body: JSON.stringify(body) }
+    const init = body && {
+      method: 'POST',
+      body: body instanceof Blob ? body : JSON.stringify(body),
+    }
     const response = await fetchSignedIn(new Request(url, init))
     if (response.ok) return { response, data: await response.blob() }
     return { response, error: (await response.json().catch(() => undefined)) as unknown }

@@ -7,6 +7,8 @@ import { dayOf, daysBetween, left, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
 import { may, session } from '../common/session'
+import ListOutput from '../common/ListOutput.vue'
+import type { Column } from '../common/list-output'
 import { caseAt } from './cases'
 import { court } from './client'
 import { defendantsAt } from './defendants'
@@ -35,6 +37,21 @@ const toneOf = (group: string, on: string) => {
   if (group === 'decide') return days < 0 ? 'bad' : days <= 2 ? 'warn' : undefined
   return group === 'hearing' && days === 0 ? 'info' : undefined
 }
+
+const fetchAll = async () => {
+  const all = await taken(court.GET('/api/cases', { params: { query: { rows: 'all' } } }))
+  return GROUPS.flatMap(([key, heading]) => all[key].rows.map((row) => ({ ...row, heading })))
+}
+const COLUMNS: Column<Awaited<ReturnType<typeof fetchAll>>[number]>[] = [
+  ['分组', (one) => one.heading],
+  ['日期', (one) => one.on, 'date'],
+  ['时间', (one) => one.at],
+  ['事项', (one) => one.next],
+  ['被告', (one) => one.defendants.join('、')],
+  ['案号', (one) => one.case_number ?? one.reference],
+  ['法官', (one) => one.judge],
+  ['标的额（元）', (one) => one.amount, 'money'],
+]
 </script>
 
 <template>
@@ -43,6 +60,13 @@ const toneOf = (group: string, on: string) => {
   >
   <Blank v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
+    <ListOutput
+      v-if="groups.length"
+      name="在办案件"
+      :rows="fetchAll"
+      :columns="COLUMNS"
+      class="beside-title"
+    />
     <h1>{{ heading }}</h1>
     <table v-if="groups.length" class="panel grid">
       <colgroup>

@@ -2,18 +2,10 @@
 import Mark from '../common/Mark.vue'
 import { monthDay, yuan } from '../common/format'
 import { isHeld } from './held'
-import { nameOf, placeOf, type Filing } from './queue'
+import { nameOf, placeOf, stateOf, type Filing } from './queue'
 
 /** One filing in a list: who against whom, how much, and what asks for a look. */
 defineProps<{ filing: Filing; isOn: boolean }>()
-const STATES: Partial<Record<Filing['view'], string>> = {
-  supplement: '待补正',
-  approved: '已同意立案，待分配案号',
-  notice: '待发受理通知书',
-  ruling: '申请待裁定',
-}
-/** The other views hold several states of the court's. */
-const stateOf = (f: Filing) => STATES[f.view] ?? f.state_label
 </script>
 
 <template>

@@ -9,6 +9,8 @@ import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
 import { may, session } from '../common/session'
+import ListOutput from '../common/ListOutput.vue'
+import type { Column } from '../common/list-output'
 import { isStepHeld } from './cases'
 import { court } from './client'
 import { defendantFileAt, defendantsAt } from './defendants'
@@ -40,6 +42,17 @@ const heading = computed(() => {
     .join('，')
 })
 useKeys({ Escape: () => (serving.value = undefined) })
+
+const fetchAll = async () => {
+  const all = await taken(court.GET('/api/forwards', { params: { query: { rows: 'all' } } }))
+  return [...all.papers.rows, ...all.services.rows]
+}
+const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
+  ['截止日期', (row) => row.on, 'date'],
+  ['材料', (row) => row.title],
+  ['被告', (row) => row.name],
+  ['案号', (row) => row.case_number ?? row.reference],
+]
 </script>
 
 <template>
@@ -48,6 +61,13 @@ useKeys({ Escape: () => (serving.value = undefined) })
   >
   <Blank v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
+    <ListOutput
+      v-if="groups.length"
+      name="送达和转送"
+      :rows="fetchAll"
+      :columns="COLUMNS"
+      class="beside-title"
+    />
     <h1>{{ heading }}</h1>
     <p class="soft">
       起诉状应在立案后 5 日内发送被告。被告的材料应在收到后 5 日内转送，转送前原告无法查看。

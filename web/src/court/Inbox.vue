@@ -8,10 +8,12 @@ import { daysBetween, left, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
+import ListOutput from '../common/ListOutput.vue'
+import { describeFilter, type Column } from '../common/list-output'
 import { court } from './client'
 import FilingRow from './FilingRow.vue'
 import Transfers from './Transfers.vue'
-import { dueOf, inOrder, placeOf, queue, type Filing } from './queue'
+import { dueOf, inOrder, placeOf, queue, stateOf, type Filing } from './queue'
 
 type View = Filing['view'] | 'told'
 const props = defineProps<{ view: View }>()
@@ -32,15 +34,11 @@ const today = computed(() => session.value?.today ?? '')
 /** What the header's search looks for, in all of this court's filings. */
 const sought = computed(() => String(route.query.q ?? ''))
 
-const { data, error, isLoading, reload } = useLoad(
-  () =>
-    taken(
-      court.GET('/api/inbox', {
-        params: { query: sought.value ? { q: sought.value } : { view: props.view } },
-      }),
-    ),
-  30,
-)
+const ask = (rows?: 'all') => {
+  const query = sought.value ? { q: sought.value, rows } : { view: props.view, rows }
+  return taken(court.GET('/api/inbox', { params: { query } }))
+}
+const { data, error, isLoading, reload } = useLoad(() => ask(), 30)
 /** How many of what is sought this court has sent elsewhere. */
 const sentAway = ref(0)
 const kind = ref('')
@@ -66,10 +64,11 @@ const kinds = computed(() => {
     n: all.value.filter((f) => f.kind === code).length,
   }))
 })
-const found = computed(() => {
-  const chosen = all.value.filter((f) => !kind.value || f.kind === kind.value)
+const filtered = (filings: Filing[]) => {
+  const chosen = filings.filter((f) => !kind.value || f.kind === kind.value)
   return hasDays.value ? inOrder(chosen) : chosen
-})
+}
+const found = computed(() => filtered(all.value))
 watch(found, (filings) => (queue.value = filings), { immediate: true })
 
 const shown = computed(() => found.value.slice(0, most.value))
@@ -129,6 +128,19 @@ const move = (n: number) => {
 useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(shown.value[at.value]) })
 const dayName = (due: string, n: number) =>
   n < 0 ? '已超期' : n === 0 ? '今日到期' : `${monthDay(due)}，星期${weekday(due)}到期`
+
+const COLUMNS: Column<Filing>[] = [
+  ['被告', (f) => f.defendants.join('、')],
+  ['原告', (f) => f.plaintiffs.join('、')],
+  ['案号或编号', (f) => f.case_number ?? f.reference],
+  ['类型', (f) => f.kind_label],
+  ['标的额（元）', (f) => f.amount, 'money'],
+  ['状态', (f) => stateOf(f)],
+  ['提示', (f) => f.hints.map((hint) => hint.text).join('；')],
+  ['收件日期', (f) => f.received_at, 'date'],
+  ['截止日期', (f) => (hasDays.value ? dueOf(f) : ''), 'date'],
+]
+const fetchAll = async () => filtered((await ask('all')).filings)
 </script>
 
 <template>
@@ -137,6 +149,14 @@ const dayName = (due: string, n: number) =>
       <h1>{{ data ? heading : '立案审查' }}</h1>
       <p class="soft">{{ context }}</p>
     </div>
+    <ListOutput
+      v-if="shown.length"
+      name="立案申请"
+      :rows="fetchAll"
+      :columns="COLUMNS"
+      class="push"
+      :filter="describeFilter(sought && `含“${sought}”`, kind && found[0]?.kind_label)"
+    />
     <el-button v-if="view === 'decide' && shown.length" type="primary" @click="open(shown[at])"
       >开始审查<kbd>Enter</kbd></el-button
     >

@@ -5,6 +5,8 @@ import { sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { longDate } from '../common/format'
 import { useLoad } from '../common/load'
+import ListOutput from '../common/ListOutput.vue'
+import type { Column } from '../common/list-output'
 import { court } from './client'
 import { nameOf } from './queue'
 
@@ -17,10 +19,27 @@ const { data, error, reload } = useLoad(() =>
 )
 watch([() => props.sought, sentTimes], reload)
 watch(data, (now) => (found.value = now?.transfers.length ?? 0))
+
+const COLUMNS: Column<NonNullable<typeof data.value>['transfers'][number]>[] = [
+  ['日期', (one) => one.at, 'date'],
+  ['被告', (one) => one.defendants.join('、')],
+  ['编号', (one) => one.reference],
+  ['受移送法院', (one) => one.to],
+  ['经办人', (one) => one.person],
+  ['理由', (one) => one.text],
+]
 </script>
 
 <template>
   <div v-if="!sought" class="top">
+    <ListOutput
+      v-if="data?.transfers.length"
+      name="移送记录"
+      :rows="data.transfers"
+      :columns="COLUMNS"
+      class="beside-title"
+      filter="最近移出"
+    />
     <h1>移送记录</h1>
     <p class="soft">本院最近移出的 200 件。更早的记录请使用上方的查找。</p>
   </div>

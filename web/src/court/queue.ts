@@ -24,3 +24,12 @@ export const inOrder = (filings: Filing[]): Filing[] =>
   )
 /** A review, or the party's time for a supplement; of what has neither the newest receipts come first. */
 export const dueOf = (f: Filing): string => f.due ?? f.supplement_due ?? ''
+
+const STATES: Partial<Record<Filing['view'], string>> = {
+  supplement: '待补正',
+  approved: '已同意立案，待分配案号',
+  notice: '待发受理通知书',
+  ruling: '申请待裁定',
+}
+/** The other views hold several states of the court's. */
+export const stateOf = (f: Filing) => STATES[f.view] ?? f.state_label

@@ -6,6 +6,7 @@ api_sources += files(
   'motion_page.c',
   'seal_page.c',
   'settings_page.c',
+  'suit_archive.c',
   'suit_now.c',
   'suit_page.c',
   'suit_view.c',

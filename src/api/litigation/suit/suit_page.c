@@ -2,8 +2,10 @@
 
 #include <string.h>
 
+#include "api/list_output.h"
 #include "api/litigation/case_json.h"
 #include "api/litigation/suit/correction_page.h"
+#include "api/litigation/suit/suit_archive.h"
 #include "api/litigation/suit/suit_now.h"
 #include "api/litigation/suit/suit_view.h"
 #include "api/person_request.h"
@@ -14,6 +16,7 @@
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/verify_evidence.h"
 #include "base/text.h"
+#include "document/complaint_docx.h"
 #include "host/json_ref.h"
 
 /* What a handler works with: a session and fonts, and the suit that the path names. */
@@ -47,14 +50,30 @@ static enum gz_err show_papers(struct suit_call *c, json_t **answer)
     return GZ_OK;
 }
 
-static enum gz_err show_pdf(struct suit_call *c, json_t **answer)
+static enum gz_err show_paper_file(struct suit_call *c, json_t **answer)
 {
     struct http_reply *reply = c->page->reply;
-    const enum gz_err  e = suit_view_pdf(c->l, &c->view, c->page->names[1], &reply->body);
+    const enum gz_err  e = suit_view_file(c->l, &c->view, c->page->names[1], &reply->body);
     (void)answer;
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "本案无此文书");
     TRY(e);
-    reply->content_type = "application/pdf";
+    reply->content_type = bytes_eq(c->page->names[1], BYTES_LIT(COMPLAINT_DOCX))
+                              ? DOCX_MEDIA_TYPE
+                              : "application/pdf";
+    reply->status = 200;
+    return GZ_OK;
+}
+
+static enum gz_err send_archive(struct suit_call *c, json_t **answer)
+{
+    struct http_reply         *reply = c->page->reply;
+    DEFER(buf_fini) struct buf stamp = {0};
+    (void)answer;
+    TRY(export_stamp_add(c->page, &stamp));
+    const enum gz_err e = suit_archive_write(c->l, &c->view, buf_bytes(&stamp), &reply->body);
+    if (e == GZ_LIMIT) TRY(buf_add_str(&c->page->why, "本案材料超过 256 MiB：请逐份下载"));
+    TRY(e);
+    reply->content_type = "application/zip";
     reply->status = 200;
     return GZ_OK;
 }
@@ -237,14 +256,19 @@ static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer
     return run_on_suit(ctx, call, show_papers, LOAN_WILL_DO, answer);
 }
 
-static enum gz_err get_pdf(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_paper_file(void *ctx, struct page_call *call, json_t **answer)
 {
-    return run_on_suit(ctx, call, show_pdf, LOAN_WILL_DO, answer);
+    return run_on_suit(ctx, call, show_paper_file, LOAN_WILL_DO, answer);
 }
 
 static enum gz_err get_original(void *ctx, struct page_call *call, json_t **answer)
 {
     return run_on_suit(ctx, call, show_original, LOAN_WILL_DO, answer);
+}
+
+static enum gz_err post_archive(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, send_archive, SUIT_IS_NEEDED, answer);
 }
 
 static enum gz_err post_verify(void *ctx, struct page_call *call, json_t **answer)
@@ -280,10 +304,11 @@ static enum gz_err post_file(void *ctx, struct page_call *call, json_t **answer)
 const struct page_route suit_page_routes[] = {
     {"GET /api/suits/{id}", get_suit},
     {"GET /api/suits/{id}/papers", get_papers},
-    {"GET /api/suits/{id}/papers/{name}", get_pdf},
+    {"GET /api/suits/{id}/papers/{name}", get_paper_file},
     {"GET /api/suits/{id}/evidence/{record}", get_original},
     {"GET /api/suits/{id}/facts", get_facts},
     {"POST /api/suits/{id}/events", post_event},
+    {"POST /api/suits/{id}/archive", post_archive},
     {"POST /api/suits/{id}/verify", post_verify},
     {"POST /api/suits/{id}/draft", post_draft},
     {"POST /api/suits/{id}/answers", post_answer},

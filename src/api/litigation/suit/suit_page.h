@@ -3,7 +3,8 @@
  *
  *   GET  suits/ID                 what it says, what it lacks, how it came about, what he may do
  *   GET  suits/ID/papers          all papers as rows (litigation/paper.h), and whence their figures
- *   GET  suits/ID/papers/NAME     one as PDF
+ *   GET  suits/ID/papers/NAME     one as PDF, or complaint.docx
+ *   POST suits/ID/archive         all documents and evidence as a ZIP
  *   GET  suits/ID/evidence/RECORD an original of the loan
  *   GET  suits/ID/facts           what can be mended about it, and POST suits/ID/events to do so
  *                                 (correction_page.h)

@@ -27,6 +27,7 @@
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "core/json.h"
+#include "document/complaint_docx.h"
 #include "document/paper_page.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -426,13 +427,14 @@ struct paper_choice {
 static enum gz_err print_chosen(void *ctx, const char *name, const struct paper *p)
 {
     struct paper_choice *x = ctx;
-    if (!bytes_eq(x->name, bytes_str(name))) return GZ_OK;
+    const bool           is_docx = bytes_eq(x->name, BYTES_LIT(COMPLAINT_DOCX));
+    if (!bytes_eq(is_docx ? BYTES_LIT("complaint.pdf") : x->name, bytes_str(name))) return GZ_OK;
     x->is_found = true;
-    return paper_pdf(x->fonts, p, x->out);
+    return is_docx ? complaint_docx(p, x->out) : paper_pdf(x->fonts, p, x->out);
 }
 
-enum gz_err suit_view_pdf(const struct litigation *l, const struct suit_view *v, struct bytes name,
-                          struct buf *out)
+enum gz_err suit_view_file(const struct litigation *l, const struct suit_view *v, struct bytes name,
+                           struct buf *out)
 {
     DEFER(wipe_text) char                *text = NULL;
     DEFER(suit_close) struct opened_suit *opened = NULL;

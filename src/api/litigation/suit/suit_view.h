@@ -29,6 +29,7 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
 /* Appends {"papers":[{"name","paper"}],"sources":{…}}; no papers where the suit lacks too much. */
 enum gz_err suit_view_papers(const struct litigation *l, const struct suit_view *v,
                              struct buf *out);
-/* Appends the PDF of this name. GZ_MISSING. */
-enum gz_err suit_view_pdf(const struct litigation *l, const struct suit_view *v, struct bytes name,
-                          struct buf *out);
+#define COMPLAINT_DOCX "complaint.docx"
+/* Appends the PDF of this name, or COMPLAINT_DOCX. GZ_MISSING. */
+enum gz_err suit_view_file(const struct litigation *l, const struct suit_view *v, struct bytes name,
+                           struct buf *out);

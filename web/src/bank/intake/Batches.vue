@@ -1,10 +1,34 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import Mark from '../../common/Mark.vue'
+import ListOutput from '../../common/ListOutput.vue'
+import { fetchPages, type Column } from '../../common/list-output'
+import { taken } from '../../common/client'
+import { bank } from '../client'
 import { count, moment, sender, stateOf, type Batch } from './words'
 
 const props = defineProps<{ batches: Batch[] }>()
 const mended = computed(() => new Set(props.batches.map((b) => b.mends)))
+
+type Listed = Batch & { result: string }
+const COLUMNS: Column<Listed>[] = [
+  ['文件', (batch) => batch.name],
+  ['结果', (batch) => batch.result],
+  ['内容', (batch) => batch.kind],
+  ['提交日期', (batch) => batch.given_at, 'date'],
+  ['提交人', (batch) => sender(batch)],
+  ['行数', (batch) => batch.rows, 'number'],
+  ['已接收', (batch) => batch.accepted, 'number'],
+  ['重复', (batch) => batch.repeated, 'number'],
+]
+const fetchAll = async (): Promise<Listed[]> => {
+  const all = await fetchPages<Batch>(async (last) => {
+    const params = { query: { before: last?.id } }
+    return (await taken(bank.GET('/api/intake/batches', { params }))).batches
+  })
+  const corrected = new Set(all.map((b) => b.mends))
+  return all.map((b) => ({ ...b, result: stateOf(b, corrected.has(b.id)).word }))
+}
 </script>
 
 <template>
@@ -41,6 +65,7 @@ const mended = computed(() => new Set(props.batches.map((b) => b.mends)))
         </tr>
       </tbody>
     </table>
+    <ListOutput name="提交记录" :rows="fetchAll" :columns="COLUMNS" class="in-panel" small />
   </div>
 </template>
 

@@ -2,6 +2,8 @@
 import { computed, nextTick, onMounted, reactive, ref } from 'vue'
 import Mark from '../../common/Mark.vue'
 import { saveAnswer } from '../../common/client'
+import ListOutput from '../../common/ListOutput.vue'
+import type { Column } from '../../common/list-output'
 import { day } from '../parts/day'
 import Fields from './Fields.vue'
 import { linesOf, type Line, type LoanRecord } from './lines'
@@ -52,6 +54,15 @@ const save = async (how: string, name: string) => {
   }
   busyWith.value = ''
 }
+
+const unfolded = computed(() => lines.value.flatMap((line) => line.members ?? [line]))
+const COLUMNS: Column<Line>[] = [
+  ['日期', (line) => line.at, 'date'],
+  ['事项', (line) => line.what],
+  ['内容', (line) => line.says],
+  ['存证间隔', (line) => line.fixing?.says ?? '待法院共签'],
+  ['存证编号', (line) => line.record?.id],
+]
 </script>
 
 <template>
@@ -131,6 +142,14 @@ const save = async (how: string, name: string) => {
         </tr>
       </tbody>
     </table>
+    <ListOutput
+      name="存证记录"
+      :rows="unfolded"
+      :columns="COLUMNS"
+      class="in-panel"
+      small
+      :filter="loan.contract_no"
+    />
   </section>
 </template>
 

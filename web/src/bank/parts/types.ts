@@ -19,6 +19,7 @@ export interface Event {
 export interface Item {
   key: string
   title: string
+  number?: string
   /** Its state; or, without a tone, its kind. */
   state?: string
   tone?: Tone

@@ -7,6 +7,8 @@ import { isHeld, sentTimes } from '../../common/acts'
 import { taken } from '../../common/client'
 import { useKeys } from '../../common/keys'
 import { useLoad } from '../../common/load'
+import ListOutput from '../../common/ListOutput.vue'
+import type { Column } from '../../common/list-output'
 import { bank } from '../client'
 import Tabs from './Tabs.vue'
 import { pageOf } from './deciding'
@@ -53,6 +55,16 @@ const move = (n: number) =>
   (cursor.value = Math.max(0, Math.min(papers.value.length - 1, cursor.value + n)))
 const open = (paper?: Paper) => paper && void router.push(pageOf(paper))
 useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cursor.value]) })
+
+const COLUMNS: Column<Paper>[] = [
+  ['材料', (paper) => paper.label],
+  ['文件', (paper) => paper.name],
+  ['借款人', (paper) => paper.borrower],
+  ['合同号', (paper) => paper.contract_no],
+  ['来源', (paper) => paper.source],
+  ['结果', (paper) => PAPER_STATES[paper.state].word],
+  ['说明', (paper) => says(paper)],
+]
 </script>
 
 <template>
@@ -125,6 +137,15 @@ useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cu
         </tr>
       </tbody>
     </table>
+    <ListOutput
+      v-if="papers.length"
+      name="识别材料"
+      :rows="papers"
+      :columns="COLUMNS"
+      class="in-panel"
+      small
+      :filter="contract || '本页所列'"
+    />
   </section>
 </template>
 

@@ -7,6 +7,8 @@ import Units from '../../common/Units.vue'
 import { taken } from '../../common/client'
 import { useKeys } from '../../common/keys'
 import { useLoad } from '../../common/load'
+import ListOutput from '../../common/ListOutput.vue'
+import { fetchPages, type Column } from '../../common/list-output'
 import { bank } from '../client'
 import { ROUND_STATES, TASK_TONES, moment, type RoundState, type Schemas } from './words'
 
@@ -67,6 +69,19 @@ const why = (round: Schemas['RobotRound']) =>
   round.tasks.find((t) => t.state === 'done' && t.why)?.why ??
   round.tasks.find((t) => t.state === 'waiting' && t.why)?.why ??
   ''
+
+const COLUMNS: Column<Schemas['RobotRound']>[] = [
+  ['借款人', (round) => round.tasks[0]?.borrower],
+  ['合同号', (round) => round.contract_no],
+  ['各系统', (round) => round.tasks.map((task) => `${task.name}：${task.label}`).join('；')],
+  ['说明', (round) => why(round)],
+  ['发起日期', (round) => round.tasks[0]?.created, 'date'],
+]
+const fetchAll = () =>
+  fetchPages<Schemas['RobotRound']>(async (last) => {
+    const page = await ask(last?.round)
+    return page.rounds
+  })
 </script>
 
 <template>
@@ -123,6 +138,15 @@ const why = (round: Schemas['RobotRound']) =>
           </tr>
         </tbody>
       </table>
+      <ListOutput
+        v-if="rounds.length"
+        name="采集任务"
+        :rows="fetchAll"
+        :columns="COLUMNS"
+        class="in-panel"
+        small
+        :filter="state ? ROUND_STATES[state].word : ''"
+      />
       <p v-else-if="data" class="note none">暂无该状态的贷款。</p>
       <p v-if="hasMore" class="more"><el-button text @click="more">查看更早记录</el-button></p>
     </template>

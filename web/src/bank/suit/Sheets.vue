@@ -5,6 +5,7 @@ import Mark from '../../common/Mark.vue'
 import Paper from '../../common/Paper.vue'
 import { yuan } from '../../common/format'
 import type { Figure } from '../../common/paper'
+import SaveArchive from './SaveArchive.vue'
 import SealMark from '../seals/SealMark.vue'
 import { sealedUrl, useSuitSeals } from '../seals/seals'
 import { originOf } from './figures'
@@ -34,7 +35,7 @@ const marked = computed(() => [
 ])
 const id = computed(() => props.page.reference || props.page.id)
 const amountOr = (text: string) => (/^\d+\.\d\d$/.test(text) ? yuan(text) : text)
-const pdf = (name: string) => `/api/suits/${id.value}/papers/${name}`
+const fileUrl = (name: string) => `/api/suits/${id.value}/papers/${name}`
 const original = (record: string) => `/api/suits/${id.value}/evidence/${record}`
 const itemOf = (number: number) => props.page.evidence[number - 1]
 const nameOf = (number: number) =>
@@ -74,7 +75,14 @@ const nameOf = (number: number) =>
             >查看盖章件<span class="sr">（新窗口）</span></a
           >&ensp;{{ seal.how }}</span
         >
-        <a :href="pdf(paper.name)" target="_blank" rel="noopener"
+        <SaveArchive v-if="page.reference" :reference="page.reference" />
+        <a
+          v-if="paper.name === 'complaint.pdf'"
+          :href="fileUrl('complaint.docx')"
+          :download="`起诉状-${page.reference || '预览'}.docx`"
+          >下载 Word 版</a
+        >
+        <a :href="fileUrl(paper.name)" target="_blank" rel="noopener"
           >打开 PDF<span class="sr">：{{ titleOf(paper.paper) }}（新窗口）</span></a
         >
       </div>
@@ -178,6 +186,8 @@ const nameOf = (number: number) =>
 }
 .tools {
   display: flex;
+  flex-wrap: wrap;
+  gap: 4px 16px;
   justify-content: flex-end;
   padding: 10px 16px;
   border-bottom: 1px solid var(--line);

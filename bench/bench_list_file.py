@@ -1,0 +1,62 @@
+#!/usr/bin/python3
+"""Time and the bank's peak memory while it saves a list of invented suits for Excel.
+
+    GUZHENG=build/guzheng bench/bench_list_file.py
+"""
+import io
+import sys
+import time
+import zipfile
+from pathlib import Path
+
+from support.audit_log import add_account
+from support.bank_pages import PASSWORD, Pages
+from support.consortium import Consortium, free_ports
+from support.list_file import list_body, save_list
+
+from table import head, row
+
+TYPES = ["text", "text", "money", "number", "date", "text", "text", "date", "text", "text"]
+
+
+def suit_row(n: int) -> list[str]:
+    return [f"云汀市第{n}商贸有限公司", f"37{n:018}", f"{n * 7919 % 900000}.{n % 100:02}",
+            str(n % 400), f"2026-{n % 12 + 1:02}-{n % 28 + 1:02}", "已立案",
+            f"（2026）鲁9902民初{n}号", "2029-03-05", "诉讼时效", "青棠支行"]
+
+
+def peak_kib(process: Path) -> int:
+    return int((process / "status").read_text().split("VmHWM:")[1].split()[0])
+
+
+def measure(officer: Pages, process: Path, count: int) -> None:
+    body = list_body(TYPES, [suit_row(n) for n in range(count)])
+    (process / "clear_refs").write_text("5")  # resets the peak
+    before, begin = peak_kib(process), time.monotonic()
+    answer = save_list(officer, body)
+    spent_ms = (time.monotonic() - begin) * 1000
+    if answer.status != 200:
+        sys.exit(answer.body)
+    sheet = zipfile.ZipFile(io.BytesIO(answer.body)).read("xl/worksheets/sheet1.xml")
+    if sheet.count(b"<row ") != count + 3:
+        sys.exit("rows are missing")
+    row(f"{count} rows, ms", spent_ms, 0, "at most 10000")
+    row("  size of the file, KiB", len(answer.body) / 1024)
+    row("  growth of peak memory, KiB", peak_kib(process) - before, 0, "the file + 4096")
+
+
+def main() -> None:
+    head("a list of ten columns saved for Excel", "")
+    with Consortium() as chain:
+        config, port = chain.chain / "bank/config.yaml", free_ports(1)
+        with open(config, "a", encoding="utf-8") as file:
+            file.write(f"pages_port: {port}\n")
+        chain.start_all()
+        add_account(config, "yu", "于雅静", "officer", "青棠支行", PASSWORD)
+        officer = Pages(port)
+        for count in 10_000, 100_000:
+            measure(officer, Path(f"/proc/{chain.children['bank'].pid}"), count)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,151 @@
+#include "api/list_output.h"
+
+#include <stdlib.h>
+
+#include "app/audit_note.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "document/spreadsheet.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { LIST_NAME_MAX = 60, LIST_LINE_MAX = 256 * 1024, LIST_BODY_MAX = 128 * 1024 * 1024 };
+#define LIST_TOO_LARGE "清单超过 100 万行或 128 MB，或单项内容过长：请缩小筛选范围后分次导出"
+#define LIST_MALFORMED "清单内容不完整：请刷新页面后重试"
+
+enum gz_err export_stamp_add(const struct page_call *call, struct buf *out)
+{
+    char at[TIME_TEXT_SIZE];
+    (void)time_encode(call->now, BEIJING_MINUTES, at);
+    return buf_addf(out, "导出人：%s（%s）；导出时间：%.10s %.8s；导出编号：%s", call->who.person,
+                    call->who.name, at, strchr(at, 'T') + 1, call->request->id);
+}
+
+static enum gz_err explain_list_error(enum gz_err e, struct buf *why)
+{
+    if (e == GZ_MALFORMED) TRY(buf_add_str(why, LIST_MALFORMED));
+    if (e == GZ_LIMIT) TRY(buf_add_str(why, LIST_TOO_LARGE));
+    if (e == GZ_IO) TRY(buf_add_str(why, "服务器的临时目录已满或不可写：请联系运维人员"));
+    return e;
+}
+
+/* The filter stays out of the log, because it may hold a customer's name. */
+static enum gz_err note_list(const json_t *list, size_t *rows_n)
+{
+    const struct bytes name = json_member_bytes(list, "name");
+    const json_t      *count = json_object_get(list, "count");
+    if (name.n == 0 || name.n > LIST_NAME_MAX) return GZ_MALFORMED;
+    if (!json_is_integer(count) || json_integer_value(count) < 0) return GZ_MALFORMED;
+    *rows_n = (size_t)json_integer_value(count);
+    if (*rows_n > SPREADSHEET_ROWS_MAX) return GZ_LIMIT;
+    audit_note_thing(name);
+    audit_note_count(*rows_n);
+    return GZ_OK;
+}
+
+static enum gz_err stamp_printed_list(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(buf_fini) struct buf stamp = {0};
+    size_t                     rows_n;
+    (void)ctx;
+    TRY(explain_list_error(note_list(call->body, &rows_n), &call->why));
+    TRY(export_stamp_add(call, &stamp));
+    *answer = json_pack("{ss%}", "stamp", stamp.p, stamp.n);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+const struct page_route list_print_route = {"POST /api/lists/print", stamp_printed_list};
+
+/* --- the Excel file --------------------------------------------------------------------------- */
+
+struct list_file {
+    struct buf          stamp, line;
+    struct spreadsheet *sheet; /* NULL until the first line has come */
+    size_t              columns_n, rows_left;
+};
+
+static enum gz_err read_column_type(const json_t *column, enum spreadsheet_type *type)
+{
+    static const char *const names[SPREADSHEET_TYPES] = {"text", "number", "money", "date"};
+    for (*type = 0; *type < SPREADSHEET_TYPES; ++*type)
+        if (json_member_is(column, "type", names[*type])) return GZ_OK;
+    return GZ_MALFORMED;
+}
+
+static enum gz_err take_list_head(struct list_file *f, const json_t *list)
+{
+    const json_t           *columns = json_object_get(list, "columns");
+    struct spreadsheet_head head = {.title = json_member_bytes(list, "title"),
+                                    .stamp = buf_bytes(&f->stamp),
+                                    .columns_n = json_array_size(columns)};
+    TRY(note_list(list, &f->rows_left));
+    if (head.columns_n == 0 || head.columns_n > SPREADSHEET_COLUMNS_MAX) return GZ_MALFORMED;
+    for (size_t i = 0; i < head.columns_n; i++) {
+        head.columns[i].name = json_member_bytes(json_array_get(columns, i), "name");
+        TRY(read_column_type(json_array_get(columns, i), &head.columns[i].type));
+    }
+    f->columns_n = head.columns_n;
+    return spreadsheet_begin(&head, &f->sheet);
+}
+
+static enum gz_err take_list_row(struct list_file *f, const json_t *row)
+{
+    struct bytes cells[SPREADSHEET_COLUMNS_MAX];
+    if (f->rows_left == 0 || json_array_size(row) != f->columns_n) return GZ_MALFORMED;
+    for (size_t i = 0; i < f->columns_n; i++) {
+        const char *text = json_string_value(json_array_get(row, i));
+        if (text == NULL) return GZ_MALFORMED;
+        cells[i] = bytes_str(text);
+    }
+    f->rows_left--;
+    return spreadsheet_add_row(f->sheet, cells);
+}
+
+static enum gz_err take_list_lines(struct list_file *f, struct bytes piece)
+{
+    for (struct bytes end; bytes_take_line(&piece, &end); f->line.n = 0) {
+        TRY(buf_add(&f->line, end));
+        DEFER(json_unref) json_t *line = json_loadb((const char *)f->line.p, f->line.n, 0, NULL);
+        TRY(f->sheet == NULL ? take_list_head(f, line) : take_list_row(f, line));
+    }
+    return f->line.n + piece.n > LIST_LINE_MAX ? GZ_LIMIT : buf_add(&f->line, piece);
+}
+
+static enum gz_err open_list_file(void *ctx, struct page_call *call, void **state)
+{
+    struct list_file *f = *state = calloc(1, sizeof *f);
+    (void)ctx;
+    return f == NULL ? GZ_MEMORY : export_stamp_add(call, &f->stamp);
+}
+
+static enum gz_err take_list_piece(void *state, struct bytes piece, struct buf *why)
+{
+    return explain_list_error(take_list_lines(state, piece), why);
+}
+
+static enum gz_err send_list_file(void *state, struct http_reply *reply, struct buf *why)
+{
+    struct list_file *f = state;
+    const bool        is_whole = f->sheet != NULL && f->rows_left == 0 && f->line.n == 0;
+    TRY(explain_list_error(is_whole ? spreadsheet_end(f->sheet, &reply->body) : GZ_MALFORMED, why));
+    reply->content_type = SPREADSHEET_MEDIA_TYPE;
+    reply->status = 200;
+    return GZ_OK;
+}
+
+static void close_list_file(void *state)
+{
+    struct list_file *f = state;
+    spreadsheet_free(&f->sheet);
+    buf_fini(&f->stamp);
+    wiped_buf_fini(&f->line);
+    free(f);
+}
+
+const struct page_upload list_file_upload = {.path = "/api/lists/file",
+                                             .body_max = LIST_BODY_MAX,
+                                             .too_large = LIST_TOO_LARGE,
+                                             .open = open_list_file,
+                                             .take = take_list_piece,
+                                             .reply = send_list_file,
+                                             .close = close_list_file};

@@ -1,0 +1,290 @@
+#include "api/litigation/suit/suit_archive.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/evidence/print_records.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/paper_seals.h"
+#include "app/litigation/motion/motion_work.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/loan/verify_evidence.h"
+#include "base/wiped_buf.h"
+#include "document/package_write.h"
+#include "document/paper_parts.h"
+#include "document/spreadsheet.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { ARCHIVED_NAME_MAX = 150 }; /* bytes; file systems take 255 */
+
+struct archived_file {
+    struct buf  path, content;
+    struct hash sm3;
+};
+struct suit_archive {
+    const struct litigation *l;
+    const struct suit_view  *view;
+    const struct filing     *filing; /* whose papers are being added */
+    struct spreadsheet      *index;
+    struct archived_file    *files;
+    size_t                   n, size;
+};
+struct archive_entry {
+    const char  *folder;
+    struct bytes name;
+    const char  *ending; /* NULL: the content decides */
+    const char  *note;
+    struct bytes record;
+    bool         may_repeat; /* It is left out if the archive has the same content already. */
+};
+
+static void suit_archive_fini(struct suit_archive *a)
+{
+    for (size_t i = 0; i < a->n; i++) {
+        buf_fini(&a->files[i].path);
+        wiped_buf_fini(&a->files[i].content);
+    }
+    free(a->files);
+    spreadsheet_free(&a->index);
+}
+
+/* --- one file --------------------------------------------------------------------------------- */
+
+static const char *ending_of_content(struct bytes content)
+{
+    if (bytes_starts(content, BYTES_LIT("%PDF-"))) return ".pdf";
+    if (bytes_starts(content, BYTES_LIT("\x89PNG"))) return ".png";
+    return bytes_starts(content, BYTES_LIT("\xff\xd8\xff")) ? ".jpg" : "";
+}
+
+/* Staff and courts choose names, which must neither leave the folder nor offend Windows. */
+static enum gz_err add_safe_name(struct buf *path, struct bytes name)
+{
+    for (size_t at = 0; at < name.n && at < ARCHIVED_NAME_MAX;) {
+        const uint32_t rune = text_next_rune(name, &at);
+        const bool     is_reserved =
+            rune < ' ' || (rune < 0x80 && strchr("/\\:*?\"<>|", (int)rune) != NULL);
+        TRY(office_add_rune(path, is_reserved ? '_' : rune));
+    }
+    return GZ_OK;
+}
+
+/* A file that is added takes over the buffer. */
+static enum gz_err archive_file(struct suit_archive *a, struct archive_entry e, struct buf *content)
+{
+    const struct hash sm3 = hash_of(SUITE_GM, buf_bytes(content));
+    char              hex[2 * HASH_SIZE + 1], number[TEXT_U64_SIZE];
+    for (size_t i = 0; e.may_repeat && i < a->n; i++)
+        if (hash_eq(a->files[i].sm3, sm3)) return GZ_OK;
+    a->size += content->n;
+    if (a->size > PRINT_SIZE_MAX) return GZ_LIMIT;
+    struct archived_file *f = reallocarray(a->files, a->n + 1, sizeof *f);
+    if (f == NULL) return GZ_MEMORY;
+    a->files = f;
+    f += a->n++;
+    *f = (struct archived_file){.content = *content, .sm3 = sm3};
+    *content = (struct buf){0};
+    const char *ending = e.ending != NULL ? e.ending : ending_of_content(buf_bytes(&f->content));
+    TRY(buf_addf(&f->path, "%s/%03zu_", e.folder, a->n));
+    TRY(add_safe_name(&f->path, e.name));
+    if (!paper_ends(buf_bytes(&f->path), ending)) TRY(buf_add_str(&f->path, ending));
+    text_to_hex(BYTES_OF(sm3.b), hex);
+    const struct bytes cells[] = {bytes_str(text_of_u64(a->n, number)), buf_bytes(&f->path),
+                                  bytes_str(e.note == NULL ? "" : e.note), e.record,
+                                  bytes_str(hex)};
+    TRY(spreadsheet_add_row(a->index, cells));
+    return buf_add_byte(&f->path, 0);
+}
+
+/* --- the bank's documents and evidence -------------------------------------------------------- */
+
+static enum gz_err archive_papers(struct suit_archive *a, const char *folder, struct suit_seals *s)
+{
+    for (struct paper_seal *p = s->papers; p < s->papers + s->n; p++) {
+        DEFER(wiped_buf_fini) struct buf pdf = {0};
+        const bool                       is_sealed = p->kept.state != SEAL_NONE;
+        struct archive_entry             e = {.folder = folder, .name = bytes_str(p->title)};
+        if (p->is_needed) e.note = is_sealed ? "已盖章" : "未盖章";
+        TRY(is_sealed ? sealed_part_open(a->l, s->suit, &p->kept, &pdf)
+                      : paper_seal_print(a->l->fonts, p, &pdf));
+        TRY(archive_file(a, e, &pdf));
+    }
+    return GZ_OK;
+}
+
+/* As in a filing, an original that cannot be certified now goes without its certificate. */
+static enum gz_err archive_original(struct suit_archive *a, const char *folder, struct bytes name,
+                                    struct evidence_file file)
+{
+    DEFER(wiped_buf_fini) struct buf original = {0}, proof = {0};
+    struct archive_entry             e = {.folder = folder, .name = name, .record = file.id};
+    TRY(evidence_file(a->l->bank, a->l->db, file.id, file.n, &original));
+    const enum gz_err certified =
+        evidence_certificate(a->l->bank, a->l->db, file, buf_bytes(&original), &proof);
+    if (certified == GZ_MEMORY || certified == GZ_IO) return certified;
+    e.note = certified == GZ_OK ? "原件" : "无存证证书：尚待法院共签，或未通过核验";
+    TRY(archive_file(a, e, &original));
+    e.ending = ".gzcert";
+    e.note = "存证证书";
+    return certified == GZ_OK ? archive_file(a, e, &proof) : GZ_OK;
+}
+
+/* An exhibit such as the list of repayments rests on records that have no original. */
+static enum gz_err archive_cited_records(struct suit_archive *a, struct bytes id)
+{
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    const struct voucher_record                   *exhibit = cited_record_of(&a->view->facts, id);
+    if (exhibit != NULL) TRY(cited_records_find(&a->view->facts, exhibit, &cited));
+    for (size_t i = 0; i < cited.n; i++) {
+        DEFER(wiped_buf_fini) struct buf proof = {0};
+        const struct voucher_record     *r = cited.rows[i];
+        const struct archive_entry       e = {"证据/所依据的记录", r->kind_label, ".gzcert",
+                                              "存证证书",          r->id,         true};
+        TRY(evidence_record_certificate(a->l->bank, a->l->db, r->id, &proof));
+        TRY(archive_file(a, e, &proof));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err archive_draft(struct suit_archive *a)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    struct paper                             list;
+    const enum gz_err                        e = suit_seals_read(a->l, &a->view->s, &seals);
+    if (e == GZ_MALFORMED) return GZ_OK; /* A suit taken over from a court's list has no draft. */
+    TRY(e);
+    TRY(archive_papers(a, "起诉文书", &seals));
+    TRY(suit_paper_rows(seals.opened, PAPER_EVIDENCE, &list));
+    const struct suit_facts   *facts = suit_facts_of(seals.opened);
+    const struct suit_exhibit *items = facts->evidence.first;
+    for (size_t i = 0; i < facts->evidence.n && i < list.rows_n; i++) {
+        DEFER(buf_fini) struct buf name = {0};
+        const struct evidence_file file = {items[i].id,
+                                           items[i].file > 1 ? (unsigned)items[i].file : 1};
+        TRY(buf_addf(&name, "证据%u_", (unsigned)items[i].number));
+        TRY(buf_add(&name, list.rows[i].cells[1]));
+        TRY(archive_original(a, "证据", buf_bytes(&name), file));
+    }
+    for (size_t i = 0; i < facts->evidence.n; i++) TRY(archive_cited_records(a, items[i].id));
+    return GZ_OK;
+}
+
+static enum gz_err archive_motion(void *ctx, const struct motion *m)
+{
+    struct suit_archive                     *a = ctx;
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    DEFER(buf_fini) struct buf               why = {0};
+    const struct motion_work w = {.l = a->l, .suit = &a->view->s, .why = &why, .motion = *m};
+    if (m->state == MOTION_DROPPED) return GZ_OK;
+    TRY(motion_seals_print(&w, &seals));
+    return archive_papers(a, "申请", &seals);
+}
+
+/* Papers that came by post, and that staff have entered for this loan. */
+static enum gz_err archive_entered_papers(struct suit_archive *a)
+{
+    for (size_t i = 0; i < a->view->facts.rows.records_n; i++) {
+        const struct voucher_record *r = &a->view->facts.rows.records[i];
+        enum gz_err                  e = GZ_OK;
+        if (!bytes_eq(r->kind, BYTES_LIT("case.event")) &&
+            !bytes_eq(r->kind, BYTES_LIT("case.judgment")))
+            continue;
+        for (unsigned n = 1; e == GZ_OK; n++)
+            e = archive_original(a, "登记的材料", r->kind_label, (struct evidence_file){r->id, n});
+        if (e != GZ_MISSING) return e;
+    }
+    return GZ_OK;
+}
+
+/* --- what went to the court and came back ----------------------------------------------------- */
+
+/* Adds what the current draft lacks, such as earlier versions and uploaded requests. */
+static enum gz_err archive_filed_items(struct suit_archive *a, const json_t *items)
+{
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        DEFER(filing_file_fini) struct filing_file file = {0};
+        DEFER(wiped_buf_fini) struct buf           content = {0};
+        const json_t                              *item = json_array_get(items, i);
+        const struct archive_entry                 entry = {.folder = "其他已提交材料",
+                                                            .name = json_member_bytes(item, "name"),
+                                                            .note = a->filing->reference,
+                                                            .may_repeat = true};
+        struct hash                                sm3;
+        if (text_from_hex(json_member_bytes(item, "sm3"), sm3.b, HASH_SIZE) != GZ_OK) continue;
+        const enum gz_err e = filing_file_get(a->l->db, a->filing->id, sm3, &file);
+        if (e == GZ_MISSING) continue; /* A filing that was taken over has no files here. */
+        TRY(e);
+        if (file.record[0] != 0)
+            TRY(evidence_original(a->l->bank, a->l->db, bytes_str(file.record), &content));
+        else TRY(filing_file_open(a->l->bank, a->l->db, a->filing, &file, &content));
+        TRY(archive_file(a, entry, &content));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err archive_court_paper(void *ctx, const struct court_paper *p)
+{
+    struct suit_archive             *a = ctx;
+    DEFER(wiped_buf_fini) struct buf content = {0};
+    const struct archive_entry       e = {
+              .folder = "法院文书", .name = bytes_str(p->name), .note = a->filing->reference};
+    TRY(court_paper_open(a->l->bank, a->l->db, a->filing, p, &content));
+    return archive_file(a, e, &content);
+}
+
+static enum gz_err archive_filing(void *ctx, const struct filing *f)
+{
+    struct suit_archive             *a = ctx;
+    DEFER(wiped_buf_fini) struct buf text = {0}, receipt = {0};
+    const struct archive_entry       e = {
+              .folder = "法院文书", .name = BYTES_LIT("收件回执.txt"), .note = f->reference};
+    if (filing_is_unsent(f)) return GZ_OK;
+    a->filing = f;
+    if (f->sealed.n > 0) TRY(filing_open_line(a->l->bank, a->l->db, f, &text));
+    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
+    TRY(archive_filed_items(a, json_object_get(line, "documents")));
+    TRY(archive_filed_items(a, json_object_get(line, "evidence")));
+    TRY(buf_add(&receipt, buf_bytes(&f->receipt)));
+    if (receipt.n > 0) TRY(archive_file(a, e, &receipt));
+    return court_paper_list(a->l->db, f->id, archive_court_paper, a);
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static enum gz_err pack_archive(const struct suit_archive *a, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf index = {0};
+    TRY(spreadsheet_end(a->index, &index));
+    struct package_original *parts = calloc(a->n + 1, sizeof *parts);
+    if (parts == NULL) return GZ_MEMORY;
+    parts[0] = (struct package_original){"目录.xlsx", NULL, buf_bytes(&index)};
+    for (size_t i = 0; i < a->n; i++)
+        parts[i + 1] = (struct package_original){(const char *)a->files[i].path.p, NULL,
+                                                 buf_bytes(&a->files[i].content)};
+    const enum gz_err e = package_bundle(parts, a->n + 1, out);
+    free(parts);
+    return e;
+}
+
+enum gz_err suit_archive_write(const struct litigation *l, const struct suit_view *v,
+                               struct bytes stamp, struct buf *out)
+{
+    DEFER(suit_archive_fini) struct suit_archive a = {.l = l, .view = v};
+    DEFER(buf_fini) struct buf                   title = {0};
+    TRY(buf_add_all(&title, "案件材料目录（", v->s.reference, "）"));
+    const struct spreadsheet_head head = {.title = buf_bytes(&title),
+                                          .stamp = stamp,
+                                          .columns_n = 5,
+                                          .columns = {{BYTES_LIT("序号"), SPREADSHEET_NUMBER},
+                                                      {BYTES_LIT("文件"), SPREADSHEET_TEXT},
+                                                      {BYTES_LIT("说明"), SPREADSHEET_TEXT},
+                                                      {BYTES_LIT("存证编号"), SPREADSHEET_TEXT},
+                                                      {BYTES_LIT("SM3"), SPREADSHEET_TEXT}}};
+    TRY(spreadsheet_begin(&head, &a.index));
+    TRY(archive_draft(&a));
+    TRY(motions_of_suit(l, &v->s, archive_motion, &a));
+    TRY(filing_of_suit(l->db, v->s.id, archive_filing, &a));
+    TRY(archive_entered_papers(&a));
+    return pack_archive(&a, out);
+}

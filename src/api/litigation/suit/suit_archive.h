@@ -1,0 +1,8 @@
+/* A suit's documents and evidence as one ZIP with an index. The files stay byte for byte as they
+ * are, so that seals and certificates still verify. Only the index carries the stamp. */
+#pragma once
+#include "api/litigation/suit/suit_view.h"
+
+/* Appends the ZIP. GZ_LIMIT: the files exceed PRINT_SIZE_MAX. */
+enum gz_err suit_archive_write(const struct litigation *l, const struct suit_view *v,
+                               struct bytes stamp, struct buf *out);

@@ -1,0 +1,197 @@
+#include "document/spreadsheet.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+#include <xlsxwriter.h>
+
+#include "base/date.h"
+#include "base/wiped_buf.h"
+#include "host/file.h"
+
+enum {
+    NAMES_ROW = 2,
+    EXCEL_DIGITS = 15, /* Excel rounds longer numbers. */
+    EXCEL_FIRST_YEAR = 1900,
+    EXCEL_A4 = 9,
+    COLUMN_MARGIN = 5, /* in digits' widths, for separators and the filter's button */
+    COLUMN_WIDTH_MAX = 70,
+};
+
+struct spreadsheet {
+    int                   file;
+    lxw_workbook         *book;
+    lxw_worksheet        *sheet;
+    lxw_format           *formats[SPREADSHEET_TYPES];
+    lxw_row_t             row; /* the last one written */
+    lxw_col_t             columns_n;
+    enum spreadsheet_type types[SPREADSHEET_COLUMNS_MAX];
+    unsigned              widths[SPREADSHEET_COLUMNS_MAX];
+    struct buf            cell;
+};
+
+static enum gz_err check_xlsx(lxw_error e)
+{
+    if (e == LXW_ERROR_MAX_STRING_LENGTH_EXCEEDED) return GZ_LIMIT;
+    return e == LXW_NO_ERROR ? GZ_OK : GZ_IO;
+}
+
+static bool is_exact_decimal(const char *text)
+{
+    const char  *digits = text + (text[0] == '-');
+    const size_t whole = strspn(digits, "0123456789");
+    const size_t fraction = digits[whole] == '.' ? strspn(digits + whole + 1, "0123456789") : 0;
+    return whole > 0 && whole + fraction <= EXCEL_DIGITS &&
+           digits[whole + (fraction > 0) + fraction] == 0;
+}
+
+/* Copies the text into s->cell as a C string, and widens its column. */
+static enum gz_err prepare_cell(struct spreadsheet *s, lxw_col_t column, struct bytes text)
+{
+    unsigned width = COLUMN_MARGIN;
+    s->cell.n = 0;
+    for (size_t at = 0; at < text.n;) {
+        const uint32_t rune = text_next_rune(text, &at);
+        if (width < COLUMN_WIDTH_MAX) width += rune < 0x80 ? 1 : 2;
+        TRY(office_add_rune(&s->cell, rune));
+    }
+    if (s->row >= NAMES_ROW && width > s->widths[column]) s->widths[column] = width;
+    return buf_add_byte(&s->cell, 0);
+}
+
+static enum gz_err write_caption(struct spreadsheet *s, lxw_row_t row, lxw_col_t column,
+                                 struct bytes text, lxw_format *format)
+{
+    s->row = row;
+    TRY(prepare_cell(s, column, text));
+    return check_xlsx(worksheet_write_string(s->sheet, row, column, (char *)s->cell.p, format));
+}
+
+static lxw_error write_prepared_cell(const struct spreadsheet *s, lxw_col_t column)
+{
+    const enum spreadsheet_type type = s->types[column];
+    const char                 *text = (const char *)s->cell.p;
+    lxw_format                 *format = s->formats[type];
+    struct date                 d;
+    if (type == SPREADSHEET_DATE && date_decode(bytes_str(text), &d) == GZ_OK &&
+        d.year >= EXCEL_FIRST_YEAR) {
+        lxw_datetime day = {.year = d.year, .month = d.month, .day = d.day};
+        return worksheet_write_datetime(s->sheet, s->row, column, &day, format);
+    }
+    if ((type == SPREADSHEET_NUMBER || type == SPREADSHEET_MONEY) && is_exact_decimal(text))
+        return worksheet_write_number(s->sheet, s->row, column, strtod(text, NULL), format);
+    return worksheet_write_string(s->sheet, s->row, column, text, s->formats[SPREADSHEET_TEXT]);
+}
+
+static enum gz_err add_cell_formats(struct spreadsheet *s)
+{
+    static const char *const patterns[] = {"@", "General", "#,##0.00", "yyyy-mm-dd"};
+    for (size_t i = 0; i < SPREADSHEET_TYPES; i++) {
+        s->formats[i] = workbook_add_format(s->book);
+        if (s->formats[i] == NULL) return GZ_MEMORY;
+        format_set_num_format(s->formats[i], patterns[i]);
+        format_set_border(s->formats[i], LXW_BORDER_THIN);
+    }
+    format_set_text_wrap(s->formats[SPREADSHEET_TEXT]);
+    return GZ_OK;
+}
+
+static enum gz_err write_captions(struct spreadsheet *s, const struct spreadsheet_head *head)
+{
+    lxw_format *title = workbook_add_format(s->book), *name = workbook_add_format(s->book);
+    if (title == NULL || name == NULL) return GZ_MEMORY;
+    format_set_bold(title);
+    format_set_bold(name);
+    format_set_border(name, LXW_BORDER_THIN);
+    format_set_bg_color(name, 0xE8ECEF);
+    TRY(write_caption(s, 0, 0, head->title, title));
+    TRY(write_caption(s, 1, 0, head->stamp, NULL));
+    for (lxw_col_t i = 0; i < s->columns_n; i++) {
+        s->types[i] = head->columns[i].type;
+        TRY(write_caption(s, NAMES_ROW, i, head->columns[i].name, name));
+    }
+    return GZ_OK;
+}
+
+enum gz_err spreadsheet_begin(const struct spreadsheet_head *head, struct spreadsheet **out)
+{
+    lxw_workbook_options options = {.constant_memory = LXW_TRUE};
+    char                 path[32];
+    assert(head->columns_n > 0 && head->columns_n <= SPREADSHEET_COLUMNS_MAX);
+    struct spreadsheet *s = *out = calloc(1, sizeof *s);
+    if (s == NULL) return GZ_MEMORY;
+    s->columns_n = (lxw_col_t)head->columns_n;
+    s->file = memfd_create("spreadsheet", MFD_CLOEXEC);
+    if (s->file < 0) return GZ_IO;
+    /* The library writes only to a path. */
+    (void)snprintf(path, sizeof path, "/proc/self/fd/%d", s->file);
+    s->book = workbook_new_opt(path, &options);
+    s->sheet = s->book == NULL ? NULL : workbook_add_worksheet(s->book, "清单");
+    if (s->sheet == NULL) return GZ_IO;
+    TRY(add_cell_formats(s));
+    return write_captions(s, head);
+}
+
+enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells)
+{
+    if (s->row == NAMES_ROW + SPREADSHEET_ROWS_MAX) return GZ_LIMIT;
+    s->row++;
+    for (lxw_col_t i = 0; i < s->columns_n; i++) {
+        TRY(prepare_cell(s, i, cells[i]));
+        TRY(check_xlsx(write_prepared_cell(s, i)));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err lay_out_sheet(const struct spreadsheet *s)
+{
+    for (lxw_col_t i = 0; i < s->columns_n; i++)
+        TRY(check_xlsx(worksheet_set_column(s->sheet, i, i, s->widths[i], NULL)));
+    worksheet_freeze_panes(s->sheet, NAMES_ROW + 1, 0);
+    worksheet_set_paper(s->sheet, EXCEL_A4);
+    worksheet_set_landscape(s->sheet);
+    worksheet_fit_to_pages(s->sheet, 1, 0);
+    TRY(check_xlsx(worksheet_repeat_rows(s->sheet, 0, NAMES_ROW)));
+    TRY(check_xlsx(worksheet_set_footer(s->sheet, "&C第 &P 页，共 &N 页")));
+    return check_xlsx(worksheet_autofilter(s->sheet, NAMES_ROW, 0, s->row, s->columns_n - 1));
+}
+
+/* The library ignores failed writes, and copies the rows once more when it closes the workbook. */
+static enum gz_err check_temporary_space(FILE *rows)
+{
+    enum { OTHER_PARTS_SIZE = 1024 * 1024 };
+    struct statvfs disk;
+    if (fflush(rows) != 0 || ferror(rows) || fstatvfs(fileno(rows), &disk) != 0) return GZ_IO;
+    return disk.f_bavail * disk.f_frsize > (uint64_t)ftell(rows) + OTHER_PARTS_SIZE ? GZ_OK : GZ_IO;
+}
+
+enum gz_err spreadsheet_end(struct spreadsheet *s, struct buf *out)
+{
+    lxw_workbook *book = s->book;
+    TRY(lay_out_sheet(s));
+    TRY(check_temporary_space(s->sheet->optimize_tmpfile));
+    s->book = NULL;
+    s->sheet = NULL;
+    TRY(check_xlsx(workbook_close(book)));
+    const off_t size = lseek(s->file, 0, SEEK_END);
+    if (size <= 0) return GZ_IO;
+    TRY(buf_reserve(out, (size_t)size));
+    if (pread(s->file, out->p + out->n, (size_t)size, 0) != size) return GZ_IO;
+    out->n += (size_t)size;
+    return GZ_OK;
+}
+
+void spreadsheet_free(struct spreadsheet **s)
+{
+    if (*s == NULL) return;
+    /* The library closes this file only for a workbook that it finishes. */
+    if ((*s)->sheet != NULL) (void)fclose((*s)->sheet->optimize_tmpfile);
+    if ((*s)->book != NULL) lxw_workbook_free((*s)->book);
+    file_close(&(*s)->file);
+    wiped_buf_fini(&(*s)->cell);
+    free(*s);
+    *s = NULL;
+}

@@ -1,0 +1,33 @@
+/* Writes one table as an Excel workbook. Rows pass through a nameless temporary file, so only the
+ * compressed result is held in memory. No cell ever becomes a formula. All texts are UTF-8. */
+#pragma once
+#include "document/office_text.h"
+
+#define SPREADSHEET_MEDIA_TYPE OFFICE_MEDIA_TYPE "spreadsheetml.sheet"
+enum { SPREADSHEET_COLUMNS_MAX = 64, SPREADSHEET_ROWS_MAX = 1000000 };
+
+/* A cell that does not read as its column's type, such as 合计, stays text. */
+enum spreadsheet_type {
+    SPREADSHEET_TEXT,
+    SPREADSHEET_NUMBER, /* -12.5 */
+    SPREADSHEET_MONEY,  /* the same, shown with separators and two decimals */
+    SPREADSHEET_DATE,   /* 2026-03-05 */
+    SPREADSHEET_TYPES
+};
+struct spreadsheet_head {
+    struct bytes title, stamp; /* the first two rows, which every printed page repeats */
+    size_t       columns_n;
+    struct {
+        struct bytes          name;
+        enum spreadsheet_type type;
+    } columns[SPREADSHEET_COLUMNS_MAX];
+};
+
+struct spreadsheet;
+/* Free *out even after an error. */
+enum gz_err spreadsheet_begin(const struct spreadsheet_head *head, struct spreadsheet **out);
+/* Takes one cell for each column. GZ_LIMIT: too many rows, or a text too long for Excel. */
+enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells);
+/* Appends the file, once. GZ_IO: the temporary folder is full. */
+enum gz_err spreadsheet_end(struct spreadsheet *s, struct buf *out);
+void        spreadsheet_free(struct spreadsheet **s); /* for DEFER */

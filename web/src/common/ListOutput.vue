@@ -1,0 +1,148 @@
+<script setup lang="ts" generic="Row">
+import { nextTick, onUnmounted, ref, shallowRef } from 'vue'
+import { yuan } from './format'
+import { saveTable, stampOf, tableOf, type Column, type Table } from './list-output'
+
+/** The buttons that save a list for Excel and print it, with all rows that pass its filter. */
+const props = defineProps<{
+  /** It enters the file name and the audit log, so it must not name a customer. */
+  name: string
+  /** A page that holds only a part of its list gives a function that fetches all of it. */
+  rows: Row[] | (() => Promise<Row[]>)
+  columns: Column<Row>[]
+  filter?: string
+  small?: boolean
+}>()
+/** Browsers stall on longer tables. */
+const PRINTED_ROWS_MAX = 20_000
+
+const running = shallowRef<unknown>()
+const refusal = ref('')
+const run = async (output: (table: Table) => Promise<void>) => {
+  if (running.value) return
+  running.value = output
+  refusal.value = ''
+  try {
+    const { name, filter, columns, rows } = props
+    await output(tableOf(name, filter, columns, Array.isArray(rows) ? rows : await rows()))
+  } catch (refused) {
+    refusal.value = (refused as Error).message
+  }
+  running.value = undefined
+}
+
+const printed = shallowRef<Table & { stamp: string }>()
+const endPrinting = () => {
+  printed.value = undefined
+  document.body.classList.remove('prints-list')
+}
+onUnmounted(endPrinting)
+const print = async (table: Table) => {
+  if (table.rows.length > PRINTED_ROWS_MAX)
+    throw new Error(`单次至多打印 ${PRINTED_ROWS_MAX} 行：请缩小筛选范围，或导出后打印。`)
+  printed.value = { ...table, stamp: await stampOf(table) }
+  document.body.classList.add('prints-list')
+  addEventListener('afterprint', endPrinting, { once: true })
+  await nextTick()
+  window.print()
+}
+const cellText = (type: string, text = '') =>
+  type === 'money' && /^-?[\d.]+$/.test(text) ? yuan(text) : text
+</script>
+
+<template>
+  <div class="list-output no-print">
+    <el-button
+      :size="small ? 'small' : undefined"
+      :loading="running === saveTable"
+      @click="run(saveTable)"
+      >导出 Excel</el-button
+    >
+    <el-button :size="small ? 'small' : undefined" :loading="running === print" @click="run(print)"
+      >打印清单</el-button
+    >
+    <span v-if="refusal" class="urgent" role="alert">{{ refusal }}</span>
+    <Teleport v-if="printed" to="body">
+      <table class="printed-list">
+        <thead>
+          <tr>
+            <td :colspan="printed.columns.length">
+              <b>{{ printed.title }}</b>{{ printed.stamp }}
+            </td>
+          </tr>
+          <tr>
+            <th v-for="(column, k) in printed.columns" :key="k">{{ column.name }}</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="(row, i) in printed.rows" :key="i">
+            <td v-for="({ type }, k) in printed.columns" :key="k" :data-type="type">
+              {{ cellText(type, row[k]) }}
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </Teleport>
+  </div>
+</template>
+
+<style>
+.list-output {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+}
+.list-output .el-button + .el-button {
+  margin: 0;
+}
+.list-output.beside-title {
+  float: right;
+}
+.list-output.in-panel {
+  justify-content: flex-end;
+  padding: 8px 16px;
+  border-top: 1px solid var(--line);
+}
+.printed-list {
+  display: none;
+}
+@page list {
+  size: A4 landscape;
+}
+@media print {
+  .prints-list {
+    page: list;
+  }
+  .prints-list > :not(.printed-list) {
+    display: none !important;
+  }
+  .printed-list {
+    display: table;
+    width: 100%;
+    border-collapse: collapse;
+    font-size: 8.5pt;
+    line-height: 1.35;
+  }
+  .printed-list b {
+    display: block;
+    font-size: 13pt;
+  }
+  .printed-list thead td {
+    padding-bottom: 6px;
+  }
+  .printed-list th,
+  .printed-list tbody td {
+    padding: 3px 5px;
+    border: 1px solid #999;
+  }
+  .printed-list [data-type='text'] {
+    min-width: 5.5em;
+    overflow-wrap: anywhere;
+  }
+  .printed-list tbody td:not([data-type='text']) {
+    text-align: right;
+    white-space: nowrap;
+  }
+}
+</style>

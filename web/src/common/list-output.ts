@@ -1,0 +1,57 @@
+import { postJson, saveAnswer } from './client'
+import { session } from './session'
+
+/** Money is a decimal string, and a date is an ISO date or time. */
+type ColumnType = 'text' | 'number' | 'money' | 'date'
+export type Column<Row> = [
+  name: string,
+  value: (row: Row) => string | number | null | undefined,
+  type?: ColumnType,
+]
+export interface Table {
+  name: string
+  title: string
+  columns: { name: string; type: ColumnType }[]
+  rows: string[][]
+}
+
+export const tableOf = <Row>(
+  name: string,
+  filter: string | undefined,
+  columns: Column<Row>[],
+  rows: Row[],
+): Table => ({
+  name,
+  title: `${name}（${filter ? `${filter}，` : ''}共 ${rows.length} 行）`,
+  columns: columns.map(([name, , type = 'text']) => ({ name, type })),
+  rows: rows.map((row) =>
+    columns.map(([, value, type]) => {
+      const text = String(value(row) ?? '')
+      return type === 'date' ? text.replace(/T\d\d:.*/, '') : text
+    }),
+  ),
+})
+
+/** Joins the conditions that are set, for a list's title. */
+export const describeFilter = (...conditions: unknown[]): string =>
+  conditions.filter(Boolean).join('，')
+
+/** Reads a paged list to its end. */
+export const fetchPages = async <Row>(after: (last?: Row) => Promise<Row[]>): Promise<Row[]> => {
+  const rows: Row[] = []
+  for (let page = await after(); page.length; page = await after(page[page.length - 1]))
+    rows.push(...page)
+  return rows
+}
+
+export const saveTable = ({ rows, ...head }: Table): Promise<void> => {
+  const lines = [{ ...head, count: rows.length }, ...rows].map(
+    (line) => JSON.stringify(line) + '\n',
+  )
+  const body = new Blob([lines.join('')], { type: 'application/x-ndjson' })
+  return saveAnswer('/api/lists/file', body, `${head.name}-${session.value?.today}.xlsx`)
+}
+
+/** Enters a printout in the audit log, and returns the line that each of its pages carries. */
+export const stampOf = async ({ name, rows }: Table): Promise<string> =>
+  ((await postJson('/api/lists/print', { name, count: rows.length })) as { stamp: string }).stamp
