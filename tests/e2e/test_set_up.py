@@ -137,6 +137,8 @@ def check_running(new, check):
     until(lambda: "running origin=" in new.log("court"))
     check("the platform runs", "running origin=guzheng/" + BANK in new.log("court"),
           new.log("court"))
+    check("with a key for evidence that borrowers keep",
+          "\nseal_key: seal.pem" in (new.platform / "config.yaml").read_text("utf-8"))
 
 
 def check_lost_master(new, check):

@@ -38,6 +38,9 @@ gateway_header: X-Guzheng-Filer
 @end
 receipt_key: receipt.pem
 http_key: http.pem
+@if seal
+seal_key: seal.pem
+@end
 policies: policies
 filers:@filers@
 @if pages

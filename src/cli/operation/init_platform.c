@@ -86,6 +86,11 @@ enum gz_err init_platform_create(struct init_run *r, const struct init_options *
         return GZ_MEMORY;
     TRY(init_write_key(r, folder, KEY_RECEIPT, described));
     TRY(init_write_key(r, folder, KEY_HTTP, described));
+    /* This key is always SM2, and banks learn it from the platform's rules. */
+    DEFER(json_unref) json_t *seal = json_copy(described);
+    json_member_set(seal, "suite", bytes_str(suite_name(SUITE_GM)));
+    TRY(init_write_key(r, folder, KEY_SEAL, seal));
+    TRY(init_write(r, folder, "seal.vkey", json_member_bytes(seal, "seal")));
     TRY(write_rules(r, json_object_get(o->given, "court"), folder));
     return write_case_system(r, json_member_str(o->given, "case-system-key"), folder);
 }
@@ -100,6 +105,8 @@ enum gz_err init_platform_configure(struct init_run *r, const struct init_option
         TRY(buf_addf(&rows, "\n  - key: %s", json_string_value(key)));
     if (json_object_set_new(values, "filers", json_stringn((const char *)rows.p, rows.n)) != 0)
         return GZ_MEMORY;
+    /* An older release may have done the first step. */
+    if (init_is_there(folder, "seal.pem")) json_object_set_new(values, "seal", json_true());
     TRY(init_template_config("court.yaml", values, court_config, court_config_n, &config));
     TRY(init_write_masters(r, o->is_packaged ? INIT_MASTER_FOLDER "/court" : folder,
                            init_is_there(folder, "data")));
