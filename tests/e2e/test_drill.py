@@ -70,7 +70,8 @@ def missed_and_recorded(check, chain):
     check("once", again.returncode == 1 and "该报告已登记" in again.stderr, again)
 
     shipped = [row["name"] for row in json.loads(run("drill", "list", "--json").stdout)]
-    check("the bank counts the shipped drills", passed_at(chain) == dict.fromkeys(shipped))
+    check("the bank counts the shipped drills and the rehearsal of the exit",
+          passed_at(chain) == dict.fromkeys([*shipped, "exit"]))
     brought = chain.folder / "brought.json"
     brought.write_text(json.dumps(report | {"name": "disk-full", "passed": True}))
     run("drill", "record", brought, "--socket", chain.socket)

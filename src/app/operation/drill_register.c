@@ -15,9 +15,9 @@ enum {
     CLOCKS_APART_S = 300, /* a drill may have been played on another machine */
 };
 
-/* The files of data/operation/drills. */
+/* The files of data/operation/drills, and the rehearsal of the exit. */
 static const char *const shipped_drills[] = {"backup-restored", "court-away", "disk-full",
-                                             "key-stolen"};
+                                             "key-stolen", "exit"};
 
 static bool is_drill_name(struct bytes name)
 {

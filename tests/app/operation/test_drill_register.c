@@ -68,6 +68,7 @@ static void only_a_drill_that_is_passed_makes_it_young(void **state)
     assert_true(metrics_have("drill_age_seconds{name=\"court-away\"} 86400\n"));
     assert_true(metrics_have("drill_age_seconds{name=\"disk-full\"} 34560000\n"));
     assert_true(is_overdue("disk-full"));
+    assert_true(is_overdue("exit"));
     assert_false(is_overdue("court-away"));
     fixture_fini(&f);
 }
