@@ -225,11 +225,33 @@ def check_data(w):
     return party["id"]
 
 
+def check_stored_only(w):
+    now = f"{w.day(31 * 366 - 1)}T09:00:00+08:00"
+
+    def inquire(phone):
+        return w.push("credit.personal_inquiry", phone, query_purpose="贷后管理", occurred_at=now,
+                      inquiry_no=f"Q{next(w.numbers)}")
+    assert not w.push("consent.grant", w.phone, consent_no="LAST", version="1", occurred_at=now,
+                      agreement="个人征信授权", purposes="贷后管理")
+    check("a refused erasure stops nothing while the loan is unpaid", not inquire(w.phone))
+    repaid = Api(w.chain).post({
+        "event_number": "repaid", "source": "core", "kind": "loan.repayment", "matter": w.contract,
+        "fields": {"contract_no": w.contract, "note_no": "1", "occurred_at": now,
+                   "principal": "9000000.00", "interest": "0.00", "penalty": "0.00"}})
+    check("afterwards that person's data is only stored",
+          "只作保存" in inquire(w.phone) and not inquire(w.guarantor), repaid)
+    w.officer.sign_in()
+    refuses("and the loan is not exported", w.officer.send("exports", {
+        "contracts": w.contract, "kind": "存证证书", "reason": "监管检查"}), 409, "只作保存")
+
+
 def check_years_later(w, record):
     w.restart_in(31 * 366)
     check("a consent expires, and a later text comes into force",
           (w.credit()["state"], w.in_force()["version"]) == ("over", "2026.3"))
     check("an open request is overdue", items_of(w.protection, "consents")[0]["tone"] == "bad")
+    check_stored_only(w)
+    w.restart_in(62 * 366)
     done = order(w.office, record)
     check("requests are destroyed with their loan", done.returncode == 0
           and not items_of(w.protection, "consents")

@@ -4,10 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/record/lookup_hash.h"
 #include "app/record/running_contract.h"
+#include "app/record/stored_only.h"
 #include "base/beijing.h"
 #include "intake/item_value.h"
 #include "store/evidence/given_consent.h"
+#include "store/evidence/joined_matter.h"
 
 static const struct bytes grant_kind = {(const uint8_t *)"consent.grant", 13};
 static const struct bytes withdrawal_kind = {(const uint8_t *)"consent.withdrawal", 18};
@@ -247,6 +250,21 @@ static struct consent_need need_of(const struct intake_item *item, char purpose[
     return need;
 }
 
+static enum gz_err refuse_stored_only(const struct consent_place *p, const struct intake_item *item,
+                                      int64_t at_ms, struct consent_refusal *out)
+{
+    char    number[ITEM_TEXT_SIZE];
+    uint8_t person[PERSON_HASH_SIZE];
+    int64_t loan_id;
+    bool    is_stored_only;
+    if (item_text(item, "subject.id_number", number)[0] == 0) return GZ_OK;
+    lookup_hash_person(p->bank, bytes_str(number), person);
+    TRY(joined_matter_loan(p->db, p->matter_id, &loan_id));
+    TRY(loan_is_stored_only(p->bank, p->db, loan_id, person, at_ms, &is_stored_only));
+    if (!is_stored_only) return GZ_OK;
+    return refuse(out, "consent", "合同已结束，且当事人已请求删除：其信息只作保存，不得再收集");
+}
+
 static enum gz_err admit_under_consent(const struct consent_place *p,
                                        const struct intake_item *item, struct time now,
                                        struct consent_refusal *out)
@@ -266,7 +284,7 @@ static enum gz_err admit_under_consent(const struct consent_place *p,
         TRY(contract_runs(p->db, p->matter_id, p->keys, at, &runs));
         a = judge(&need, given, n, runs, at);
     }
-    if (!consent_refuses(a)) return GZ_OK;
+    if (!consent_refuses(a)) return refuse_stored_only(p, item, at, out);
     out->code = "consent";
     (void)consent_hint(a, need.agreement, out->hint);
     return GZ_OK;

@@ -10,6 +10,7 @@ struct consent_place {
     struct db                *db;
     int64_t                   matter_id; /* 0: the item begins one */
     const struct matter_keys *keys;      /* of the matter; of none yet where it is 0 */
+    const struct bank        *bank;      /* only consent_admit needs it */
 };
 struct consent_refusal {
     const char *code; /* NULL: not refused */

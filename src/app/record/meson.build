@@ -33,4 +33,5 @@ app_sources += files(
   'retention.c',
   'running_contract.c',
   'seal_originals.c',
+  'stored_only.c',
 )

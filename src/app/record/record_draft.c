@@ -189,7 +189,7 @@ static const char *closed_to_others(const struct record_draft *d)
 enum gz_err record_draft_look(struct record_draft *d, struct db *db, struct time now,
                               struct intake_answer *out)
 {
-    const struct consent_place p = {db, d->matter->matter.id, &d->matter->keys};
+    const struct consent_place p = {db, d->matter->matter.id, &d->matter->keys, d->bank};
     struct consent_refusal     refusal;
     bool                       is_known;
     if (!has_keys(&d->matter->keys)) return answer_no_key(&d->matter->keys, out);
@@ -362,7 +362,7 @@ static enum gz_err add_rows(struct record_draft *d, struct db *db, struct record
                             const struct stored_files *files)
 {
     struct record             *r = &d->record;
-    const struct consent_place consents = {db, r->matter_id, &d->matter->keys};
+    const struct consent_place consents = {db, r->matter_id, &d->matter->keys, NULL};
     if (r->has_identity) TRY(identity_add_part(db, &r->identity, buf_bytes(&d->identity)));
     TRY(record_add(db, r, &d->event));
     for (size_t i = 0; i < files->n; i++) TRY(add_file(d, db, i, &files->list[i]));

@@ -9,6 +9,7 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/loan/loan_reach.h"
 #include "app/record/loan_number.h"
+#include "app/record/stored_only.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -140,7 +141,19 @@ static struct bytes take_contract_number(struct bytes *rest)
     return number;
 }
 
-static enum gz_err select_loan(const struct export_work *w, struct bytes number,
+static enum gz_err admit_exported_loan(const struct export_work *w, int64_t id, size_t place)
+{
+    bool is_stored_only;
+    TRY(loan_admit(w->l->bank, w->l->db, w->permit, id));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(w->l->bank->gate);
+    TRY(loan_is_stored_only(w->l->bank, w->l->db, id, NULL, time_to_ms(w->now), &is_stored_only));
+    if (!is_stored_only) return GZ_OK;
+    w->why->n = 0;
+    TRY(buf_addf(w->why, "第 %zu 笔贷款的客户已请求删除，其信息只作保存：请去掉后重新申请", place));
+    return GZ_CONFLICT;
+}
+
+static enum gz_err select_loan(const struct export_work *w, struct bytes number, size_t place,
                                struct export_request *x, struct buf *selection)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
@@ -148,7 +161,7 @@ static enum gz_err select_loan(const struct export_work *w, struct bytes number,
     const char                              *why;
     int64_t                                  id;
     TRY(loan_number_search(w->l->bank, w->l->db, (struct bytes){0}, number, &id));
-    TRY(loan_admit(w->l->bank, w->l->db, w->permit, id));
+    TRY(admit_exported_loan(w, id, place));
     TRY(loan_facts_read(w->l->bank, w->l->db, true, number, &f, &why));
     for (struct bytes rest = buf_bytes(selection), records; rest.n > 0;)
         if (bytes_eq(export_next_loan(&rest, &records), bytes_str(f.matter))) return GZ_OK;
@@ -170,7 +183,7 @@ enum gz_err export_select(const struct export_work *w, struct bytes contracts,
     size_t place = 0;
     for (struct bytes number; (number = take_contract_number(&contracts)).n > 0;) {
         const enum gz_err e =
-            ++place > EXPORT_LOANS_MAX ? GZ_LIMIT : select_loan(w, number, x, selection);
+            ++place > EXPORT_LOANS_MAX ? GZ_LIMIT : select_loan(w, number, place, x, selection);
         if (e == GZ_LIMIT || x->rows_n > EXPORT_ROWS_MAX) {
             w->why->n = 0;
             TRY(buf_addf(w->why, "单次至多 %d 笔贷款、%d 条记录：请将第 %zu 笔起的贷款另行申请",
@@ -189,12 +202,12 @@ enum gz_err export_select(const struct export_work *w, struct bytes contracts,
 /* --- writing ---------------------------------------------------------------------------------- */
 
 static enum gz_err open_selected_loan(const struct export_work *w, struct bytes handle,
-                                      struct loan_facts *f)
+                                      size_t place, struct loan_facts *f)
 {
     const char *why;
     int64_t     id;
     TRY(search_matter(w->l->db, handle, &id));
-    TRY(loan_admit(w->l->bank, w->l->db, w->permit, id));
+    TRY(admit_exported_loan(w, id, place));
     return loan_facts_read(w->l->bank, w->l->db, false, handle, f, &why);
 }
 
@@ -208,7 +221,8 @@ enum gz_err export_write(const struct export_work *w, enum export_kind kind, str
     for (a->loan_place = 1; selection.n > 0; a->loan_place++) {
         DEFER(loan_facts_fini) struct loan_facts f = {0};
         struct bytes                             records;
-        const enum gz_err e = open_selected_loan(w, export_next_loan(&selection, &records), &f);
+        const enum gz_err                        e =
+            open_selected_loan(w, export_next_loan(&selection, &records), a->loan_place, &f);
         if (e == GZ_MISSING)
             TRY(buf_addf(w->why, "第 %zu 笔贷款已销毁或不再属于本机构：请重新申请", a->loan_place));
         TRY(e);

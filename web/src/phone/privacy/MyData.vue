@@ -70,6 +70,9 @@ const save = (format: string) =>
       </p>
       <template v-if="request.answer">
         <p class="typed">{{ longDate(request.answer.on) }}答复：{{ request.answer.text }}</p>
+        <p v-if="request.what === 'erase' && request.answer.outcome !== 'done'">
+          合同到期并且还清以后，这里不再为这笔贷款记录您的征信查询和身份核验，也不再批量导出。
+        </p>
         <p v-if="request.answer.outcome !== 'done'" class="partial">
           不认可这个答复，可以<RouterLink to="/grievances">向银行投诉</RouterLink
           >，拨打金融消费者投诉热线 <a href="tel:12378">12378</a>（征信问题拨
