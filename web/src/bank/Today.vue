@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import { dayOf, daysBetween, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
-import { countDueToday, reloadBusiness, workDue } from './business'
+import { countDueToday, workDue } from './business'
 import { bank } from './client'
 import DutyRow from './duties/DutyRow.vue'
 import Fortnight from './duties/Fortnight.vue'
@@ -50,7 +50,6 @@ const groups = computed(() =>
     return { ...group, duties, unlisted: group.rows - duties.length }
   }),
 )
-void reloadBusiness()
 const work = computed(() => workDue(whose.value).filter(({ on }) => !day.value || on === day.value))
 const heading = computed(() => {
   if (!today.value) return '待办事项'

@@ -4,7 +4,7 @@ import { routes } from './routes'
 /** `act`: who may not do it has no such entry. */
 const ENTRIES = {
   review: { to: '/review', name: '复核', act: 'suit.review' },
-  today: { to: '/today', name: '待办事项', act: 'suit.list' },
+  today: { to: '/today', name: '待办事项', act: 'process.read' },
   loans: { to: '/loans', name: '贷款与证据', act: 'loan.find' },
   intake: { to: '/intake', name: '数据接入', act: 'evidence.add' },
   suits: { to: '/suits', name: '诉讼案件', act: 'suit.list' },
@@ -51,9 +51,13 @@ const MENUS: Record<string, EntryName[][]> = {
   officer: [['today'], ['loans', 'intake'], ['suits', 'filings'], ['robots', 'settings']],
   reviewer: [['review', 'today'], ['loans'], ['suits', 'filings'], ['exports', 'settings']],
   chief: [['today'], ['loans', 'suits'], ['grievances', 'alarms', 'accounts', 'settings']],
-  protection: [['grievances'], ['loans'], ['compliance']],
-  treasurer: [['compensations']],
-  operator: [['alarms'], ['intake', 'robots'], ['incidents', 'accounts', 'compliance']],
+  protection: [['grievances', 'today'], ['loans'], ['compliance']],
+  treasurer: [['compensations', 'today']],
+  operator: [
+    ['alarms', 'today'],
+    ['intake', 'robots'],
+    ['incidents', 'accounts', 'compliance'],
+  ],
   security: [['accounts'], ['alarms', 'compliance']],
   auditor: [['log'], ['accounts', 'alarms', 'compliance']],
 }

@@ -10,7 +10,7 @@ const PROCEDURES = {
 
 export const routes: RouteRecordRaw[] = [
   { path: '/', component: () => import('./Home.vue') },
-  { path: '/today', component: () => import('./Today.vue') },
+  { path: '/today', component: () => import('./TodayByRole.vue') },
   { path: '/hearings', component: () => import('./Hearings.vue') },
   { path: '/review', component: () => import('./Review.vue') },
   { path: '/suits', component: () => import('./Suits.vue') },

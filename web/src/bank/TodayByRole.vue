@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import Blank from '../common/Blank.vue'
+import { may } from '../common/session'
+import { business, reloadBusiness, workDue } from './business'
+import WorkDue from './duties/WorkDue.vue'
+import Head from './parts/Head.vue'
+import Today from './Today.vue'
+
+/** A role that may not list suits sees only the deadlines of its own worklists. */
+const work = computed(() => workDue('mine'))
+void reloadBusiness()
+</script>
+
+<template>
+  <Today v-if="may('suit.list') || !may('process.read')" />
+  <template v-else>
+    <Head title="待办事项" />
+    <WorkDue v-if="work.length" :items="work" />
+    <section v-else class="panel">
+      <h2 class="sr">待办列表</h2>
+      <Blank
+        v-if="business"
+        kind="empty"
+        title="暂无待办事项"
+        says="本岗位的工单期限将自动在此列示。"
+      />
+      <Blank v-else kind="loading" />
+    </section>
+  </template>
+</template>
