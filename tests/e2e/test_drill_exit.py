@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """`guzheng exit --rehearse` on one loan with a guarantor. With all servers off, both packages are
 opened in a browser, beside altered copies. Then the invented bank is started again, for the phone's
-download and for an export with a damaged original."""
+download, for an export by a named operator, and for one with a damaged original."""
 import base64
 import io
 import json
@@ -19,7 +19,9 @@ import yaml
 
 from support.consortium import PROGRAM, ROOT, Checks, run
 from support.drilled import DRILL_S, pdf_text, processes_in
+from support.named import Named
 from support.page_client import PageClient
+from support.waiting import until
 
 sys.path.append(str(ROOT / "tools/drill"))
 rehearsal = import_module("exit_rehearsal")
@@ -57,6 +59,35 @@ def check_offline(check, stage, pages):
                       word in text for word in ("退出演练", "95533", "清算协会", "保存至")), text)
 
 
+def check_sealed(check, stage):
+    sealed, keys = Path("export/evidence.gzexport"), rehearsal.KEYS
+    carried = {path.suffix for path in Path("export").rglob("*")}
+    check("the operator carries only sealed files and figures",
+          carried == {".gzexport", ".gzbackup", ".json", ".txt"}
+          and not Path("export/problems.txt").read_bytes()
+          and "合同编号".encode() not in sealed.read_bytes(), carried)
+    Path("cut").write_bytes(sealed.read_bytes()[:-9])
+    for file, key, folder, words in ((sealed, "backup", "new", "无法解密"),
+                                     ("cut", "keeper-2", "new", "不完整"),
+                                     (sealed, "keeper-2", "opened", "已存在")):
+        done = stage.ask("exit", "open", file, "--key", keys / f"{key}.pem", "--folder", folder)
+        check(f"opening is refused, and leaves nothing: {words}",
+              done.returncode != 0 and words in done.stderr and not Path("new").exists(), done)
+
+
+def check_named_export(check, stage, house):
+    """Returns a function that exports as the operator."""
+    def export():
+        return stage.ask("exit", "export", "--folder", "again", typed=house.ops.code())
+    os.environ["GUZHENG_SESSION"] = os.path.abspath("session")
+    check("nobody exports without signing in", "sign-in" in export().stderr)
+    stage.must("sign-in", "--user", "ops", typed=f"{house.ops.password}\n{house.ops.code()}")
+    done = until(export, lambda done: "problems.txt" not in done.stderr)
+    check("a named operator exports everything with one code",
+          done.returncode == 0 and any(Path("again").glob("*.gzbackup")), done)
+    return export
+
+
 def check_running_again(check, stage, pages):
     Path("retired-bank").rename(stage.folders["bank"])
     stage.restart_later(rehearsal.LAST_DAY)
@@ -67,14 +98,21 @@ def check_running_again(check, stage, pages):
     phone.start_session(id_number=number, password=stage.password)
     check("a customer downloads his own package on the phone",
           phone.call("GET", "exit/package") == (200, pages[0].read_bytes()))
+    stage.stop_all()
+    house = Named(stage.config("bank"))
+    house.ahead_s = rehearsal.LAST_DAY * 86400
+    stage.wait_answering = lambda _: None  # It lists alarms, which now needs a session.
+    stage.restart_later(rehearsal.LAST_DAY)
+    house.open(phone.port)
+    export = check_named_export(check, stage, house)
     original = max(stage.folders["bank"].glob("identity/??/*"), key=lambda p: p.stat().st_size)
     content = original.read_bytes()
     original.write_bytes(content[:-1] + bytes([content[-1] ^ 1]))
-    done = stage.ask("exit", "export", "--folder", "again")
+    done = export()
     report = json.loads(Path("again/report.json").read_bytes())
     check("a damaged original fails the export, and the list names its record",
           done.returncode == 1 and report["number"] != "export-1" and report["failed_packages"] > 0
-          and Path("again/kept.txt").read_text("utf-8").count("未通过核验") == 1, (done, report))
+          and Path("again/problems.txt").read_text("utf-8").count("未通过核验") == 1, done)
 
 
 def main():
@@ -88,7 +126,8 @@ def main():
         check("all servers are off", not processes_in(folder))
         stage = rehearsal.DemoStage(os.path.abspath(PROGRAM))
         with chdir(folder):
-            pages = sorted(Path("export/customers").iterdir())
+            pages = sorted(Path("opened/customers").iterdir())
+            check_sealed(check, stage)
             check_offline(check, stage, pages)
             try:
                 check_running_again(check, stage, pages)

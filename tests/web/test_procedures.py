@@ -33,8 +33,10 @@ class World:
         self.chain, self.desk, self.port = chain, Desk(chain), free_ports(1)
         self.office = Office(chain, check)
         self.office.operators()
-        key = run("keygen", "--purpose", "backup", "--name", "safe", "--out", chain.folder / "safe")
-        add_lines(self.desk.config, f"backup_keys: ['{key.stdout.strip()}']")
+        keys = [run("keygen", "--purpose", "backup", "--name", name, "--out",
+                    chain.folder / name).stdout.strip() for name in ("safe", "one", "two")]
+        self.keepers = keys[1:]
+        add_lines(self.desk.config, f"backup_keys: {keys[:1]}")
         add_lines(self.desk.config, f"pages_port: {self.port}", "robot_socket: robots.sock",
                   "call_list: ['负责人 梁振宇（虚构） 15410000002']")
         self.desk.branch = "云汀分行"
@@ -126,7 +128,7 @@ def check_stop(w):
     check("evidence of a new loan is recorded",
           count(answer, "accepted") > 0 == count(answer, "refused"), answer)
     says("an incident without data warns no customer",
-         w.command("operator", "incident", "warn", "Y20260928-001"), "当前状态")
+         w.command("operator", "incident", "warn", "Y20260928-001", "reason=提示"), "当前状态")
     says("who stopped cannot resume",
          w.command("operator", "incident", "resume_new", "Y20260928-001", "reason=好了"), "另一人")
 
@@ -171,13 +173,18 @@ def check_exit(w, letter):
     says("then it counts", w.command(*publish), "已办理")
     says("each customer has 30 more days",
          w.command("operator", "exit", "sign", "step=shut", "proof=公告"), "满 30 日")
+    export = ("exit", "export", "--folder", w.chain.folder / "export", "--socket", w.chain.socket)
+    says("an export needs keepers", run(*export).stderr, "keeper_keys")
+    without_keepers = w.desk.config.read_bytes()
+    add_lines(w.desk.config, f"keeper_keys: {w.keepers}")
     w.restart_on("2026-12-30")
     w.browse("shut")
-    export = ("exit", "export", "--folder", w.chain.folder / "export", "--socket", w.chain.socket)
     done = until(lambda: run(*export), lambda done: done.returncode == 0)
     w.browse("finish", PROOF=done.stdout.rpartition("：")[2].strip())
-    says("a loan is kept for three years after its complaint", w.destroy(), "open_grievance")
     rows = w["officer"].ask(f"suits/{w.records(w.unsued)[0]['matter']}/days")["rows"]
+    w.desk.config.write_bytes(without_keepers)
+    w.restart_on("2026-12-31")
+    says("a loan is kept for three years after its complaint", w.destroy(), "open_grievance")
     w.restart_on(min(row["last"] for row in rows if row["code"] == "limitation"))
     answer = w.chain.submit(w.chain.batch(2, loans=1, now=FIRST_MORNING)[0])
     check("intake stays closed", "已终止" in str(answer) and not count(answer, "accepted"), answer)
@@ -202,7 +209,14 @@ def check_timer(w):
     path = f"incidents/{items(w['operator'], 'incidents')[0]['key']}"
     w["operator"].ask(f"{path}/events", {"act": "update", "reason": "疑似入侵", "leaked": "3"})
     says("a leak asks to warn the customers", w["operator"].ask(path), "尚未告知")
-    w["operator"].ask(f"{path}/events", {"act": "warn", "person": w.customer.number})
+    w["operator"].ask(f"{path}/events", {"act": "warn", "person": w.customer.number,
+                                         "reason": "您的电话号码可能泄露"})
+    for phone in w.customer, w.other:
+        phone.sign_in()
+    check("only that customer reads the warning, and nothing else of the incident", [
+        [one["says"] for one in phone.ask("exit")["warnings"]] for phone in (w.customer, w.other)
+    ] == [["您的电话号码可能泄露"], []])
+    w.browse("warned")
     check("until that is done", "尚未告知" not in str(w["operator"].ask(path)))
 
 

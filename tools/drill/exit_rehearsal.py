@@ -16,7 +16,7 @@ from scenario import Scenario
 from stage import KEYS, START_S, StepError, wait_until
 from stranger import is_whole, verify_folder, verify_package
 
-EXPORT, REOPENED = Path("export"), Path("reopened")
+EXPORT, OPENED, REOPENED = Path("export"), Path("opened"), Path("reopened")
 OVERDUE_LOANS = 9
 # A public notice counts after 45 days, and the agreement ends 30 days later. Each has a day to
 # spare, because the rehearsal may pass midnight.
@@ -63,11 +63,13 @@ class ExitRehearsal(Play):
         proof = self.export()
         self.sign("operator", "exported", proof, "导出证据")
         self.stage.must("keepers", "seal", "--config", self.stage.config("bank"), "--to", KEYS)
+        self.stage.must("exit", "open", EXPORT / "evidence.gzexport", "--folder", OPENED,
+                        "--key", KEYS / "keeper-1.pem")
         self.sign("chief", "handed_over", "演练交接单", "移交档案")
         self.sign("operator", "deleted", proof, "清理数据")
         self.sign("chief", "finished", proof, "完成退出")
         self.wait_published()
-        self.stage.must("certificate", "--all", "--every", "-o", EXPORT / "certificates")
+        self.stage.must("certificate", "--all", "--every", "-o", OPENED / "certificates")
         self.stage.stop_all()
         shutil.move(self.stage.folders["bank"], "retired-bank")
         self.note_course("补出最后几条记录的证书，停止银行和法院的全部进程，移走银行的目录")
@@ -136,14 +138,14 @@ class ExitRehearsal(Play):
 
     def check_packages(self) -> None:
         customers = read_customers()
-        owners = [verify_package(self.stage, page) for page in EXPORT.glob("customers/*.html")]
+        owners = [verify_package(self.stage, page) for page in OPENED.glob("customers/*.html")]
         self.note_check("packages_verify", "每位客户都有本人的证据包，且通过核验",
                         bool(owners) and set(owners) == customers,
                         f"客户 {len(customers)} 人，证据包 {len(owners)} 份，"
                         f"有效 {len(customers.intersection(owners))} 份")
 
     def check_archives(self) -> None:
-        reports = verify_folder(self.stage, EXPORT / "certificates")
+        reports = verify_folder(self.stage, OPENED / "certificates")
         valid = sum(map(is_whole, reports))
         self.records = max(self.records, len(reports))
         self.lost = self.records - valid

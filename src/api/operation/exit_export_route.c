@@ -9,6 +9,7 @@
 #include "document/self_checking.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "store/people/exit_customer.h"
 
 /* Gives the sentence as the reason if e is this error. */
 static enum gz_err explain_if(enum gz_err e, enum gz_err meant, const char *sentence,
@@ -28,21 +29,27 @@ static enum gz_err prepare_packer(struct exit_packer *p, struct buf *why)
     return policy_of_log_write(bank->log, bank->origin, bank->policy_text, &p->policy);
 }
 
-static enum gz_err export_into(const struct bank *bank, const char *folder, json_t **report,
-                               struct buf *why)
+static enum gz_err export_into(const struct bank *bank, const struct backup_source *sealing,
+                               const char *folder, json_t **report, struct buf *why)
 {
     if (folder[0] != '/') return GZ_MALFORMED;
     DB_SESSION(db, bank->pool);
     DEFER(exit_packer_fini) struct exit_packer p = {.bank = bank, .db = db};
     TRY(prepare_packer(&p, why));
-    enum gz_err e =
-        witness_clock_is_trusted(bank->clock) ? exit_export_write(&p, folder, report) : GZ_BUSY;
+    if (sealing->readers.keys_n == 0) {
+        TRY(buf_add_str(why, "导出的文件只能由保管人打开。请配置 keeper_keys，再重启银行进程。"));
+        return GZ_CONFLICT;
+    }
+    enum gz_err e = witness_clock_is_trusted(bank->clock)
+                        ? exit_export_write(&p, sealing, folder, report)
+                        : GZ_BUSY;
     e = explain_if(e, GZ_BUSY, "新记录尚未处理完，或时钟尚不可信。请查看 guzheng status 后重试。",
                    why);
     return explain_if(e, GZ_IO, "读写失败。请确认银行进程可以写入该目录，且磁盘空间充足。", why);
 }
 
-enum gz_err exit_export_handle(const struct procedure_site *site, const struct http_request *r,
+enum gz_err exit_export_handle(const struct procedure_site *site,
+                               const struct backup_source *sealing, const struct http_request *r,
                                struct http_reply *reply)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -51,7 +58,7 @@ enum gz_err exit_export_handle(const struct procedure_site *site, const struct h
     struct routed              found;
     TRY(route_enter(AT_BANK_SOCKET, r, ROLE_NOBODY, &found));
     const enum gz_err e =
-        export_into(site->bank, json_member_str(request, "folder"), &report, &why);
+        export_into(site->bank, sealing, json_member_str(request, "folder"), &report, &why);
     if (e == GZ_OK) site->recorded(site->ctx);
     return request_answer(e, report, &why, reply);
 }
@@ -61,10 +68,15 @@ static enum gz_err get_own_package(void *ctx, struct page_call *call, json_t **a
     const struct bank *bank = ((struct procedure_site *)ctx)->bank;
     uint8_t            person[PERSON_HASH_SIZE];
     bool               is_partial;
+    struct exit_roll   roll;
     (void)answer;
     DB_SESSION(db, bank->pool);
     DEFER(exit_packer_fini) struct exit_packer p = {.bank = bank, .db = db};
     TRY(text_from_hex(bytes_str(call->who.name), person, sizeof person));
+    TRY(exit_customers_count(db, person, &roll));
+    /* The package has the notice, which is confidential until it is sent. */
+    TRY(explain_if(roll.unsent == roll.n ? GZ_MISSING : GZ_OK, GZ_MISSING,
+                   "您没有收到服务终止的通知，因此没有证据包。", &call->why));
     TRY(prepare_packer(&p, &call->why));
     TRY(explain_if(exit_package_write(&p, person, &call->reply->body, &is_partial), GZ_BUSY,
                    "您有新的记录正在存证，请稍后再下载。", &call->why));

@@ -113,6 +113,8 @@ static enum gz_err add_exit_facts(const struct fact_sheet *s)
     TRY(end_fact(s, "通知", ""));
     if (ends != 0) TRY(end_fact(s, "服务保留至", date_encode(date_of_days(ends), day)));
     if (s->is_for_customer) return GZ_OK;
+    if (s->f->machine.state == EXIT_FINISHED)
+        TRY(end_fact(s, "后续事项", "请法院将本行除名或停止共签，再停止进程，删除签名私钥"));
     TRY(buf_addf(s->text, "共 %lld 人，未通知 %lld 人，未送达 %lld 人", (long long)x->roll.n,
                  (long long)x->roll.unsent, (long long)x->roll.untold));
     TRY(end_fact(s, "客户", ""));

@@ -162,6 +162,9 @@ static enum gz_err case_item_json(const struct procedure_view *v, struct procedu
                      due == 0 ? NULL : step_date_json(date_of_days(due)), "who",
                      staff_name_json(v, f->machine.grievance.handler), "facts", "acts", "story");
     if (*out == NULL) return GZ_MEMORY;
+    /* A customer would otherwise take the bank's deadline for their own. */
+    if (is_customer_view(v) && state->next != NULL && state->whose != ACT_NONE)
+        json_object_set_new(*out, "next", json_sprintf("由银行%s", state->next));
     if (incident_reports_due(&f->machine, reports) > 0 && reports[0].has_hour)
         json_object_set_new(
             *out, "hour",
@@ -209,6 +212,30 @@ static enum gz_err list_case(void *groups, const struct procedure_row *row)
     return procedure_is_fund(row) ? GZ_OK : add_to_case_group(groups, row);
 }
 
+struct customer_warnings {
+    const struct procedure_user *u;
+    json_t                      *list;
+};
+
+/* Of an incident, a customer reads only what was written to them or to everybody. */
+static enum gz_err list_customer_warnings(void *warnings, const struct procedure_row *row)
+{
+    const struct customer_warnings                  *w = warnings;
+    DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
+    TRY(procedure_file_read(w->u->bank, w->u->db, &f));
+    for (size_t i = json_array_size(f.events); i-- > 0;) {
+        const json_t *event = json_array_get(f.events, i);
+        const char   *to = json_member_str(event, "person");
+        if (procedure_file_event(&f, i).kind != INCIDENT_WARN ||
+            (to[0] != 0 && strcmp(to, w->u->who->name) != 0))
+            continue;
+        json_t *one = json_pack("{ss ss}", "at", json_member_str(event, "at"), "says",
+                                json_member_str(event, "reason"));
+        if (json_array_append_new(w->list, one) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
 enum gz_err procedure_list_json(const struct procedure_view *v, enum procedure_kind kind,
                                 json_t **out)
 {
@@ -237,5 +264,9 @@ enum gz_err procedure_list_json(const struct procedure_view *v, enum procedure_k
         "context", contexts[kind], "begin", begin, "groups", "name", "待处理", "items", open,
         "name", "等待中", "items", waiting, "name", "准备金", "items", fund, "name", "已结束",
         "items", ended, "channels", is_customer_view(v) ? complaint_channels_json() : NULL);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    if (*out == NULL) return GZ_MEMORY;
+    if (kind != PROCEDURE_EXIT || !is_customer_view(v)) return GZ_OK;
+    struct customer_warnings w = {&v->user, json_array()};
+    if (json_object_set_new(*out, "warnings", w.list) != 0) return GZ_MEMORY;
+    return procedure_rows_each(v->user.db, PROCEDURE_INCIDENT, 0, list_customer_warnings, &w);
 }

@@ -11,6 +11,8 @@
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
+#include "store/people/exit_customer.h"
+#include "store/people/procedure_row.h"
 
 enum { INDEX_LATE_S = 600 };
 
@@ -151,6 +153,16 @@ static enum gz_err is_index_behind(struct db *db, struct time now, bool *out)
     return GZ_OK;
 }
 
+static enum gz_err add_exit_notice(struct db *db, const uint8_t *person, json_t *home)
+{
+    struct exit_roll  roll;
+    const enum gz_err e = procedure_row_of_exit(db, &(struct procedure_row){0});
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(exit_customers_count(db, person, &roll));
+    if (roll.unsent == roll.n) return GZ_OK;
+    return json_object_set_new(home, "has_exit_notice", json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, json_t **answer)
 {
     DEFER(json_unref) json_t *suits = json_array();
@@ -169,5 +181,5 @@ enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, j
     *answer = json_pack("{s:O, s:O, s:I, s:b, s:o}", "suits", suits, "loans", loans, "unread",
                         (json_int_t)h.unread, "is_behind", is_behind, "court_news",
                         phone_court_news_json(&h.news));
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return *answer == NULL ? GZ_MEMORY : add_exit_notice(s->db, person, *answer);
 }

@@ -76,6 +76,11 @@ enum gz_err backup_desk_open(const struct backup_desk_options *o, struct backup_
     return GZ_OK;
 }
 
+struct backup_source backup_desk_source(const struct backup_desk *d)
+{
+    return d->o.source;
+}
+
 void backup_desk_stop(struct backup_desk *d)
 {
     d->is_over = true;

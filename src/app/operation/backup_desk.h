@@ -25,6 +25,8 @@ enum gz_err backup_desk_open(const struct backup_desk_options *o, struct backup_
 void        backup_desk_stop(struct backup_desk *d);
 void        backup_desk_close(struct backup_desk **d); /* for DEFER */
 
+struct backup_source backup_desk_source(const struct backup_desk *d);
+
 /* As backup_make; folder NULL: the shelf. */
 enum gz_err backup_desk_make(struct backup_desk *d, const char *folder, struct backup_made *out,
                              struct buf *why);

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "app/loan/loan_people.h"
 #include "app/loan/verify_evidence.h"
@@ -13,6 +14,7 @@
 #include "app/record/retention.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -30,13 +32,20 @@ struct export_run {
     const struct exit_packer *p;
     const char               *folder;
     struct exit_export        sums;
-    struct buf                list;    /* kept.txt */
-    json_t                   *remarks; /* on each package that was tried, by its name */
+    struct buf                list, problems; /* kept.txt, problems.txt */
+    json_t                   *remarks;        /* on each package that was tried, by its name */
+    int                       fd;
+    char                      partial[PATH_MAX]; /* the sealed file, until it is whole */
+    struct backup_writer     *writer;
 };
 
 static void export_run_fini(struct export_run *x)
 {
-    buf_fini(&x->list);
+    backup_writer_close(&x->writer);
+    file_close(&x->fd);
+    if (x->partial[0] != 0) (void)unlink(x->partial);
+    wiped_buf_fini(&x->list);
+    buf_fini(&x->problems);
     json_unref(&x->remarks);
 }
 
@@ -46,13 +55,13 @@ static bool ends_export(enum gz_err e)
     return e == GZ_IO || e == GZ_MEMORY;
 }
 
-static enum gz_err make_export_folder(const struct export_run *x, const char *name)
+/* A failed write spoils the sealed file, whatever its cause. */
+static enum gz_err seal_exported(const struct export_run *x, const char *name, const struct buf *b)
 {
-    char path[PATH_MAX];
-    TRY(path_join(x->folder, name, path, sizeof path));
-    return folder_make(path, 0700);
+    return backup_add_bytes(x->writer, name, buf_bytes(b)) == GZ_OK ? GZ_OK : GZ_IO;
 }
 
+/* The operator reads these files, so they must hold no personal data. */
 static enum gz_err save_exported(const struct export_run *x, const char *name, const struct buf *b)
 {
     char path[PATH_MAX];
@@ -62,33 +71,54 @@ static enum gz_err save_exported(const struct export_run *x, const char *name, c
 
 /* --- records ---------------------------------------------------------------------------------- */
 
-/* The layout is that of `guzheng certificate --every`, which can add later records. */
-static enum gz_err create_original_file(const struct export_run *x, const char *id,
-                                        const struct certificate_file *file, int *fd)
+struct exported_original {
+    struct blob_reader *reader;
+    struct bytes        rest; /* of the last piece */
+};
+
+static enum gz_err take_original_bytes(void *original, uint8_t *out, size_t n)
 {
-    DEFER(buf_fini) struct buf path = {0};
-    if (strchr(file->name, '/') != NULL) return GZ_MALFORMED;
-    TRY(buf_addf(&path, "%s/certificates/files/%s%c", x->folder, id, 0));
-    TRY(folder_make((const char *)path.p, 0700));
-    path.n--;
-    TRY(buf_addf(&path, "/%u-%s%c", file->n, file->name, 0));
-    return file_open((const char *)path.p, O_WRONLY | O_CREAT | O_TRUNC, 0600, fd);
+    struct exported_original *o = original;
+    for (size_t at = 0; at < n;) {
+        while (o->rest.n == 0) TRY(blob_reader_next(o->reader, &o->rest));
+        const size_t taken = n - at < o->rest.n ? n - at : o->rest.n;
+        memcpy(out + at, o->rest.p, taken);
+        o->rest = bytes_slice(o->rest, taken, o->rest.n);
+        at += taken;
+    }
+    return GZ_OK;
 }
 
+/* The layout is that of `guzheng certificate --every`, which can add later records. */
 static enum gz_err export_original(const struct export_run *x, const char *id,
-                                   const struct certificate_file *file, struct verify_file *out)
+                                   const struct certificate_file *file)
 {
-    DEFER(file_close) int fd = -1;
-    struct blob_reader   *reader = NULL;
-    struct hasher         sm3, sha256;
-    struct bytes          piece;
-    enum gz_err           e;
+    DEFER(buf_fini) struct buf place = {0};
+    struct exported_original   o = {0};
+    uint64_t                   size;
+    if (strchr(file->name, '/') != NULL) return GZ_MALFORMED;
+    TRY(buf_addf(&place, "certificates/files/%s/%u-%s%c", id, file->n, file->name, 0));
+    if (strlen(strrchr((const char *)place.p, '/') + 1) > NAME_MAX) return GZ_LIMIT;
+    TRY(issue_original(x->p->bank, x->p->db, bytes_str(id), file->n, &o.reader, &size));
+    const enum gz_err e =
+        backup_add_stream(x->writer, (const char *)place.p, size, take_original_bytes, &o);
+    blob_reader_close(&o.reader);
+    key_gate_return(x->p->bank->gate);
+    return e == GZ_OK ? GZ_OK : GZ_IO;
+}
+
+static enum gz_err hash_exported_original(const struct export_run *x, const char *id,
+                                          const struct certificate_file *file,
+                                          struct verify_file            *out)
+{
+    struct blob_reader *reader = NULL;
+    struct hasher       sm3, sha256;
+    struct bytes        piece;
+    enum gz_err         e;
     hasher_init(&sm3, SUITE_GM);
     hasher_init(&sha256, SUITE_INTL);
-    TRY(create_original_file(x, id, file, &fd));
     TRY(issue_original(x->p->bank, x->p->db, bytes_str(id), file->n, &reader, &out->size));
-    while ((e = blob_reader_next(reader, &piece)) == GZ_OK &&
-           (e = file_write_all(fd, piece.p, piece.n, sm3.total)) == GZ_OK) {
+    while ((e = blob_reader_next(reader, &piece)) == GZ_OK) {
         hasher_add(&sm3, piece);
         hasher_add(&sha256, piece);
     }
@@ -104,19 +134,18 @@ static enum gz_err export_record(const struct export_run *x, const char *id)
 {
     DEFER(issued_certificate_fini) struct issued_certificate alone = {0}, whole = {0};
     DEFER(buf_fini) struct buf                               path = {0};
-    DEFER(file_close) int                                    fd = -1;
     struct verify_file                                       files[CERTIFICATE_FILES_MAX];
     struct certificate_choice                                choice = {.all = true, .files = files};
     const char                                              *why;
     TRY(issue_certificate(x->p->bank, x->p->db, bytes_str(id), &choice, &alone, &why));
     for (size_t i = 0; i < alone.files_n; i++)
-        TRY(export_original(x, id, &alone.files[i], &files[i]));
+        TRY(hash_exported_original(x, id, &alone.files[i], &files[i]));
     choice.files_n = alone.files_n;
     if (choice.files_n > 0)
         TRY(issue_certificate(x->p->bank, x->p->db, bytes_str(id), &choice, &whole, &why));
-    TRY(buf_addf(&path, "%s/certificates/%s.gzcert%c", x->folder, id, 0));
-    TRY(file_open((const char *)path.p, O_WRONLY | O_CREAT | O_TRUNC, 0600, &fd));
-    return file_write_all(fd, alone.gzcert.p, alone.gzcert.n, 0);
+    for (size_t i = 0; i < alone.files_n; i++) TRY(export_original(x, id, &alone.files[i]));
+    TRY(buf_addf(&path, "certificates/%s.gzcert%c", id, 0));
+    return seal_exported(x, (const char *)path.p, &alone.gzcert);
 }
 
 static enum gz_err export_records(struct export_run *x, int64_t last_id)
@@ -131,7 +160,8 @@ static enum gz_err export_records(struct export_run *x, int64_t last_id)
         x->sums.records += e != GZ_ERASED;
         if (e == GZ_OK || e == GZ_ERASED) continue;
         x->sums.unverified++;
-        TRY(buf_addf(&x->list, "! 记录 %s %s\n", r.uuid, e == GZ_BUSY ? "尚未固证" : "未通过核验"));
+        TRY(buf_addf(&x->problems, "记录 %s %s\n", r.uuid,
+                     e == GZ_BUSY ? "尚未固证" : "未通过核验"));
     }
     return GZ_OK;
 }
@@ -144,7 +174,7 @@ static enum gz_err export_package(struct export_run *x, const uint8_t *person, c
     bool                       is_partial = false;
     const enum gz_err          e = exit_package_write(x->p, person, &page, &is_partial);
     if (ends_export(e)) return e;
-    if (e == GZ_OK) TRY(save_exported(x, name, &page));
+    if (e == GZ_OK) TRY(seal_exported(x, name, &page));
     x->sums.packages += e == GZ_OK;
     x->sums.failed_packages += e != GZ_OK;
     x->sums.partial_packages += is_partial;
@@ -208,7 +238,12 @@ static enum gz_err export_matters(struct export_run *x)
     struct matter m = {0};
     enum gz_err   e;
     while ((e = matter_next(x->p->db, m.id, &m)) == GZ_OK) {
+        const struct exit_export before = x->sums;
         TRY(export_matter(x, &m));
+        if (x->sums.failed_packages > before.failed_packages)
+            TRY(buf_addf(&x->problems, "事项 %s 证据包未能生成\n", m.handle));
+        if (x->sums.unlisted > before.unlisted)
+            TRY(buf_addf(&x->problems, "事项 %s 记录类别已不在目录中\n", m.handle));
         progress_note();
     }
     return e == GZ_MISSING ? GZ_OK : e;
@@ -258,25 +293,38 @@ static enum gz_err record_export(const struct export_run *x, json_t **report)
     return operation_report_record(x->p->bank, x->p->db, &r);
 }
 
-enum gz_err exit_export_write(const struct exit_packer *p, const char *folder, json_t **report)
+static enum gz_err write_sealed_export(struct export_run *x, const struct backup_source *s,
+                                       int64_t last_id)
+{
+    struct backup_label label = s->own;
+    char path[PATH_MAX - EXPORT_NUMBER_SIZE]; /* leaves room for the partial file's suffix */
+    label.made_ms = time_to_ms(x->sums.at);
+    TRY(path_join(x->folder, EXIT_EXPORT_FILE, path, sizeof path));
+    TRY(file_beside(path, x->partial, sizeof x->partial));
+    TRY(file_open(x->partial, O_WRONLY | O_CREAT | O_EXCL, 0600, &x->fd));
+    TRY(backup_writer_open(x->fd, &s->readers, &label, s->is_over, &x->writer));
+    TRY(buf_add_str(&x->list, "留存与交付清单\n\n"));
+    TRY(export_matters(x));
+    TRY(export_records(x, last_id));
+    TRY(buf_add(&x->list, buf_bytes(&x->problems)));
+    TRY(seal_exported(x, "kept.txt", &x->list));
+    TRY(seal_exported(x, "policy.txt", &x->p->policy));
+    TRY(backup_writer_end(x->writer, s->signer, &(struct backup_sums){0}));
+    return file_rename(x->partial, path);
+}
+
+enum gz_err exit_export_write(const struct exit_packer *p, const struct backup_source *sealing,
+                              const char *folder, json_t **report)
 {
     DEFER(export_run_fini)
     struct export_run x = {p, folder, .sums = {.at = clock_now(), .is_final = intake_is_closed()},
-                           .remarks = json_object()};
-    DEFER(file_close) int fd = -1;
-    int64_t               record_id, matter_id, last_id;
-    const enum gz_err     waiting = person_feed_next(p->db, &record_id, &matter_id);
+                           .remarks = json_object(), .fd = -1};
+    int64_t           record_id, matter_id, last_id;
+    const enum gz_err waiting = person_feed_next(p->db, &record_id, &matter_id);
     if (waiting != GZ_MISSING) return waiting == GZ_OK ? GZ_BUSY : waiting;
     TRY(record_last_id(p->db, &last_id));
-    TRY(make_export_folder(&x, "customers"));
-    TRY(make_export_folder(&x, "certificates"));
-    TRY(file_open(folder, O_RDONLY | O_DIRECTORY, 0, &fd));
-    TRY(buf_add_str(&x.list, "留存与交付清单\n\n"));
-    TRY(export_matters(&x));
-    TRY(export_records(&x, last_id));
-    TRY(file_system_sync(fd));
-    TRY(save_exported(&x, "kept.txt", &x.list));
-    TRY(save_exported(&x, "policy.txt", &p->policy));
+    TRY(write_sealed_export(&x, sealing, last_id));
+    TRY(save_exported(&x, "problems.txt", &x.problems));
     return record_export(&x, report);
 }
 

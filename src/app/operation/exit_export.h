@@ -4,7 +4,11 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/operation/backup_make.h"
 #include "app/operation/exit_package.h"
+
+/* Holds customers/, certificates/, kept.txt and policy.txt in the format of backup_archive.h. */
+#define EXIT_EXPORT_FILE "evidence.gzexport"
 
 struct exit_export {
     struct time at;
@@ -15,10 +19,11 @@ struct exit_export {
     json_int_t  without_customer; /* loans whose records name no person */
 };
 
-/* Writes customers/, certificates/, kept.txt, policy.txt and report.json into an existing folder,
+/* Writes EXIT_EXPORT_FILE for sealing->readers, problems.txt and report.json into a folder,
  * replacing those of an earlier run. *report is a new reference; the caller has its record
  * published. GZ_BUSY: new parties are not indexed yet. */
-enum gz_err exit_export_write(const struct exit_packer *p, const char *folder, json_t **report);
+enum gz_err exit_export_write(const struct exit_packer *p, const struct backup_source *sealing,
+                              const char *folder, json_t **report);
 /* Reads the report with this number, or the newest if it is empty. GZ_MISSING: there is none. */
 enum gz_err exit_export_find(const struct bank *bank, struct db *db, struct bytes number,
                              struct exit_export *out);

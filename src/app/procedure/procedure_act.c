@@ -177,10 +177,10 @@ static enum gz_err tell_customers_of_turn(const struct procedure_turn *t)
         return customer_message_add_for_all(t->u->db, kinds[row->kind], link, once, t->e.by.at);
     if (row->kind == PROCEDURE_INCIDENT && t->e.kind == INCIDENT_WARN) {
         if (person_of_hex(json_member_str(t->event, "person"), person) == NULL)
-            return customer_message_add_for_all(t->u->db, MESSAGE_INCIDENT, "/phone/compensations",
-                                                row->number, t->e.by.at);
-        return customer_message_add(t->u->db, person, MESSAGE_INCIDENT, "/phone/compensations",
-                                    row->number, t->e.by.at);
+            return customer_message_add_for_all(t->u->db, MESSAGE_INCIDENT, "/phone/exit", once,
+                                                t->e.by.at);
+        return customer_message_add(t->u->db, person, MESSAGE_INCIDENT, "/phone/exit", once,
+                                    t->e.by.at);
     }
     if (!turn_asks_for(t, THEN_TELL_CUSTOMER) || person_of_hex(row->person, person) == NULL)
         return GZ_OK;

@@ -4,7 +4,9 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
+#include "app/operation/backup_opening.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "host/file.h"
@@ -17,8 +19,10 @@ enum { EXPORT_INCOMPLETE = 1, EXPORT_NO_ANSWER = 4, REHEARSAL_WORDS_MAX = 32 };
 
 const char exit_work_usage[] =
     "usage: guzheng exit export --folder F [--socket PATH]\n"
+    "       guzheng exit open FILE --key KEY --folder NEW\n"
     "       guzheng exit --rehearse --folder NEW [--loans N] [--by NAMES] [--socket PATH]\n"
-    "  export      导出每位客户的证据包、留存清单、全部证书和加密封存的档案\n"
+    "  export      导出每位客户的证据包、留存清单、全部证书和档案，均加密封存\n"
+    "  open        保管人用本人的私钥解密导出的 evidence.gzexport；无须银行进程\n"
     "  --rehearse  在虚构的银行上演练退出的全过程；选项和报告同 guzheng drill run\n";
 
 static bool has_exit_word(int argc, char **argv, const char *word)
@@ -31,7 +35,8 @@ static bool has_exit_word(int argc, char **argv, const char *word)
 bool exit_work_is_meant(int argc, char **argv)
 {
     if (argc < 2 || has_exit_word(argc, argv, "--help")) return false;
-    return strcmp(argv[1], "export") == 0 || has_exit_word(argc, argv, "--rehearse");
+    return strcmp(argv[1], "export") == 0 || strcmp(argv[1], "open") == 0 ||
+           has_exit_word(argc, argv, "--rehearse");
 }
 
 static int refuse_exit_work(void)
@@ -94,7 +99,7 @@ static int export_everything(const char *given, char *socket)
     if (e != GZ_OK) return e == GZ_IO ? EXPORT_NO_ANSWER : EXPORT_INCOMPLETE;
     print_export(report);
     if (!json_is_true(json_object_get(report, "passed"))) {
-        fprintf(stderr, "guzheng exit: 请处理 %s/kept.txt 中标有 ! 的各项，再重新导出\n", given);
+        fprintf(stderr, "guzheng exit: 请处理 %s/problems.txt 中的各项，再重新导出\n", given);
         return EXPORT_INCOMPLETE;
     }
     const int status = seal_archive(folder, socket);
@@ -105,17 +110,59 @@ static int export_everything(const char *given, char *socket)
     return status;
 }
 
+static enum gz_err unpack_export(const char *file, const struct unwrap_key *key, const char *folder,
+                                 struct buf *why)
+{
+    DEFER(backup_opening_fini) struct backup_opening o = BACKUP_OPENING_NONE;
+    const _Atomic bool                               is_over = false;
+    TRY(backup_opening_look(&o, file, why));
+    TRY(backup_opening_unlock(&o, &(struct envelope_opener){.key = key}, why));
+    const enum gz_err e = backup_unpack(o.envelope, &o.label, folder, &is_over, &o.sums);
+    if (e == GZ_OK) return GZ_OK;
+    TRY(buf_add_str(why, e == GZ_MISSING || e == GZ_MISMATCH ? "文件不完整或已损坏，请重新复制"
+                                                             : "读写失败，请检查磁盘及其剩余空间"));
+    return e;
+}
+
+static int open_export(const char *file, const char *key_path, const char *folder)
+{
+    DEFER(unwrap_key_close) struct unwrap_key *key = NULL;
+    DEFER(buf_fini) struct buf                 why = {0};
+    if (unwrap_key_open(key_path, &key) != GZ_OK) {
+        fprintf(stderr, "guzheng exit: %s 无法读取，或不是保管人的私钥\n", key_path);
+        return STATUS_USAGE;
+    }
+    if (mkdir(folder, 0700) != 0) {
+        fprintf(stderr, "guzheng exit: 目录 %s 已存在或无法建立，请另行指定\n", folder);
+        return STATUS_USAGE;
+    }
+    if (unpack_export(file, key, folder, &why) != GZ_OK) {
+        fprintf(stderr, "guzheng exit: %.*s\n", (int)why.n, why.n == 0 ? "" : (const char *)why.p);
+        (void)!folder_remove(folder);
+        return EXPORT_INCOMPLETE;
+    }
+    printf("已解密到 %s。其中有未加密的个人信息，交付后请删除。\n", folder);
+    return STATUS_OK;
+}
+
 int exit_work_run(int argc, char **argv)
 {
-    static const struct option longs[] = {
-        {"folder", required_argument, NULL, 'f'}, {"socket", required_argument, NULL, 's'}, {0}};
-    char *folder = NULL, *socket = NULL;
+    static const struct option longs[] = {{"folder", required_argument, NULL, 'f'},
+                                          {"socket", required_argument, NULL, 's'},
+                                          {"key", required_argument, NULL, 'k'},
+                                          {0}};
+    char                      *folder = NULL, *socket = NULL, *key = NULL;
+    const bool                 is_opening = strcmp(argv[1], "open") == 0;
     if (has_exit_word(argc, argv, "--rehearse")) return rehearse_exit(argc, argv);
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         if (c == 'f') folder = optarg;
         else if (c == 's') socket = optarg;
+        else if (c == 'k') key = optarg;
         else return refuse_exit_work();
     }
-    if (folder == NULL || folder[0] == 0 || argc - optind != 1) return refuse_exit_work();
-    return export_everything(folder, socket);
+    if (folder == NULL || folder[0] == 0 || argc - optind != (is_opening ? 2 : 1) ||
+        is_opening != (key != NULL))
+        return refuse_exit_work();
+    return is_opening ? open_export(argv[optind + 1], key, folder)
+                      : export_everything(folder, socket);
 }

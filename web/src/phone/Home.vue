@@ -102,6 +102,14 @@ const signOut = async () => {
       >
     </section>
 
+    <section v-if="home.has_exit_notice" class="card">
+      <RouterLink class="link" to="/exit"
+        ><span
+          ><b>请看服务终止的通知</b><i class="small">贷款照常还，证据可以下载</i></span
+        ></RouterLink
+      >
+    </section>
+
     <section class="card">
       <h2>我的贷款</h2>
       <p v-if="home.unread" class="partial" role="status">

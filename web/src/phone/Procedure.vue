@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import { taken } from '../common/client'
+import { computed, ref } from 'vue'
+import { saveAnswer, taken } from '../common/client'
 import { dayOf } from '../common/format'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
@@ -15,15 +15,37 @@ const path = `/phone/api/${props.list}` as const
 const { data, error, reload } = useLoad(() => taken(phone.GET(path)))
 const items = computed(() => data.value?.groups.flatMap((group) => group.items) ?? [])
 const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
+
+const PREPARING = '正在准备，请稍等。'
+const saving = ref('')
+const savePackage = async () => {
+  if (saving.value === PREPARING) return
+  saving.value = PREPARING
+  saving.value = await saveAnswer('/phone/api/exit/package', undefined, '我的证据包.html').then(
+    () => '请在手机的下载内容里找“我的证据包”。找不到的，可以带身份证到支行领取。',
+    (refused: Error) => refused.message,
+  )
+}
 </script>
 
 <template>
   <State v-if="!data || error" :error="error" @again="reload" />
   <template v-else>
-    <section v-if="data.begin.length" class="card case">
-      <ProcedureActs :acts="data.begin" :url="path" :is-open="!items.length" @done="reload" />
+    <section v-for="(warning, i) in data.warnings" :key="i" class="card case">
+      <h2>{{ day(warning.at) }}的安全提示</h2>
+      <p>{{ warning.says }}</p>
+      <RouterLink class="button quiet" to="/compensations">有损失，申请补偿</RouterLink>
     </section>
-    <p v-else-if="!items.length" class="card case">没有服务终止的通知。</p>
+    <section v-if="data.begin.length" class="card case">
+      <ProcedureActs
+        :acts="data.begin"
+        :url="path"
+        :is-open="!items.length"
+        :prefix="items.length ? '另有一件事，' : ''"
+        @done="reload"
+      />
+    </section>
+    <p v-else-if="!items.length && !data.warnings?.length" class="card case">没有通知。</p>
     <section v-for="item in items" :key="item.key" class="card case" :aria-label="item.number">
       <template v-if="list !== 'exit'">
         <h2>{{ item.state }}</h2>
@@ -34,7 +56,9 @@ const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
           编号 {{ item.number }}，由{{ item.who ?? '银行的消费者权益保护人员' }}办理
         </p>
       </template>
-      <p v-for="fact in item.facts" :key="fact.name">{{ fact.name }}：{{ fact.says }}</p>
+      <p v-for="fact in item.facts" :key="fact.name" :class="{ aside: list === 'grievances' }">
+        {{ fact.name }}：{{ fact.says }}
+      </p>
       <p v-for="(step, i) in item.story" :key="i" class="step">
         <span class="small">{{ day(step.at) }} {{ step.what }}</span
         >{{ step.says }}
@@ -42,9 +66,10 @@ const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
       <ProcedureActs :acts="item.acts" :url="`${path}/${item.key}/events`" @done="reload" />
     </section>
     <section v-if="list === 'exit' && items.length" class="card">
-      <a class="link" href="/phone/api/exit/package"
-        ><span>下载我的证据包<i class="small">用浏览器打开，没有网络也能核验</i></span></a
-      >
+      <button type="button" class="link" @click="savePackage">
+        <span>下载我的证据包<i class="small">用浏览器打开，没有网络也能核验</i></span>
+      </button>
+      <p v-if="saving" class="case" role="status">{{ saving }}</p>
     </section>
     <section class="card">
       <h2>其他投诉渠道</h2>
@@ -75,6 +100,10 @@ const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
 .link i {
   display: block;
   font-style: normal;
+}
+/* The answer to a complaint comes before the standing remarks. */
+.aside {
+  order: 1;
 }
 .step {
   display: grid;

@@ -5,7 +5,7 @@ import { sendAct } from '../bank/parts/send'
 
 /** Buttons, of which one opens its form in place. A refusal keeps what was typed. */
 type Act = components['schemas']['Act']
-const props = defineProps<{ acts: Act[]; url: string; isOpen?: boolean }>()
+const props = defineProps<{ acts: Act[]; url: string; isOpen?: boolean; prefix?: string }>()
 const emit = defineEmits<{ done: [] }>()
 const chosen = ref<Act>()
 const values = ref<Record<string, string>>({})
@@ -72,7 +72,7 @@ const send = async () => {
       class="button quiet"
       @click="choose(act)"
     >
-      {{ act.name }}
+      {{ prefix }}{{ act.name }}
     </button>
   </template>
 </template>

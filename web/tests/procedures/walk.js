@@ -52,12 +52,15 @@ const sign = async (name, proof) => act(await as(name, '/exit'), '签署', { 依
 const DAYS = {
   async before() {
     const phone = await as('customer', '/phone')
+    await phone.getByRole('button', { name: '大字' }).click()
     await phone.getByRole('link', { name: '投诉', exact: true }).click()
     await see(phone, '银行客服 95533')
     await see(phone, '中国支付清算协会 010-66001918')
     await checkPage(phone, 'phone-grievance-form')
     await submit(phone, '提交投诉', { 投诉内容: '还款被重复扣了一次，请退回' })
-    await see(phone, '10月13日以前')
+    await see(phone, '10月13日以前由银行答复投诉')
+    await see(phone, '另有一件事，提交投诉')
+    await checkPage(phone, 'phone-grievance-sent')
     await as('customer', '/phone/compensations')
     await submit(phone, '申请补偿', { 损失金额: '1,200', 损失经过: '系统故障导致多付罚息' })
     await see(phone, '待认定')
@@ -74,8 +77,15 @@ const DAYS = {
 
     const chief = await as('chief', '/exit')
     await act(chief, '制定退出计划', { 服务终止日: '2026-11-30', 退出原因: '试点期满' })
+    assert.equal((await phone.request.get(`${BANK}/phone/api/exit/package`)).status(), 404)
     await act(chief, '通知客户', { 通知方式: ['手机银行'] })
-    await act(await as('customer', '/phone/exit'), '确认收到通知')
+    await see(await as('customer', '/phone'), '请看服务终止的通知')
+    await checkPage(phone, 'phone-home-exit')
+    await phone.getByRole('link', { name: '请看服务终止的通知' }).click()
+    await act(phone, '确认收到通知')
+    await phone.getByRole('button', { name: '下载我的证据包' }).click()
+    await see(phone, '请在手机的下载内容里找')
+    await checkPage(phone, 'phone-exit')
     await see(phone, '服务保留至：2026-11-30')
   },
 
@@ -85,7 +95,9 @@ const DAYS = {
     await checkPage(chief, 'today-work')
     await chief.getByRole('link', { name: '答复投诉' }).click()
     await act(chief, '指定处理人', { 处理人: 'protection' })
-    const handler = await as('protection', '/grievances')
+    const handler = await as('protection', '/')
+    await handler.getByRole('link', { name: '待办事项' }).click()
+    await handler.getByRole('link', { name: '答复投诉' }).click()
     await see(handler, '10月13日')
     await checkPage(handler, 'grievances')
     await act(handler, '答复投诉', {
@@ -109,9 +121,15 @@ const DAYS = {
     await as('protection', '/compensations')
     await act(handler, '认定损失', { 查实的损失: '1200', 客户责任: '25', 认定依据: '已核对流水' })
     await act(await as('chief', '/compensations'), '批准认定', { 审批意见: '同意补偿' })
-    await act(await as('treasurer', '/compensations'), '登记支付', { 凭证号: 'FK-1' })
+    const treasurer = await as('treasurer', '/')
+    await treasurer.getByRole('link', { name: '待办事项' }).click()
+    await see(treasurer, '工单期限')
+    await checkPage(treasurer, 'today-treasurer')
+    await treasurer.getByRole('region', { name: '工单期限' }).getByRole('link').click()
+    await act(treasurer, '登记支付', { 凭证号: 'FK-1' })
     await see(await as('customer', '/phone/compensations'), '补偿金额：900.00 元')
     await see(phone, '已支付')
+    await checkPage(phone, 'phone-compensation')
 
     await act(await as('chief', '/incidents'), '恢复新业务', { 恢复依据: '运行已稳定' })
     for (let left = 2; left > 0; left--) await act(chief, '登记已报送')
@@ -124,12 +142,18 @@ const DAYS = {
     await sign('operator', '终止公告')
   },
 
+  async warned() {
+    await see(await as('customer', '/phone/exit'), '您的电话号码可能泄露')
+    await checkPage(pages.customer, 'phone-warning')
+  },
+
   async finish() {
     await sign('operator', PROOF)
     await sign('chief', '移交清单')
     await sign('operator', PROOF)
     await sign('chief', '退出报告')
     await see(pages.chief, '已退出')
+    await see(pages.chief, '删除签名私钥')
     await checkPage(pages.chief, 'exit')
   },
 }
