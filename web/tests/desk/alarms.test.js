@@ -26,6 +26,7 @@ test('the operator has alarms and indicators, and no way to a loan', async () =>
   await fetch(`${process.env.PUSH}/v1/evidence`, { method: 'POST', headers, body })
   assert.deepEqual(await entries(page), [
     '告警',
+    '待办事项',
     '数据接入',
     'RPA 机器人',
     '工单',
