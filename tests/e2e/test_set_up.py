@@ -137,6 +137,8 @@ def check_running(new, check):
     until(lambda: "running origin=" in new.log("court"))
     check("the platform runs", "running origin=guzheng/" + BANK in new.log("court"),
           new.log("court"))
+    check("with a key for evidence that borrowers keep",
+          "\nseal_key: seal.pem" in (new.platform / "config.yaml").read_text("utf-8"))
 
 
 def check_lost_master(new, check):
@@ -163,7 +165,7 @@ def main():
             check_refused(new, check, new.first_step(name), "已存在")
             check_refused(new, check, new.second_step(name), "已加入")
         secrets = [*new.chain.rglob("*.pem"), *new.chain.rglob("*.key")]
-        check("keys are their owner's alone", len(secrets) == 17
+        check("keys are their owner's alone", len(secrets) == 18
               and all(path.stat().st_mode & 0o077 == 0 for path in secrets), secrets)
         check_comments(check, "bank", new.bank / "config.yaml")
         check_comments(check, "court", new.platform / "config.yaml")

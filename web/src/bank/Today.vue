@@ -7,7 +7,7 @@ import { dayOf, daysBetween, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
 import ListOutput from '../common/ListOutput.vue'
 import { describeFilter, type Column } from '../common/list-output'
-import { countDueToday, reloadBusiness, workDue } from './business'
+import { countDueToday, workDue } from './business'
 import { bank } from './client'
 import DutyRow from './duties/DutyRow.vue'
 import Fortnight from './duties/Fortnight.vue'
@@ -54,7 +54,6 @@ const groups = computed(() =>
     return { ...group, duties, unlisted: group.rows - duties.length }
   }),
 )
-void reloadBusiness()
 const work = computed(() => workDue(whose.value).filter(({ on }) => !day.value || on === day.value))
 const heading = computed(() => {
   if (!today.value) return '待办事项'
