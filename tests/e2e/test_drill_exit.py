@@ -49,7 +49,7 @@ def check_offline(check, stage, pages):
           [rehearsal.verify_package(stage, page) for page in (altered, cut)] == [None, None])
     verdicts = {str(altered): "^无效", str(cut): "已损坏"} | {str(page): "^有效" for page in pages}
     node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
-    done = subprocess.run([f"{node}/node", ROOT / "web/tests/self_checking.test.js"], check=False,
+    done = subprocess.run([f"{node}/node", ROOT / "web/tests/procedures/packages.js"], check=False,
                           env=os.environ | {"PACKAGES": json.dumps(verdicts), "SAVED": "saved.zip"})
     if check("a browser without a network gives the same verdicts", done.returncode == 0):
         with zipfile.ZipFile("saved.zip") as saved:

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { openBrowser } from './browser.js'
+import { openBrowser } from '../browser.js'
 
 test('a package verifies itself offline', async (t) => {
   const browser = await openBrowser()
