@@ -4,6 +4,7 @@
     GUZHENG=build/guzheng bench/bench_list_file.py
 """
 import io
+import os
 import sys
 import time
 import zipfile
@@ -29,10 +30,15 @@ def peak_kib(process: Path) -> int:
     return int((process / "status").read_text().split("VmHWM:")[1].split()[0])
 
 
+def processor_ms(process: Path) -> float:
+    user, system = (process / "stat").read_text().rpartition(")")[2].split()[11:13]
+    return (int(user) + int(system)) * 1000 / os.sysconf("SC_CLK_TCK")
+
+
 def measure(officer: Pages, process: Path, count: int) -> None:
     body = list_body(TYPES, [suit_row(n) for n in range(count)])
     (process / "clear_refs").write_text("5")  # resets the peak
-    before, begin = peak_kib(process), time.monotonic()
+    before, worked_ms, begin = peak_kib(process), processor_ms(process), time.monotonic()
     answer = save_list(officer, body)
     spent_ms = (time.monotonic() - begin) * 1000
     if answer.status != 200:
@@ -41,6 +47,7 @@ def measure(officer: Pages, process: Path, count: int) -> None:
     if sheet.count(b"<row ") != count + 3:
         sys.exit("rows are missing")
     row(f"{count} rows, ms", spent_ms, 0, "at most 10000")
+    row("  processor time, ms", processor_ms(process) - worked_ms)
     row("  size of the file, KiB", len(answer.body) / 1024)
     row("  growth of peak memory, KiB", peak_kib(process) - before, 0, "the file + 4096")
 

@@ -134,14 +134,14 @@ static enum gz_err add_head_line(struct buf *xml, const struct paper_row *row, s
 /* Ends the upright pages. The first row names the columns. */
 static enum gz_err add_annex_table(struct buf *xml, const struct paper_row *rows, size_t n)
 {
-    enum { NUMBER_WIDTH = 700 };
+    enum { NOTE_NUMBER_WIDTH = 2400 };
     if (rows->cells_n <= FORM_TEXT) return GZ_MALFORMED;
     const size_t columns_n = rows->cells_n - FORM_TEXT;
     TRY(buf_add_str(xml, "<w:p><w:pPr>"));
     TRY(add_page_setup(xml, false));
     TRY(buf_add_str(xml, "</w:pPr></w:p>"));
     TRY(add_paragraphs(xml, rows->cells[FORM_LABEL], &section_style));
-    TRY(begin_docx_table(xml, A4_LONG, NUMBER_WIDTH, (int)columns_n - 1));
+    TRY(begin_docx_table(xml, A4_LONG, NOTE_NUMBER_WIDTH, (int)columns_n - 1));
     for (size_t i = 0; i < n; i++)
         TRY(add_table_row(xml, &rows[i].cells[FORM_TEXT], columns_n, &small_style, i == 0));
     return buf_add_str(xml, "</w:tbl><w:p/>");

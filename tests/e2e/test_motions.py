@@ -1,9 +1,11 @@
 #!/usr/bin/python3
 """A motion's way from its draft to the court's word, through the pages' routes, the courts'
 platform and their case system: first where papers are stamped by hand, then without seals."""
+import io
 import json
 import subprocess
 import urllib.request
+import zipfile
 from datetime import datetime, timedelta, timezone
 
 from support import motions
@@ -102,6 +104,11 @@ def upload(w, motion, scan):
     return w.yu.must(path_of(motion))["papers"][0]
 
 
+def folders_in_archive(w, suit, content):
+    archive = zipfile.ZipFile(io.BytesIO(w.yu.must(f"suits/{suit}/archive", {"reason": "归档"})))
+    return {name.split("/")[0] for name in archive.namelist() if archive.read(name) == content}
+
+
 def check_review(w):
     """The motion, approved in its second version."""
     suit, check = w.suits[0], w.check
@@ -152,6 +159,7 @@ def check_stamped(w, motion):
     digest = subprocess.run(["openssl", "sm3", "-r"], input=sealed, capture_output=True, check=True)
     check("the court has the scan", sealed != printed and digest.stdout[:64].decode() in at_court,
           at_court)
+    check("and so has the suit's archive", folders_in_archive(w, suit, sealed) == {"申请"})
     check("its receipt is there", motion["reference"].encode() in w.yu.must(
         f"filings/papers/{motion['reference']}/0"))
     w.refuses("what a court has is not dropped", w.yu, motion, 409, "法院已收件", act="drop",
@@ -195,6 +203,7 @@ def check_counter(w):
     motion = act(w.yu, motion, "counter", on=today(), proof=receipt)
     check("the receipt is a record", motion["state"] == "counter" and until(lambda: w.yu.send(
         f"suits/{suit}/evidence/{motion['counter_record']}")[1] == receipt), motion)
+    check("and is in the suit's archive", "登记的材料" in folders_in_archive(w, suit, receipt))
 
 
 def check_untaken(w):

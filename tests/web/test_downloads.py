@@ -160,4 +160,5 @@ if __name__ == "__main__":
         WORLD.start()
         OUTPUT = Path(os.environ.get("SHOTS") or WORLD.folder)
         SUIT = file_a_suit()
-        unittest.main(argv=[sys.argv[0], *CHOSEN])
+        RESULT = unittest.main(argv=[sys.argv[0], *CHOSEN], exit=False).result
+    sys.exit(not RESULT.wasSuccessful())
