@@ -1,19 +1,12 @@
 // The help link of each frame opens the matching chapter of a manual that the program itself serves.
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { BANK, COURT, checkPage, closeBrowser, openBrowser, openPage, signIn } from './world.js'
 
-const MANUALS = [
-  'officer',
-  'reviewer',
-  'robots',
-  'privacy',
-  'court',
-  'borrower',
-  'defendant',
-  'verify',
-]
+const MANUALS = readdirSync(new URL('../../docs/user', import.meta.url)).map((name) =>
+  name.replace(/\.md$/, ''),
+)
 
 let browser
 before(async () => (browser = await openBrowser()))
