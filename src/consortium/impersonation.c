@@ -1,5 +1,7 @@
 #include "consortium/impersonation.h"
 
+#include <libgen.h>
+#include <stdio.h>
 #include <unistd.h>
 
 #include "host/alarm.h"
@@ -48,11 +50,21 @@ static void known_fini(struct known *k)
     sent_journal_search_fini(&k->disowned);
 }
 
+/* A pair's file lies on a shared mount, and a missing mount is no sign of a stolen key. */
+static bool is_unmounted(const char *submitted)
+{
+    char path[PATH_SIZE];
+    if (submitted == NULL) return false;
+    (void)snprintf(path, sizeof path, "%s", submitted);
+    return access(dirname(path), F_OK) != 0;
+}
+
 /* It stops before it is disowned: whatever dies in between, it is found again. */
 static enum gz_err check_one(const struct impersonation *o, struct known *k, uint64_t seq,
                              const struct hash *body)
 {
     bool is_known = false;
+    if (is_unmounted(o->submitted)) return GZ_MISSING;
     TRY(sent_journal_has(&k->submitted, body, &is_known));
     if (!is_known && k->has_disowned) TRY(sent_journal_has(&k->disowned, body, &is_known));
     if (is_known) return GZ_OK;

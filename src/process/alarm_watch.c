@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/metric.h"
 #include "host/worker.h"
+#include "process/pair_config.h"
 #include "process/process.h"
 #include "process/process_config.h"
 
@@ -142,12 +143,13 @@ static enum gz_err open_metrics(struct alarm_watch *w)
 enum gz_err alarm_watch_open(const struct alarm_watch_options *o, struct alarm_watch **out)
 {
     DEFER(alarm_watch_close) struct alarm_watch *w = calloc(1, sizeof *w);
-    const char                                  *folder = config_text(o->config, "folder");
+    const char                                  *folder = pair_state_folder(o->config);
     if (w == NULL) return GZ_MEMORY;
     w->o = *o;
     TRY(path_join(folder, ALARM_NOTE_FILE, w->note_path, sizeof w->note_path));
     TRY(alarm_file_open(folder));
-    disk_room_add("folder", folder);
+    disk_room_add("folder", config_text(o->config, "folder"));
+    if (pair_is_configured(o->config)) disk_room_add("shared_folder", folder);
     for (const char *const *key = o->places; key != NULL && *key != NULL; key++)
         disk_room_add(*key, config_text(o->config, *key));
     (void)tick_round(w); /* before anybody can ask, or hand anything in */

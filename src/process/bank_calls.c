@@ -1,6 +1,7 @@
 #include "process/bank_calls.h"
 
 #include "host/host.h"
+#include "process/pair_config.h"
 #include "process/process.h"
 #include "process/process_config.h"
 
@@ -38,7 +39,7 @@ enum gz_err bank_calls_open(struct bank_calls *c, const struct config *config, s
 {
     DEFER(buf_fini) struct buf why = {0};
     TRY(process_say("bank", "签名接口 (calls_port)", bank_calls_configure(c, config, &why), &why));
-    const struct caller_gate_options o = {pool, c->page.url, config_text(config, "folder"),
+    const struct caller_gate_options o = {pool, c->page.url, pair_state_folder(config),
                                           process_is_set(config, "sandbox")};
     c->page.pool = pool;
     return process_say("bank", "无法读取接入方 (callers)", caller_gate_open(&o, &c->page.gate),

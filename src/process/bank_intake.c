@@ -1,6 +1,7 @@
 #include "process/bank_intake.h"
 
 #include "host/file.h"
+#include "process/pair_config.h"
 
 static void handed_in(void *ctx)
 {
@@ -11,7 +12,7 @@ static void handed_in(void *ctx)
 enum gz_err bank_intake_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_intake *out)
 {
-    TRY(path_join(config_text(config, "folder"), "handed-in", out->folder, sizeof out->folder));
+    TRY(path_join(pair_state_folder(config), "handed-in", out->folder, sizeof out->folder));
     const struct hand_in_job_options o = {
         .bank = bank, .root = out->folder, .ctx = ctx, .recorded = recorded};
     TRY(hand_in_job_open(&o, &out->job));

@@ -36,11 +36,13 @@
 #include "process/node_urls.h"
 #include "process/outage_watch.h"
 #include "process/pages.h"
+#include "process/pair.h"
 #include "process/party_listener.h"
 #include "process/platform_alarms.h"
 #include "process/process.h"
 #include "process/process_audit.h"
 #include "process/process_backup.h"
+#include "process/process_clock.h"
 #include "process/process_journal.h"
 #include "process/process_store.h"
 #include "store/court/upload.h"
@@ -65,6 +67,7 @@ struct platform {
     struct expiry_watch        *expiries;
     struct catalog             *catalog;
     struct court_rules         *rules;
+    struct pair                *pair; /* NULL on a single machine */
     struct vault               *vaults[SIDES];
     struct db_pool             *pool;
     struct outage_watch         outage;
@@ -133,6 +136,7 @@ static void platform_fini(struct platform *p)
     signer_free(&p->submission_signer);
     process_genesis_fini(&p->genesis);
     if (p->sender > 0) file_close(&p->sender);
+    pair_close(&p->pair);
     config_free(&p->config);
 }
 
@@ -195,13 +199,14 @@ static enum gz_err open_store(struct platform *p)
                        process_open_vaults(p->config, db, p->vaults, &why), &why);
 }
 
-/* Two processes that send for one organisation would sign two bodies for a number. */
+/* Two processes that send for one organisation would sign two bodies for a number. In a pair the
+ * lease prevents that, and a frozen process would keep the file's lock. */
 static enum gz_err claim_sender(struct platform *p)
 {
     DEFER(buf_fini) struct buf none = {0};
     const char                *path = config_text(p->config, "submitted");
     size_t                     n = 0;
-    const enum gz_err          e = sent_journal_claim(path, &p->sender);
+    const enum gz_err          e = p->pair != NULL ? GZ_OK : sent_journal_claim(path, &p->sender);
     TRY(process_refuse_second("court", path, e));
     TRY(process_say("court", "已发交易的文件无法写入 (submitted)", e, &none));
     DB_SESSION(db, p->pool);
@@ -232,26 +237,6 @@ static enum gz_err open_log(struct platform *p)
                        &why);
 }
 
-/* The witnesses of the policy are whom it asks for the time. */
-static enum gz_err open_clock(struct platform *p)
-{
-    const struct policy *policy = p->genesis.genesis.policy;
-    const bool           asks = strcmp(config_text(p->config, "clock_check"), "peers") == 0;
-    char                 texts[POLICY_MEMBERS_MAX][PROCESS_URL_MAX + 1];
-    const char          *urls[POLICY_MEMBERS_MAX];
-    size_t               n = 0;
-    for (size_t i = 0; i < policy_count_witnesses(policy); i++) {
-        struct bytes url;
-        (void)policy_witness(policy, i, &url);
-        if (url.n == 0 || url.n > PROCESS_URL_MAX) continue;
-        (void)snprintf(texts[n], sizeof texts[n], "%.*s", (int)url.n, (const char *)url.p);
-        urls[n] = texts[n];
-        n++;
-    }
-    return witness_clock_open(asks ? WITNESS_CLOCK_PEERS : WITNESS_CLOCK_KERNEL, urls, n,
-                              &p->clock);
-}
-
 static void wake_publisher(void *ctx)
 {
     publish_job_wake(((struct platform *)ctx)->publisher);
@@ -266,7 +251,7 @@ static enum gz_err open_court(struct platform *p)
 {
     const struct genesis *g = &p->genesis.genesis;
     TRY(member_watch_open(p->log, g->origin, &p->members));
-    TRY(open_clock(p));
+    TRY(process_open_clock(p->config, g->policy, &p->clock));
     TRY(kept_texts_new(&p->kept));
     p->records = (struct bank){.suite = g->suite,
                                .organisation = bytes_str(config_text(p->config, "organisation")),
@@ -468,6 +453,7 @@ static enum gz_err read_party_entry(struct platform *p)
 static enum gz_err open_all(struct platform *p)
 {
     DEFER(buf_fini) struct buf why = {0};
+    TRY(process_say("court", "主备部署", pair_check_config(p->config, &why), &why));
     TRY(process_read_genesis(config_text(p->config, "genesis"), &p->genesis));
     TRY(open_keys(p));
     TRY(process_say("court", "准入名单 (filers)",
@@ -482,12 +468,16 @@ static enum gz_err open_all(struct platform *p)
     (void)kind_label(BYTES_LIT("")); /* read before there are threads */
     TRY(path_join(config_text(p->config, "folder"), "parts", p->parts, sizeof p->parts));
     TRY(process_say("court", "数据目录 (folder)", folder_make(p->parts, FOLDER_MODE), &why));
+    if (pair_is_configured(p->config)) {
+        TRY(open_log(p)); /* a standby follows the chain */
+        TRY(pair_await_lease("court", p->config, &p->pair));
+    }
     TRY(open_store(p));
     people_configure(strcmp(config_text(p->config, "people"), "named") == 0,
                      p->vaults[SIDE_IDENTITY]);
     TRY(claim_sender(p));
     TRY(journal_watch_seal_keys(&p->journal, "court", p->vaults));
-    TRY(open_log(p));
+    if (p->pair == NULL) TRY(open_log(p));
     TRY(open_court(p));
     TRY(process_say("court", "保险库清理失败 (sweeping the vault)", sweep_vaults(p), &why));
     TRY(platform_alarms_open(p->config, &p->court, &p->alarms));
@@ -509,7 +499,7 @@ int command_court_process(int argc, char **argv)
     const int status = process_configure(&command, argc, argv, &p.config);
     if (status != PROCESS_GO_ON) return status;
     process_begin();
-    if (open_all(&p) != GZ_OK) return PROCESS_FAILED;
+    if (open_all(&p) != GZ_OK) return pair_was_stopped(p.pair) ? STATUS_OK : PROCESS_FAILED;
     log_line(LOG_INFO, "court", "running origin=%s genesis=%s port=%u", p.genesis.origin,
              p.genesis.hash, http_server_port(p.server));
     log_line(LOG_INFO, "court", "ending signal=%d", process_wait());

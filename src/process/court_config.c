@@ -94,6 +94,7 @@ const struct config_row court_config[] = {
     AUDIT_ROW,
     DATABASE_SERVER_ROWS,
     OBJECT_STORE_ROWS,
+    PAIR_ROWS,
     BACKUP_ROWS,
     PATH_ROW("submitted", NULL, "已发出交易的摘要文件，与本院共签进程的 submitted 为同一个"),
     JOURNAL_ROWS,

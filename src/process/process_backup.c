@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "process/backup_config.h"
+#include "process/pair_config.h"
 #include "process/process_store.h"
 
 struct backup_label process_backup_label(enum backup_role role, const struct config *c,
@@ -35,7 +36,7 @@ enum gz_err process_backup_open(struct process_backup *p, enum backup_role role,
                   .objects = vaults[SIDE_BUSINESS].objects,
                   .genesis = buf_bytes(&g->wire),
                   .earlier = buf_bytes(&g->earlier)},
-        .folder = config_text(c, "folder"),
+        .folder = pair_state_folder(c),
         .shelf = config_text(c, "backup_folder"),
         .keep = (unsigned)config_integer(c, "backup_keep"),
         .daily_minute = settings.daily_minute};

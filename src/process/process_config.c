@@ -157,6 +157,7 @@ const struct config_row bank_config[] = {
     AUDIT_ROW,
     DATABASE_SERVER_ROWS,
     OBJECT_STORE_ROWS,
+    PAIR_ROWS,
     BACKUP_ROWS,
     JOURNAL_ROWS,
     {.name = "operators",

@@ -78,6 +78,20 @@ enum {
      .preset = "",                                                                                 \
      .sentence = "对象存储的根证书 (PEM)；留空使用系统根证书"}
 
+/* Likewise: an active and a standby machine (pair.h). */
+#define PAIR_ROWS                                                                                  \
+    {.name = "shared_folder",                                                                      \
+     .type = CONFIG_PATH,                                                                          \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "主备部署：两台机器共同挂载的目录；留空为单机"},                                  \
+    {.name = "lease_time",                                                                         \
+     .type = CONFIG_DURATION,                                                                      \
+     .min = 2000,                                                                                  \
+     .max = 3600LL * 1000,                                                                         \
+     .preset = "15s",                                                                              \
+     .sentence = "主备部署：主机无响应多久后由备机接管"}
+
 extern const struct config_row bank_config[];
 extern const size_t            bank_config_n;
 extern const struct config_row robot_config[];

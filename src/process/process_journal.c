@@ -6,6 +6,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/worker.h"
+#include "process/pair_config.h"
 #include "process/process.h"
 #include "store/db/db_server.h"
 
@@ -22,8 +23,7 @@ enum gz_err process_journal_paths(const struct config *c, struct journal_paths *
     TRY(copy_path(c, "identity_database", out->databases[SIDE_IDENTITY]));
     TRY(copy_path(c, "vault_folder", out->roots[JOURNAL_VAULT]));
     TRY(copy_path(c, "identity_folder", out->roots[JOURNAL_IDENTITY_VAULT]));
-    return path_join(config_text(c, "folder"), "handed-in", out->roots[JOURNAL_HANDED_IN],
-                     PATH_MAX);
+    return path_join(pair_state_folder(c), "handed-in", out->roots[JOURNAL_HANDED_IN], PATH_MAX);
 }
 
 enum gz_err process_attach_journal(const struct config *c, const char *house, struct db *db,

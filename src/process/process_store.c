@@ -7,8 +7,30 @@
 
 #include "app/open_vaults.h"
 #include "process/court_config.h"
+#include "process/pair_config.h"
 #include "process/process_journal.h"
 #include "store/db/db_move.h"
+#include "store/db/pg_lease.h"
+#include "vault/object_owner.h"
+
+static int64_t lease_epoch;
+
+void process_fence_store(int64_t epoch)
+{
+    lease_epoch = epoch;
+}
+
+/* A file does not say whose it is, so the defects of the likelier reading are told. */
+enum gz_err process_read_either_config(const char *path, struct config **out, struct buf *why)
+{
+    DEFER(buf_fini) struct buf as_bank = {0}, as_court = {0};
+    if (config_read(path, bank_config, bank_config_n, out, &as_bank) == GZ_OK ||
+        config_read(path, court_config, court_config_n, out, &as_court) == GZ_OK)
+        return GZ_OK;
+    TRY(buf_add(why, buf_bytes(as_bank.n <= as_court.n ? &as_bank : &as_court)));
+    TRY(buf_add_str(why, "--config 须是银行或法院受理平台可用的配置\n"));
+    return GZ_DENIED;
+}
 
 struct db_server process_database_server(const struct config *c)
 {
@@ -17,14 +39,16 @@ struct db_server process_database_server(const struct config *c)
 }
 
 /* Before its first start an installation has no folder. */
-static struct db_server server_from_home(const struct config *c)
+struct db_server process_home_server(const struct config *c)
 {
     struct db_server server = process_database_server(c);
     struct utsname   host;
     struct stat      folder;
     if (uname(&host) == 0 && stat(config_text(c, "folder"), &folder) == 0)
-        (void)snprintf(server.home, sizeof server.home, "%.24s:%llu", host.nodename,
-                       (unsigned long long)folder.st_ino);
+        (void)snprintf(server.home, sizeof server.home, "%.24s:%llu%s", host.nodename,
+                       (unsigned long long)folder.st_ino,
+                       pair_is_configured(c) ? PG_LEASE_HOME_MARK : "");
+    server.lease_epoch = lease_epoch;
     return server;
 }
 
@@ -33,7 +57,7 @@ enum gz_err process_open_engine(const struct config *c, enum store_engine engine
 {
     DEFER(db_close) struct db *db = NULL;
     const bool                 is_court = config_source(c).rows == court_config;
-    const struct db_server     server = server_from_home(c);
+    const struct db_server     server = process_home_server(c);
     const char *path = config_text(c, "database"), *identity = config_text(c, "identity_database");
     if (engine == STORE_POSTGRES)
         return db_server_open(&server, is_court ? DB_OF_COURT : DB_OF_BANK, how, out, why);
@@ -114,6 +138,7 @@ enum gz_err process_open_court_database(const struct config *c, struct db **out,
 
 void process_vault_options(const struct config *c, struct vault_options out[SIDES])
 {
+    object_store_share_ownership(config_text(c, "shared_folder"));
     out[SIDE_BUSINESS] = (struct vault_options){.folder = config_text(c, "vault_folder"),
                                                 .master = {.path = config_text(c, "master_key")}};
     out[SIDE_IDENTITY] =

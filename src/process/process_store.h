@@ -10,6 +10,12 @@
 
 /* Borrowed from c. */
 struct db_server process_database_server(const struct config *c);
+/* The same, with this installation's home and the epoch of its lease. */
+struct db_server process_home_server(const struct config *c);
+/* Databases that this process opens from now on check this epoch in each transaction (pair.h). */
+void             process_fence_store(int64_t epoch);
+/* Reads the configuration of a bank or of a platform. */
+enum gz_err      process_read_either_config(const char *path, struct config **out, struct buf *why);
 
 /* Both stores of a bank or a platform on this engine, wherever the data is. As db_open and
  * db_server_open; DB_LOOK is for a server only. */
@@ -35,5 +41,5 @@ enum gz_err process_look_at_vaults(const struct config *c, struct db *db, struct
 /* The list operators. GZ_MALFORMED with *why: an entry is no operator's public key. */
 enum gz_err process_read_operators(const struct config *c, struct key out[DESTROY_OPERATORS_MAX],
                                    size_t *n, struct buf *why);
-/* Borrowed from c. */
+/* Borrowed from c. It also tells the object store whether a pair owns the originals. */
 void        process_vault_options(const struct config *c, struct vault_options out[SIDES]);

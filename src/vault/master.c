@@ -191,41 +191,49 @@ static enum gz_err sync_folder_of(const char *path)
     return folder_sync(folder);
 }
 
-/* Overwritten where it lies: what a disk or file system keeps besides is beyond us. */
-static enum gz_err overwrite(const char *path)
+/* A key that is about to be destroyed, whatever its path names by then. */
+struct doomed_key {
+    int                  fd; /* -1: there is no file */
+    bool                 is_wrapped;
+    struct token_wrapped wrapped;
+};
+static void doomed_key_close(struct doomed_key *k)
 {
-    DEFER(file_close) int fd = -1;
-    uint8_t               noise[WRAPPED_FILE_MAX];
-    struct stat           st;
-    const enum gz_err     e = file_open(path, O_WRONLY, 0, &fd);
-    if (e == GZ_MISSING) return GZ_OK;
-    TRY(e);
-    if (fstat(fd, &st)) return GZ_IO;
-    const size_t n = st.st_size < WRAPPED_FILE_MAX ? (size_t)st.st_size : WRAPPED_FILE_MAX;
-    random_bytes(noise, n);
-    TRY(file_write_all(fd, noise, n, 0));
-    return file_sync(fd);
+    file_close(&k->fd);
 }
 
-/* The key in the token that wraps what the file holds; of a file that says nothing there is none.
- */
-static enum gz_err destroy_in_token(const struct master_source *s, const char *path,
-                                    struct buf *why)
+static enum gz_err doomed_key_open(const struct master_source *s, const char *path,
+                                   struct doomed_key *k)
 {
     DEFER(buf_fini) struct buf unheard = {0};
     uint8_t                    text[WRAPPED_FILE_MAX];
-    struct token_wrapped       w;
     size_t                     n = 0;
-    if (!is_in_token(s)) return GZ_OK;
-    if (read_text(path, text, &n, &unheard) != GZ_OK) return GZ_OK;
-    if (parse_wrapped((struct bytes){text, n}, &w) != GZ_OK) return GZ_OK;
-    return token_destroy(&s->token, w.id, why);
+    k->is_wrapped = is_in_token(s) && read_text(path, text, &n, &unheard) == GZ_OK &&
+                    parse_wrapped((struct bytes){text, n}, &k->wrapped) == GZ_OK;
+    const enum gz_err e = file_open(path, O_WRONLY, 0, &k->fd);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Overwritten where it lies: what a disk or file system keeps besides is beyond us. */
+static enum gz_err doomed_key_erase(const struct master_source *s, const struct doomed_key *k,
+                                    struct buf *why)
+{
+    uint8_t     noise[WRAPPED_FILE_MAX];
+    struct stat st;
+    if (k->is_wrapped) TRY(token_destroy(&s->token, k->wrapped.id, why));
+    if (k->fd < 0) return GZ_OK;
+    if (fstat(k->fd, &st)) return GZ_IO;
+    const size_t n = st.st_size < WRAPPED_FILE_MAX ? (size_t)st.st_size : WRAPPED_FILE_MAX;
+    random_bytes(noise, n);
+    TRY(file_write_all(k->fd, noise, n, 0));
+    return file_sync(k->fd);
 }
 
 static enum gz_err destroy(const struct master_source *s, const char *path, struct buf *why)
 {
-    TRY(destroy_in_token(s, path, why));
-    TRY(overwrite(path));
+    DEFER(doomed_key_close) struct doomed_key key = {.fd = -1};
+    TRY(doomed_key_open(s, path, &key));
+    TRY(doomed_key_erase(s, &key, why));
     if (unlink(path) != 0) return errno == ENOENT ? GZ_OK : GZ_IO;
     return sync_folder_of(path);
 }
@@ -259,9 +267,12 @@ enum gz_err master_promote(const struct master_source *s, struct buf *why)
 {
     char path[MASTER_PATH_MAX];
     TRY(next_path(s, path, why));
+    /* The old key is opened before the check. A process that freezes here while its standby
+     * finishes the change must not erase the new key when it wakes. */
+    DEFER(doomed_key_close) struct doomed_key old = {.fd = -1};
+    enum gz_err                               e = doomed_key_open(s, s->path, &old);
     if (access(path, F_OK) != 0) return say(why, GZ_MISSING, path, "there is no next master key");
-    enum gz_err e = destroy_in_token(s, s->path, why);
-    if (e == GZ_OK) e = overwrite(s->path);
+    if (e == GZ_OK) e = doomed_key_erase(s, &old, why);
     if (e == GZ_OK) e = file_rename(path, s->path);
     if (e == GZ_OK) e = sync_folder_of(s->path);
     return e == GZ_OK ? GZ_OK : say(why, GZ_IO, s->path, "the master key cannot be replaced");

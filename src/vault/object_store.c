@@ -14,6 +14,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/worker.h"
+#include "vault/object_owner.h"
 #include "vault/vault.h"
 
 enum {
@@ -287,13 +288,21 @@ enum gz_err object_store_check(const struct object_store_options *o, const char 
     return s == NULL || (try_reading(s, &c) && try_paging(s, &c)) ? GZ_OK : say_failure(&c, why);
 }
 
+static char pair_folder[PATH_MAX];
+
+void object_store_share_ownership(const char *shared_folder)
+{
+    (void)snprintf(pair_folder, sizeof pair_folder, "%s", shared_folder);
+}
+
 /* A copy has all that the folder holds, so the name is made of what no copy takes along. */
 static enum gz_err find_own_name(struct object_store *s)
 {
-    char        host[HOST_NAME_MAX + 1] = "", path[PATH_MAX];
+    char        host[HOST_NAME_MAX + 1] = "(pair)", path[PATH_MAX];
+    const bool  is_pair = pair_folder[0] != 0;
     struct stat st;
-    if (gethostname(host, sizeof host) != 0 || realpath(s->folder, path) == NULL ||
-        stat(path, &st) != 0)
+    if ((!is_pair && gethostname(host, sizeof host) != 0) ||
+        realpath(is_pair ? pair_folder : s->folder, path) == NULL || stat(path, &st) != 0)
         return GZ_IO;
     return buf_addf(&s->own_name, "guzheng %s:%s inode %llu\n", host, path,
                     (unsigned long long)st.st_ino);

@@ -123,11 +123,15 @@ class Moto(Store):
     """Starts quickly, keeps all in memory, and believes any signature."""
     checks_signatures = False
 
-    def command(self):
+    @staticmethod
+    def install():
         home = INSTALLED / "moto"
         install("moto", [sys.executable, "-m", "venv", home],
                 [home / "bin/pip", "install", "--no-compile", *MOTO])
-        return [home / "bin/python", "-c",
+        return home
+
+    def command(self):
+        return [self.install() / "bin/python", "-c",
                 ("from moto.server import create_backend_app, run_simple\n"
                  f"run_simple('127.0.0.1', {self.port}, create_backend_app('s3'), threaded=True)")]
 

@@ -28,6 +28,7 @@ static const char *const names[][2] = {
     {"exit", "业务退出"},
     {"filings", "立案申请"},
     {"folder", "数据目录"},
+    {"shared_folder", "共享目录"},
     {"folder_gone", "备份目录未挂载"},
     {"found", "仅法院有记录的申请"},
     {"full", "全量比对"},

@@ -40,7 +40,7 @@ static const struct {
      " chat_url_file chat_secret_file object_store_roots database_password_file "},
     /* `submitted` is made anew from the database: an old one would lack what the journal brings. */
     {BACKUP_STAYS, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
-                   " recognition backup_folder journal_folder "},
+                   " recognition backup_folder journal_folder shared_folder "},
 };
 
 struct fixed_part {
@@ -89,6 +89,7 @@ struct planning {
     enum backup_role    role;
     char                home[BACKUP_PATH_SIZE]; /* the configuration's folder, without links */
     bool                is_changed;             /* some path of the configuration */
+    const char         *shared_folder;          /* of a pair, as configured; otherwise NULL */
 };
 
 static bool find_way(const char *row, enum backup_way *out)
@@ -244,11 +245,21 @@ static void cut_to_folder(char *path)
     *(slash == NULL ? path : slash) = 0;
 }
 
+static enum gz_err add_data_parts(const struct planning *p, const struct located *folder)
+{
+    if (p->shared_folder != NULL && p->role == BACKUP_BANK) { /* a place's first source counts */
+        struct located shared = *folder;
+        TRY(resolve_path(p->home, p->shared_folder, shared.source));
+        TRY(add_below(p->plan, &shared, "handed-in"));
+    }
+    return add_fixed(p, folder, data_parts, COUNT_OF(data_parts));
+}
+
 /* What belongs to the thing that a row names. */
 static enum gz_err add_companions(const struct planning *p, const char *row, struct located *at)
 {
     if (strcmp(row, "folder") == 0 && p->role == BACKUP_WITNESS) return add_proofs(p->plan, at);
-    if (strcmp(row, "folder") == 0) return add_fixed(p, at, data_parts, COUNT_OF(data_parts));
+    if (strcmp(row, "folder") == 0) return add_data_parts(p, at);
     if (strncmp(row, "genesis", strlen("genesis")) != 0) return GZ_OK;
     cut_to_folder(at->source);
     cut_to_folder(at->place);
@@ -377,6 +388,12 @@ enum gz_err backup_plan_init(struct backup_plan *plan, enum backup_role role,
     TRY(yaml_tree_new(source.text, YAML_REFUSE_DUPLICATES, &tree, &unheard));
     DEFER(json_unref) json_t *map = json_of_yaml(yaml_tree_root(tree));
     if (map == NULL) return GZ_MEMORY;
+    /* A pair is restored as one machine, so that a trial restore never becomes its standby. */
+    DEFER(json_unref) json_t *shared = json_incref(json_object_get(map, "shared_folder"));
+    if (json_string_length(shared) > 0) {
+        p.shared_folder = json_string_value(shared);
+        p.is_changed = json_object_del(map, "shared_folder") == 0;
+    }
     TRY(plan_rows(&p, map, &source));
     memcpy(home.source, p.home, sizeof home.source);
     TRY(add_fixed(&p, &home, home_parts, COUNT_OF(home_parts)));

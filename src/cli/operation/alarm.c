@@ -17,6 +17,7 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "process/court_config.h"
+#include "process/pair_config.h"
 #include "process/process_config.h"
 
 enum { STATUS_ALARM = 1, STATUS_NOT_NOTED = 1, STATUS_NO_ANSWER = 4 };
@@ -165,7 +166,7 @@ static enum gz_err leave_note_file(const struct alarm_place *p, const json_t *re
     char                       path[PROCESS_PATH_MAX + 32];
     const int64_t              end_ms = clock_monotonic_ms() + NOTE_WAIT_MS;
     TRY(json_add_text(request, &text));
-    TRY(path_join(config_text(p->config, "folder"), ALARM_NOTE_FILE, path, sizeof path));
+    TRY(path_join(pair_state_folder(p->config), ALARM_NOTE_FILE, path, sizeof path));
     if (file_create(path, buf_bytes(&text), NOTE_FILE_MODE) != GZ_OK) {
         fprintf(stderr,
                 "guzheng alarm: 无法写入 %s：请以该进程的用户运行；他人正在登记的，请稍后重试\n",

@@ -9,6 +9,7 @@
 #include "cli/operation/check_database.h"
 #include "cli/operation/check_places.h"
 #include "host/error_text.h"
+#include "process/pair_config.h"
 #include "process/process_store.h"
 
 enum { OTHERS_MODE = 0177 };
@@ -215,6 +216,8 @@ void check_stores(const struct check *c, enum db_kind kind)
     check_folder(c, "folder");
     check_written_file(c, "submitted");
     check_apart(c, apart);
+    DEFER(buf_fini) struct buf why = {0};
+    check_take_error(c, "shared_folder", pair_check_config(c->config, &why), &why, "");
     struct vault_state states[SIDES] = {0};
     const bool         is_on_server = store_engine_configured(c->config) == STORE_POSTGRES;
     bool               is_there = check_database_engine(c);

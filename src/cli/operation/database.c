@@ -74,17 +74,6 @@ static void say_progress(void *ctx, uint64_t done, uint64_t whole)
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
-/* A file does not say whose it is, so the defects of the likelier reading are told. */
-static enum gz_err read_either_config(struct moving *m)
-{
-    DEFER(buf_fini) struct buf as_bank = {0}, as_court = {0};
-    if (config_read(m->config_path, bank_config, bank_config_n, &m->config, &as_bank) == GZ_OK ||
-        config_read(m->config_path, court_config, court_config_n, &m->config, &as_court) == GZ_OK)
-        return GZ_OK;
-    TRY(buf_add(&m->why, buf_bytes(as_bank.n <= as_court.n ? &as_bank : &as_court)));
-    return refuse_move(m, "--config 须是银行或法院受理平台可用的配置");
-}
-
 /* A process that was started before database_url was written holds only `submitted`. */
 static enum gz_err lock_process_out(struct moving *m)
 {
@@ -228,7 +217,7 @@ static enum gz_err move_database(struct moving *m)
 
 static enum gz_err run_database_order(struct moving *m)
 {
-    TRY(read_either_config(m));
+    TRY(process_read_either_config(m->config_path, &m->config, &m->why));
     if (store_engine_configured(m->config) != STORE_POSTGRES)
         return refuse_move(m,
                            "配置中缺少 database_url：请先填写；迁回 SQLite 的，迁移完成后再删除");

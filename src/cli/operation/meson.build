@@ -20,6 +20,7 @@ cli_sources += files(
   'backup.c',
   'backup_text.c',
   'originals.c',
+  'pair_status.c',
   'procedure.c',
   'restore.c',
   'restore_file.c',

@@ -15,6 +15,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "log/comeback.h"
+#include "process/pair_config.h"
 #include "process/process_store.h"
 #include "store/evidence/audit.h"
 
@@ -153,7 +154,7 @@ static enum gz_err confirm_restore(const struct options *o, struct buf *why)
     DEFER(db_close) struct db        *db = NULL;
     const char                       *by = o->by != NULL ? o->by : name_of_user();
     TRY(read_config(o->folder, &config, why));
-    const char *folder = config_text(config, "folder");
+    const char *folder = pair_state_folder(config);
     TRY(check_waits(folder, why));
     TRY(process_open_database(config, &db, why));
     TRY(journal_try(db, why));

@@ -1,5 +1,8 @@
 #include "store/db/db_server.h"
 
+#include <unistd.h>
+
+#include "host/host.h"
 #include "store/db/migration.h"
 #include "store/db/pg_link.h"
 #include "store/db/pg_schema.h"
@@ -44,6 +47,18 @@ static enum gz_err check_alone(struct pg_link *link, struct buf *why)
                  "如需接替，请先将其关停，稍后重试\n",
                  PQgetvalue(r, 0, 0)));
     return GZ_CONFLICT;
+}
+
+/* After a handover, the predecessor's sessions take a moment to end. */
+static enum gz_err await_alone(struct pg_link *link, struct buf *why)
+{
+    enum { PAUSE_US = 100 * 1000 };
+    const int64_t until_ms = clock_monotonic_ms() + (link->lease_epoch == 0 ? 0 : DB_BUSY_MS);
+    for (const size_t before = why->n;; why->n = before) {
+        const enum gz_err e = check_alone(link, why);
+        if (e != GZ_CONFLICT || clock_monotonic_ms() >= until_ms) return e;
+        (void)usleep(PAUSE_US);
+    }
 }
 
 static enum gz_err join_identity(struct db *db)
@@ -109,7 +124,7 @@ enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, en
     TRY(write_turn_new(&db->turn));
     TRY(join_identity(db));
     enum gz_err e = check_database(db->link, why);
-    if (e == GZ_OK && own.home[0] != 0) e = check_alone(db->link, why);
+    if (e == GZ_OK && own.home[0] != 0) e = await_alone(db->link, why);
     if (e == GZ_OK) e = open_tables(db, access);
     if (e != GZ_OK)
         return e == GZ_MISSING || why->n > before ? e : refuse_server(why, e, sentence_of(e));
@@ -133,6 +148,13 @@ enum gz_err db_server_open_beside(const struct db *db, struct db **out)
 bool db_is_on_server(const struct db *db)
 {
     return db->writer->link != NULL;
+}
+
+enum gz_err db_check_lease(struct db *db)
+{
+    if (!db_is_on_server(db) || db->writer->link->lease_epoch == 0) return GZ_OK;
+    DB_BEGIN(db);
+    return db_commit(db);
 }
 
 struct db_server_health db_server_health(const struct db *db)

@@ -20,6 +20,7 @@ struct db_server {
     const char *password_file; /* one line, mode 0600; "": none is needed */
     /* Tells an installation from its copies, of which one at a time may be connected; "": any. */
     char        home[48];
+    int64_t     lease_epoch; /* of the active process of a pair (pg_lease.h), else 0 */
 };
 
 enum db_access {
@@ -35,6 +36,9 @@ enum db_access {
 enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, enum db_access access,
                            struct db **out, struct buf *why);
 bool        db_is_on_server(const struct db *db);
+/* Call outside a transaction, just before an action on another system that must not happen twice.
+ * As in db_begin, a process that has lost its lease exits. */
+enum gz_err db_check_lease(struct db *db);
 
 enum db_server_state {
     DB_SERVER_WELL,

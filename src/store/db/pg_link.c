@@ -32,6 +32,7 @@ enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, s
 {
     DEFER(pg_link_close) struct pg_link *link = calloc(1, sizeof *link);
     if (link == NULL) return GZ_MEMORY;
+    link->lease_epoch = server->lease_epoch;
     TRY(pg_primary_open(server, &link->primary, &link->c, why));
     adopt_connection(link);
     *out = link;
@@ -43,6 +44,7 @@ enum gz_err pg_link_open_beside(const struct pg_link *link, struct pg_link **out
 {
     DEFER(pg_link_close) struct pg_link *other = calloc(1, sizeof *other);
     if (other == NULL) return GZ_MEMORY;
+    other->lease_epoch = link->lease_epoch;
     other->primary = pg_primary_share(link->primary);
     TRY(connect_link(other));
     *out = other;

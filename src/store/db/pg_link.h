@@ -10,6 +10,7 @@ struct pg_link {
     struct pg_primary *primary;
     PGconn            *c;           /* NULL: lost */
     uint64_t           epoch;       /* of the primary, when c was made */
+    int64_t            lease_epoch; /* as in struct db_server */
     uint64_t           connections; /* made so far: what an earlier one had prepared is gone */
     uint64_t           names;       /* given to statements and cursors so far */
     bool               in_transaction;

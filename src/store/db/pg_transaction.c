@@ -5,6 +5,7 @@
 
 #include "host/host.h"
 #include "store/db/pg_bulk.h"
+#include "store/db/pg_lease.h"
 
 enum { SQL_SIZE = 320, ASK_AGAIN_US = 100 * 1000 };
 
@@ -30,11 +31,22 @@ enum gz_err pg_transaction_admit(const struct pg_link *link)
     return pg_primary_health(link->primary).state == DB_SERVER_WAITS ? GZ_BUSY : GZ_OK;
 }
 
+/* The epoch is read behind the writer's lock. A successor raises it and then waits for that lock,
+ * so it sees every transaction that passed here. */
+static enum gz_err begin_fenced(struct pg_link *link)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    if (link->lease_epoch == 0) return pg_link_run(link, "BEGIN;" LOCK_WRITER, NULL);
+    TRY(pg_link_run(link, "BEGIN;" LOCK_WRITER PG_LEASE_EPOCH, &r));
+    if (pg_result_number(r) != link->lease_epoch) pg_lease_exit_deposed();
+    return GZ_OK;
+}
+
 /* A connection that broke while it was idle tells so only now. */
 enum gz_err pg_transaction_begin(struct pg_link *link)
 {
-    enum gz_err e = pg_link_run(link, "BEGIN;" LOCK_WRITER, NULL);
-    if (link->was_cut) e = pg_link_run(link, "BEGIN;" LOCK_WRITER, NULL);
+    enum gz_err e = begin_fenced(link);
+    if (link->was_cut) e = begin_fenced(link);
     if (pg_primary_health(link->primary).state == DB_SERVER_SET_BACK) e = GZ_IO;
     link->in_transaction = true;
     link->has_written = false;

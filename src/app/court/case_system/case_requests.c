@@ -10,6 +10,7 @@
 #include "host/json_ref.h"
 #include "store/court/call_back.h"
 #include "store/court/case_request.h"
+#include "store/db/db_server.h"
 
 enum { LOOK_MS = 5 * 1000, LOOK_MS_MAX = 3600 * 1000, DOUBLINGS_MAX = 10 };
 
@@ -156,6 +157,7 @@ static enum gz_err post_request(const struct handing *h)
         case_word(s, "requests", h->f.kind), case_word(s, "fields", "amount"),
         json_object_get(line, "amount"), case_word(s, "fields", "parties"), case_parties(s, line),
         case_word(s, "fields", "things"), things_of(s, line));
+    TRY(db_check_lease(h->desk.db));
     return case_post(s, "request_path", request);
 }
 

@@ -27,6 +27,7 @@
 #include "store/court/case_event.h"
 #include "store/court/case_link.h"
 #include "store/court/notice_due.h"
+#include "store/db/db_server.h"
 
 enum {
     KEY_FILE_MAX = 4096,
@@ -81,6 +82,7 @@ static enum gz_err hand_over(const struct court *c, const struct case_system *s,
                           case_word(s, "fields", "cause"), json_object_get(line, "cause"),
                           case_word(s, "fields", "amount"), json_object_get(line, "amount"),
                           case_word(s, "fields", "parties"), case_parties(s, line));
+    TRY(db_check_lease(db));
     return case_post(s, "case_path", j);
 }
 

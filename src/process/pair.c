@@ -1,0 +1,210 @@
+#include "process/pair.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/operation/journal_state.h"
+#include "host/alarm.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/version.h"
+#include "host/worker.h"
+#include "process/alarm_watch.h"
+#include "process/process.h"
+#include "process/process_store.h"
+#include "store/db/pg_lease.h"
+
+enum {
+    POLL_S = 1,
+    YIELD_MS = 3000, /* a process that has just started leaves a free lease to an older standby */
+    RENEWALS_PER_LEASE = 5,
+    ALARM_AFTER_LEASES = 4, /* a restart raises no alarm */
+    FILE_MODE = 0600,
+    JOURNAL_STATE_MAX = 64 * 1024,
+};
+
+/* The active process rewrites this file in the shared folder before each renewal. It proves to the
+ * standby that both see the same folder, and it tells a process that has lost only its way to the
+ * database of its successor. It is written in place, because NFS clients cache renames. */
+struct heartbeat {
+    uint8_t epoch[sizeof(uint64_t)], random[sizeof(uint64_t)];
+};
+
+struct pair {
+    struct pg_lease *lease;
+    int64_t          lease_ms;
+    char             heartbeat_path[PATH_MAX];
+    bool             was_stopped;
+    int64_t          epoch; /* 0 while it is the standby */
+    struct worker   *renewing;
+    int64_t          away_since_ms, differs_since_ms;
+};
+
+/* Returns zeros if the file cannot be read. */
+static struct heartbeat read_heartbeat(const struct pair *p)
+{
+    DEFER(file_close) int fd = -1;
+    struct heartbeat      beat;
+    const bool            is_read = file_open(p->heartbeat_path, O_RDONLY, 0, &fd) == GZ_OK &&
+                         file_read_all(fd, &beat, sizeof beat, 0) == GZ_OK;
+    return is_read ? beat : (struct heartbeat){0};
+}
+
+static enum gz_err write_heartbeat(const struct pair *p)
+{
+    DEFER(file_close) int fd = -1;
+    struct heartbeat      beat;
+    write_be64(beat.epoch, (uint64_t)p->epoch);
+    random_bytes(beat.random, sizeof beat.random);
+    TRY(file_open(p->heartbeat_path, O_WRONLY | O_CREAT, FILE_MODE, &fd));
+    return file_write_all(fd, &beat, sizeof beat, 0);
+}
+
+/* --- the active process ----------------------------------------------------------------------- */
+
+static void watch_standby(struct pair *p, const struct lease_state *s)
+{
+    const int64_t grace_ms = ALARM_AFTER_LEASES * p->lease_ms;
+    const bool    differs =
+        s->standby.is_alive && strcmp(s->standby.settings, s->active.settings) != 0;
+    alarm_set_if(ALARM_STANDBY_AWAY, "",
+                 alarm_has_lasted(!s->standby.is_alive, grace_ms, &p->away_since_ms));
+    alarm_set_if(ALARM_STANDBY_DIFFERS, "",
+                 alarm_has_lasted(differs, grace_ms, &p->differs_since_ms));
+}
+
+/* A process that has lost the shared folder stops renewing, so that the standby takes over. */
+static int64_t renew_pair_lease(void *ctx)
+{
+    struct pair           *p = ctx;
+    struct lease_state     state;
+    const struct heartbeat beat = read_heartbeat(p);
+    if (read_be64(beat.epoch) > (uint64_t)p->epoch) pg_lease_exit_deposed();
+    const bool has_folder = write_heartbeat(p) == GZ_OK;
+    if (!has_folder) log_line(LOG_ERROR, "pair", "shared_folder cannot be written");
+    const enum gz_err e =
+        has_folder ? pg_lease_renew(p->lease, p->epoch, &state) : pg_lease_read(p->lease, &state);
+    if (e == GZ_CONFLICT || (e == GZ_OK && state.epoch != p->epoch)) pg_lease_exit_deposed();
+    if (e == GZ_OK) watch_standby(p, &state);
+    return p->lease_ms / RENEWALS_PER_LEASE;
+}
+
+/* A frozen predecessor may hold the lock on the journal's state. It keeps the old file. */
+static enum gz_err take_journal_state(const struct config *c)
+{
+    DEFER(buf_fini) struct buf state = {0};
+    char                       path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s" JOURNAL_STATE_SUFFIX "/state",
+                   config_text(c, "database"));
+    const enum gz_err e = file_read(path, JOURNAL_STATE_MAX, &state);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return file_replace(path, buf_bytes(&state), FILE_MODE);
+}
+
+/* --- the standby ------------------------------------------------------------------------------ */
+
+struct lease_wait {
+    bool             has_joined, is_cut_off;
+    int64_t          yield_until_ms;
+    int64_t          renewals, unchanged_since_ms;
+    struct heartbeat beat;
+    int              missed_beats; /* renewals in a row that left the heartbeat unchanged */
+};
+
+static enum gz_err join_pair(struct pair *p, struct lease_wait *w)
+{
+    struct lease_state state;
+    TRY(pg_lease_create(p->lease));
+    TRY(pg_lease_read(p->lease, &state));
+    if (state.standby.is_alive) w->yield_until_ms = clock_monotonic_ms() + YIELD_MS;
+    w->has_joined = true;
+    log_line(LOG_INFO, "pair", "standing by active=%s", state.active.home);
+    return GZ_OK;
+}
+
+/* Sets p->epoch when it has taken the lease. GZ_MISMATCH: the folder is not the active one's. */
+static enum gz_err poll_lease(struct pair *p, struct lease_wait *w)
+{
+    struct lease_state state;
+    if (!w->has_joined) TRY(join_pair(p, w));
+    TRY(pg_lease_stand_by(p->lease, &state));
+    const int64_t now_ms = clock_monotonic_ms();
+    if (w->is_cut_off) w->unchanged_since_ms = now_ms;
+    if (state.renewals != w->renewals) {
+        const struct heartbeat beat = read_heartbeat(p);
+        w->missed_beats = memcmp(&beat, &w->beat, sizeof beat) == 0 ? w->missed_beats + 1 : 0;
+        w->beat = beat;
+        w->renewals = state.renewals;
+        w->unchanged_since_ms = now_ms;
+    }
+    if (w->missed_beats >= RENEWALS_PER_LEASE) return GZ_MISMATCH;
+    const bool is_free = state.active.home[0] == 0;
+    if (now_ms < (is_free ? w->yield_until_ms : w->unchanged_since_ms + p->lease_ms)) return GZ_OK;
+    const enum gz_err e = pg_lease_take(p->lease, &state, &p->epoch);
+    return e == GZ_CONFLICT ? GZ_OK : e;
+}
+
+static enum gz_err wait_as_standby(struct pair *p, struct buf *why)
+{
+    for (struct lease_wait w = {0}; !p->was_stopped;
+         p->was_stopped = process_is_ended_within(POLL_S)) {
+        const enum gz_err e = poll_lease(p, &w);
+        if (p->epoch != 0) return GZ_OK;
+        if (e == GZ_MISMATCH) {
+            TRY(buf_add_str(why, "本机的 shared_folder 不是主机正在使用的目录：请检查挂载"));
+            return GZ_CONFLICT;
+        }
+        if (e != GZ_OK && e != GZ_BUSY && !w.has_joined) {
+            TRY(buf_add_all(why, "请核对 database_url：", pg_lease_cause(p->lease)));
+            return e;
+        }
+        if (e != GZ_OK && !w.is_cut_off)
+            log_line(LOG_WARNING, "pair", "waiting for the database: %s", pg_lease_cause(p->lease));
+        w.is_cut_off = e != GZ_OK;
+    }
+    return GZ_BUSY;
+}
+
+static enum gz_err become_active(struct pair *p, const struct config *c, struct buf *why)
+{
+    const struct db_server server = process_database_server(c), own = process_home_server(c);
+    struct lease_member    self = {0};
+    memcpy(self.home, own.home, sizeof self.home);
+    (void)snprintf(self.version, sizeof self.version, "%s", version_own()->number);
+    TRY(pair_digest_settings(c, self.settings));
+    p->lease_ms = config_integer(c, "lease_time");
+    TRY(path_join(pair_state_folder(c), "heartbeat", p->heartbeat_path, sizeof p->heartbeat_path));
+    TRY(pg_lease_open(&server, &self, p->lease_ms, &p->lease, why));
+    TRY(wait_as_standby(p, why));
+    log_line(LOG_INFO, "pair", "taking over epoch=%lld", (long long)p->epoch);
+    process_fence_store(p->epoch);
+    TRY(write_heartbeat(p));
+    TRY(take_journal_state(c));
+    return worker_start(renew_pair_lease, p, &p->renewing);
+}
+
+enum gz_err pair_await_lease(const char *command, const struct config *c, struct pair **out)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    *out = calloc(1, sizeof **out);
+    if (*out == NULL) return GZ_MEMORY;
+    const enum gz_err e = become_active(*out, c, &why);
+    return (*out)->was_stopped ? e : process_say(command, "主备部署 (shared_folder)", e, &why);
+}
+
+bool pair_was_stopped(const struct pair *pair)
+{
+    return pair != NULL && pair->was_stopped;
+}
+
+void pair_close(struct pair **pair)
+{
+    struct pair *p = *pair;
+    if (p == NULL) return;
+    worker_stop(&p->renewing);
+    if (p->lease != NULL) pg_lease_leave(p->lease, p->epoch);
+    pg_lease_close(&p->lease);
+    free(p);
+    *pair = NULL;
+}

@@ -1,0 +1,107 @@
+#include "process/pair_config.h"
+
+#include <libgen.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/operation/backup_plan.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "core/crypto/hash.h"
+#include "host/file.h"
+#include "host/folder_list.h"
+
+enum { SETTINGS_FILE_MAX = 16 * 1024 * 1024, SETTINGS_DEPTH_MAX = 4 };
+
+static bool has_setting(const struct config *c, const char *name)
+{
+    return config_row_named(c, name) != NULL && config_text(c, name)[0] != 0;
+}
+
+bool pair_is_configured(const struct config *c)
+{
+    return has_setting(c, "shared_folder");
+}
+
+const char *pair_state_folder(const struct config *c)
+{
+    return config_text(c, pair_is_configured(c) ? "shared_folder" : "folder");
+}
+
+/* The path itself need not exist yet. */
+static bool lies_within(const char *path, const char *real_folder)
+{
+    char copy[PATH_MAX], real[PATH_MAX];
+    (void)snprintf(copy, sizeof copy, "%s", path);
+    if (realpath(path, real) == NULL && realpath(dirname(copy), real) == NULL) return false;
+    const size_t n = strlen(real_folder);
+    return strncmp(real, real_folder, n) == 0 && (real[n] == '/' || real[n] == 0);
+}
+
+enum gz_err pair_check_config(const struct config *c, struct buf *why)
+{
+    static const char *const needed[] = {"database_url", "object_store_url", "node_url"};
+    static const char *const shared[] = {"master_key", "identity_master_key", "submitted",
+                                         "database"}; /* the journal's state lies beside it */
+    static const char *const local[] = {"folder", "vault_folder", "identity_folder", "socket"};
+    const size_t             before = why->n;
+    char                     folder[PATH_MAX];
+    if (!pair_is_configured(c)) return GZ_OK;
+    for (size_t i = 0; i < COUNT_OF(needed); i++)
+        if (!has_setting(c, needed[i])) TRY(buf_addf(why, "主备部署须同时配置 %s\n", needed[i]));
+    if (realpath(pair_state_folder(c), folder) == NULL) {
+        TRY(buf_addf(why, "共享目录 %s 无法访问：请先挂载\n", pair_state_folder(c)));
+        return GZ_MALFORMED;
+    }
+    for (size_t i = 0; i < COUNT_OF(shared); i++)
+        if (!lies_within(config_text(c, shared[i]), folder))
+            TRY(buf_addf(why, "%s 须位于 shared_folder 之内，备机接管时要用到\n", shared[i]));
+    for (size_t i = 0; i < COUNT_OF(local); i++)
+        if (lies_within(config_text(c, local[i]), folder))
+            TRY(buf_addf(why, "%s 须位于本机磁盘，不能在 shared_folder 之内\n", local[i]));
+    return why->n == before ? GZ_OK : GZ_MALFORMED;
+}
+
+static int is_settings_entry(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.';
+}
+
+/* A file that cannot be read counts as absent. Whoever needs it reports the error. */
+static enum gz_err digest_settings_path(struct hasher *h, const char *path, int depth)
+{
+    DEFER(folder_list_fini) struct folder_list list = {0};
+    DEFER(wiped_buf_fini) struct buf           content = {0};
+    if (folder_list_read(path, is_settings_entry, &list) != GZ_OK &&
+        file_read(path, SETTINGS_FILE_MAX, &content) == GZ_OK)
+        hasher_add(h, buf_bytes(&content));
+    for (int i = 0; i < list.n && depth < SETTINGS_DEPTH_MAX; i++) {
+        char below[PATH_MAX];
+        hasher_add(h, bytes_str(list.entries[i]->d_name));
+        TRY(path_join(path, list.entries[i]->d_name, below, sizeof below));
+        TRY(digest_settings_path(h, below, depth + 1));
+    }
+    return GZ_OK;
+}
+
+enum gz_err pair_digest_settings(const struct config *c, char *out)
+{
+    const struct config_source source = config_source(c);
+    struct hasher              h;
+    hasher_init(&h, SUITE_GM);
+    for (size_t at = 0; at < source.text.n;) {
+        const struct bytes rest = bytes_slice(source.text, at, source.text.n);
+        const struct bytes line = bytes_slice(rest, 0, bytes_find(rest, '\n'));
+        if (!bytes_ends(bytes_slice(line, 0, bytes_find(line, ':')), BYTES_LIT("_port")))
+            hasher_add(&h, line);
+        at += line.n + 1;
+    }
+    for (const struct config_row *r = source.rows; r < source.rows + source.rows_n; r++)
+        if (r->type == CONFIG_PATH && has_setting(c, r->name) &&
+            (backup_plan_is_setting(r->name) || bytes_ends(bytes_str(r->name), BYTES_LIT("_file"))))
+            TRY(digest_settings_path(&h, config_text(c, r->name), 0));
+    const struct hash digest = hasher_end(&h);
+    text_to_hex(BYTES_OF(digest.b), out);
+    return GZ_OK;
+}

@@ -1,0 +1,12 @@
+/* The settings of a bank or a platform that runs on an active and a standby machine. */
+#pragma once
+#include "host/config.h"
+
+bool        pair_is_configured(const struct config *c);
+/* The folder for state that must survive a takeover: shared_folder in a pair, otherwise folder. */
+const char *pair_state_folder(const struct config *c);
+/* GZ_MALFORMED, with a line in *why for each setting that would not survive a takeover. */
+enum gz_err pair_check_config(const struct config *c, struct buf *why);
+/* Writes a digest in hex of what both machines must have alike: the configuration apart from its
+ * ports, and the keys and rules that it names. */
+enum gz_err pair_digest_settings(const struct config *c, char *out);

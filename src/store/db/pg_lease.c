@@ -1,0 +1,187 @@
+#include "store/db/pg_lease.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "host/host.h"
+#include "store/db/pg_connection.h"
+
+enum { ANSWER_MS = 5000, NUMBER_SIZE = 24, MEMBER_COLUMNS = 4 };
+
+/* Every statement starts with this. A report does not wait for the database's own standby, whose
+ * absence would otherwise look like the death of the active process. */
+#define GIVEN(commit)                                                                              \
+    "WITH given (home, version, settings, since, number) AS (SELECT $1::text, $2::text, $3::text," \
+    " now() - $4::bigint * interval '1 ms', $5::bigint,"                                           \
+    " set_config('synchronous_commit', '" commit "', true)) "
+#define STATE                                                                                      \
+    " epoch, renewals, active, active_version, active_settings, active_at > since,"                \
+    " standby, standby_version, standby_settings, standby_at > since"
+
+struct pg_lease {
+    struct pg_login     login;
+    struct lease_member self;
+    char                lease_ms[NUMBER_SIZE];
+    PGconn             *connection;
+    size_t              host;
+    char                cause[DB_SERVER_TEXT_SIZE];
+};
+
+enum gz_err pg_lease_open(const struct db_server *server, const struct lease_member *self,
+                          int64_t lease_ms, struct pg_lease **out, struct buf *why)
+{
+    DEFER(pg_lease_close) struct pg_lease *lease = calloc(1, sizeof *lease);
+    if (lease == NULL) return GZ_MEMORY;
+    lease->self = *self;
+    (void)snprintf(lease->lease_ms, sizeof lease->lease_ms, "%" PRId64, lease_ms);
+    TRY(pg_login_init(server, &lease->login, why));
+    *out = lease;
+    lease = NULL;
+    return GZ_OK;
+}
+
+void pg_lease_close(struct pg_lease **lease)
+{
+    if (*lease == NULL) return;
+    pg_connection_close(&(*lease)->connection);
+    pg_login_fini(&(*lease)->login);
+    free(*lease);
+    *lease = NULL;
+}
+
+const char *pg_lease_cause(const struct pg_lease *lease)
+{
+    return lease->cause;
+}
+
+static enum gz_err connect_lease(struct pg_lease *lease)
+{
+    if (lease->connection != NULL) return GZ_OK;
+    return pg_connection_find(&lease->login, &lease->host, &lease->connection, lease->cause);
+}
+
+static enum gz_err await_lease_answer(struct pg_lease *lease, int sent, PGresult **r)
+{
+    if (sent &&
+        pg_connection_await(lease->connection, clock_monotonic_ms() + ANSWER_MS, r) ==
+            PG_ANSWERED &&
+        PQresultStatus(*r) != PGRES_FATAL_ERROR)
+        return GZ_OK;
+    const char *state = PQresultErrorField(*r, PG_DIAG_SQLSTATE);
+    (void)snprintf(lease->cause, sizeof lease->cause, "%s",
+                   state == NULL ? "no answer" : PQresultErrorField(*r, PG_DIAG_MESSAGE_PRIMARY));
+    pg_connection_close(&lease->connection);
+    if (state == NULL) return GZ_BUSY;
+    if (strcmp(state, "42P01") == 0) return GZ_MISSING;       /* undefined_table */
+    return strcmp(state, "42501") == 0 ? GZ_DENIED : GZ_BUSY; /* insufficient_privilege */
+}
+
+static struct lease_member read_lease_member(const PGresult *r, int column)
+{
+    struct lease_member m;
+    (void)snprintf(m.home, sizeof m.home, "%s", PQgetvalue(r, 0, column));
+    (void)snprintf(m.version, sizeof m.version, "%s", PQgetvalue(r, 0, column + 1));
+    (void)snprintf(m.settings, sizeof m.settings, "%s", PQgetvalue(r, 0, column + 2));
+    m.is_alive = m.home[0] != 0 && PQgetvalue(r, 0, column + 3)[0] == 't';
+    return m;
+}
+
+/* out is NULL for a statement that does not return the state. */
+static enum gz_err run_on_lease(struct pg_lease *lease, const char *sql, int64_t number,
+                                struct lease_state *out)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    char                            digits[NUMBER_SIZE];
+    (void)snprintf(digits, sizeof digits, "%" PRId64, number);
+    const struct lease_member *m = &lease->self;
+    const char *const values[] = {m->home, m->version, m->settings, lease->lease_ms, digits};
+    TRY(connect_lease(lease));
+    const int sent =
+        PQsendQueryParams(lease->connection, sql, COUNT_OF(values), NULL, values, NULL, NULL, 0);
+    TRY(await_lease_answer(lease, sent, &r));
+    if (out == NULL) return GZ_OK;
+    if (PQntuples(r) == 0) return GZ_CONFLICT;
+    *out = (struct lease_state){.epoch = pg_result_number(r),
+                                .renewals = strtoll(PQgetvalue(r, 0, 1), NULL, 10),
+                                .active = read_lease_member(r, 2),
+                                .standby = read_lease_member(r, 2 + MEMBER_COLUMNS)};
+    return GZ_OK;
+}
+
+enum gz_err pg_lease_create(struct pg_lease *lease)
+{
+    static const char sql[] =
+        "SELECT pg_advisory_xact_lock(1197100115);" /* "GZLS": both may start at once */
+        "CREATE SCHEMA IF NOT EXISTS pair;"
+        "CREATE TABLE IF NOT EXISTS pair.lease (epoch bigint NOT NULL, renewals bigint NOT NULL,"
+        " active text, active_version text, active_settings text, active_at timestamptz,"
+        " standby text, standby_version text, standby_settings text, standby_at timestamptz);"
+        "INSERT INTO pair.lease SELECT 0, 0 WHERE NOT EXISTS (TABLE pair.lease)";
+    DEFER(pg_result_free) PGresult *r = NULL;
+    TRY(connect_lease(lease));
+    return await_lease_answer(lease, PQsendQuery(lease->connection, sql), &r);
+}
+
+enum gz_err pg_lease_read(struct pg_lease *lease, struct lease_state *out)
+{
+    static const char sql[] = GIVEN("off") "SELECT" STATE " FROM pair.lease, given";
+    return run_on_lease(lease, sql, 0, out);
+}
+
+enum gz_err pg_lease_stand_by(struct pg_lease *lease, struct lease_state *out)
+{
+    static const char sql[] =
+        GIVEN("off") "UPDATE pair.lease SET standby = home, standby_version = version,"
+                     " standby_settings = settings, standby_at = now() FROM given RETURNING" STATE;
+    return run_on_lease(lease, sql, 0, out);
+}
+
+/* A frozen holder may have the writer's lock. Its sessions end only after the new epoch is durable,
+ * so any transaction that it begins on a new connection meets that epoch. */
+enum gz_err pg_lease_take(struct pg_lease *lease, const struct lease_state *seen, int64_t *epoch)
+{
+    static const char take[] =
+        GIVEN("on") "UPDATE pair.lease SET epoch = epoch + 1, renewals = renewals + 1,"
+                    " active = home, active_version = version, active_settings = settings,"
+                    " active_at = now(), standby = nullif(standby, home)"
+                    " FROM given WHERE renewals = number RETURNING" STATE;
+    /* The first pass signals all sessions at once, and the second waits for their end. */
+    static const char end_sessions[] =
+        GIVEN("off") "SELECT pg_terminate_backend(pid, number) FROM pg_stat_activity, given"
+                     " WHERE datname = current_database() AND usename = current_user"
+                     " AND application_name LIKE 'guzheng of %" PG_LEASE_HOME_MARK "'";
+    struct lease_state taken;
+    TRY(run_on_lease(lease, take, seen->renewals, &taken));
+    if (seen->active.home[0] != 0) {
+        TRY(run_on_lease(lease, end_sessions, 0, NULL));
+        TRY(run_on_lease(lease, end_sessions, ANSWER_MS, NULL));
+    }
+    *epoch = taken.epoch;
+    return GZ_OK;
+}
+
+enum gz_err pg_lease_renew(struct pg_lease *lease, int64_t epoch, struct lease_state *out)
+{
+    static const char sql[] =
+        GIVEN("off") "UPDATE pair.lease SET renewals = renewals + 1, active_at = now()"
+                     " FROM given WHERE epoch = number RETURNING" STATE;
+    return run_on_lease(lease, sql, epoch, out);
+}
+
+void pg_lease_leave(struct pg_lease *lease, int64_t epoch)
+{
+    static const char as_active[] =
+        GIVEN("off") "UPDATE pair.lease SET active = NULL FROM given WHERE epoch = number";
+    static const char as_standby[] =
+        GIVEN("off") "UPDATE pair.lease SET standby = NULL FROM given WHERE standby = home";
+    if (lease->connection != NULL)
+        (void)!run_on_lease(lease, epoch == 0 ? as_standby : as_active, epoch, NULL);
+}
+
+void pg_lease_exit_deposed(void)
+{
+    log_line(LOG_WARNING, "pair", "the other machine has taken over; this process exits");
+    _exit(EXIT_FAILURE);
+}

@@ -1,0 +1,184 @@
+#!/usr/bin/python3
+"""Active and standby: handover, takeover and fencing. A standby that must not take over has a lease
+time of an hour, so a slow machine changes nothing."""
+import json
+import shutil
+import signal
+from contextlib import closing
+
+import psycopg2
+
+from support.cluster import Cluster
+from support.consortium import Checks, free_ports, run
+from support.court_client import BASE, COURT, PDF, Filer, suit
+from support.evidence_client import Api, repayment, wait_published
+from support.local_socket import read_status
+from support.object_stores import Moto, set_rows
+from support.pairs import DoomedLoan, Pair, must_run, push
+from support.played_loan import CourtStaff, Staff
+from support.waiting import is_listening, until
+
+from postgres import Postgres
+
+LONG, SHORT = "1h", "2s"
+WRITER_LOCK = 1197098050
+check = Checks()
+
+
+def is_signed_in(person, machine):
+    person.port = machine.pages_port
+    return person.send("session")[0] == 200
+
+
+def alarms(machine):
+    return {alarm["code"] for alarm in read_status(machine.socket)["alarms"]}
+
+
+def check_refusals(machine):
+    wrong = machine.config.with_name("wrong.yaml")
+    shutil.copy(machine.config, wrong)
+    set_rows(wrong, master_key="master.key", object_store_url=None)
+    for done in run("bank", "--config", wrong), run("check-config", wrong):
+        said = done.stdout + done.stderr
+        check("settings that would not survive a takeover are refused", done.returncode == 1
+              and "须位于 shared_folder" in said and "须同时配置 object_store_url" in said, done)
+
+
+def check_handover(bank, person, loan):
+    a, b = bank.machines
+    a.start().wait_active()
+    check("one machine alone is not ready", bank.status().returncode == 1)
+    check("a standby stops when asked", b.start().stop() == 0)
+    b.start()
+    bank.wait_ready()
+    check("the standby's ports are closed", not any(map(is_listening, (b.api_port, b.pages_port))))
+    person.sign_in()
+    kept = push(a, repayment("kept", "HT-2"))[1]["id"]
+    check("the active process stops when asked", a.stop() == 0)
+    b.wait_active()
+    check("staff stay signed in after a handover", is_signed_in(person, b))
+    check("a repeated request finds its record",
+          push(b, repayment("kept", "HT-2"))[1]["id"] == kept)
+    a.start()
+    loan.destroy_on(b)
+    b.stop()
+    check("a loan destroyed while the standby waited stays destroyed",
+          loan.is_destroyed_on(a.wait_active()))
+
+
+def check_fence(a, server):
+    """Its next renewal is minutes away, so only a transaction can notice the new epoch."""
+    push(a, repayment("before", "HT-2"))
+    server.sql("UPDATE pair.lease SET epoch = epoch + 1, active = NULL", "bank")
+    try:
+        status = push(a, repayment("fenced", "HT-2"))[0]
+    except OSError:
+        status = None
+    check("a process with an old epoch exits instead of writing",
+          status is None and a.wait_exit() == 1 and "has taken over" in a.log(), a.log())
+    a.start().wait_active()
+    check("and has stored nothing", push(a, repayment("fenced", "HT-2"))[0] == 201)
+
+
+def check_frozen(bank, server):
+    a, b = bank.machines
+    caller, item = Api(a), repayment("frozen", "HT-2")
+    with closing(psycopg2.connect(server.url("bank"))) as db:
+        db.cursor().execute("SELECT pg_advisory_lock(%s)", [WRITER_LOCK])
+        caller.connection.request("POST", "/v1/evidence", json.dumps(item),
+                                  {"Content-Type": "application/json"})
+        until(lambda: "advisory" in server.sql("SELECT locktype FROM pg_locks WHERE NOT granted"))
+        a.process.send_signal(signal.SIGSTOP)
+    b.start(lease_time=SHORT).wait_active()
+    status, answer = push(b, item)
+    check("the standby replaces a process that froze with the writer's lock", status == 201, answer)
+    wait_published(Api(b), answer["id"])
+    check("a missing standby raises an alarm", until(lambda: "standby_away" in alarms(b)))
+    a.kill()
+    a.start()
+    check("so do different settings", until(lambda: "standby_differs" in alarms(b)))
+    a.stop()
+
+
+def check_other_folder(bank):
+    a = bank.first
+    copy = shutil.copytree(bank.shared, bank.root / "copy")
+    a.config.write_text(a.config.read_text().replace(str(bank.shared), str(copy)))
+    check("a standby with a copy of the shared folder gives up",
+          a.start().wait_exit() == 1 and "请检查挂载" in a.log(), a.log())
+
+
+def check_node(bank, cluster):
+    b, sent, away = bank.active(), bank.shared / "node/sent", bank.root / "unmounted"
+    node, config = cluster.all[0], bank.node.folder / "node.yaml"
+    node.stop()
+    set_rows(config, submitted=away / "submitted")
+    node.start()
+    push(b, repayment("unmounted", "HT-2"))
+    until(lambda: "not cosigned" in (cluster.folder / f"{bank.node.short}-node.log").read_text())
+    away.symlink_to(sent)
+    until(lambda: run("reconcile", "--socket", b.socket), lambda done: done.returncode == 0)
+    check("the node knows both machines' submissions, and waits for a missing mount",
+          not (bank.node.folder / "data/stopped").exists())
+
+
+def check_backup(bank, server):
+    server.sql("ALTER ROLE guzheng REPLICATION; DROP DATABASE court WITH (FORCE)")
+    (bank.shared / "handed-in/waiting").write_text("an upload")
+    shelf, restored = bank.root / "backups", bank.root / "restored"
+    must_run("backup", "--config", bank.active().config, "--to", shelf)
+    must_run("restore", shelf, "--folder", restored, "--key", bank.root / "backup.pem",
+             "--journal", bank.root / "journal", "--files-only")
+    check("a backup restores one machine, with the shared uploads",
+          "shared_folder" not in (restored / "config.yaml").read_text()
+          and (restored / "handed-in/waiting").exists())
+
+
+def check_platform(court):
+    def file_suit(machine):
+        filer = Filer(machine.api_port, court.filer_key)
+        return until(lambda: filer.post(suit("A1"))[0], lambda r: r != 503)["status"]["receipt"]
+
+    a, b = court.machines
+    a.start().wait_active()
+    clerk = CourtStaff(a.pages_port, a.config, "li", "clerk", COURT)
+    clerk.sign_in()
+    until(lambda: Filer(a.api_port, court.filer_key).put(PDF)[0] < 300)
+    receipt = file_suit(a)
+    a.kill()
+    b.start(lease_time=SHORT).wait_active()
+    check("after a crash the platform's standby has the suit once, and the clerk's session",
+          file_suit(b) == receipt and is_signed_in(clerk, b))
+    b.stop()
+
+
+def main():
+    cluster = Cluster()
+    with Moto() as store, Postgres(store.folder / "postgres", {"fsync": "off"}) as server:
+        bank, court = (Pair(role, cluster, {**store.rows, "lease_time": LONG,
+                                            "database_url": server.create_database(role)})
+                       for role in ("bank", "court"))
+        key = must_run("keygen", "--purpose", "backup", "--name", "backup", "--out",
+                       bank.root / "backup.pem").strip()
+        (bank.root / "journal").mkdir()
+        set_rows(bank.first.config, journal_folder=bank.root / "journal", backup_keys=[key])
+        set_rows(court.first.config, base_url=BASE)
+        loan = DoomedLoan(bank)
+        for pair in bank, court:
+            pair.add_standby(free_ports(2))
+        with cluster, bank, court:
+            check_refusals(bank.first)
+            loan.record_earlier(cluster)
+            person = Staff(bank.first.pages_port, bank.first.config, "ren", "operator")
+            check_handover(bank, person, loan)
+            check_fence(bank.first, server)
+            check_frozen(bank, server)
+            check_other_folder(bank)
+            check_platform(court)
+            check_node(bank, cluster)
+            check_backup(bank, server)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

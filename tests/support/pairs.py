@@ -1,0 +1,162 @@
+"""A bank and a platform on two machines each, with the settings of docs/ops/production.md."""
+import json
+import os
+import re
+import shutil
+import subprocess
+from types import SimpleNamespace
+
+from support.consortium import PROGRAM, ROOT, free_ports, run
+from support.court_client import COURT, Key
+from support.destruction import Office, order
+from support.evidence_client import Api, contract, wait_published
+from support.object_stores import set_rows
+from support.waiting import until
+
+MANUAL = (ROOT / "docs/ops/production.md").read_text("utf-8")
+EARLIER = {"GUZHENG_TEST_CLOCK_OFFSET_S": str(-2 * 24 * 3600)}
+
+
+def must_run(*words):
+    done = run(*words)
+    assert done.returncode == 0, done
+    return done.stdout
+
+
+class Machine:
+    def __init__(self, role, folder, port):
+        self.role, self.folder, self.process = role, folder, None
+        self.config, self.socket = folder / "config.yaml", folder / f"{role}.sock"
+        self.inside = []  # the words that run a command on its host
+        self.log_path, self.log_start = folder.parent.with_suffix(".log"), 0
+        self.api_port, self.pages_port = port, port + 1
+        ports = {"listen_port": 0, "api_port": port} if role == "bank" else {"listen_port": port}
+        set_rows(self.config, pages_port=self.pages_port, **ports)
+
+    def start(self, environment=None, **settings):
+        set_rows(self.config, **settings)
+        with open(self.log_path, "ab") as log:
+            self.log_start = log.tell()
+            self.process = subprocess.Popen(
+                [*self.inside, PROGRAM, self.role, "--config", self.config],
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                env=os.environ | (environment or {}))
+        return self.wait_for("standing by")
+
+    def log(self):
+        """Since the last start."""
+        return self.log_path.read_bytes()[self.log_start:].decode(errors="replace")
+
+    def wait_for(self, words):
+        until(lambda: words in self.log() or self.process.poll() is not None)
+        assert words in self.log(), self.log()
+        return self
+
+    def wait_active(self):
+        return self.wait_for("running origin=")
+
+    def is_active(self):
+        return self.process.poll() is None and "running origin=" in self.log()
+
+    def wait_exit(self):
+        return until(self.process.poll, lambda status: status is not None)
+
+    def stop(self):
+        self.process.terminate()
+        return self.wait_exit()
+
+    def kill(self):
+        if self.process:
+            self.process.kill()
+            self.process.wait()
+
+
+class Pair:
+    """Make it before the cluster starts. Configure `first`, and then call add_standby."""
+
+    def __init__(self, role, cluster, settings):
+        self.role, self.root = role, cluster.folder
+        self.shared = self.root / "shared" / role
+        members = [running.member for running in cluster.all]
+        self.node = members.pop(0 if role == "bank" else 1)
+        folder, port = self.root / f"{role}-a" / role, free_ports(3)
+        folder.parent.mkdir()
+        options = ["--folder", folder]
+        if role == "court":
+            self.filer_key = Key(self.root / "filer.pem", "ccb.sd")
+            options = ["--folder", folder.parent, "--filer", self.filer_key.vkey, "--platform",
+                       f"http://127.0.0.1:{port}", "--court", f"{COURT}=云汀市青棠区人民法院"]
+        must_run(f"init-{role}", "--node", self.node.folder, "--clock-check", "peers", *options)
+        self.first = Machine(role, folder, port)
+        self.machines = [self.first]
+        rows = {name: f"{self.shared}{rest}" for name, rest in
+                re.findall(r"^   (\w+): /mnt/guzheng-shared/bank(.*)", MANUAL, re.MULTILINE)}
+        (self.shared / "node/sent").mkdir(parents=True)
+        for key in folder.glob("*master.key"):
+            shutil.move(key, self.shared)
+        set_rows(self.node.folder / "node.yaml", submitted=rows["submitted"])
+        set_rows(self.first.config, **rows, **settings,
+                 node_url=json.dumps([member.url for member in (self.node, *members)]))
+
+    def add_standby(self, port):
+        folder = self.root / f"{self.role}-b" / self.role
+        shutil.copytree(self.first.folder, folder, symlinks=True)
+        self.machines.append(Machine(self.role, folder, port))
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, kind, value, trace):
+        for machine in self.machines:
+            machine.kill()
+
+    def active(self):
+        return until(lambda: [m for m in self.machines if m.is_active()], lambda m: len(m) == 1)[0]
+
+    def status(self):
+        return run("pair", "--config", self.first.config)
+
+    def wait_ready(self):
+        until(self.status, lambda done: done.returncode == 0)
+
+
+def push(machine, item):
+    """Waits until the bank trusts its clock, and returns (status, body)."""
+    return until(lambda: Api(machine).post(item), lambda answer: answer[0] != 503)[::2]
+
+
+def restart(cluster, environment=None):
+    for member in cluster.all:
+        member.kill()
+    for member in cluster.all:
+        member.start(environment)
+
+
+class DoomedLoan:
+    """A loan with an original whose retention period is over. Make it before add_standby."""
+
+    def __init__(self, bank):
+        self.bank, self.record = bank, None
+        self.office(bank.first).operators()
+        set_rows(bank.first.folder / "kinds/loan.contract.yaml", retention_days=1)
+
+    def office(self, machine):
+        return Office(SimpleNamespace(chain=machine.folder.parent, folder=self.bank.root,
+                                      socket=machine.socket), None)
+
+    def record_earlier(self, cluster):
+        """Call it first: it restarts the chain, which must have no entries yet."""
+        restart(cluster, EARLIER)
+        machine = self.bank.first.start(EARLIER).wait_active()
+        self.record = push(machine, contract("doomed"))[1]["id"]
+        wait_published(Api(machine), self.record)
+        machine.stop()
+        restart(cluster)
+
+    def destroy_on(self, machine):
+        done = order(self.office(machine), self.record)
+        assert done and done.returncode == 0, done
+
+    def is_destroyed_on(self, machine):
+        done = run("certificate", "--socket", machine.socket, "--all", self.record)
+        return done.returncode != 0 and "销毁" in done.stdout + done.stderr
