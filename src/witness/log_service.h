@@ -20,16 +20,14 @@ struct log_service;
 struct log_options {
     const char  *folder;  /* made where missing: chain/, checkpoints, evidence/ */
     struct bytes genesis; /* bytes of genesis.json; its policy names the witnesses and their URLs */
-    struct signer
-               *signer; /* the log key, purpose KEY_LOG, name = origin; the caller keeps it alive */
+    struct signer *signer; /* the log key, KEY_LOG, named as the origin; the caller keeps it */
     /* On the consortium chain: a member's node, without final '/', that takes the submissions; the
      * log here is then a mirror of its published chain, and signer is not used. NULL: none. */
     const char *node_url;
     struct spare_nodes spare_nodes; /* used while that node fails */
     struct bytes earlier; /* policies_add_earlier; or empty */
     /* Of a log that another organisation keeps: where that takes submissions. node_url is then a
-     * witness' mirror of it ("http://host:port/<hash of the origin>"). NULL: the node takes them.
-     */
+     * witness' mirror of it ("http://host:port/<hash of the origin>"). NULL: the node does. */
     const char  *submit_url;
     /* Of the bank whose log it is (comeback.h): it is held until log_service_go_on. Or NULL. */
     const char  *bank_folder;

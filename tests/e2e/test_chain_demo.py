@@ -29,8 +29,8 @@ def check_suits(check, folder, port):
     clerk.start_session(user=name, password=passwords[name])
     paper = next(e for e in case["docket"] if e["code"] == "verified")["files"][0]
     report = clerk.call("GET", f"filings/ccb.sd/{suit}/files/{paper['sm3']}")[1].decode()
-    check("the court's report names the chain with the certificate's reservation",
-          "存证方式：联盟链" in report and "以联盟的公告为准" in report, report)
+    check("the court's report describes the chain as the certificate does",
+          "多个节点" in report and "不是联盟链" not in report, report)
     nodes = [f"http://127.0.0.1:{port + n}" for n in (1, 2, 3, 10)]
     until(lambda: run("chain", "status", *nodes), lambda done: done.returncode == 0)
 

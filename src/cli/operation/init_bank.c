@@ -6,7 +6,7 @@
 #include "cli/operation/init_members.h"
 #include "cli/operation/init_node_values.h"
 #include "cli/operation/init_options.h"
-#include "cli/operation/init_template.h"
+#include "cli/init_template.h"
 #include "host/file.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "base/text.h"
-#include "cli/operation/init_address.h"
+#include "cli/init_address.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"

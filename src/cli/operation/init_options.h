@@ -1,7 +1,7 @@
 /* What init-bank and init-court have alike: their options, where they write, and
  * setup.json, in which the first step leaves for the second what was chosen. */
 #pragma once
-#include "cli/operation/init_address.h"
+#include "cli/init_address.h"
 #include "cli/operation/init_run.h"
 
 /* Where the units of the package expect things (deploy/systemd). */

@@ -1,7 +1,7 @@
 #include "cli/operation/init_platform.h"
 
 #include "app/court/court_rules.h"
-#include "cli/operation/init_template.h"
+#include "cli/init_template.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "process/court_config.h"

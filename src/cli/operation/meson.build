@@ -27,7 +27,7 @@ cli_sources += files(
   'running_copies.c',
   'version.c',
 )
-# What init-bank and init-court write, inside of the program.
+# What the init commands write, inside of the program.
 cli_sources += custom_target('init_templates', output: 'init_templates.c',
   input: files(
     '../../../data/court/case-system-2020.json',
@@ -45,10 +45,9 @@ cli_sources += custom_target('init_templates', output: 'init_templates.c',
     '../../../data/operation/templates/suits.json',
     '../../../data/operation/templates/witness.yaml',
   ),
-  command: [find_program('../../../tools/embed.py'), 'cli/operation/init_template.h',
+  command: [find_program('../../../tools/embed.py'), 'cli/init_template.h',
     'init_templates', '@OUTPUT@', '@INPUT@'])
 cli_sources += files(
-  'init_address.c',
   'init_bank.c',
   'init_court.c',
   'init_members.c',
@@ -56,6 +55,5 @@ cli_sources += files(
   'init_options.c',
   'init_platform.c',
   'init_run.c',
-  'init_template.c',
   'init_witnessed.c',
 )

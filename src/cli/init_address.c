@@ -1,4 +1,4 @@
-#include "cli/operation/init_address.h"
+#include "cli/init_address.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "cli/operation/init_template.h"
+#include "cli/init_template.h"
 
 #include <assert.h>
 
