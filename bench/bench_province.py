@@ -7,6 +7,7 @@ is no peer.
 """
 import http.client
 import json
+import os
 import random
 import sys
 import threading
@@ -32,6 +33,8 @@ ROOT = Path(__file__).resolve().parents[1]
 
 FILINGS, CLERKS, EVIDENCE, BATCH = 20_000, 50, 6, 200
 ROUND_S, ROUNDS = 30, 2  # an open inbox asks again after 30 s
+REPEATS = 5
+SUPERVISORS = {"supervisor-high": "鲁", "supervisor-city": "鲁99", "supervisor-basic": "鲁9902"}
 
 
 class CaseSystem(BaseHTTPRequestHandler):
@@ -108,8 +111,9 @@ def register(clerk: Any, cases: int) -> float:
     return cases / (time.monotonic() - begin)
 
 
-def work(clerk: Any, number: int, filings: int, waits: dict[str, list[float]]) -> None:
+def work(staff: dict[str, Any], number: int, filings: int, waits: dict[str, list[float]]) -> None:
     """In each round he sees all pages once, at moments of his own, and decides one suit."""
+    clerk = staff["clerk"]
     connection = http.client.HTTPConnection("127.0.0.1", clerk.port, timeout=300)
     rng, begin = random.Random(number), time.monotonic()
     for turn in range(ROUNDS):
@@ -117,18 +121,38 @@ def work(clerk: Any, number: int, filings: int, waits: dict[str, list[float]]) -
         pages = [("inbox", "inbox?view=decide", None), ("counts", "counts", None),
                  ("registered cases", "inbox?view=accepted", None),
                  ("service and forwarding", "forwards", None),
+                 ("cases in hand", "cases", None), ("batches", "batches", None),
+                 ("a search by number", "inbox/find", json.dumps(
+                     {"q": credit_code(2, "379999", f"{rng.randrange(filings):08}")})),
                  ("a search", "inbox?q=" + quote(f"第{rng.randrange(filings)}商店"), None),
                  ("a filing", own, None), ("accepting it", f"{own}/acts", '{"act": "accept"}')]
+        if number < len(SUPERVISORS):
+            pages.append((list(SUPERVISORS)[number], "late?kind=open", None))
         moments = sorted((turn + rng.random()) * ROUND_S for _ in pages)
         for moment, (name, path, body) in zip(moments, pages, strict=True):
             time.sleep(max(0, begin + moment - time.monotonic()))
             asked = time.monotonic()
-            connection.request("POST" if body else "GET", f"/api/{path}", body, clerk.headers)
+            connection.request("POST" if body else "GET", f"/api/{path}", body,
+                               staff.get(name, clerk).headers)
             answer = connection.getresponse()
             content = answer.read()
             waits[name].append((time.monotonic() - asked) * 1000)
             if answer.status != 200 or content.startswith(b'{"filings":[]'):
                 sys.exit(f"{name}: {answer.status} {content[:200]!r}")
+
+
+def show_page_costs(chain: Any, staff: dict[str, Any]) -> None:
+    """Processor time, unlike waiting time, depends little on what else the machine does."""
+    def processor_ms() -> float:
+        fields = Path(f"/proc/{chain.children['court'].pid}/stat").read_text("ascii").split()
+        return (int(fields[13]) + int(fields[14])) * 1000 / os.sysconf("SC_CLK_TCK")
+    lists = ("inbox?view=decide", "inbox?q=JJ-P100", "cases", "forwards", "batches")
+    for user, path in [*(("clerk", p) for p in lists), *((name, "late") for name in SUPERVISORS)]:
+        staff[user].ask("GET", path)
+        before = processor_ms()
+        for _ in range(REPEATS):
+            staff[user].ask("GET", path)
+        row(f"{user}, {path}, processor ms", f"{(processor_ms() - before) / REPEATS:.0f}")
 
 
 def main() -> None:
@@ -141,16 +165,20 @@ def main() -> None:
         configure(chain, chain.base_port + 7)
         chain.start_all()
         filer = chain.open_court()
-        Desk(chain)
+        desk = Desk(chain)
+        for name, court in SUPERVISORS.items():
+            desk.add(name, court, "supervisor")
         hand_in(chain, filer, filings)
         clerk = Pages(chain.base_port + 7, "clerk")
         row("suits accepted and numbered a second", register(clerk, filings - waiting))
+        staff = {name: Pages(clerk.port, name) for name in ("clerk", *SUPERVISORS)}
         waits: dict[str, list[float]] = defaultdict(list)
         with ThreadPoolExecutor(clerks) as pool:
-            list(pool.map(lambda n: work(clerk, n, filings, waits), range(clerks)))
+            list(pool.map(lambda n: work(staff, n, filings, waits), range(clerks)))
         for name, times in sorted(waits.items()):
             row(f"{name}, ms: median, worst", f"{sorted(times)[len(times) // 2]:.0f}, "
                 f"{max(times):.0f}", 0, "300 at worst")
+        show_page_costs(chain, staff)
 
 
 if __name__ == "__main__":

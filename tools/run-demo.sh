@@ -476,6 +476,8 @@ make_accounts() {
     add_account clerk-9922 clerk 立案窗口 鲁9922 "${court[@]}"
     add_account court-judge judge 沈明理 鲁9922 "${court[@]}"
     add_account court-supervisor supervisor 顾维钊 鲁 "${court[@]}"
+    add_account supervisor-99 supervisor 韩明远 鲁99 "${court[@]}"
+    add_account supervisor-9922 supervisor 苏蕴 鲁9922 "${court[@]}"
     add_account court-operator operator 何静 法院受理 "${court[@]}"
     add_account court-security security 邵卫东 法院受理 "${court[@]}"
     add_account court-auditor auditor 纪文清 法院受理 "${court[@]}"
@@ -627,7 +629,8 @@ show_pages() {
     echo "  其他角色的密码见 $folder/accounts："
     echo "    银行：负责人 liang，消保岗 ruolan，财务岗 huimin，安全管理员 wanqing，审计管理员 zhengping"
     [ ! -f "$folder/court-high/platform.yaml" ] ||
-        echo "    法院：court-judge、court-supervisor、court-operator、court-security、court-auditor"
+        printf '    %s\n' "法院：court-judge、court-operator、court-security、court-auditor" \
+            "审判管理：court-supervisor（高级）、supervisor-99（中级）、supervisor-9922（基层）"
     is_contested && [ -f "$folder/contested" ] || return 0
     local number guarantor court
     read -r number borrower guarantor court _ <"$folder/contested"

@@ -228,6 +228,12 @@ const struct route route_table[] = {
     /* The courts' pages. */
     {DESK, "GET /api/counts", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/inbox", ACT_DESK_READ, ASKS_ROLE},
+    {DESK, "POST /api/inbox/find", ACT_DESK_READ, ASKS_ROLE},
+    {DESK, "GET /api/batches", ACT_DESK_DECIDE, ASKS_ROLE},
+    {DESK, "POST /api/batches", ACT_DESK_DECIDE, ASKS_ROLE},
+    {DESK, "POST /api/batches/accept", ACT_DESK_DECIDE, ASKS_ROLE},
+    {DESK, "GET /api/late", ACT_DESK_WATCH, ASKS_ROLE},
+    {DESK, "POST /api/transfers/find", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/transfers", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/chain", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "POST /api/import", ACT_DESK_IMPORT, ASKS_ROLE},

@@ -30,9 +30,12 @@ from support.party import PHOTO, PartyPage, Visitor
 from support.route_table import ROUTES
 from support.waiting import is_listening, until
 
+from check_digits import id_number
+
 check = Checks()
 SHOP, KEEPER = "92379999MA00000026", "379999198501010012"
 GUARANTOR, LAWYER = "37999919800101001X", "379999198704120115"
+RETYPED, NAMESAKE = (id_number("379999", "19800101", n) for n in (2, 4))
 PARTICIPANTS = [party("plaintiff", "91379999MA00000016", name="示例银行"),
                 party("defendant", SHOP, name="恒润五金店", elements={"representative": "宋海涛"}),
                 party("defendant", GUARANTOR.lower(), name="罗春燕", type="person")]
@@ -509,6 +512,54 @@ def check_at_rest(case):
               done.returncode != 0 and "不能兼任" in done.stdout + done.stderr, done)
 
 
+def correct(case, number, *options):
+    answer = case.commands.act("clerk", "correct", "S", "--text", "号码有误", *options,
+                               "--set", f"/participants/2/id_number={number}")
+    assert isinstance(answer, dict), answer
+    return case.page.visitor(case.number, number)
+
+
+def has_holdings(visitor):
+    return (visitor.get("draft")[1] == {"draft": {"answer": ANSWER}}
+            and visitor.get("papers/1/file") == (200, PHOTO))
+
+
+def take_part(case, place, visitor):
+    case.enter_step("clerk", "served", party=place)
+    visitor.call("POST", "draft", {"draft": {"answer": ANSWER}})
+    case.act("clerk", place, "hand_in", PHOTO, name="收条", on=day(0))
+    case.act("clerk", place, "forward", paper=1)
+    assert has_holdings(visitor)
+    return visitor
+
+
+def check_corrected_number(case):
+    keeper = take_part(case, 2, case.keeper())
+    take_part(case, 3, case.page.visitor(case.number, GUARANTOR))
+    case.act("clerk", 3, "appoint", name="顾明", number=LAWYER, relation="律师", until=day(90),
+             powers="general")
+    case.act("second", 3, "allow", agent=1)
+    lawyer = case.page.visitor(case.number, LAWYER)
+    former = correct(case, RETYPED, "--same-person")
+    check("a typing error costs him nothing",
+          has_holdings(former) and lawyer.get("suit")[0] == 200)
+
+    namesake = correct(case, NAMESAKE)
+    check("the former defendant's session ends", former.get("suit")[0] == 401)
+    check("so does his agent's", lawyer.get("suit")[0] == 401)
+    check("the agent cannot come back",
+          case.try_entry(ticket=case.page.ticket(case.number, LAWYER))[0] == 403)
+    check("the new defendant is not served yet", "served" not in namesake.get("suit")[1])
+    case.desk("clerk", "docket", {"code": "served", "on": day(0), "party": 3}, None)
+    check("he has no draft", namesake.get("draft")[1] == {"draft": {}})
+    check("he has no agent", namesake.get("suit")[1]["served"]["agents"] == [])
+    for path in ("papers/1/file", "papers/1/receipt", f"suit/papers/{sm3(PHOTO)}"):
+        check(f"he cannot read {path}", namesake.get(path)[0] == 404)
+    check("the court keeps the forwarded paper",
+          case.staff["clerk"].call("GET", f"filings/ccb.sd/S/files/{sm3(PHOTO)}")[1] == PHOTO)
+    check("the other defendant loses nothing", has_holdings(keeper))
+
+
 def main():
     with Platform() as chain:
         case = Case(chain)
@@ -540,6 +591,8 @@ def main():
         check_backup(case)
         check_session_limits(case)
         check_at_rest(case)
+    with Platform() as chain:
+        check_corrected_number(Case(chain))
     check.finish()
 
 

@@ -74,6 +74,9 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
                  *(route.name for route in ROUTES if route.path.startswith("/api/accounts")),
+                 # web/test_court_day.py checks whose suits these show.
+                 "GET /api/batches", "POST /api/batches", "POST /api/batches/accept",
+                 "GET /api/late", "POST /api/inbox/find", "POST /api/transfers/find",
                  "GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  *(route.name for route in ROUTES if route.act.act.startswith("log.")),
                  "GET /api/exports", "POST /api/exports/{id}/events", "POST /api/exports/{id}/file",

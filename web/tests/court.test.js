@@ -98,7 +98,7 @@ test('the inbox has what waits for this court, and J, K and Enter open it', asyn
   await page.getByRole('heading', { name: '核对结果' }).waitFor()
   assert.match(page.url(), /\/filings\//)
   await page.keyboard.press('Escape')
-  await page.getByPlaceholder('姓名、编号、案号').fill(`${run}-poor`)
+  await page.getByPlaceholder('姓名、案号').fill(`${run}-poor`)
   await page.keyboard.press('Enter')
   await page.getByText('找到 1 件').waitFor()
   await checkPage(page, 'court-search')

@@ -176,6 +176,8 @@ const takeFiling = async (suit) => {
   await take('court-review', clerk, [panes.nth(0), panes.nth(2)])
   await clerk.keyboard.press('s')
   await take('court-supplement', clerk, [clerk.getByRole('dialog').locator('.el-checkbox')])
+  const supervisor = await openDesk(COURT, 'supervisor-99')
+  await take('court-late', supervisor, [supervisor.locator('main > table')])
 }
 
 const takeCourse = async (suit) => {

@@ -38,6 +38,7 @@ static enum gz_err read_order(const json_t *request, struct desk_order *o, struc
                              .case_number = request_text(request, "case"),
                              .changes = json_object_get(request, "changes"),
                              .is_for_judge = json_is_true(json_object_get(request, "judge"))};
+    o->is_same_person = json_is_true(json_object_get(request, "same_person"));
     o->said = json_object_get(request, "said");
     const json_int_t days = json_integer_value(json_object_get(request, "days"));
     if (days < 0 || days > DESK_DAYS_MAX || json_array_size(reasons) > DESK_REASONS_MAX)

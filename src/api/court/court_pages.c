@@ -13,6 +13,8 @@
 #include "api/court/defendants_page.h"
 #include "api/court/desk_inbox.h"
 #include "api/court/desk_review.h"
+#include "api/court/late_page.h"
+#include "app/court/desk/desk_batch.h"
 #include "app/court/desk/findings.h"
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_entry.h"
@@ -51,16 +53,24 @@ static enum gz_err get_counts(void *ctx, struct page_call *call, json_t **answer
     return desk_counts(&d, answer);
 }
 
+/* The pages send it in the body, because a gateway logs addresses and it may be an identity number.
+ */
+static const char *sought_text(const struct page_call *call)
+{
+    const char *text = http_query(call->request, "q");
+    return text != NULL ? text : json_member_str(call->body, "q");
+}
+
 static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
     const char             *view = http_query(call->request, "view");
-    const char             *text = http_query(call->request, "q");
-    struct desk_search search = {.view = VIEWS, .rows_max = rows_wanted(call, DESK_LISTED_MAX)};
+    struct desk_search      search = {.view = VIEWS,
+                                      .text = bytes_str(sought_text(call)),
+                                      .rows_max = rows_wanted(call, DESK_LISTED_MAX)};
     (void)answer;
-    if (text != NULL) search.text = bytes_str(text);
     if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK) {
         TRY(buf_add_str(&call->why, "不支持该状态"));
         return GZ_MALFORMED;
@@ -76,9 +86,8 @@ static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **ans
     struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
-    const char             *text = http_query(call->request, "q");
     json_t                 *list = NULL;
-    TRY(desk_transfers(&d, text == NULL ? "" : text, &list));
+    TRY(desk_transfers(&d, sought_text(call), &list));
     *answer = json_pack("{s:o}", "transfers", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
@@ -295,7 +304,59 @@ static enum gz_err get_defendant_file(void *ctx, struct page_call *call, json_t 
     return reply_with_paper(&c.desk, paper, call);
 }
 
+/* --- batches and supervision ------------------------------------------------------------------ */
+
+static enum gz_err get_desk_batches(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    return desk_batches_list(&d, answer);
+}
+
+static enum gz_err post_batch_draw(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    TURN_TAKE(s->turn);
+    TRY(desk_batch_draw(&d, json_member_str(call->body, "organisation"), &call->why));
+    return desk_batches_list(&d, answer);
+}
+
+static enum gz_err post_batch_accept(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    struct court_desk d = desk_of(s, db, call);
+    const int64_t     batch = json_integer_value(json_object_get(call->body, "batch"));
+    TURN_TAKE(s->turn);
+    const enum gz_err e =
+        desk_batch_accept(&d, batch, json_object_get(call->body, "references"), answer, &call->why);
+    s->court->changed(s->court->ctx);
+    s->approved(s->ctx);
+    return e;
+}
+
+static enum gz_err get_late(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk  d = desk_of(s, db, call);
+    const char              *skip = http_query(call->request, "skip");
+    const struct late_choice choice = {http_query(call->request, "kind"),
+                                       http_query(call->request, "row"),
+                                       skip == NULL ? 0 : (size_t)number_or_zero(bytes_str(skip))};
+    return late_page(&d, &choice, answer, &call->why);
+}
+
 const struct page_route court_page_routes[] = {
+    {"GET /api/batches", get_desk_batches},
+    {"POST /api/batches", post_batch_draw},
+    {"POST /api/batches/accept", post_batch_accept},
+    {"GET /api/late", get_late},
+    {"POST /api/inbox/find", get_inbox},
+    {"POST /api/transfers/find", get_transfers},
     {"GET /api/forwards", get_forwards},
     {"GET /api/cases/{organisation}/{reference}/contest", get_contest},
     {"POST /api/cases/{organisation}/{reference}/findings", post_findings},

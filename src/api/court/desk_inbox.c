@@ -7,6 +7,7 @@
 #include "app/court/filing/registration.h"
 #include "app/court/filing/told_entries.h"
 #include "base/beijing.h"
+#include "base/folded_number.h"
 #include "store/court/notice_due.h"
 #include "store/court/told_entry.h"
 
@@ -153,18 +154,20 @@ struct listed {
 struct listing {
     struct suit_lister        lister;
     const struct desk_search *search;
+    struct buf                folded;
     struct buf                found; /* struct listed */
 };
 static void listing_fini(struct listing *l)
 {
     suit_lister_fini(&l->lister);
+    buf_fini(&l->folded);
     buf_fini(&l->found);
 }
 
 static enum gz_err note_if_sought(struct listing *l, const struct listed *one)
 {
     bool is_sought = l->search->text.n == 0;
-    if (!is_sought) TRY(listed_suit_has(&l->lister, &one->row, l->search->text, &is_sought));
+    if (!is_sought) TRY(listed_suit_has(&l->lister, &one->row, buf_bytes(&l->folded), &is_sought));
     if (!is_sought) return GZ_OK;
     return buf_add(&l->found, (struct bytes){(const uint8_t *)one, sizeof *one});
 }
@@ -220,6 +223,7 @@ enum gz_err desk_inbox(const struct court_desk *d, const struct desk_search *s, 
 {
     DEFER(listing_fini) struct listing l = {.lister.desk = *d, .search = s};
     const struct bytes                 court = permit_unit(&d->permit);
+    TRY(folded_number_add(s->text, &l.folded));
     TRY(suit_lister_begin(&l.lister, court));
     TRY(s->view == VIEW_TOLD ? told_entry_filings(d->db, court, note_told, &l)
                              : desk_row_each(d->db, court, states_of_view(s->view), note_one, &l));

@@ -20,6 +20,7 @@
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 #include "app/court/desk/desk_trail.h"
+#include "app/court/desk/desk_watch.h"
 #include "app/court/filing/registration.h"
 
 enum { REPORT_MAX = 4 * 1024 * 1024 };
@@ -414,6 +415,7 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
     DEFER(looking_fini) struct looking l = {.desk = d};
     DEFER(json_unref) json_t          *points = NULL;
     TRY(open_filing(&l, reference, why));
+    (void)!desk_watch_note_reader(d, &l.f); /* a review opens even if the disk is full */
     const struct review_input in = input_of(&l);
     TRY(review_points(&in, &points));
     *out = json_pack("{s:s, s:s, s:I, s:s, s:s, s:s, s:s, s:O*, s:O*, s:O, s:O*, s:O*, s:O*, s:O*}",

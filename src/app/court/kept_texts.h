@@ -11,6 +11,7 @@ enum kept_sort {
     KEPT_ENTRY, /* its row of a list */
     KEPT_CASE,  /* what comes next in it */
     KEPT_WORK,  /* what its defendants leave to do */
+    KEPT_WATCH, /* what a supervisor counts */
     KEPT_SORTS
 };
 struct kept_key {

@@ -61,6 +61,8 @@ static const char usage[] =
     "             用于 docket 时为该节点的内容：party（当事人的序号，从 1 起）、until、"
     "result、time、\n"
     "             room、judge、thing；各节点所需项目见 case 所列的 forms\n"
+    "  --same-person  更正被告的证件号码时，确认仍为同一人，"
+    "保留其送达记录、材料和代理人\n"
     "  --version  已查看的状态版本 (show 的 version)；此后如有变更则不予办理\n"
     "  enter      平台由旧备份恢复后，补登曾告知申请人但平台已丢失的节点；"
     "reject 为否认该节点。\n"
@@ -78,7 +80,7 @@ struct desk_options {
     const char *verb, *name, *socket, *user, *text, *court, *paper, *case_number, *code, *on;
     uint64_t    days, entry, version;
     json_t     *reasons, *changes;
-    bool        help, is_for_judge;
+    bool        help, is_for_judge, is_same_person;
 };
 static void desk_options_fini(struct desk_options *o)
 {
@@ -111,6 +113,7 @@ static bool take_desk_option(struct desk_options *o, int c)
     case 'v': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->version) == GZ_OK;
     case 'S': return take_change(o->changes, optarg);
     case 'j': o->is_for_judge = true; return true;
+    case 'P': o->is_same_person = true; return true;
     case 'h': o->help = true; return true;
     default: return false;
     }
@@ -133,6 +136,7 @@ static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
                                           {"set", required_argument, NULL, 'S'},
                                           {"version", required_argument, NULL, 'v'},
                                           {"judge", no_argument, NULL, 'j'},
+                                          {"same-person", no_argument, NULL, 'P'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
@@ -161,12 +165,12 @@ static enum gz_err add_paper(const char *path, json_t *request)
 static json_t *desk_request(const struct desk_options *o, struct bytes password)
 {
     const char *member = strcmp(o->verb, "list") == 0 ? "state" : "reference";
-    return json_pack("{s:s, s:s*, s:s%, s:s*, s:s*, s:s*, s:s*, s:O, s:I, s:I, s:I, s:O, s:b}",
+    return json_pack("{s:s, s:s*, s:s%, s:s*, s:s*, s:s*, s:s*, s:O, s:I, s:I, s:I, s:O, s:b, s:b}",
                      "act", o->verb, "user", o->user, "password", password.p, password.n, member,
                      o->name, "text", o->text, "court", o->court, "case", o->case_number, "reasons",
                      o->reasons, "days", (json_int_t)o->days, "entry", (json_int_t)o->entry,
                      "version", (json_int_t)o->version, "changes", o->changes, "judge",
-                     o->is_for_judge);
+                     o->is_for_judge, "same_person", o->is_same_person);
 }
 
 /* What an entry says stands apart from the request, whose `days` and `judge` mean other things. */

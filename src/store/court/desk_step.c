@@ -77,6 +77,42 @@ enum gz_err filed_transfer_list_from(struct db *db, struct bytes court,
     return visit_transfers(&q, visit, ctx);
 }
 
+enum gz_err filed_transfer_list_since(struct db *db, int64_t since_ms, filed_transfer_visitor visit,
+                                      void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT " TRANSFER_COLUMNS " FROM filed_transfer WHERE at_ms >= ?", &q));
+    bind_i64(&q, since_ms);
+    return visit_transfers(&q, visit, ctx);
+}
+
+enum gz_err filed_reader_set(struct db *db, int64_t filed_id, struct bytes court,
+                             struct bytes account)
+{
+    static const char sql[] =
+        "INSERT INTO filed_reader (filed_id, court, account) VALUES (?, ?, ?)"
+        " ON CONFLICT (filed_id, court) DO UPDATE SET account = excluded.account";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, filed_id);
+    bind_text(&q, court);
+    bind_text(&q, account);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err filed_reader_get(struct db *db, int64_t filed_id, struct bytes court,
+                             struct buf *person)
+{
+    static const char sql[] = "SELECT a.person FROM filed_reader r JOIN account a"
+                              " ON a.name = r.account WHERE r.filed_id = ? AND r.court = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filed_id);
+    bind_text(&q, court);
+    TRY(statement_row(&q));
+    return buf_add(person, column_bytes(&q, 0));
+}
+
 enum gz_err desk_step_person(struct db *db, struct bytes reference, int64_t at_ms,
                              struct buf *person)
 {

@@ -27,6 +27,16 @@ enum gz_err filed_transfer_list(struct db *db, int64_t filed_id, filed_transfer_
 /* What a court has sent away, the newest first. */
 enum gz_err filed_transfer_list_from(struct db *db, struct bytes court,
                                      filed_transfer_visitor visit, void *ctx);
+/* Those of all courts from this moment on, in no order. */
+enum gz_err filed_transfer_list_since(struct db *db, int64_t since_ms, filed_transfer_visitor visit,
+                                      void *ctx);
+
+/* In a transaction: this clerk is the last of his court who has opened or accepted the filing. */
+enum gz_err filed_reader_set(struct db *db, int64_t filed_id, struct bytes court,
+                             struct bytes account);
+/* Appends that clerk's name. GZ_MISSING: nobody has opened it. */
+enum gz_err filed_reader_get(struct db *db, int64_t filed_id, struct bytes court,
+                             struct buf *person);
 
 /* Appends the name of the person who has acted at that moment, by the audit trail: on this filing,
  * or else on a request whose ruling stands in its docket too. GZ_MISSING: nobody has. */

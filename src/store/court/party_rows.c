@@ -252,3 +252,24 @@ enum gz_err party_agent_list(struct db *db, struct party_key key, party_agent_vi
     }
     return GZ_OK;
 }
+
+enum gz_err party_place_clear(struct db *db, struct party_key key, int64_t at_ms)
+{
+    static const struct {
+        const char *sql;
+        bool        has_time;
+    } steps[] = {
+        {"DELETE FROM party_draft" OF_PARTY, false},
+        {"UPDATE party_paper SET removed_ms = ?" OF_PARTY " AND removed_ms = 0", true},
+        {"UPDATE party_agent SET revoked_ms = ?" OF_PARTY " AND revoked_ms = 0", true},
+        {"UPDATE party_state SET proof_by = 0, ways = 0, begun = 0, changes = changes + 1" OF_PARTY,
+         false}};
+    for (size_t i = 0; i < COUNT_OF(steps); i++) {
+        DEFER(statement_end) struct statement q = {0};
+        TRY(statement_write(db, steps[i].sql, &q));
+        if (steps[i].has_time) bind_i64(&q, at_ms);
+        bind_party(&q, key);
+        TRY(statement_run(&q, NULL));
+    }
+    return GZ_OK;
+}

@@ -65,3 +65,7 @@ typedef enum gz_err (*party_agent_visitor)(void *ctx, int64_t id, bool is_allowe
 /* Those who are not revoked, in the order of their appointment. */
 enum gz_err party_agent_list(struct db *db, struct party_key key, party_agent_visitor visit,
                              void *ctx);
+
+/* Empties a place for another person: deletes the draft, hides the papers, revokes the agents, and
+ * forgets the consents and the extended day for evidence. */
+enum gz_err party_place_clear(struct db *db, struct party_key key, int64_t at_ms);

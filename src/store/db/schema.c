@@ -734,7 +734,8 @@ static const char *const court_steps[] = {
     schema_parties,
     schema_staff,
     schema_kept_files,
-    schema_audit_lines};
+    schema_audit_lines,
+    schema_desk_batches};
 /* clang-format on */
 
 static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");

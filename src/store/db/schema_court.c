@@ -206,3 +206,22 @@ const char schema_desk_steps[] =
 const char schema_desk_indexes[] =
     "CREATE INDEX filed_listed ON filed (court, state, about_id, accept_by, place);"
     "CREATE INDEX filed_waiting ON filed (accept_by) WHERE state = 1 AND about_id IS NULL;";
+
+const char schema_desk_batches[] =
+    /* A suit is drawn into a batch at most once. batch: the id of one of its suits. */
+    "CREATE TABLE batch_member ("
+    " filed_id INTEGER PRIMARY KEY REFERENCES filed (id),"
+    " batch INTEGER NOT NULL,"
+    " place INTEGER NOT NULL,"
+    " drawn_ms INTEGER NOT NULL,"
+    " is_sample INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX batch_member_of ON batch_member (batch);"
+    /* The clerk who last opened a suit under review, or who accepted it. */
+    "CREATE TABLE filed_reader ("
+    " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+    " court TEXT NOT NULL,"
+    " account TEXT NOT NULL,"
+    " PRIMARY KEY (filed_id, court)"
+    ") STRICT, WITHOUT ROWID;"
+    "CREATE INDEX filed_transfer_at ON filed_transfer (at_ms);";

@@ -46,6 +46,7 @@ const MOVES: [string, string][] = [
 const JUDGES: [string, string][] = [['P', '打印争议焦点整理表']]
 const CLERKS: [string, string][] = [
   ['A', '登记立案'],
+  ['B', '批量登记'],
   ['S', '要求补正'],
   ['T', '移送'],
   ['Z', '撤销最近的决定（作出后 10 秒内）'],
@@ -61,8 +62,9 @@ onUnmounted(() => removeEventListener('click', fold))
     side="court"
     house="法院受理"
     :nav="nav"
-    :find-at="!session || may('desk.read') ? '/' : undefined"
-    find-hint="姓名、编号、案号"
+    :find-at="!session || may('desk.read') ? '/find' : undefined"
+    find-hint="姓名、案号、证件号、合同号、证据编号"
+    is-find-private
     :keys="keys"
     :chapter="helpFor($route)"
   >

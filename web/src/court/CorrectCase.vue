@@ -20,15 +20,21 @@ const texts = ref({
 const at = ref(Object.keys(typed.changes ?? {})[0] ?? '')
 const court = ref(typed.court ?? '')
 const reason = ref(typed.text ?? '')
+const isSamePerson = ref(typed.same_person ?? false)
 
 const chosen = computed(() => values.value.find((v) => v.at === at.value))
 const changed = computed(() => values.value.filter((v) => texts.value[v.at]?.trim() !== v.value))
+const changesPerson = computed(() =>
+  changed.value.some((v) => v.value && v.at.endsWith('/id_number') && v.label.startsWith('被告')),
+)
 const order = computed((): [string, Omit<Correction, 'text'>] | undefined => {
   const to = props.filing.courts.find((c) => c.code === court.value)
   const changes = Object.fromEntries(changed.value.map((v) => [v.at, texts.value[v.at]!.trim()]))
   if (way.value === 'judge') return ['提请法官审查', { judge: true }]
   if (way.value === 'court') return to && [`移送${to.name}`, { court: to.code }]
-  return way.value && changed.value.length ? ['更正登记', { changes }] : undefined
+  return way.value && changed.value.length
+    ? ['更正登记', { changes, same_person: isSamePerson.value }]
+    : undefined
 })
 const canSend = computed(() => !!order.value && !!reason.value.trim())
 const send = () =>
@@ -58,6 +64,10 @@ useKeys({ Enter: send, Escape: () => emit('close') })
       <el-input v-if="chosen" v-model="texts[at]" maxlength="500" aria-label="更正为" />
       <p v-for="v in changed" :key="v.at" class="note">
         {{ v.label }}：原为 {{ v.value || '（空）' }}，更正为 {{ texts[v.at] }}
+      </p>
+      <p v-if="changesPerson" class="note">
+        <el-checkbox v-model="isSamePerson">仅为笔误，仍是同一人</el-checkbox><br />
+        未勾选的，按另一人处理：撤销原送达记录，原有的草稿、材料和代理人不再列在该被告名下，且不能恢复。
       </p>
     </div>
     <ChooseCourt v-if="way === 'court'" v-model="court" :courts="filing.courts" />

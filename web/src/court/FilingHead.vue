@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watchEffect } from 'vue'
 import Mark from '../common/Mark.vue'
 import { left, longDate, monthDay, yuan } from '../common/format'
 import DocketList from './DocketList.vue'
@@ -16,6 +16,11 @@ const isLast = computed(() => !!props.filing.due && props.filing.due <= props.to
 const received = computed(
   () => `${longDate(props.filing.received_at)} ${props.filing.received_at.slice(11, 16)}`,
 )
+watchEffect((onCleanup) => {
+  const title = document.title
+  document.title = `${props.name} - ${title}`
+  onCleanup(() => (document.title = title))
+})
 </script>
 
 <template>
@@ -66,6 +71,9 @@ const received = computed(
     </dl>
     <DocketList :filing="filing" />
   </div>
+  <p v-if="filing.supplement" class="asked">
+    补正事项：{{ filing.supplement.reasons.map((reason) => reason.detail).join('；') }}
+  </p>
 </template>
 
 <style scoped>
@@ -75,6 +83,10 @@ const received = computed(
   gap: 14px;
   margin-top: -8px;
   flex-wrap: wrap;
+}
+.asked {
+  margin-top: 6px;
+  color: var(--warn);
 }
 .back {
   font-size: 30px;

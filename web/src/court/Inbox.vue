@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import { sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { daysBetween, left, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
-import { session } from '../common/session'
+import { may, session } from '../common/session'
 import ListOutput from '../common/ListOutput.vue'
 import { describeFilter, type Column } from '../common/list-output'
 import { court } from './client'
 import FilingRow from './FilingRow.vue'
 import Transfers from './Transfers.vue'
-import { dueOf, inOrder, placeOf, queue, stateOf, type Filing } from './queue'
+import { dueOf, inOrder, placeOf, queue, queueHome, stateOf, type Filing } from './queue'
 
 type View = Filing['view'] | 'told'
 const props = defineProps<{ view: View }>()
@@ -28,15 +28,18 @@ const COMES: Record<View, string> = {
   accepted: '办案系统已分配案号的案件将列于此处。',
   closed: '已退回、不予受理或撤回的申请将列于此处。',
 }
-const route = useRoute()
 const router = useRouter()
 const today = computed(() => session.value?.today ?? '')
 /** What the header's search looks for, in all of this court's filings. */
-const sought = computed(() => String(route.query.q ?? ''))
+const sought = computed(() =>
+  String(router.currentRoute.value.query.q ?? router.options.history.state.sought ?? ''),
+)
 
 const ask = (rows?: 'all') => {
-  const query = sought.value ? { q: sought.value, rows } : { view: props.view, rows }
-  return taken(court.GET('/api/inbox', { params: { query } }))
+  const body = { q: sought.value }
+  return body.q
+    ? taken(court.POST('/api/inbox/find', { params: { query: { rows } }, body }))
+    : taken(court.GET('/api/inbox', { params: { query: { view: props.view, rows } } }))
 }
 const { data, error, isLoading, reload } = useLoad(() => ask(), 30)
 /** How many of what is sought this court has sent elsewhere. */
@@ -70,6 +73,7 @@ const filtered = (filings: Filing[]) => {
 }
 const found = computed(() => filtered(all.value))
 watch(found, (filings) => (queue.value = filings), { immediate: true })
+queueHome.value = '/'
 
 const shown = computed(() => found.value.slice(0, most.value))
 const days = computed(() => {
@@ -103,7 +107,7 @@ const heading = computed(() => {
   return n > 0 ? '暂无今日到期的申请' : '暂无待审查的申请'
 })
 const context = computed(() => {
-  if (sought.value) return `在本院全部申请中查找“${sought.value}”：姓名、编号、案号。`
+  if (sought.value) return `在本院全部申请中查找“${sought.value}”。`
   if (props.view === 'supplement') return '收到补正材料后，申请返回立案审查，7 日审查期重新起算。'
   if (props.view === 'approved') return '案号由办案系统分配，通常需数秒，分配后在此显示。'
   if (props.view === 'told')
@@ -125,7 +129,13 @@ const move = (n: number) => {
   at.value = Math.max(0, Math.min(shown.value.length - 1, at.value + n))
   document.getElementById(`row-${at.value}`)?.scrollIntoView({ block: 'nearest' })
 }
-useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(shown.value[at.value]) })
+const canBatch = computed(() => props.view === 'decide' && !sought.value && may('desk.decide'))
+useKeys({
+  b: () => canBatch.value && router.push('/batches'),
+  j: () => move(1),
+  k: () => move(-1),
+  Enter: () => open(shown.value[at.value]),
+})
 const dayName = (due: string, n: number) =>
   n < 0 ? '已超期' : n === 0 ? '今日到期' : `${monthDay(due)}，星期${weekday(due)}到期`
 
@@ -157,6 +167,9 @@ const fetchAll = async () => filtered((await ask('all')).filings)
       class="push"
       :filter="describeFilter(sought && `含“${sought}”`, kind && found[0]?.kind_label)"
     />
+    <el-button v-if="canBatch && shown.length" class="batch" @click="router.push('/batches')"
+      >批量登记<kbd>B</kbd></el-button
+    >
     <el-button v-if="view === 'decide' && shown.length" type="primary" @click="open(shown[at])"
       >开始审查<kbd>Enter</kbd></el-button
     >
@@ -171,7 +184,11 @@ const fetchAll = async () => filtered((await ask('all')).filings)
       v-else-if="data && !all.length"
       kind="empty"
       :title="heading"
-      :says="sought ? '可仅输入名称的一部分。查找范围不含其他法院的申请。' : COMES[view]"
+      :says="
+        sought
+          ? '名称、案号可仅输入一部分；证件号码、合同编号、证据编号至少输入连续 6 位。查找范围不含其他法院的申请。'
+          : COMES[view]
+      "
       ><el-button v-if="sought" @click="router.push('/')">返回立案审查</el-button></Blank
     >
     <template v-else-if="data">
@@ -249,6 +266,9 @@ const fetchAll = async () => filtered((await ask('all')).filings)
   gap: var(--s4);
   margin-bottom: var(--s4);
   flex-wrap: wrap;
+}
+.batch {
+  margin-right: -12px;
 }
 kbd {
   font: 11px/16px var(--sans);

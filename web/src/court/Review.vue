@@ -37,7 +37,7 @@ import {
   type Order,
 } from './held'
 import { defendantsOf, useLinked } from './linked'
-import { inOrder, placeOf, queue } from './queue'
+import { inOrder, placeOf, queue, queueHome } from './queue'
 
 const props = defineProps<{ organisation: string; reference: string }>()
 const router = useRouter()
@@ -99,7 +99,7 @@ const step = (n: number) => {
 const goOn = () => {
   const rest = [...queue.value.slice(place.value + 1), ...queue.value.slice(0, place.value + 1)]
   const next = rest.find((f) => f.view === 'decide' && !isDecided(f))
-  void router.push(next ? placeOf(next) : '/')
+  void router.push(next ? placeOf(next) : queueHome.value)
 }
 
 const can = (act: string) =>
@@ -168,7 +168,7 @@ useKeys({
   t: () => toggle('transfer'),
   j: () => step(1),
   k: () => step(-1),
-  Escape: () => !foldUp() && !sheet.value && router.push('/'),
+  Escape: () => !foldUp() && !sheet.value && router.push(queueHome.value),
 })
 </script>
 

@@ -15,7 +15,7 @@ import { nameOf } from './queue'
 const props = defineProps<{ sought?: string }>()
 const found = defineModel<number>('found')
 const { data, error, reload } = useLoad(() =>
-  taken(court.GET('/api/transfers', { params: { query: { q: props.sought } } })),
+  taken(court.POST('/api/transfers/find', { body: { q: props.sought ?? '' } })),
 )
 watch([() => props.sought, sentTimes], reload)
 watch(data, (now) => (found.value = now?.transfers.length ?? 0))

@@ -4,6 +4,8 @@ import { may } from '../common/session'
 /** The first pattern that matches the path names the chapter. */
 const CHAPTERS: [RegExp, string][] = [
   [/^\/($|filings\/)/, 'court.html#审查立案'],
+  [/^\/batches/, 'court.html#批量登记'],
+  [/^\/late/, 'court.html#审判管理'],
   [/^\/supplements/, 'court.html#要求补正'],
   [/^\/accounts/, 'accounts.html#开立账号'],
   [/^\/me$/, 'accounts.html#我的账号'],

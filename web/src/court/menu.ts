@@ -3,6 +3,7 @@ import { may } from '../common/session'
 /** The menu of the roles that open no case. */
 export const officeEntries = () =>
   [
+    { to: '/late', name: '期限和移送', act: 'desk.watch' },
     { to: '/log', name: '操作日志', act: 'log.read' },
     { to: '/accounts', name: '人员与权限', act: 'account.read' },
     { to: '/me', name: '我的账号', act: 'account.self' },

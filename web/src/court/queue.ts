@@ -5,6 +5,8 @@ export type Filing = components['schemas']['FiledSuit']
 
 /** The list that was looked at last, in its order: J and K go on in it from one filing to the next. */
 export const queue = shallowRef<Filing[]>([])
+/** The page to which a review returns when its queue is done. */
+export const queueHome = shallowRef('/')
 
 export const placeOf = (filing: { organisation: string; reference: string }): string =>
   `/filings/${encodeURIComponent(filing.organisation)}/${encodeURIComponent(filing.reference)}`

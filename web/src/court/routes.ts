@@ -4,6 +4,7 @@ const list = () => import('./Inbox.vue')
 
 export const routes: RouteRecordRaw[] = [
   { path: '/', component: list, props: { view: 'decide' } },
+  { path: '/find', component: list, props: { view: 'decide' } },
   { path: '/supplements', component: list, props: { view: 'supplement' } },
   { path: '/approved', component: list, props: { view: 'approved' } },
   { path: '/told', component: list, props: { view: 'told' } },
@@ -11,6 +12,8 @@ export const routes: RouteRecordRaw[] = [
   { path: '/requests', component: list, props: { view: 'ruling' } },
   { path: '/accepted', component: list, props: { view: 'accepted' } },
   { path: '/closed', component: list, props: { view: 'closed' } },
+  { path: '/batches', component: () => import('./Batches.vue') },
+  { path: '/late', component: () => import('./Late.vue') },
   { path: '/log', component: () => import('../common/AuditLog.vue') },
   { path: '/transfers', component: () => import('./Transfers.vue') },
   {

@@ -36,7 +36,7 @@ test('administrators land on a page of their own', async () => {
     ['bank security', 'accounts'],
     ['bank auditor', 'log'],
     ['court security', 'accounts'],
-    ['court supervisor', 'me'],
+    ['court supervisor', 'late'],
   ]) {
     await visit(who, '/')
     await page.waitForURL(`**/${home}`)

@@ -1,6 +1,7 @@
 #include "app/court/desk/desk_act.h"
 
 #include <stdio.h>
+#include <strings.h>
 
 #include "app/court/desk/shown_requests.h"
 #include "app/court/court_files.h"
@@ -8,13 +9,16 @@
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/told_entries.h"
 #include "app/court/unfiled_cases.h"
+#include "app/docket.h"
 #include "app/record/restored_backup.h"
 #include "base/beijing.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 #include "store/court/call_back.h"
 #include "store/court/case_link.h"
 #include "store/court/notice_due.h"
+#include "store/court/party_rows.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/outbox.h"
 #include "app/court/desk/desk_trail.h"
@@ -81,6 +85,8 @@ static enum gz_err act_accept(struct doing *d, enum court_state to)
         return desk_refuse(d->why, GZ_CONFLICT, "该申请的当前状态不允许立案");
     d->entry.code = "approved";
     TRY(unfiled_cases_answer(d->desk->db, d->f, d->order->case_number, &link, d->why));
+    TRY(filed_reader_set(d->desk->db, d->f->id, bytes_str(d->f->court),
+                         bytes_str(d->desk->who.name)));
     return case_link_set(d->desk->db, &link);
 }
 
@@ -117,6 +123,19 @@ static enum gz_err act_supplement(struct doing *d, enum court_state to)
     return json_object_set_new(d->status, "supplement", asked) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+/* The request for a supplement leaves the status with the return, so the entry keeps its points. */
+static enum gz_err explain_return(struct doing *d)
+{
+    const json_t *asked = json_object_get(d->status, "supplement"), *reason;
+    size_t        i;
+    json_array_foreach(json_object_get(asked, "reasons"), i, reason)
+        TRY(buf_add_all(&d->remark, i == 0 ? "逾期未补正：" : "；",
+                        json_member_str(reason, "detail")));
+    TRY(buf_add_byte(&d->remark, 0));
+    d->entry.text = (const char *)d->remark.p;
+    return GZ_OK;
+}
+
 /* LAW 最高人民法院关于人民法院登记立案若干问题的规定#7: only after the time for the supplement. */
 static enum gz_err act_return(struct doing *d, enum court_state to)
 {
@@ -127,6 +146,7 @@ static enum gz_err act_return(struct doing *d, enum court_state to)
         return desk_refuse(d->why, GZ_CONFLICT, "未要求过补正，不能退回");
     if (date_to_days(date_in_beijing(d->desk->now)) <= date_to_days(due))
         return desk_refuse(d->why, GZ_CONFLICT, "补正期限未届满，不能退回");
+    if (d->entry.text == NULL) TRY(explain_return(d));
     return move_filing(d, to);
 }
 
@@ -236,6 +256,46 @@ static enum gz_err act_notice(struct doing *d, enum court_state to)
 
 /* --- a wrong registration --------------------------------------------------------------------- */
 
+/* Service on the former person starts no period for the new one, and opens nothing to him. */
+static enum gz_err strike_service(struct doing *d, int place)
+{
+    DEFER(docket_fini) struct docket docket = {0};
+    TRY(docket_decode(d->status, &docket));
+    DOCKET_EACH(e, &docket) {
+        if (e->code != DOCKET_SERVED || e->party != place) continue;
+        DEFER(json_unref) json_t *members = docket_strike_members(docket_stored(d->status, e));
+        const struct docket_draft strike = {.by = d->entry.by,
+                                            .code = "struck",
+                                            .at = d->desk->now,
+                                            .text = "被告的证件号码已更正，须重新送达",
+                                            .more = members};
+        if (members == NULL) return GZ_MEMORY;
+        TRY(filing_status_change(d->f, d->status, &strike));
+    }
+    return GZ_OK;
+}
+
+/* A defendant with another number is another person, unless the clerk says otherwise. */
+static enum gz_err correct_values(struct doing *d, json_t *line)
+{
+    const json_t             *parties = json_object_get(line, "participants"), *party;
+    DEFER(json_unref) json_t *before = json_deep_copy(parties);
+    size_t                    i;
+    if (parties != NULL && before == NULL) return GZ_MEMORY;
+    TRY(registration_correct(d->desk, d->f, line, d->order->changes, d->why));
+    if (d->order->is_same_person) return GZ_OK;
+    json_array_foreach(parties, i, party) {
+        const struct party_key key = {d->f->id, (int)i + 1};
+        const char            *former = json_member_str(json_array_get(before, i), "id_number");
+        if (!json_member_is(party, "role", "defendant") || former[0] == 0 ||
+            strcasecmp(former, json_member_str(party, "id_number")) == 0)
+            continue;
+        TRY(party_place_clear(d->desk->db, key, time_to_ms(d->desk->now)));
+        TRY(strike_service(d, key.place));
+    }
+    return GZ_OK;
+}
+
 /* The entry, with the reason as a status may have it. Names are taken out as they were registered,
  * and as they are corrected. */
 static enum gz_err enter_correction(struct doing *d, const char *way)
@@ -247,7 +307,7 @@ static enum gz_err enter_correction(struct doing *d, const char *way)
     TRY(buf_add(&d->reason, d->order->text));
     TRY(supplemented_mask(d->desk, d->f, line, &d->reason));
     if (strcmp(way, CORRECTION_DATA) == 0) {
-        TRY(registration_correct(d->desk, d->f, line, d->order->changes, d->why));
+        TRY(correct_values(d, line));
         TRY(registration_mask(line, &d->reason));
     }
     if (d->reason.n > DESK_TEXT_MAX) return desk_refuse(d->why, GZ_MALFORMED, "说明过长");

@@ -1,11 +1,14 @@
 #include "app/court/desk/desk_trail.h"
 
+#include "app/court/desk/suit_terms.h"
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
 #include "app/court/filing/registration.h"
 #include "app/docket.h"
 #include "app/docket_words.h"
 #include "base/beijing.h"
+#include "base/folded_number.h"
+#include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
@@ -128,12 +131,14 @@ static enum gz_err read_defendants(const struct transfer_search *s, const struct
     DEFER(json_unref) json_t *line = NULL;
     const json_t             *party;
     size_t                    i;
+    DEFER(wiped_buf_fini) struct buf terms = {0}, folded = {0};
     TRY(desk_read_line(s->desk, f, &line));
-    *is_sought = strstr(f->reference, s->sought) != NULL;
+    TRY(suit_terms_write(f, line, NULL, &terms));
+    TRY(folded_number_add(bytes_str(s->sought), &folded));
+    *is_sought = s->sought[0] == 0 || suit_terms_match(buf_bytes(&terms), buf_bytes(&folded));
     json_array_foreach(json_object_get(line, "participants"), i, party) {
         json_t *name = json_object_get(party, "name");
         if (!json_member_is(party, "role", "defendant") || !json_is_string(name)) continue;
-        *is_sought |= strstr(json_string_value(name), s->sought) != NULL;
         if (json_array_append(names, name) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

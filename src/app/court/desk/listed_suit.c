@@ -3,7 +3,9 @@
 #include <stdio.h>
 
 #include "app/court/desk/case_next.h"
+#include "app/court/desk/desk_watch.h"
 #include "app/court/desk/listed_work.h"
+#include "app/court/desk/suit_terms.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing_status.h"
 #include "app/court/kept_texts.h"
@@ -70,29 +72,17 @@ static enum gz_err unseal_suit(struct suit_lister *l, int64_t id, struct unseale
 
 /* --- what a search looks through -------------------------------------------------------------- */
 
-/* No sought text has a NUL, so none is found across two names. */
-static enum gz_err add_name(const char *name, struct buf *out)
-{
-    TRY(buf_add_str(out, name));
-    return buf_add_byte(out, 0);
-}
-
 /* Into l->text. Supplements and corrections move the suit's place too, so that says it all. */
 static enum gz_err read_names(struct suit_lister *l, const struct desk_row *r,
                               struct unsealed_suit *s)
 {
     struct kept_key key = {.filed_id = r->id, .sort = KEPT_NAMES};
-    size_t          i;
-    const json_t   *party;
     memcpy(key.basis.b, &r->place, sizeof r->place);
     l->text.n = 0;
     const enum gz_err e = kept_texts_get(l->desk.court->kept, &key, &l->text);
     if (e != GZ_MISSING) return e;
     TRY(unseal_suit(l, r->id, s));
-    TRY(add_name(s->row.reference, &l->text));
-    TRY(add_name(filed_text(s->status, "case_number"), &l->text));
-    json_array_foreach(json_object_get(s->line, "participants"), i, party)
-        TRY(add_name(filed_text(party, "name"), &l->text));
+    TRY(suit_terms_write(&s->row, s->line, s->status, &l->text));
     return kept_texts_put(l->desk.court->kept, &key, buf_bytes(&l->text));
 }
 
@@ -101,7 +91,7 @@ enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, str
 {
     DEFER(unsealed_suit_fini) struct unsealed_suit s = {0};
     TRY(read_names(l, r, &s));
-    *out = memmem(l->text.p, l->text.n, text.p, text.n) != NULL;
+    *out = suit_terms_match(buf_bytes(&l->text), text);
     return GZ_OK;
 }
 
@@ -252,6 +242,38 @@ bool listed_suit_is_case(const struct desk_row *r)
     return r->has_request || r->state == COURT_ACCEPTED || r->state == COURT_CONCLUDED;
 }
 
+/* Each member of struct listed_step ends in a NUL. */
+enum gz_err listed_step_write(json_t *head, json_t *next, struct buf *out)
+{
+    const char               *on = filed_text(next, "on");
+    const char *const         members[] = {filed_text(next, "group"), filed_text(next, "whose"),
+                                           filed_text(head, "judge")};
+    DEFER(json_unref) json_t *row = json_copy(next);
+    (void)json_object_del(row, "group");
+    (void)json_object_del(row, "whose");
+    if (json_object_update(row, head) != 0) return GZ_MEMORY;
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        TRY(buf_add_str(out, members[i]));
+        TRY(buf_add_byte(out, 0));
+    }
+    TRY(buf_add_all(out, on[0] == 0 ? "~" : on, " ", filed_text(row, "at"), " ",
+                    filed_text(row, "case_number"), " ", filed_text(row, "reference")));
+    TRY(buf_add_byte(out, 0));
+    TRY(json_add_text(row, out));
+    return buf_add_byte(out, 0);
+}
+
+bool listed_step_next(struct bytes *steps, struct listed_step *out)
+{
+    const char **members[] = {&out->group, &out->whose, &out->judge, &out->order, &out->json};
+    if (steps->n == 0) return false;
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        *members[i] = (const char *)steps->p;
+        *steps = bytes_slice(*steps, strlen(*members[i]) + 1, steps->n);
+    }
+    return true;
+}
+
 static enum gz_err make_case(struct suit_lister *l, const struct unsealed_suit *s, struct buf *out)
 {
     DEFER(open_case_fini) struct open_case c = {0};
@@ -259,8 +281,9 @@ static enum gz_err make_case(struct suit_lister *l, const struct unsealed_suit *
     TRY(open_case_init(&c, &l->desk, &s->row));
     TRY(open_case_head(&c, &head));
     TRY(case_next_rows(&c, &rows));
-    DEFER(json_unref) json_t *both = json_pack("{s:O, s:O}", "head", head, "rows", rows);
-    return json_add_text(both, out);
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        TRY(listed_step_write(head, json_array_get(rows, i), out));
+    return GZ_OK;
 }
 
 /* Into l->text. A request may be answered by a step that its suit's docket has already, which
@@ -280,12 +303,12 @@ static enum gz_err read_case(struct suit_lister *l, const struct desk_row *r,
     return kept_texts_put(l->desk.court->kept, &key, buf_bytes(&l->text));
 }
 
-enum gz_err listed_suit_case(struct suit_lister *l, const struct desk_row *r, json_t **out)
+enum gz_err listed_suit_case(struct suit_lister *l, const struct desk_row *r, struct bytes *out)
 {
     DEFER(unsealed_suit_fini) struct unsealed_suit s = {0};
     TRY(read_case(l, r, &s));
-    *out = json_loadb((const char *)l->text.p, l->text.n, 0, NULL);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    *out = buf_bytes(&l->text);
+    return GZ_OK;
 }
 
 /* --- beforehand ------------------------------------------------------------------------------- */
@@ -300,6 +323,7 @@ static enum gz_err prepare_suit(struct suit_lister *l, int64_t id)
     if (strcmp(f.court, l->court) != 0) TRY(suit_lister_begin(l, bytes_str(f.court)));
     TRY(read_names(l, &r, &s));
     TRY(read_entry(l, &r, &s));
+    TRY(desk_watch_prepare(&l->desk, &r));
     TRY(listed_work_prepare(&l->desk, &r));
     return listed_suit_is_case(&r) ? read_case(l, &r, &s) : GZ_OK;
 }

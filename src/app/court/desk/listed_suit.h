@@ -19,7 +19,7 @@ void        suit_lister_fini(struct suit_lister *l); /* for DEFER */
 /* Before the first suit of this court. */
 enum gz_err suit_lister_begin(struct suit_lister *l, struct bytes court);
 
-/* Does the text stand in its reference, its case number or the name of a participant? */
+/* Whether this folded text finds it (suit_terms.h). */
 enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, struct bytes text,
                             bool *out);
 /* Appends its row, a JSON object (FiledSuit of data/api/pages/court/) that names this view. */
@@ -27,8 +27,17 @@ enum gz_err listed_suit_write(struct suit_lister *l, const struct desk_row *r, c
                               struct buf *out);
 /* Is it registered, or does a request about it wait? */
 bool        listed_suit_is_case(const struct desk_row *r);
-/* {"head": as open_case.h, "rows": as case_next.h}. A new reference. */
-enum gz_err listed_suit_case(struct suit_lister *l, const struct desk_row *r, json_t **out);
+/* A case's next step (case_next.h), kept so that a list parses only the rows that it shows. */
+struct listed_step {
+    const char *group, *whose, *judge;
+    const char *order; /* sorts by strcmp: begins with the day, and steps without one come last */
+    const char *json;  /* with the head of open_case.h */
+};
+enum gz_err listed_step_write(json_t *head, json_t *next, struct buf *out);
+/* Takes the first step off what listed_step_write has written. False: none is left. */
+bool        listed_step_next(struct bytes *steps, struct listed_step *out);
+/* Its steps, borrowed until the lister's next use. */
+enum gz_err listed_suit_case(struct suit_lister *l, const struct desk_row *r, struct bytes *out);
 /* So that no clerk waits for it: makes what is kept of some suits that have changed behind *place
  * and not behind until, and moves *place on. GZ_MISSING: none is left. */
 enum gz_err listed_suits_prepare(const struct court *c, struct db *db, uint64_t until,

@@ -184,3 +184,30 @@ enum gz_err listed_work_read(const struct court_desk *d, enum work_list list, si
     *out = json_pack("{s:I, s:O}", "total", (json_int_t)n, "rows", rows);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
+
+/* --- what is overdue -------------------------------------------------------------------------- */
+
+struct overdue_search {
+    const struct court_desk *desk;
+    overdue_work_visitor     visit;
+    void                    *ctx;
+};
+
+static enum gz_err visit_if_overdue(void *ctx, const struct party_suit_row *r)
+{
+    const struct overdue_search     *s = ctx;
+    DEFER(wiped_buf_fini) struct buf kept = {0};
+    struct work_tag tag, first = {.due_day = date_to_days(date_in_beijing(s->desk->now))};
+    TRY(read_suit_work(s->desk, r, &kept));
+    for (size_t at = 0; at < kept.n; at += sizeof tag + tag.size) {
+        memcpy(&tag, kept.p + at, sizeof tag);
+        if (tag.due_day < first.due_day) first = tag;
+    }
+    return first.suit_id == 0 ? GZ_OK : s->visit(s->ctx, r->id, first.list, first.due_day);
+}
+
+enum gz_err listed_work_overdue(const struct court_desk *d, struct bytes court,
+                                overdue_work_visitor visit, void *ctx)
+{
+    return party_suit_list(d->db, court, visit_if_overdue, &(struct overdue_search){d, visit, ctx});
+}

@@ -15,3 +15,9 @@ enum gz_err listed_work_read(const struct court_desk *d, enum work_list list, si
                              json_t **out);
 /* Makes and keeps the rows of an accepted suit before anybody asks for them. */
 enum gz_err listed_work_prepare(const struct court_desk *d, const struct desk_row *r);
+
+typedef enum gz_err (*overdue_work_visitor)(void *ctx, int64_t suit_id, enum work_list list,
+                                            int64_t due_day);
+/* Visits each suit of a court in which work is overdue, with its earliest deadline. */
+enum gz_err listed_work_overdue(const struct court_desk *d, struct bytes court,
+                                overdue_work_visitor visit, void *ctx);

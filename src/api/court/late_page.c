@@ -1,0 +1,226 @@
+#include "api/court/late_page.h"
+
+#include <stdlib.h>
+
+#include "app/court/desk/desk_watch.h"
+#include "app/court/filing/open_case.h"
+#include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
+#include "app/docket.h"
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { LATE_LIST_MAX = 50 };
+
+static const char *const watch_kinds[WATCH_KINDS] = {[WATCH_OPEN] = "open",
+                                                     [WATCH_LATE] = "late",
+                                                     [WATCH_UNSERVED] = "unserved",
+                                                     [WATCH_UNFORWARDED] = "unforwarded",
+                                                     [WATCH_REGISTERED] = "registered",
+                                                     [WATCH_TWICE] = "twice",
+                                                     [WATCH_RETURNED] = "returned",
+                                                     [WATCH_OUT] = "out",
+                                                     [WATCH_INTO] = "into"};
+
+struct late_count {
+    const struct court_desk  *desk;
+    const struct late_choice *choice;
+    enum watch_kind           kind;
+    const json_t             *own; /* the supervisor's court in the rules */
+    json_t                   *rules;
+    json_t    *courts;   /* by code; those that he reaches have the name of their `row` */
+    json_t    *rows;     /* by name */
+    struct buf chosen;   /* struct watched_suit, whose codes belong to `rules` */
+    int64_t    next_due; /* 0: none */
+};
+
+static void late_count_fini(struct late_count *c)
+{
+    json_decref(c->rules);
+    json_decref(c->courts);
+    json_decref(c->rows);
+    buf_fini(&c->chosen);
+}
+
+static const json_t *court_of_code(const struct late_count *c, struct bytes code)
+{
+    return json_object_getn(c->courts, (const char *)code.p, code.n);
+}
+
+static bool has_staff_rows(const struct late_count *c)
+{
+    return json_member_is(c->own, "tier", "basic");
+}
+
+/* --- the numbers ------------------------------------------------------------------------------ */
+
+static json_t *find_or_add_row(struct late_count *c, const char *name)
+{
+    json_t *row = json_object_get(c->rows, name);
+    if (row != NULL) return row;
+    row = json_pack("{s:s}", "name", name);
+    for (size_t i = 0; i < WATCH_KINDS; i++)
+        (void)json_object_set_new(row, watch_kinds[i], json_integer(0));
+    return json_object_set_new(c->rows, name, row) == 0 ? row : NULL;
+}
+
+/* A basic court's code begins with that of its intermediate court. */
+static json_t *row_name_of_court(const struct late_count *c, const json_t *court)
+{
+    const json_t *above;
+    size_t        i;
+    json_array_foreach(json_object_get(c->rules, "courts"), i, above)
+        if (json_member_is(c->own, "tier", "high") &&
+            json_member_is(above, "tier", "intermediate") &&
+            bytes_starts(json_member_bytes(court, "code"), json_member_bytes(above, "code")))
+            return json_sprintf("%s辖区", json_member_str(above, "name"));
+    return json_incref(json_object_get(court, "name"));
+}
+
+static enum gz_err count_watched_suit(void *ctx, const struct watched_suit *s)
+{
+    struct late_count         *c = ctx;
+    DEFER(buf_fini) struct buf person = {0};
+    const json_t              *court = court_of_code(c, s->court);
+    const char                *name = json_string_value(json_object_get(court, "row"));
+    if (name == NULL) return GZ_OK;
+    if (has_staff_rows(c)) {
+        TRY(desk_watch_person(c->desk, s, &person));
+        TRY(buf_add_byte(&person, 0));
+        name = person.n > 1 ? (const char *)person.p : "无人经办";
+    }
+    json_t *count = json_object_get(find_or_add_row(c, name), watch_kinds[s->kind]);
+    if (json_integer_set(count, json_integer_value(count) + 1) != 0) return GZ_MEMORY;
+    if (s->kind == WATCH_OPEN && (c->next_due == 0 || s->due_day < c->next_due))
+        c->next_due = s->due_day;
+    if (s->kind != c->kind || (c->choice->row != NULL && strcmp(c->choice->row, name) != 0))
+        return GZ_OK;
+    struct watched_suit copy = *s;
+    copy.court = json_member_bytes(court, "code");
+    copy.other_court = json_member_bytes(court_of_code(c, s->other_court), "code");
+    return buf_add(&c->chosen, (struct bytes){(const uint8_t *)&copy, sizeof copy});
+}
+
+static enum gz_err count_reached_courts(struct late_count *c)
+{
+    const struct court_desk *d = c->desk;
+    const json_t            *courts = json_object_get(c->rules, "courts");
+    json_t                  *court;
+    size_t                   i;
+    json_array_foreach(courts, i, court) {
+        (void)json_object_del(court, "row");
+        if (json_object_set(c->courts, json_member_str(court, "code"), court) != 0)
+            return GZ_MEMORY;
+    }
+    c->own = court_of_code(c, permit_unit(&d->permit));
+    if (c->own == NULL) return GZ_OK;
+    json_array_foreach(courts, i, court) {
+        const struct bytes code = json_member_bytes(court, "code");
+        if (!permit_reaches(&d->permit, &(struct thing){.unit = code})) continue;
+        if (json_object_set_new(court, "row", row_name_of_court(c, court)) != 0 ||
+            (!has_staff_rows(c) && find_or_add_row(c, json_member_str(court, "row")) == NULL))
+            return GZ_MEMORY;
+        TRY(desk_watch_court(d, code, count_watched_suit, c));
+    }
+    return desk_watch_transfers(d, count_watched_suit, c);
+}
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+static json_t *explain_watched_suit(const struct late_count *c, const struct watched_suit *s,
+                                    const struct docket *docket)
+{
+    const char *other = json_member_str(court_of_code(c, s->other_court), "name"), *text = "";
+    DOCKET_EACH(e, docket)
+        if (time_to_ms(e->at) == s->at_ms) text = e->text;
+    const char *colon = text[0] == 0 ? "" : "：";
+    switch (s->kind) {
+    case WATCH_OPEN:
+    case WATCH_LATE:
+        return json_string(docket_count(docket, DOCKET_BIT(APPROVED)) > 0
+                               ? "已同意立案，办案系统尚未分配案号"
+                               : "尚未作出决定");
+    case WATCH_UNSERVED: return json_string("起诉状副本尚未登记送达");
+    case WATCH_UNFORWARDED: return json_string("被告的材料尚未转送原告");
+    case WATCH_TWICE:
+        return json_sprintf("共要求补正 %zu 次%s%s",
+                            docket_count(docket, DOCKET_BIT(SUPPLEMENT_DUE)), colon, text);
+    case WATCH_RETURNED:
+        if (docket_count(docket, DOCKET_BIT(RETURNED)) == 0)
+            return json_sprintf("裁定不予受理%s%s", colon, text);
+        return json_string(text[0] == 0 ? "逾期未补正" : text);
+    case WATCH_OUT: return json_sprintf("移送%s%s%s", other, colon, text);
+    case WATCH_INTO: return json_sprintf("由%s移入%s%s", other, colon, text);
+    default: return json_string(text);
+    }
+}
+
+static enum gz_err list_watched_suit(const struct late_count *c, const struct watched_suit *s,
+                                     json_t *list)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    DEFER(docket_fini) struct docket         docket = {0};
+    DEFER(buf_fini) struct buf               person = {0};
+    DEFER(json_unref) json_t                *line = NULL, *names = json_array();
+    const json_t                            *party;
+    size_t                                   i;
+    TRY(filing_row_get_id(c->desk->db, s->filed_id, &f));
+    DEFER(json_unref) json_t *status = filing_status_load(&f);
+    TRY(docket_decode(status, &docket));
+    TRY(desk_watch_person(c->desk, s, &person));
+    /* What another court has added since a transfer is not this one's to read. */
+    const bool is_here = bytes_eq(s->court, bytes_str(f.court));
+    TRY(is_here ? supplemented_line(c->desk, &f, &line) : desk_read_line(c->desk, &f, &line));
+    json_array_foreach(json_object_get(line, "participants"), i, party)
+        if (json_member_is(party, "role", "defendant"))
+            (void)json_array_append(names, json_object_get(party, "name"));
+    const struct date on = s->at_ms == 0 ? date_of_days(s->due_day)
+                                         : date_in_beijing((struct time){.s = s->at_ms / 1000});
+    json_t           *row =
+        json_pack("{s:s, s:O*, s:o, s:O, s:s, s:o}", "reference", f.reference, "case_number",
+                  is_here ? json_object_get(status, "case_number") : NULL, "on", open_case_day(on),
+                  "defendants", names, "court", json_member_str(court_of_code(c, s->court), "name"),
+                  "why", explain_watched_suit(c, s, &docket));
+    json_member_set(row, "person", buf_bytes(&person));
+    return json_array_append_new(list, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The earliest deadline, or the newest step, comes first. */
+static int compare_watched_suits(const void *a, const void *b)
+{
+    const struct watched_suit *x = a, *y = b;
+    if (x->due_day != y->due_day) return x->due_day < y->due_day ? -1 : 1;
+    if (x->at_ms != y->at_ms) return x->at_ms > y->at_ms ? -1 : 1;
+    return (x->filed_id > y->filed_id) - (x->filed_id < y->filed_id);
+}
+
+enum gz_err late_page(const struct court_desk *d, const struct late_choice *choice, json_t **out,
+                      struct buf *why)
+{
+    DEFER(late_count_fini) struct late_count c = {.desk = d, .choice = choice};
+    DEFER(json_unref) json_t                *rows = json_array(), *list = json_array();
+    const struct bytes rules = court_rules_on(d->court->rules, date_in_beijing(d->now))->text;
+    const char        *name = choice->kind == NULL ? watch_kinds[WATCH_LATE] : choice->kind;
+    json_t            *row;
+    while (c.kind < WATCH_KINDS && strcmp(watch_kinds[c.kind], name) != 0) c.kind++;
+    if (c.kind == WATCH_KINDS) return desk_refuse(why, GZ_MALFORMED, "不支持该统计项目");
+    c.rules = json_loadb((const char *)rules.p, rules.n, 0, NULL);
+    c.courts = json_object();
+    c.rows = json_object();
+    TRY(count_reached_courts(&c));
+    if (c.own == NULL)
+        return desk_refuse(why, GZ_CONFLICT, "账号所属法院不在受理规则中：请联系安全管理员");
+    json_object_foreach(c.rows, name, row)
+        if (json_array_append(rows, row) != 0) return GZ_MEMORY;
+    struct watched_suit *chosen = (void *)c.chosen.p;
+    const size_t         n = c.chosen.n / sizeof *chosen;
+    if (n > 0) qsort(chosen, n, sizeof *chosen, compare_watched_suits);
+    for (size_t i = choice->skip; i < n && i < choice->skip + LATE_LIST_MAX; i++)
+        TRY(list_watched_suit(&c, &chosen[i], list));
+    *out = json_pack("{s:s, s:O, s:o*, s:s, s:I, s:O}", "tier", json_member_str(c.own, "tier"),
+                     "rows", rows, "next_due",
+                     c.next_due == 0 ? NULL : open_case_day(date_of_days(c.next_due)), "kind",
+                     watch_kinds[c.kind], "total", (json_int_t)n, "list", list);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

@@ -1,0 +1,342 @@
+#include "app/court/desk/desk_batch.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/audit_note.h"
+#include "app/court/desk/desk_act.h"
+#include "app/court/desk/listed_suit.h"
+#include "app/court/filing_status.h"
+#include "app/docket.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/court/batch_member.h"
+#include "store/court/told_entry.h"
+
+enum { SAMPLE_MIN = 3, SAMPLE_ONE_IN = 10, BATCH_MEMBERS_MIN = SAMPLE_MIN + 2 };
+enum { SUITS_CONSIDERED_MAX = 1000, BATCH_REMARK_SIZE = 128 };
+
+/* A batch has the last of its samples' results in this order. */
+enum sample_result { SAMPLE_PASSED, SAMPLE_WAITING, SAMPLE_FAILED };
+static const char *const sample_results[] = {"passed", "waiting", "failed"};
+
+/* --- the suits that wait ---------------------------------------------------------------------- */
+
+struct waiting_suits {
+    struct suit_lister lister;
+    struct buf         held_ids;  /* int64_t: suits with steps that a restore has lost */
+    struct buf         undrawn;   /* struct desk_row */
+    struct buf         batch_ids; /* int64_t */
+};
+
+static void waiting_suits_fini(struct waiting_suits *w)
+{
+    suit_lister_fini(&w->lister);
+    buf_fini(&w->held_ids);
+    buf_fini(&w->undrawn);
+    buf_fini(&w->batch_ids);
+}
+
+static bool id_set_has(const struct buf *set, int64_t id)
+{
+    for (size_t at = 0; at < set->n; at += sizeof id)
+        if (memcmp(set->p + at, &id, sizeof id) == 0) return true;
+    return false;
+}
+
+static enum gz_err id_set_add(struct buf *set, int64_t id)
+{
+    return id_set_has(set, id) ? GZ_OK : buf_add(set, (struct bytes){(uint8_t *)&id, sizeof id});
+}
+
+static enum gz_err note_held_suit(void *set, const struct filing_row *f)
+{
+    return id_set_add(set, f->id);
+}
+
+static enum gz_err note_waiting_suit(void *ctx, const struct desk_row *r)
+{
+    struct waiting_suits *w = ctx;
+    struct batch_member   m;
+    if (r->is_request || r->is_approved) return GZ_OK;
+    const enum gz_err e = batch_member_get(w->lister.desk.db, r->id, &m);
+    if (e == GZ_MISSING) return buf_add(&w->undrawn, (struct bytes){(const uint8_t *)r, sizeof *r});
+    TRY(e);
+    /* A transfer changes the place too, so no court sees another's batch. */
+    return m.place == r->place ? id_set_add(&w->batch_ids, m.batch) : GZ_OK;
+}
+
+static enum gz_err find_waiting_suits(struct waiting_suits *w)
+{
+    const struct court_desk  *d = &w->lister.desk;
+    const struct bytes        court = permit_unit(&d->permit);
+    const struct court_states received = {COURT_RECEIVED, COURT_RECEIVED};
+    TRY(suit_lister_begin(&w->lister, court));
+    TRY(told_entry_filings(d->db, court, note_held_suit, &w->held_ids));
+    return desk_row_each(d->db, court, received, note_waiting_suit, w);
+}
+
+static enum gz_err read_list_row(struct waiting_suits *w, const struct desk_row *r, json_t **out)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(listed_suit_write(&w->lister, r, "decide", &text));
+    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* Only a person can tell whether a supplement is what was asked for. */
+static bool is_clean_suit(const struct waiting_suits *w, const struct desk_row *r,
+                          const json_t *row)
+{
+    const json_int_t evidence = json_integer_value(json_object_get(row, "evidence"));
+    return !r->has_request && !id_set_has(&w->held_ids, r->id) &&
+           !json_member_is(row, "kind", "supplement") &&
+           json_is_true(json_object_get(row, "is_compared")) &&
+           json_array_size(json_object_get(row, "hints")) == 0 && evidence > 0 &&
+           json_integer_value(json_object_get(row, "verified")) == evidence;
+}
+
+static int compare_review_deadlines(const void *a, const void *b)
+{
+    const struct desk_row *x = a, *y = b;
+    if (x->accept_by != y->accept_by) return x->accept_by < y->accept_by ? -1 : 1;
+    return (x->id > y->id) - (x->id < y->id);
+}
+
+typedef void (*clean_suit_visitor)(void *ctx, const struct desk_row *r, const json_t *row);
+
+/* Visits the clean suits that were never drawn, the most urgent first. */
+static enum gz_err visit_clean_suits(struct waiting_suits *w, clean_suit_visitor visit, void *ctx)
+{
+    struct desk_row *suits = (void *)w->undrawn.p;
+    const size_t     n = w->undrawn.n / sizeof *suits;
+    if (n > 0) qsort(suits, n, sizeof *suits, compare_review_deadlines);
+    for (size_t i = 0; i < n && i < SUITS_CONSIDERED_MAX; i++) {
+        DEFER(json_unref) json_t *row = NULL;
+        TRY(read_list_row(w, &suits[i], &row));
+        if (is_clean_suit(w, &suits[i], row)) visit(ctx, &suits[i], row);
+    }
+    return GZ_OK;
+}
+
+/* --- drawing ---------------------------------------------------------------------------------- */
+
+struct batch_draw {
+    const char         *filer;
+    struct batch_member members[BATCH_MEMBERS_MAX];
+    size_t              n, largest;
+    struct money        largest_claim;
+};
+
+static void add_to_draw(void *ctx, const struct desk_row *r, const json_t *row)
+{
+    struct batch_draw *draw = ctx;
+    struct money       claim;
+    if (draw->n == BATCH_MEMBERS_MAX || !json_member_is(row, "organisation", draw->filer)) return;
+    if (money_decode(bytes_str(json_member_str(row, "amount")), &claim) == GZ_OK &&
+        money_cmp(claim, draw->largest_claim) > 0) {
+        draw->largest_claim = claim;
+        draw->largest = draw->n;
+    }
+    draw->members[draw->n++] = (struct batch_member){.filed_id = r->id, .place = r->place};
+}
+
+static void choose_batch_sample(struct batch_draw *draw)
+{
+    const size_t tenth = (draw->n + SAMPLE_ONE_IN - 1) / SAMPLE_ONE_IN;
+    draw->members[draw->largest].is_sample = true;
+    for (size_t left = tenth < SAMPLE_MIN ? SAMPLE_MIN : tenth; left > 0;) {
+        uint64_t random;
+        random_bytes((uint8_t *)&random, sizeof random);
+        struct batch_member *m = &draw->members[random % draw->n];
+        left -= !m->is_sample;
+        m->is_sample = true;
+    }
+}
+
+enum gz_err desk_batch_draw(const struct court_desk *d, const char *filer, struct buf *why)
+{
+    DEFER(waiting_suits_fini) struct waiting_suits w = {.lister.desk = *d};
+    struct batch_draw                              draw = {.filer = filer};
+    TRY(find_waiting_suits(&w));
+    TRY(visit_clean_suits(&w, add_to_draw, &draw));
+    if (draw.n < BATCH_MEMBERS_MIN)
+        return desk_refuse(why, GZ_CONFLICT, "该申请人可供抽样的申请不足 5 件：请逐件审查");
+    choose_batch_sample(&draw);
+    DB_BEGIN(d->db);
+    for (struct batch_member *m = draw.members; m < draw.members + draw.n; m++) {
+        m->batch = draw.members[0].filed_id;
+        m->drawn_ms = time_to_ms(d->now);
+        TRY(batch_member_add(d->db, m));
+    }
+    return db_commit(d->db);
+}
+
+/* --- one batch -------------------------------------------------------------------------------- */
+
+struct drawn_batch {
+    enum sample_result result;
+    size_t             size, samples_n, passed_n;
+    json_t            *samples, *rest; /* the list rows of those that still wait */
+};
+
+static void drawn_batch_fini(struct drawn_batch *b)
+{
+    json_decref(b->samples);
+    json_decref(b->rest);
+}
+
+/* A sample passes only by a clerk's acceptance, not by the end of the time for review. */
+static enum gz_err read_sample_result(struct db *db, const struct batch_member *m,
+                                      enum sample_result *out)
+{
+    const uint64_t objections =
+        DOCKET_BIT(SUPPLEMENT_DUE) | DOCKET_BIT(TRANSFERRED) | DOCKET_BIT(CORRECTED);
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    DEFER(docket_fini) struct docket         docket = {0};
+    TRY(filing_row_get_id(db, m->filed_id, &f));
+    DEFER(json_unref) json_t *status = filing_status_load(&f);
+    TRY(docket_decode(status, &docket));
+    const struct docket_entry *approval = docket_last(&docket, DOCKET_BIT(APPROVED), 0);
+    const struct docket_entry *objection = docket_last(&docket, objections, 0);
+    if (objection != NULL && f.place != m->place && time_to_ms(objection->at) >= m->drawn_ms)
+        *out = SAMPLE_FAILED;
+    else if (approval != NULL) *out = approval->by == BY_CLERK ? SAMPLE_PASSED : SAMPLE_FAILED;
+    else *out = f.state == COURT_RECEIVED ? SAMPLE_WAITING : SAMPLE_FAILED;
+    return GZ_OK;
+}
+
+static enum gz_err load_batch_member(struct waiting_suits *w, const struct batch_member *m,
+                                     struct drawn_batch *b)
+{
+    DEFER(json_unref) json_t *row = NULL;
+    struct desk_row           r;
+    TRY(desk_row_get(w->lister.desk.db, m->filed_id, &r));
+    if (m->is_sample) {
+        enum sample_result result;
+        TRY(read_sample_result(w->lister.desk.db, m, &result));
+        if (result > b->result) b->result = result;
+        b->samples_n++;
+        b->passed_n += result == SAMPLE_PASSED;
+        if (result != SAMPLE_WAITING) return GZ_OK;
+    } else if (r.place != m->place) {
+        return GZ_OK;
+    }
+    TRY(read_list_row(w, &r, &row));
+    if (!m->is_sample && !is_clean_suit(w, &r, row)) return GZ_OK;
+    return json_array_append(m->is_sample ? b->samples : b->rest, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err load_drawn_batch(struct waiting_suits *w, int64_t id, struct drawn_batch *b)
+{
+    struct batch_member members[BATCH_MEMBERS_MAX];
+    *b = (struct drawn_batch){.samples = json_array(), .rest = json_array()};
+    TRY(batch_member_list(w->lister.desk.db, id, members, &b->size));
+    for (size_t i = 0; i < b->size; i++) TRY(load_batch_member(w, &members[i], b));
+    return GZ_OK;
+}
+
+static const json_t *find_batch_row(const struct drawn_batch *b, const json_t *reference)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(b->rest, i, row)
+        if (json_equal(json_object_get(row, "reference"), reference)) return row;
+    return NULL;
+}
+
+static enum gz_err accept_batch_row(struct court_desk *d, const struct drawn_batch *b,
+                                    const json_t *row)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    DEFER(buf_fini) struct buf               name = {0}, why = {0};
+    char                                     remark[BATCH_REMARK_SIZE];
+    (void)snprintf(remark, sizeof remark, "批量登记：同批 %zu 件，抽查 %zu 件", b->size,
+                   b->samples_n);
+    TRY(buf_add_all(&name, json_member_str(row, "organisation"), "/",
+                    json_member_str(row, "reference")));
+    const struct desk_order order = {
+        .act = "accept",
+        .reference = buf_bytes(&name),
+        .text = bytes_str(remark),
+        .version = (uint64_t)json_integer_value(json_object_get(row, "version"))};
+    audit_note_thing(json_member_bytes(row, "reference"));
+    const enum gz_err e = desk_act(d, &order, &f, &why);
+    if (e == GZ_CONFLICT) audit_note_refusal("conflict");
+    return e;
+}
+
+enum gz_err desk_batch_accept(struct court_desk *d, int64_t batch, const json_t *references,
+                              json_t **out, struct buf *why)
+{
+    DEFER(waiting_suits_fini) struct waiting_suits w = {.lister.desk = *d};
+    DEFER(drawn_batch_fini) struct drawn_batch     b = {0};
+    DEFER(json_unref) json_t                      *skipped = json_array();
+    const size_t                                   n = json_array_size(references);
+    json_t                                        *reference;
+    size_t                                         i, texts = 0;
+    json_array_foreach(references, i, reference) texts += json_is_string(reference);
+    if (n == 0 || n > BATCH_MEMBERS_MAX || texts != n)
+        return desk_refuse(why, GZ_MALFORMED, "references 须列出 1 至 200 件申请的编号");
+    TRY(find_waiting_suits(&w));
+    if (!id_set_has(&w.batch_ids, batch))
+        return desk_refuse(why, GZ_MISSING, "本院无此批次，或该批申请均已办理");
+    TRY(load_drawn_batch(&w, batch, &b));
+    if (b.result == SAMPLE_WAITING)
+        return desk_refuse(why, GZ_CONFLICT, "抽查尚未完成：请先逐件审查并登记抽中的申请");
+    if (b.result == SAMPLE_FAILED)
+        return desk_refuse(why, GZ_CONFLICT, "抽查未通过：该批申请须逐件审查");
+    json_array_foreach(references, i, reference) {
+        const json_t     *row = find_batch_row(&b, reference);
+        const enum gz_err e = row == NULL ? GZ_CONFLICT : accept_batch_row(d, &b, row);
+        if (e != GZ_CONFLICT) TRY(e);
+        else if (json_array_append(skipped, reference) != 0) return GZ_MEMORY;
+    }
+    *out = json_pack("{s:I, s:O}", "accepted", (json_int_t)(n - json_array_size(skipped)),
+                     "skipped", skipped);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+static void count_for_filer(void *by_filer, const struct desk_row *r, const json_t *row)
+{
+    const char *filer = json_member_str(row, "organisation");
+    json_t     *count = json_object_get(json_object_get(by_filer, filer), "count");
+    (void)r;
+    if (count != NULL) (void)json_integer_set(count, json_integer_value(count) + 1);
+    else
+        (void)json_object_set_new(
+            by_filer, filer,
+            json_pack("{s:s, s:O, s:i}", "organisation", filer, "first", row, "count", 1));
+}
+
+enum gz_err desk_batches_list(const struct court_desk *d, json_t **out)
+{
+    DEFER(waiting_suits_fini) struct waiting_suits w = {.lister.desk = *d};
+    DEFER(json_unref) json_t                      *by_filer = json_object(), *filers = json_array();
+    DEFER(json_unref) json_t                      *batches = json_array();
+    const char                                    *name;
+    json_t                                        *one;
+    TRY(find_waiting_suits(&w));
+    TRY(visit_clean_suits(&w, count_for_filer, by_filer));
+    json_object_foreach(by_filer, name, one)
+        if (json_integer_value(json_object_get(one, "count")) >= BATCH_MEMBERS_MIN &&
+            json_array_append(filers, one) != 0)
+            return GZ_MEMORY;
+    const int64_t *ids = (const void *)w.batch_ids.p;
+    for (size_t i = 0; i < w.batch_ids.n / sizeof *ids; i++) {
+        DEFER(drawn_batch_fini) struct drawn_batch b = {0};
+        TRY(load_drawn_batch(&w, ids[i], &b));
+        if (json_array_size(b.rest) == 0) continue;
+        one = json_pack("{s:I, s:s, s:I, s:I, s:I, s:O, s:O}", "id", (json_int_t)ids[i], "result",
+                        sample_results[b.result], "size", (json_int_t)b.size, "drawn",
+                        (json_int_t)b.samples_n, "passed", (json_int_t)b.passed_n, "samples",
+                        b.samples, "rest", b.rest);
+        if (json_array_append_new(batches, one) != 0) return GZ_MEMORY;
+    }
+    *out = json_pack("{s:O, s:O}", "filers", filers, "batches", batches);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

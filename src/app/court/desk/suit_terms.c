@@ -1,0 +1,66 @@
+#include "app/court/desk/suit_terms.h"
+
+#include "app/court/filed_value.h"
+#include "base/folded_number.h"
+#include "base/wiped_buf.h"
+
+enum { NUMBER_PART_MIN = 6 };
+/* Each term is stored as its kind, its folded text and a NUL. */
+enum search_term { SEARCH_NAME = 1, SEARCH_NUMBER };
+
+static enum gz_err add_search_term(enum search_term kind, const char *text, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf folded = {0};
+    if (text == NULL || text[0] == 0) return GZ_OK;
+    TRY(folded_number_add(bytes_str(text), &folded));
+    TRY(buf_add_byte(out, (uint8_t)kind));
+    TRY(buf_add(out, buf_bytes(&folded)));
+    return buf_add_byte(out, 0);
+}
+
+static enum gz_err add_element_terms(const json_t *owner, struct buf *out)
+{
+    const char *name;
+    json_t     *value;
+    json_object_foreach(json_object_get(owner, "elements"), name, value) {
+        if (filed_is_element(name, "representative"))
+            TRY(add_search_term(SEARCH_NAME, json_string_value(value), out));
+        if (filed_is_element(name, "contract_number"))
+            TRY(add_search_term(SEARCH_NUMBER, json_string_value(value), out));
+    }
+    return GZ_OK;
+}
+
+enum gz_err suit_terms_write(const struct filing_row *f, const json_t *line, const json_t *status,
+                             struct buf *out)
+{
+    const json_t *one;
+    size_t        i;
+    TRY(add_search_term(SEARCH_NAME, f->reference, out));
+    TRY(add_search_term(SEARCH_NAME, filed_text(status, "case_number"), out));
+    TRY(add_search_term(SEARCH_NUMBER, f->receipt_id, out));
+    json_array_foreach(json_object_get(line, "participants"), i, one) {
+        TRY(add_search_term(SEARCH_NAME, filed_text(one, "name"), out));
+        TRY(add_search_term(SEARCH_NUMBER, filed_text(one, "id_number"), out));
+        TRY(add_element_terms(one, out));
+    }
+    json_array_foreach(json_object_get(line, "subject"), i, one)
+        TRY(add_search_term(SEARCH_NUMBER, json_string_value(one), out));
+    json_array_foreach(json_object_get(status, "evidence"), i, one)
+        TRY(add_search_term(SEARCH_NUMBER, filed_text(one, "id"), out));
+    return add_element_terms(line, out);
+}
+
+bool suit_terms_match(struct bytes terms, struct bytes folded)
+{
+    if (folded.n == 0 || memmem(terms.p, terms.n, folded.p, folded.n) == NULL) return false;
+    if (folded.n >= NUMBER_PART_MIN) return true;
+    for (size_t at = 0; at < terms.n;) {
+        const struct bytes term = bytes_str((const char *)terms.p + at + 1);
+        if (terms.p[at] == SEARCH_NUMBER ? bytes_eq(term, folded)
+                                         : memmem(term.p, term.n, folded.p, folded.n) != NULL)
+            return true;
+        at += term.n + 2;
+    }
+    return false;
+}

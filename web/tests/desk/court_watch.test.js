@@ -1,0 +1,21 @@
+// The supervisor's page, weeks after the morning of court_day.test.js.
+import { after, test } from 'node:test'
+import { COURT, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
+
+const browser = await openBrowser()
+after(() => closeBrowser(browser))
+
+test('the supervisor sees where suits are late, and a number opens its list', async () => {
+  const page = await openPage(browser, `${COURT}/`)
+  const list = page.getByRole('table', { name: '明细' })
+  await signIn(page, 'city', process.env.PASSWORD)
+  await page.getByRole('heading', { name: /件已超期，其中云汀市青棠区人民法院/ }).waitFor()
+  await page.getByRole('button', { name: '下一页' }).click()
+  await page.getByRole('button', { name: '下一页', disabled: true }).waitFor()
+  await checkPage(page, 'court-overdue')
+  await page.getByRole('button', { name: '合计，退回或不予受理 1 件' }).press('Enter')
+  await list.getByText('逾期未补正：请补交清晰').waitFor()
+  await checkPage(page, 'court-late')
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await checkPage(page, 'court-late-1024')
+})
