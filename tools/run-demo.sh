@@ -349,10 +349,15 @@ start_identity_service() {
         "$program" keygen --suite intl --purpose http --name identity.sd --out "$key.pem" \
             >"$key.vkey" 2>/dev/null || fail "无法生成身份核验服务的密钥"
     fi
-    sed -i -E '/^(party_port|party_url|identity_url|identity_keys):/d' "$high/platform.yaml"
+    local names
+    names=$(printf '{organisation: %s, name: %s}, ' ccb.sd 鲁商示范银行 court.sd 演示省高级人民法院 \
+        court.jn 云汀市中级人民法院 court.lx 云汀市青棠区人民法院)
+    sed -i -E '/^(party_port|party_url|identity_url|identity_keys|member_names):/d' \
+        "$high/platform.yaml"
     cat >>"$high/platform.yaml" <<-END
 	party_port: $party_port  # 当事人页面
 	party_url: $party_url
+	member_names: [${names%, }]  # 均为虚构
 	identity_url: http://127.0.0.1:$identity_port/
 	identity_keys: [{key: '$(cat "$key.vkey")'}]
 	END

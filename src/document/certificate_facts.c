@@ -3,6 +3,7 @@
 #include "base/beijing.h"
 #include "base/money.h"
 #include "core/json.h"
+#include "document/paper_head.h"
 
 enum part_form { PART_TEXT, PART_YUAN, PART_DAY, PART_FILE_NAME };
 /* A disclosed value with the words around it. */
@@ -119,7 +120,8 @@ static enum gz_err write_days(struct writing *w, const struct certificate_page *
     return write_value(w, "请注意", buf_bytes(&sentence), PAGE_STRONG);
 }
 
-static enum gz_err write_cosigners(struct writing *w, const struct verify_report *r)
+static enum gz_err write_cosigners(struct writing *w, const struct verify_report *r,
+                                   const json_t *directory)
 {
     DEFER(buf_fini) struct buf names = {0};
     const struct policy       *policy = r->version->policy;
@@ -127,7 +129,8 @@ static enum gz_err write_cosigners(struct writing *w, const struct verify_report
     for (size_t i = 0; i < policy_count_witnesses(policy); i++) {
         if (r->witness_times[i] == 0) continue;
         if (n++ > 0) TRY(buf_add_str(&names, "、"));
-        TRY(fonts_add_text(w->fonts, bytes_str(policy_witness(policy, i, NULL)->name), &names));
+        const struct bytes witness = bytes_str(policy_witness(policy, i, NULL)->name);
+        TRY(fonts_add_text(w->fonts, directory_name(directory, witness), &names));
     }
     TRY(buf_addf(&names, "，共 %zu 家", n));
     return write_fact(w, "见证机构", &names);
@@ -147,5 +150,6 @@ enum gz_err certificate_write_facts(struct writing *w, const struct certificate_
         TRY(write_fact(w, kind_facts[i].label, &text));
     }
     TRY(write_days(w, page));
-    return write_cosigners(w, r);
+    TRY(write_cosigners(w, r, page->directory));
+    return write_text_value(w, "存证方式", bytes_str(ledger_form_sentence(r->version->policy)));
 }

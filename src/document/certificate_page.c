@@ -4,11 +4,10 @@
 #include "core/base64.h"
 #include "core/json.h"
 #include "document/certificate_facts.h"
+#include "document/paper_head.h"
 #include "document/pdf_archive.h"
 #include "document/read_fields.h"
 #include "host/json_ref.h"
-
-enum { QR_TEXT_MAX = 512 };
 
 struct writer {
     struct writing                 w;
@@ -23,47 +22,23 @@ static enum gz_err add_base64(struct hash h, struct buf *out)
 
 /* --- head ------------------------------------------------------------------------------------- */
 
-/* It locates, it proves nothing. */
-static enum gz_err add_qr(struct writer *x)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    const struct checkpoint   *c = &x->r->checkpoint;
-    struct qr                  qr;
-    TRY(buf_addf(&text, "GZ1:%.*s:%llu:", (int)c->origin.n, (const char *)c->origin.p,
-                 (unsigned long long)x->r->index));
-    TRY(add_base64(x->r->fingerprint, &text));
-    TRY(buf_addf(&text, ":%.*s", (int)x->r->entry.id.n, (const char *)x->r->entry.id.p));
-    TRY(qr_encode(buf_bytes(&text), &qr));
-    sheet_set_qr(x->w.sheet, &qr);
-    return GZ_OK;
-}
-
-static enum gz_err write_title(struct writer *x)
-{
-    const struct page_row title = {.cells_n = 1,
-                                   .cells = {{BYTES_LIT("存证证书"), PAGE_TITLE, PAGE_LEFT, 0}},
-                                   .inset_pt = PAGE_QR_PT + 16};
-    const struct page_row under = {
-        .cells_n = 1,
-        .cells = {{BYTES_LIT("电子数据存证　附可离线核验的证书数据"), PAGE_SUBTITLE, PAGE_LEFT, 0}},
-        .inset_pt = PAGE_QR_PT + 16};
-    TRY(sheet_add(x->w.sheet, &title));
-    return sheet_add(x->w.sheet, &under);
-}
-
 static enum gz_err write_head(struct writer *x)
 {
-    const struct entry *e = &x->r->entry;
-    TRY(add_qr(x));
-    TRY(write_title(x));
-    const struct page_row id = {
-        .cells_n = 2,
-        .cells = {{BYTES_LIT("证据编号"), PAGE_LABEL, PAGE_LEFT, PAGE_LABEL_PT},
-                  {e->id, PAGE_STRONG, PAGE_LEFT, 0}},
-        .inset_pt = PAGE_QR_PT + 16,
-        .above_pt = 8};
-    TRY(sheet_add(x->w.sheet, &id));
-    TRY(write_value_beside_qr(&x->w, "提交机构", e->org, PAGE_BODY));
+    DEFER(buf_fini) struct buf locator = {0};
+    const struct checkpoint   *c = &x->r->checkpoint;
+    const struct entry        *e = &x->r->entry;
+    TRY(buf_addf(&locator, "GZ1:%.*s:%llu:", (int)c->origin.n, (const char *)c->origin.p,
+                 (unsigned long long)x->r->index));
+    TRY(add_base64(x->r->fingerprint, &locator));
+    TRY(buf_addf(&locator, ":%.*s", (int)e->id.n, (const char *)e->id.p));
+    const struct paper_head head = {.title = "存证证书",
+                                    .subtitle = BYTES_LIT("电子数据存证　附可离线核验的证书数据"),
+                                    .label = "提交机构",
+                                    .value = directory_name(x->page->directory, e->org),
+                                    .directory = x->page->directory,
+                                    .fingerprint = &x->r->fingerprint,
+                                    .locator = buf_bytes(&locator)};
+    TRY(write_paper_head(&x->w, &head));
     if (e->supersedes.n > 0)
         TRY(write_value_beside_qr(&x->w, "本条更正", e->supersedes, PAGE_STRONG));
     if (x->page->corrected_by.n == 0) return GZ_OK;
@@ -76,11 +51,7 @@ static enum gz_err write_conclusion(struct writer *x)
     TRY(buf_add_str(&text, "本记录不晚于 "));
     TRY(page_add_time(verify_time_shown(x->r, x->r->proven_time), &text));
     TRY(buf_add_str(&text, "已存证。\n此后的任何改动均可核验发现。"));
-    const struct page_row row = {.cells_n = 1,
-                                 .cells = {{buf_bytes(&text), PAGE_STRONG, PAGE_CENTER, 0}},
-                                 .above_pt = 12,
-                                 .tinted = true};
-    TRY(sheet_add(x->w.sheet, &row));
+    TRY(write_banner(&x->w, buf_bytes(&text)));
     if (x->r->outcomes[4] != OUTCOME_INCOMPLETE) return GZ_OK;
     return write_paragraph(&x->w, PAGE_STRONG,
                            "尚不完整：当时的密钥已停用，"
@@ -106,11 +77,11 @@ static enum gz_err write_annex_head(struct writer *x)
 {
     DEFER(buf_fini) struct buf text = {0};
     const struct entry        *e = &x->r->entry;
-    const struct page_row      title = {
-             .cells_n = 1,
-             .cells = {{BYTES_LIT("附页　技术信息"), PAGE_STRONG, PAGE_LEFT, 0}},
-             .first = true};
-    TRY(sheet_add(x->w.sheet, &title));
+    TRY(write_annex_title(&x->w));
+    TRY(buf_addf(&text, "%.*s（%.*s）", (int)e->id.n, (const char *)e->id.p, (int)e->org.n,
+                 (const char *)e->org.p));
+    TRY(write_value(&x->w, "证据编号", buf_bytes(&text), PAGE_BODY));
+    text.n = 0;
     TRY(fonts_add_text(x->w.fonts, e->kind, &text));
     TRY(buf_addf(&text, "；事项 %.*s，其中第 %llu 条", (int)e->matter.n, (const char *)e->matter.p,
                  (unsigned long long)e->seq));
@@ -283,15 +254,6 @@ static enum gz_err write_witnesses(struct writer *x)
     return GZ_OK;
 }
 
-static enum gz_err write_form(struct writer *x)
-{
-    static const char one[] =
-        "有见证的日志：由一家机构运行，各见证机构各存一份副本并共签；不是联盟链";
-    static const char many[] = "多个节点的日志，由各见证机构共签；是否为联盟链以其公告为准";
-    const bool is_one = policy_count_logs(x->r->version->policy) == 1;
-    return write_value(&x->w, "账本形式", bytes_str(is_one ? one : many), PAGE_BODY);
-}
-
 static enum gz_err write_position(struct writer *x)
 {
     DEFER(buf_fini) struct buf fingerprint = {0}, position = {0}, root = {0};
@@ -309,7 +271,9 @@ static enum gz_err write_position(struct writer *x)
                     x->r->entry.suite == SUITE_GM ? BYTES_LIT("国密：SM3 哈希，SM2 签名")
                                                   : BYTES_LIT("国际：SHA-256 哈希，Ed25519 签名"),
                     PAGE_BODY));
-    TRY(write_form(x));
+    TRY(write_value(&x->w, "凭法院的策略离线核验",
+                    BYTES_LIT("guzheng verify --policy POLICY certificate.pdf [original ...]"),
+                    PAGE_MONO));
     return write_witnesses(x);
 }
 
@@ -317,13 +281,10 @@ static enum gz_err write_position(struct writer *x)
 
 static enum gz_err write_limits(struct writer *x)
 {
-    const bool        is_one = policy_count_logs(x->r->version->policy) == 1;
     const char *const lines[] = {
         "1. 内容在存证前即属真实；",
         "2. 此后无其他记录（如更正、还款）；",
-        "3. 打印页面、截图所载的内容：页面可另行印制，以核验程序从附件中读取的内容为准；",
-        is_one ? "4. 账本是联盟链：该账本由一家机构记录，各见证机构留存副本并共签，不是联盟链。"
-               : "4. 账本符合联盟链的全部条件：该账本由多个节点记录并共签，以联盟的公告为准。",
+        "3. 打印页面、截图所载的内容：页面可另行印制，以核验程序从附件中读取的内容为准。",
     };
     TRY(write_heading(&x->w, "本证书不证明"));
     for (size_t i = 0; i < COUNT_OF(lines); i++) TRY(write_paragraph(&x->w, PAGE_BODY, lines[i]));
@@ -333,22 +294,13 @@ static enum gz_err write_limits(struct writer *x)
 static enum gz_err write_how(struct writer *x)
 {
     static const char *const lines[] = {
-        "1. 从可信的法院或其公告取得本联盟的信任策略文件；请勿向出示本证书的一方索取。",
-        ("2. 将本 PDF（证书数据附在其中）和原文件提交至法院网站的“核验”页（/verify）。纸质件、"
-         "照片和截图无法核对。也可使用核验程序，无需联网和账号："),
+        "1. 扫描二维码，或在核验网址输入其下方的 16 位查询码，可查询该记录的存证时间。",
+        "2. 请确认该网址属于法院，再将本 PDF 和原文件放入该页。纸质件、照片和截图无法核对。",
+        "3. 结论为“有效”，且页面显示的内容与待证事实相符，方可采信。二维码本身不具有证明作用。",
     };
     TRY(write_heading(&x->w, "核验方法"));
     for (size_t i = 0; i < COUNT_OF(lines); i++) TRY(write_paragraph(&x->w, PAGE_BODY, lines[i]));
-    const struct page_row command = {
-        .cells_n = 1,
-        .cells = {{BYTES_LIT("guzheng verify --policy POLICY certificate.pdf [original ...]"),
-                   PAGE_MONO, PAGE_LEFT, 0}},
-        .above_pt = 3,
-        .tinted = true};
-    TRY(sheet_add(x->w.sheet, &command));
-    return write_paragraph(&x->w, PAGE_BODY,
-                           "3. 结论为“有效”，且程序显示的内容与待证事实相符，方可采信。"
-                           "二维码仅用于查找记录，本身不具有证明作用。");
+    return GZ_OK;
 }
 
 static enum gz_err write_all(struct writer *x)

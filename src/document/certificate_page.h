@@ -1,5 +1,7 @@
 /* The certificate for people (存证证书): a PDF/A-3b with its .gzcert attached. */
 #pragma once
+#include <jansson.h>
+
 #include "core/verify.h"
 #include "document/font.h"
 #include "litigation/fixing.h"
@@ -24,6 +26,7 @@ struct certificate_page {
     size_t                           masked_n;
     const struct certificate_masked *masked;
     struct bytes                     corrected_by; /* number of a later record; empty: none known */
+    const json_t                    *directory;    /* see paper_head.h */
 };
 
 /* Append the PDF: the same page gives the same bytes. It says nothing of originals that were given

@@ -89,6 +89,16 @@ static void draw_qr(cairo_t *cr, const struct qr *qr)
     cairo_fill(cr);
 }
 
+static enum gz_err draw_qr_caption(cairo_t *cr, const struct sheet *s)
+{
+    PangoLayout *layout = page_layout(s->context, PAGE_MONO, bytes_str(s->qr->caption));
+    if (layout == NULL) return GZ_MEMORY;
+    draw_line(cr, layout, 0, (PAGE_WIDTH_PT - PAGE_MARGIN_PT - PAGE_QR_PT - 5) * PANGO_SCALE,
+              (PAGE_TOP_PT + PAGE_QR_PT + 18) * PANGO_SCALE);
+    g_object_unref(layout);
+    return GZ_OK;
+}
+
 static void draw_frame(cairo_t *cr)
 {
     static const struct {
@@ -126,7 +136,10 @@ static enum gz_err draw_page(cairo_t *cr, const struct sheet *s, int page, size_
     char number[48];
     snprintf(number, sizeof number, "第 %d 页　共 %d 页", page + 1, s->pages);
     draw_frame(cr);
-    if (page == 0 && s->qr != NULL) draw_qr(cr, s->qr);
+    if (page == 0 && s->qr != NULL) {
+        draw_qr(cr, s->qr);
+        TRY(draw_qr_caption(cr, s));
+    }
     for (; *slice < s->slices_n && s->slices[*slice].page == page; ++*slice)
         draw_slice(cr, &s->rows[s->slices[*slice].row], &s->slices[*slice]);
     fill(cr, INK_RULE, PAGE_MARGIN_PT * PANGO_SCALE, FOOT_Y_PT * PANGO_SCALE,

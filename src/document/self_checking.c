@@ -95,6 +95,14 @@ enum gz_err self_checking_add_original(struct self_checking *s, struct self_chec
     return embed_file(s, buf_bytes(&path), content);
 }
 
+enum gz_err self_checking_add_paper(struct self_checking *s, const char *name, struct bytes content)
+{
+    DEFER(buf_fini) struct buf path = {0};
+    if (s->size + content.n > SELF_CHECKING_SIZE_MAX) return GZ_LIMIT;
+    TRY(add_path_part(&path, "文书/", name));
+    return embed_file(s, buf_bytes(&path), content);
+}
+
 static enum gz_err add_embedded_zip(const struct self_checking *s, struct buf *out)
 {
     DEFER(buf_fini) struct buf  list = {0}, zip = {0};

@@ -29,6 +29,9 @@ enum gz_err self_checking_add_certificate(struct self_checking *s, struct self_c
 /* Adds the item's original file/<n>. GZ_LIMIT: the page would be too large; nothing was added. */
 enum gz_err self_checking_add_original(struct self_checking *s, struct self_checking_item item,
                                        unsigned n, const char *name, struct bytes content);
+/* Adds a file without a certificate to 文书/, which the page does not verify. GZ_LIMIT as above. */
+enum gz_err self_checking_add_paper(struct self_checking *s, const char *name,
+                                    struct bytes content);
 
 /* Appends the page; call it once. GZ_MALFORMED: two items have one name, or the template is not
  * SELF_CHECKING_TEMPLATE. */

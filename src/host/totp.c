@@ -3,34 +3,18 @@
 #include <openssl/hmac.h>
 #include <openssl/sha.h>
 
-enum { TOTP_STEP_S = 30, TOTP_DIGITS = 6, TOTP_MODULUS = 1000000, BASE32_BITS = 5 };
-static const char base32_letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+#include "base/base32.h"
+
+enum { TOTP_STEP_S = 30, TOTP_DIGITS = 6, TOTP_MODULUS = 1000000 };
 
 void totp_secret_encode(const struct totp_secret *secret, char out[TOTP_TEXT_SIZE])
 {
-    uint32_t held = 0, bits = 0;
-    for (size_t i = 0; i < TOTP_SECRET_SIZE; i++) {
-        held = (held & 0xff) << 8 | secret->b[i];
-        for (bits += 8; bits >= BASE32_BITS; bits -= BASE32_BITS)
-            *out++ = base32_letters[held >> (bits - BASE32_BITS) & 31];
-    }
-    *out = 0;
+    base32_encode(BYTES_OF(secret->b), out);
 }
 
 enum gz_err totp_secret_decode(struct bytes text, struct totp_secret *out)
 {
-    uint32_t held = 0, bits = 0;
-    if (text.n != TOTP_TEXT_SIZE - 1) return GZ_MALFORMED;
-    for (size_t i = 0, n = 0; i < text.n; i++) {
-        const char *letter = memchr(base32_letters, text.p[i], sizeof base32_letters - 1);
-        if (letter == NULL) return GZ_MALFORMED;
-        held = (held & 0xff) << BASE32_BITS | (uint32_t)(letter - base32_letters);
-        bits += BASE32_BITS;
-        if (bits < 8) continue;
-        bits -= 8;
-        out->b[n++] = (uint8_t)(held >> bits);
-    }
-    return GZ_OK;
+    return base32_decode(text, out->b, sizeof out->b);
 }
 
 static bool is_code_of_step(const struct totp_secret *secret, int64_t step, uint32_t code)

@@ -17,9 +17,9 @@ struct fingerprint_index {
 
 /* --- making runs ------------------------------------------------------------------------------ */
 
-static uint64_t slot_of(const struct hash *fingerprint, uint64_t place)
+static uint64_t slot_of(const uint8_t *fingerprint, uint64_t place)
 {
-    return (read_be64(fingerprint->b) >> PLACE_BITS << PLACE_BITS) | place;
+    return (read_be64(fingerprint) >> PLACE_BITS << PLACE_BITS) | place;
 }
 
 static int compare(const void *a, const void *b)
@@ -35,7 +35,7 @@ static enum gz_err add_run(struct fingerprint_index *x, uint64_t run, uint64_t *
     for (uint64_t i = 0; i < FINGERPRINT_RUN; i++) {
         if (i % READ_AT_ONCE == 0)
             TRY(chain_fingerprints(x->chain, run * FINGERPRINT_RUN + i, READ_AT_ONCE, some));
-        slots[i] = slot_of(&some[i % READ_AT_ONCE], i);
+        slots[i] = slot_of(some[i % READ_AT_ONCE].b, i);
     }
     qsort(slots, FINGERPRINT_RUN, sizeof *slots, compare);
     TRY(buf_reserve(out, RUN_SIZE));
@@ -64,7 +64,7 @@ enum gz_err fingerprint_index_extend(struct fingerprint_index *x)
 
 struct search {
     const struct fingerprint_index *x;
-    const struct hash              *fingerprint;
+    struct bytes                    prefix;
     uint64_t                       *found;
     size_t                          n;
 };
@@ -73,7 +73,7 @@ static enum gz_err look_at(struct search *s, uint64_t index)
 {
     struct chain_entry e;
     TRY(chain_entry(s->x->chain, index, &e));
-    if (hash_eq(e.fingerprint, *s->fingerprint) && s->n < FINGERPRINTS_FOUND_MAX)
+    if (bytes_starts(BYTES_OF(e.fingerprint.b), s->prefix) && s->n < FINGERPRINTS_FOUND_MAX)
         s->found[s->n++] = index;
     return GZ_OK;
 }
@@ -89,7 +89,7 @@ static enum gz_err read_slot(const struct search *s, uint64_t run, uint64_t i, u
 /* Slots of equal fingerprints lie side by side, in the order of their places. */
 static enum gz_err search_run(struct search *s, uint64_t run)
 {
-    const uint64_t wanted = slot_of(s->fingerprint, 0);
+    const uint64_t wanted = slot_of(s->prefix.p, 0);
     uint64_t       low = 0, high = FINGERPRINT_RUN, slot = 0;
     while (low < high) {
         const uint64_t middle = (low + high) / 2;
@@ -109,7 +109,14 @@ enum gz_err fingerprint_index_find(const struct fingerprint_index *x,
                                    const struct hash              *fingerprint,
                                    uint64_t found[FINGERPRINTS_FOUND_MAX], size_t *n)
 {
-    struct search  s = {x, fingerprint, found, 0};
+    return fingerprint_index_find_prefix(x, BYTES_OF(fingerprint->b), found, n);
+}
+
+enum gz_err fingerprint_index_find_prefix(const struct fingerprint_index *x, struct bytes prefix,
+                                          uint64_t found[FINGERPRINTS_FOUND_MAX], size_t *n)
+{
+    assert(prefix.n >= SLOT);
+    struct search  s = {x, prefix, found, 0};
     const uint64_t runs = atomic_load(&x->runs), size = chain_size(x->chain);
     for (uint64_t run = 0; run < runs; run++) TRY(search_run(&s, run));
     for (uint64_t i = runs * FINGERPRINT_RUN; i < size; i++) TRY(look_at(&s, i));

@@ -20,3 +20,6 @@ enum gz_err fingerprint_index_extend(struct fingerprint_index *x);
 enum gz_err fingerprint_index_find(const struct fingerprint_index *x,
                                    const struct hash              *fingerprint,
                                    uint64_t found[FINGERPRINTS_FOUND_MAX], size_t *n);
+/* The same for all fingerprints that begin with these bytes, which are at least eight. */
+enum gz_err fingerprint_index_find_prefix(const struct fingerprint_index *x, struct bytes prefix,
+                                          uint64_t found[FINGERPRINTS_FOUND_MAX], size_t *n);

@@ -68,6 +68,7 @@ struct platform {
     struct catalog             *catalog;
     struct court_rules         *rules;
     struct pair                *pair; /* NULL on a single machine */
+    json_t                     *directory;
     struct vault               *vaults[SIDES];
     struct db_pool             *pool;
     struct outage_watch         outage;
@@ -128,6 +129,7 @@ static void platform_fini(struct platform *p)
     db_pool_close(&p->pool);
     for (size_t i = 0; i < SIDES; i++) vault_close(&p->vaults[i]);
     court_rules_close(&p->rules);
+    json_decref(p->directory);
     catalog_close(&p->catalog);
     free(p->admissions);
     unwrap_key_close(&p->seal_secret);
@@ -270,6 +272,7 @@ static enum gz_err open_court(struct platform *p)
                                .pool = p->pool};
     p->court = (struct court){.records = &p->records,
                               .rules = p->rules,
+                              .directory = p->directory,
                               .folder = p->parts,
                               .batches = &p->batches,
                               .kept = p->kept,
@@ -438,6 +441,12 @@ static enum gz_err open_pages(struct platform *p)
                                       .door = AT_COURT_PAGES,
                                       .bank = &p->records,
                                       .name = head.name};
+    p->pages.public.directory = p->directory;
+    p->parties.public = &p->pages.public;
+    if (config_integer(p->config, "pages_port") == 0 &&
+        config_integer(p->config, "party_port") != 0)
+        TRY(open_pages_open(&p->pages.public, &p->records, head.name,
+                            config_text(p->config, "folder")));
     return pages_open(&p->pages, &owner, p->config);
 }
 
@@ -460,6 +469,7 @@ static enum gz_err open_all(struct platform *p)
                     court_read_admissions(p->config, &p->admissions, &p->admissions_n, &why),
                     &why));
     TRY(read_party_entry(p));
+    p->directory = court_read_directory(p->config);
     TRY(expiry_watch_open_filers((struct admissions){p->admissions_n, p->admissions},
                                  &p->expiries));
     TRY(process_say("court", "受理规则不可用 (policies)",

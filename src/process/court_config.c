@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "ledger/genesis.h"
 #include "process/alarm_watch.h"
 #include "process/backup_config.h"
 #include "process/node_urls.h"
@@ -36,6 +37,11 @@ static const struct config_row identity_fields[] = {
     TEXT_ROW("key", 400, NULL, "身份核验服务请求签名的公钥 (keygen --purpose http 的输出)"),
     TEXT_ROW("first_day", DAY_TEXT, "2000-01-01", "公钥生效的第一日"),
     TEXT_ROW("last_day", DAY_TEXT, "9000-12-31", "公钥生效的最后一日"),
+};
+
+static const struct config_row member_fields[] = {
+    TEXT_ROW("organisation", KEY_NAME_MAX, NULL, "机构在创世文件中的名称，如 court.sd"),
+    TEXT_ROW("name", 200, NULL, "机构的全称"),
 };
 
 const struct config_row court_config[] = {
@@ -72,6 +78,13 @@ const struct config_row court_config[] = {
      .sentence = "身份核验服务的公钥，每把一项；机构名称不能与申请人相同",
      .fields = identity_fields,
      .fields_n = COUNT_OF(identity_fields)},
+    {.name = "member_names",
+     .type = CONFIG_MAPS,
+     .max = GENESIS_ORGANISATIONS_MAX,
+     .preset = "",
+     .sentence = "证书和核验页显示的机构全称，每家一项；随受理规则告知申请人",
+     .fields = member_fields,
+     .fields_n = COUNT_OF(member_fields)},
     ALARM_ROWS,
     PATH_ROW("submission_key", NULL, "链上交易私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("receipt_key", NULL, "回执私钥，PKCS#8 PEM，权限 0600"),
@@ -208,4 +221,26 @@ struct config_defect court_read_party_entry(const struct config *c, struct ident
                                           "申请人不能兼任身份核验服务：请使用该服务自己的公钥"};
     }
     return (struct config_defect){0};
+}
+
+/* NULL: the setting is no address. */
+static json_t *verify_page_beside(const char *url)
+{
+    if (url[0] == 0 || !is_page_address(url)) return NULL;
+    const char *host = strchr(url, '/') + 2;
+    return json_sprintf("%.*s/verify", (int)(host + strcspn(host, "/?") - url), url);
+}
+
+json_t *court_read_directory(const struct config *c)
+{
+    json_t *names = json_object(), *page = verify_page_beside(config_text(c, "party_url"));
+    if (page == NULL) page = verify_page_beside(config_text(c, "pages_url"));
+    for (size_t i = 0; i < config_count(c, "member_names"); i++) {
+        const struct config *member = config_map_at(c, "member_names", i);
+        (void)json_object_set_new(names, config_text(member, "organisation"),
+                                  json_string(config_text(member, "name")));
+    }
+    json_t *directory = json_pack("{s:o*, s:o}", "verify_page", page, "member_names", names);
+    if (config_count(c, "member_names") == 0) (void)json_object_del(directory, "member_names");
+    return directory;
 }

@@ -1,5 +1,7 @@
 /* The configuration of the courts' platform. */
 #pragma once
+#include <jansson.h>
+
 #include "app/court/admission.h"
 #include "process/process_config.h"
 
@@ -15,6 +17,10 @@ enum gz_err court_read_admissions(const struct config *c, struct admission **lis
                                   struct buf *why);
 /* One item of that list. GZ_MALFORMED: its key or one of its days. */
 enum gz_err court_read_admission(const struct config *m, struct admission *out);
+
+/* Returns a new directory (document/paper_head.h). The verification page is on the host of
+ * `party_url`, or else of `pages_url`. */
+json_t *court_read_directory(const struct config *c);
 
 enum { IDENTITY_KEYS_MAX = 8 };
 struct identity_keys {

@@ -14,28 +14,46 @@ enum { PARTY_THREADS = 8 };
 static enum gz_err open_party_form(void *ctx, const struct http_request *r,
                                    struct http_reply *reply, void **state)
 {
-    return page_form_open(ctx, r, reply, state);
+    return page_form_open(&((struct party_listener *)ctx)->api, r, reply, state);
 }
 
 static enum gz_err end_party_form(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    return page_form_end(ctx, r, reply);
+    return page_form_end(&((struct party_listener *)ctx)->api, r, reply);
+}
+
+static enum gz_err handle_party_api(void *ctx, const struct http_request *r,
+                                    struct http_reply *reply)
+{
+    return page_site_handle(&((struct party_listener *)ctx)->api, r, reply);
+}
+
+static enum gz_err handle_open_api(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply)
+{
+    return open_pages_handle(((struct party_listener *)ctx)->public, r, reply);
 }
 
 static enum gz_err send_party_file(void *ctx, const struct http_request *r,
                                    struct http_reply *reply)
 {
-    static const struct page_entry entry = {"/party", "/party.html"};
+    static const struct page_entry entries[] = {
+        {"/party", "/party.html"}, {"/verify", "/open.html"}, {"/chain", "/open.html"}};
     (void)ctx;
-    return page_files_handle(&(struct page_entries){1, &entry}, r, reply);
+    return page_files_handle(&(struct page_entries){COUNT_OF(entries), entries}, r, reply);
 }
 
 static const struct http_route party_routes[] = {
-    {"GET", API_PREFIX, page_site_handle, 0},
-    {"POST", API_PREFIX, page_site_handle, PAGE_BODY_MAX},
+    {"GET", API_PREFIX, handle_party_api, 0},
+    {"POST", API_PREFIX, handle_party_api, PAGE_BODY_MAX},
     {"POST", FORM_PREFIX, end_party_form, SIZE_MAX}, /* page_form.c has the limit */
     {"GET", "/party", send_party_file, 0},
     {"GET", "/party/", send_party_file, 0},
+    {"GET", "/open/api/", handle_open_api, 0},
+    {"GET", "/verify", send_party_file, 0},
+    {"GET", "/chain", send_party_file, 0},
+    {"GET", "/open.html", send_party_file, 0},
+    {"GET", "/open-worker.js", send_party_file, 0},
     {"GET", "/assets/", send_party_file, 0},
     {"GET", "/help/", send_party_file, 0},
     {"GET", "/seal.svg", send_party_file, 0},
@@ -67,7 +85,7 @@ enum gz_err party_listener_open(struct party_listener *l, const struct court *co
                                    .port = (uint16_t)port,
                                    .threads = PARTY_THREADS,
                                    .spares_gone = true,
-                                   .ctx = &l->api,
+                                   .ctx = l,
                                    .routes = party_routes,
                                    .routes_n = COUNT_OF(party_routes),
                                    .uploads = &party_upload,

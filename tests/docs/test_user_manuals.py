@@ -21,7 +21,7 @@ SCREENS = {"personal-data": BANK, "privacy": BANK,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR}
 HAN = "[一-鿿]"
-HELP_LINK = re.compile(r"'([a-z0-9_-]+)\.html(?:#([^']+))?'")
+HELP_LINK = re.compile(r"(?<!fileAt\()'([a-z0-9_-]+)\.html(?:#([^']+))?'")  # not downloads
 
 
 def read(path):

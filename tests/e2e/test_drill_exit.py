@@ -2,11 +2,8 @@
 """`guzheng exit --rehearse` on one loan with a guarantor. With all servers off, both packages are
 opened in a browser, beside altered copies. Then the invented bank is started again, for the phone's
 download, for an export by a named operator, and for one with a damaged original."""
-import base64
-import io
 import json
 import os
-import re
 import subprocess
 import sys
 import tempfile
@@ -22,29 +19,17 @@ from support.drilled import DRILL_S, pdf_text, processes_in
 from support.named import Named
 from support.page_client import PageClient
 from support.waiting import until
+from support.self_checking import alter_originals, embedded_text
 
 sys.path.append(str(ROOT / "tools/drill"))
 rehearsal = import_module("exit_rehearsal")
 
 
-def embedded_text(page):
-    return re.search(rb'id="archive">([^<]*)<', page.read_bytes())[1]
-
-
-def alter_contract(page, altered):
-    packed = io.BytesIO()
-    with (zipfile.ZipFile(io.BytesIO(base64.b64decode(embedded_text(page)))) as old,
-          zipfile.ZipFile(packed, "w") as new):
-        for name in old.namelist():
-            new.writestr(name, old.read(name) + b" " * ("借款合同/" in name))
-    altered.write_bytes(page.read_bytes().replace(embedded_text(page),
-                                                  base64.b64encode(packed.getvalue())))
-
-
 def check_offline(check, stage, pages):
     altered, cut = Path("altered.html"), Path("cut.html")
-    alter_contract(pages[0], altered)
-    cut.write_bytes(pages[0].read_bytes().replace(embedded_text(pages[0])[-400:], b""))
+    page = pages[0].read_bytes()
+    altered.write_bytes(alter_originals(page, "借款合同/"))
+    cut.write_bytes(page.replace(embedded_text(page)[-400:], b""))
     check("the rehearsal's stranger refuses an altered and a damaged package",
           [rehearsal.verify_package(stage, page) for page in (altered, cut)] == [None, None])
     verdicts = {str(altered): "^无效", str(cut): "已损坏"} | {str(page): "^有效" for page in pages}

@@ -2,15 +2,14 @@
 """veraPDF finds our pages to be PDF/A-3b, and one that is spoiled not: `test_verapdf.py VECTORS`.
 Skipped (77) where Java, Maven or its packages are not to be had."""
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent / "verapdf"
+from support import verapdf
+
 PROGRAM = os.environ["GUZHENG"]
-OUT = Path(os.environ["INTEROP_VERAPDF_OUT"])
 VECTORS = Path(sys.argv[1])
 SKIPPED = 77
 
@@ -23,25 +22,6 @@ def run(*arguments, **more):
 def skip(why):
     print(f"skipped: {why}")
     sys.exit(SKIPPED)
-
-
-def class_path():
-    """The validator and our class, kept in the build folder."""
-    if not shutil.which("mvn") or not shutil.which("javac"):
-        skip("no Maven or no Java compiler")
-    jars = OUT / "jars"
-    if not jars.exists():
-        shutil.copytree(HERE, OUT, dirs_exist_ok=True)
-        got = run("mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=part",
-                  cwd=OUT)
-        if got.returncode != 0:
-            skip("Maven's packages are not to be had: " + got.stdout[-300:])
-        (OUT / "part").rename(jars)
-    path = f"{jars}/*:{OUT}"
-    made = run("javac", "-nowarn", "-cp", path, "-d", OUT, HERE / "Check.java")
-    if made.returncode != 0:
-        sys.exit(made.stderr)
-    return path
 
 
 def render(folder):
@@ -57,7 +37,6 @@ def render(folder):
 
 
 def main():
-    path = class_path()
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         made = render(folder)
@@ -74,11 +53,13 @@ def main():
         spoiled = folder / "spoiled.pdf"
         whole = made[0].read_bytes()
         spoiled.write_bytes(whole.replace(b"<pdfaid:part>3<", b"<pdfaid:part>1<"))
-        said = run("java", "-cp", path, "Check", *made, spoiled)
-    print(said.stdout + said.stderr[-2000:])
-    lines = said.stdout.splitlines()
+        try:
+            lines = verapdf.validate(*made, spoiled)
+        except verapdf.NotInstalledError as why:
+            skip(why)
+    print(*lines, sep="\n")
     wanted = [f"ok {p}" for p in made]
-    good = said.returncode == 0 and len(made) > 3 and all(w in lines for w in wanted)
+    good = len(made) > 3 and all(w in lines for w in wanted)
     caught = f"no {spoiled}" in lines
     print(f"{len(made)} pages, all of them archival: {good}; the spoiled one is caught: {caught}")
     return 0 if good and caught else 1

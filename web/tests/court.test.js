@@ -168,8 +168,9 @@ test('an act is taken back with Z, and given again ends in a case number', async
   await page.getByText(/^流程记录 \d+ 条$/).click()
   await checkPage(page, 'court-accepted')
   for (const [name, words] of [
-    ['收件回执', 'guzheng/filing-receipt/v1'],
-    ['核验报告', '证据 1'],
+    ['收件回执', '%PDF-'],
+    ['证据核验报告', '%PDF-'],
+    ['核验报告.txt', '证据 1'],
   ]) {
     const path = await page.getByRole('link', { name }).first().getAttribute('href')
     assert.ok((await (await page.request.get(COURT + path)).text()).includes(words), name)

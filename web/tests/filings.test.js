@@ -68,7 +68,7 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
   assert.equal(await told.count(), 1)
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    one.getByRole('link', { name: '收件回执', exact: true }).first().click(),
+    one.getByRole('link', { name: '收件回执（文本）', exact: true }).first().click(),
   ])
   assert.equal(file.suggestedFilename(), 'receipt.txt')
   assert.match(readFileSync(await file.path(), 'utf8'), new RegExp(reference))

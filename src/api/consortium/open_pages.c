@@ -6,8 +6,11 @@
 #include "api/consortium/fingerprint_route.h"
 #include "api/page_files.h"
 #include "api/route.h"
+#include "app/verify/bank_directory.h"
 #include "app/verify/policy_history.h"
+#include "base/base32.h"
 #include "base/text.h"
+#include "document/paper_head.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "log/comeback.h"
@@ -157,11 +160,22 @@ static enum gz_err write_json(struct http_reply *reply, const json_t *j)
     return GZ_OK;
 }
 
+static enum gz_err read_stored_directory(const struct bank *bank, json_t **out)
+{
+    DB_SESSION(db, bank->pool);
+    return bank_directory_read(db, out);
+}
+
 static enum gz_err get_house(struct open_pages *p, const struct http_request *r,
                              struct http_reply *reply)
 {
     (void)r;
-    DEFER(json_unref) json_t *j = json_pack("{s:s%}", "name", p->house.p, p->house.n);
+    DEFER(json_unref) json_t *stored = NULL;
+    /* Without the database, the pages show identifiers in place of names. */
+    if (p->directory == NULL) (void)!read_stored_directory(p->bank, &stored);
+    const json_t *names = json_object_get(stored != NULL ? stored : p->directory, "member_names");
+    DEFER(json_unref)
+    json_t *j = json_pack("{s:s%, s:O*}", "name", p->house.p, p->house.n, "member_names", names);
     return write_json(reply, j);
 }
 
@@ -244,8 +258,12 @@ static enum gz_err get_entries(struct open_pages *p, const struct http_request *
     uint64_t    found[FINGERPRINTS_FOUND_MAX];
     size_t      n = 0;
     if (text == NULL) return GZ_MALFORMED;
-    TRY(fingerprint_read(bytes_str(text), &fingerprint));
-    TRY(fingerprint_index_find(p->fingerprints, &fingerprint, found, &n));
+    const size_t known =
+        strlen(text) == BASE32_LENGTH(LOOKUP_CODE_BYTES) ? LOOKUP_CODE_BYTES : HASH_SIZE;
+    if (base32_decode(bytes_str(text), fingerprint.b, known) != GZ_OK)
+        TRY(fingerprint_read(bytes_str(text), &fingerprint));
+    TRY(fingerprint_index_find_prefix(p->fingerprints, (struct bytes){fingerprint.b, known}, found,
+                                      &n));
     DEFER(json_unref) json_t *j = json_pack("{s:[]}", "entries");
     for (size_t i = 0; i < n; i++) TRY(add_place(p, found[i], json_object_get(j, "entries")));
     return write_json(reply, j);

@@ -1,11 +1,13 @@
 /* What the public pages ask, without signing in: nothing personal, and nothing that a member of the
  * chain would not tell anybody. data/api/pages/open/ describes the answers.
  *
- *   GET /open/api/house                  who provides the pages
+ *   GET /open/api/house                  who provides the pages, and the members' names
  *   GET /open/api/policy                 the trust policy, or its history, for guzheng verify too
  *   GET /open/api/chain                  how the chain is, as this process knows it
  *   GET /open/api/entries?fingerprint=F  where it stands in the log */
 #pragma once
+#include <jansson.h>
+
 #include "app/bank.h"
 #include "host/http_server.h"
 #include "host/worker.h"
@@ -14,6 +16,7 @@
 struct open_pages {
     const struct bank        *bank; /* of a court: its records */
     struct bytes              house;
+    const json_t             *directory; /* a court sets its own; a bank reads the court's */
     struct fingerprint_index *fingerprints;
     struct worker            *worker; /* extends the index */
 };

@@ -31,12 +31,22 @@ enum gz_err court_get_docs(void *ctx, const struct http_request *r, struct http_
     return reply_with(reply, "text/html; charset=utf-8", court_documents[PAGE].content);
 }
 
-/* The file as it is; the next version and the page and key for defendants are added in front. */
+static enum gz_err add_directory_members(const json_t *directory, struct buf *out)
+{
+    const size_t n = json_dumpb(directory, NULL, 0, JSON_COMPACT | JSON_EMBED);
+    if (n == 0) return GZ_OK;
+    TRY(buf_reserve(out, n));
+    out->n += json_dumpb(directory, (char *)out->p + out->n, n, JSON_COMPACT | JSON_EMBED);
+    return buf_add_str(out, ",");
+}
+
+/* The file as it is; the next version and what the configuration publishes are added in front. */
 static enum gz_err write_policy(const struct court_policy *p, const struct court_policy *next,
                                 const struct court_options *o, struct http_reply *reply)
 {
     const size_t brace = bytes_find(p->text, '{') + 1;
     TRY(reply_with(reply, "application/json", bytes_slice(p->text, 0, brace)));
+    TRY(add_directory_members(o->court->directory, &reply->body));
     if (next != NULL)
         TRY(buf_addf(&reply->body, "\"next_version\":%llu,", (unsigned long long)next->version));
     if (o->party_url[0] != 0)

@@ -3,6 +3,8 @@
 
 #include "api/court/court_operations.h"
 #include "api/media_type.h"
+#include "app/court/filing/receipt_pdf.h"
+#include "app/court/filing/report_pdf.h"
 #include "app/court/filing/take_filing.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
@@ -208,4 +210,32 @@ enum gz_err court_get_certificate(void *ctx, const struct http_request *r, struc
     reply->status = 200;
     reply->content_type = "application/json";
     return GZ_OK;
+}
+
+static enum gz_err send_filing_pdf(void *ctx, const struct http_request *r, const char *suffix,
+                                   enum gz_err (*print)(const struct court_desk *,
+                                                        const struct filing_row *, struct buf *),
+                                   struct http_reply *reply)
+{
+    DEFER(court_call_fini) struct court_call c = {0};
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    TRY(court_call_open(ctx, r, reply, &c));
+    if (reply->status == 0) TRY(find_filing(&c, r, bytes_str(suffix), reply, &f));
+    if (reply->status != 0) return GZ_OK;
+    const struct court_desk d = {c.site->o.court, c.db, .now = clock_now(), .filer = &c.filer};
+    const enum gz_err       e = print(&d, &f, &reply->body);
+    if (e != GZ_OK) return court_refuse_error(r, e, reply);
+    reply->status = 200;
+    reply->content_type = "application/pdf";
+    return GZ_OK;
+}
+
+enum gz_err court_get_receipt_pdf(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    return send_filing_pdf(ctx, r, "/receipt.pdf", filing_receipt_pdf, reply);
+}
+
+enum gz_err court_get_report_pdf(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    return send_filing_pdf(ctx, r, "/report.pdf", report_pdf, reply);
 }

@@ -20,3 +20,6 @@ enum gz_err court_list_filings(void *ctx, const struct http_request *r, struct h
 enum gz_err court_get_filing(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err court_get_certificate(void *ctx, const struct http_request *r,
                                   struct http_reply *reply);
+enum gz_err court_get_receipt_pdf(void *ctx, const struct http_request *r,
+                                  struct http_reply *reply);
+enum gz_err court_get_report_pdf(void *ctx, const struct http_request *r, struct http_reply *reply);

@@ -9,6 +9,7 @@
 #include "app/court/desk/desk_act.h"
 #include "api/court/case_list.h"
 #include "api/court/case_page.h"
+#include "api/court/case_file_reply.h"
 #include "api/court/contest_page.h"
 #include "api/court/defendants_page.h"
 #include "api/court/desk_inbox.h"
@@ -100,6 +101,25 @@ static struct bytes name_of(const struct page_call *call)
     return (struct bytes){call->names[0].p, call->names[0].n + 1 + call->names[1].n};
 }
 
+static enum gz_err find_suit_id(const struct court_desk *d, struct page_call *call, int64_t *out)
+{
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    TRY(desk_find(d, name_of(call), &suit, &call->why));
+    if (suit.about_id != 0)
+        return desk_refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
+    *out = suit.id;
+    return GZ_OK;
+}
+
+static enum gz_err send_case_file(const struct court_desk *d, struct page_call *call)
+{
+    DEFER(party_case_fini) struct party_case c = {0};
+    int64_t                                  suit_id = 0;
+    TRY(find_suit_id(d, call, &suit_id));
+    TRY(party_case_open(&c, d, suit_id));
+    return case_file_reply(&c, NULL, call);
+}
+
 static enum gz_err get_file(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site *s = ctx;
@@ -107,7 +127,8 @@ static enum gz_err get_file(void *ctx, struct page_call *call, json_t **answer)
     (void)answer;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
-    const enum gz_err       e =
+    if (bytes_eq(call->names[2], BYTES_LIT("case.html"))) return send_case_file(&d, call);
+    const enum gz_err e =
         desk_read_file(&d, name_of(call), call->names[2], &type, &call->reply->body, &call->why);
     if (e == GZ_MISSING && call->why.n == 0) TRY(buf_add_str(&call->why, "该申请中无此文件"));
     TRY(e);
@@ -176,16 +197,6 @@ static enum gz_err post_docket(void *ctx, struct page_call *call, json_t **answe
 }
 
 /* --- defendants and findings ------------------------------------------------------------------ */
-
-static enum gz_err find_suit_id(const struct court_desk *d, struct page_call *call, int64_t *out)
-{
-    DEFER(filing_row_fini) struct filing_row suit = {0};
-    TRY(desk_find(d, name_of(call), &suit, &call->why));
-    if (suit.about_id != 0)
-        return desk_refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
-    *out = suit.id;
-    return GZ_OK;
-}
 
 /* Returns 0, which no place or paper has, if the text is no number. */
 static int number_or_zero(struct bytes text)
@@ -264,17 +275,21 @@ static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **an
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err reply_with_paper(const struct court_desk *d, const struct submitted_paper *paper,
-                                    struct page_call *call)
+static enum gz_err reply_with_paper(const struct party_case *c, const struct case_defendant *who,
+                                    const struct submitted_paper *paper, struct page_call *call)
 {
-    const char        *part = http_query(call->request, "part");
-    struct http_reply *reply = call->reply;
+    const struct court_desk *d = &c->desk;
+    const char              *part = http_query(call->request, "part");
+    struct http_reply       *reply = call->reply;
     if (part == NULL) {
         TRY(party_file_read(d, paper, &reply->body));
         reply->content_type = desk_shown_type(paper->file.media_type);
     } else if (strcmp(part, "receipt") == 0) {
         TRY(buf_add_str(&reply->body, paper->receipt));
         reply->content_type = "text/plain; charset=utf-8";
+    } else if (strcmp(part, "receipt.pdf") == 0) {
+        TRY(party_receipt_pdf(c, who, paper, &reply->body));
+        reply->content_type = "application/pdf";
     } else if (strcmp(part, "certificate") == 0 && paper->exhibit_id[0] != 0) {
         TRY(party_certificate_read(d, paper->exhibit_id, &reply->body, &call->why));
         reply->content_type = "application/octet-stream";
@@ -301,7 +316,7 @@ static enum gz_err get_defendant_file(void *ctx, struct page_call *call, json_t 
     if (who != NULL && number != NULL)
         paper = case_defendant_paper(who, number_or_zero(bytes_str(number)));
     if (paper == NULL) return desk_refuse(&call->why, GZ_MISSING, "无此材料，或被告已撤回");
-    return reply_with_paper(&c.desk, paper, call);
+    return reply_with_paper(&c, who, paper, call);
 }
 
 /* --- batches and supervision ------------------------------------------------------------------ */

@@ -15,6 +15,8 @@ static const struct route_handler handlers[] = {
     {"GET /v1/filings", court_list_filings},
     {"GET /v1/filings/{reference*}", court_get_filing},
     {"GET /v1/filings/{reference*}/certificate", court_get_certificate},
+    {"GET /v1/filings/{reference*}/receipt.pdf", court_get_receipt_pdf},
+    {"GET /v1/filings/{reference*}/report.pdf", court_get_report_pdf},
     {"GET /healthz", court_get_health},
     {"GET /openapi.json", court_get_openapi},
     {"GET /docs", court_get_docs},

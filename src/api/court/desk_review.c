@@ -7,6 +7,9 @@
 #include "api/court/desk_inbox.h"
 #include "app/court/answer/filed_complaint.h"
 #include "app/court/evidence/filed_evidence.h"
+#include "app/court/filing/receipt_pdf.h"
+#include "app/court/filing/report_pdf.h"
+#include "app/court/filing/stored_reports.h"
 #include "app/court/filing_status.h"
 #include "api/court/review_heading.h"
 #include "app/court/filing/review_points.h"
@@ -16,6 +19,7 @@
 #include "app/court/unfiled_cases.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "document/paper_head.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
@@ -23,15 +27,14 @@
 #include "app/court/desk/desk_watch.h"
 #include "app/court/filing/registration.h"
 
-enum { REPORT_MAX = 4 * 1024 * 1024 };
-
 /* A filing that is being looked at. */
 struct looking {
     const struct court_desk *desk;
     struct filing_row        f;
     struct court_filer       filer;
     enum desk_view           view;
-    json_t                  *line, *status, *policy, *reports, *cases;
+    struct stored_reports    reports;
+    json_t                  *line, *status, *policy, *cases;
     json_t                  *asked, *compared, *evidence;
 };
 static void looking_fini(struct looking *l)
@@ -39,87 +42,13 @@ static void looking_fini(struct looking *l)
     json_decref(l->line);
     json_decref(l->status);
     json_decref(l->policy);
-    json_decref(l->reports);
+    stored_reports_fini(&l->reports);
     json_decref(l->cases);
     json_decref(l->asked);
     json_decref(l->compared);
     json_decref(l->evidence);
     court_filer_fini(&l->filer);
     filing_row_fini(&l->f);
-}
-
-/* --- the gate's report ------------------------------------------------------------------------ */
-
-/* Lines from here to the next heading: an item of evidence, or what was not proved. */
-static json_t *take_section(struct bytes *rest)
-{
-    json_t      *lines = json_array();
-    struct bytes line;
-    while (bytes_take_line(rest, &line) && line.n > 0)
-        (void)json_array_append_new(lines, json_stringn((const char *)line.p, line.n));
-    return lines;
-}
-
-/* "证据 4　…": the number. 0: another section. */
-static json_int_t number_of(struct bytes heading)
-{
-    const struct bytes word = BYTES_LIT("证据 ");
-    json_int_t         n = 0;
-    if (!bytes_starts(heading, word)) return 0;
-    for (size_t i = word.n; i < heading.n && heading.p[i] >= '0' && heading.p[i] <= '9'; i++)
-        n = n * 10 + heading.p[i] - '0';
-    return n;
-}
-
-/* Stored reports keep the heading of the version that wrote them. */
-static bool is_limits_heading(struct bytes heading)
-{
-    return bytes_eq(heading, BYTES_LIT("核验不能证明的事项")) ||
-           bytes_eq(heading, BYTES_LIT("没有证明的"));
-}
-
-/* The report has a section for each item (gate_report.c), and a later one counts for its number. */
-static enum gz_err take_report(json_t *reports, struct bytes text)
-{
-    struct bytes heading;
-    while (bytes_take_line(&text, &heading)) {
-        char             name[TEXT_U64_SIZE];
-        const bool       is_end = is_limits_heading(heading);
-        const json_int_t number = number_of(heading);
-        if (number == 0 && !is_end) continue;
-        const char *key = is_end ? "unproved" : text_of_u64((uint64_t)number, name);
-        if (json_object_set_new(reports, key, take_section(&text)) != 0) return GZ_MEMORY;
-    }
-    return GZ_OK;
-}
-
-static enum gz_err read_report(const struct looking *l, const char *sm3)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    struct hash                digest;
-    struct upload              u;
-    TRY(text_from_hex(bytes_str(sm3), digest.b, sizeof digest.b));
-    TRY(upload_of_filing(l->desk->db, l->f.id, &digest, &u));
-    TRY(court_file_read(l->desk->court, &l->filer, &u, REPORT_MAX, &text));
-    return take_report(l->reports, buf_bytes(&text));
-}
-
-/* Each check of evidence leaves an entry in its filing's docket. */
-static enum gz_err read_reports(const struct looking *l, const json_t *status)
-{
-    size_t        i, k;
-    const json_t *entry, *file;
-    json_array_foreach(json_object_get(status, "docket"), i, entry)
-        json_array_foreach(json_object_get(entry, "files"), k, file)
-            if (strcmp(json_member_str(file, "slot"), "report") == 0)
-                TRY(read_report(l, json_member_str(file, "sm3")));
-    return GZ_OK;
-}
-
-static enum gz_err read_later(void *ctx, const struct filing_row *f)
-{
-    DEFER(json_unref) json_t *status = filing_status_load(f);
-    return status == NULL ? GZ_CORRUPT : read_reports(ctx, status);
 }
 
 /* --- parts of the answer ---------------------------------------------------------------------- */
@@ -166,7 +95,7 @@ static json_t *evidence_json(const struct looking *l)
                       json_object_get(item, "source"), "proves", json_object_get(item, "proves"),
                       "sm3", json_object_get(item, "sm3"), "result", result, "result_label",
                       review_label(l->policy, result), "id", json_object_get(found, "id"), "report",
-                      json_object_get(l->reports,
+                      json_object_get(l->reports.sections,
                                       text_of_u64((uint64_t)json_integer_value(number), key))));
         add_fixing(json_array_get(l->evidence, i), json_array_get(list, i));
     }
@@ -303,15 +232,13 @@ static enum gz_err open_filing(struct looking *l, struct bytes reference, struct
     TRY(supplemented_line(d, &l->f, &l->line));
     l->status = filing_status_load(&l->f);
     l->policy = json_loadb((const char *)policy->text.p, policy->text.n, 0, NULL);
-    l->reports = json_object();
     if (l->status == NULL || l->policy == NULL) return GZ_CORRUPT;
-    TRY(read_reports(l, l->status));
+    TRY(stored_reports_read(d, &l->f, &l->reports));
     TRY(filed_evidence_read(d, &l->f, l->line, &l->evidence));
     TRY(unfiled_cases_like(d->db, &l->f, &l->cases));
     const struct suit_in_hand suit = {&l->f, l->status, l->line, l->evidence};
     if (l->f.about_id == 0) TRY(suit_comparison_make(d, &suit, &l->compared));
-    TRY(supplemented_answer(d, &l->f, l->status, l->policy, &l->asked));
-    return filing_row_about(d->db, l->f.id, read_later, l);
+    return supplemented_answer(d, &l->f, l->status, l->policy, &l->asked);
 }
 
 static struct review_input input_of(const struct looking *l)
@@ -386,20 +313,23 @@ static enum gz_err add_members(const struct looking *l, json_t *out, json_t *poi
     const struct {
         const char *name;
         json_t     *value;
-    } members[] = {{"points", json_incref(points)},
-                   {"complaint", complaint_json(l)},
-                   {"evidence", evidence_json(l)},
-                   {"unproved", json_incref(json_object_get(l->reports, "unproved"))},
-                   {"documents", documents_json(l)},
-                   {"docket", desk_trail_worded(l->status, l->policy,
-                                                json_object_get(l->line, "participants"))},
-                   {"reasons", reasons_json(l, points)},
-                   {"courts", courts_json(l)},
-                   {"acts", acts_json(l)},
-                   {"cases", json_incref(l->cases)},
-                   {"registration", registration_json(l)},
-                   {"told", told_json(l)},
-                   {"requests", requests_json(l)}};
+    } members[] = {
+        {"points", json_incref(points)},
+        {"complaint", complaint_json(l)},
+        {"evidence", evidence_json(l)},
+        {"unproved", json_incref(json_object_get(l->reports.sections, "unproved"))},
+        {"ledger_form",
+         json_string(ledger_form_sentence(log_service_policy(l->desk->court->records->log)))},
+        {"documents", documents_json(l)},
+        {"docket",
+         desk_trail_worded(l->status, l->policy, json_object_get(l->line, "participants"))},
+        {"reasons", reasons_json(l, points)},
+        {"courts", courts_json(l)},
+        {"acts", acts_json(l)},
+        {"cases", json_incref(l->cases)},
+        {"registration", registration_json(l)},
+        {"told", told_json(l)},
+        {"requests", requests_json(l)}};
     int failed = 0;
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (members[i].value != NULL)
@@ -452,6 +382,9 @@ enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, s
     struct hash                                digest;
     struct upload                              u;
     TRY(desk_find(d, reference, &f, why));
+    *type = "application/pdf";
+    if (bytes_eq(sm3, BYTES_LIT("receipt.pdf"))) return filing_receipt_pdf(d, &f, out);
+    if (bytes_eq(sm3, BYTES_LIT("report.pdf"))) return report_pdf(d, &f, out);
     if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
         DEFER(json_unref) json_t *status = filing_status_load(&f);
         *type = desk_shown_type("");

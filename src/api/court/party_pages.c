@@ -2,9 +2,11 @@
 
 #include <stdio.h>
 
+#include "api/court/case_file_reply.h"
 #include "api/court/party_suit.h"
 #include "api/page_form.h"
 #include "app/court/answer/defence_questions.h"
+#include "app/court/filing/report_pdf.h"
 #include "app/court/party/party_actor.h"
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_draft.h"
@@ -214,6 +216,21 @@ static enum gz_err get_evidence_certificate(void *ctx, struct page_call *call, j
     return send_evidence(ctx, call, "certificate", answer);
 }
 
+static enum gz_err get_report(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    const enum gz_err e = report_pdf(&p.desk, &p.visit.of.suit, &call->reply->body);
+    TRY(e == GZ_MISSING ? desk_refuse(&call->why, e, REPORT_PDF_MISSING) : e);
+    return send_body(call, answer);
+}
+
+static enum gz_err get_case_file(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    (void)answer;
+    return case_file_reply(&p.visit.of, p.defendant, call);
+}
+
 static bool chooses_way(const json_t *body)
 {
     return json_member_is(body, "act", "agree") || json_member_is(body, "act", "decline");
@@ -365,7 +382,13 @@ static enum gz_err post_take_back(void *ctx, struct page_call *call, json_t **an
     return party_act(&p.desk, &order, NULL, &call->why);
 }
 
-enum paper_part { PART_FILE, PART_RECEIPT, PART_RECEIPT_CERTIFICATE, PART_CERTIFICATE };
+enum paper_part {
+    PART_FILE,
+    PART_RECEIPT,
+    PART_RECEIPT_PDF,
+    PART_RECEIPT_CERTIFICATE,
+    PART_CERTIFICATE
+};
 
 static enum gz_err send_paper_part(void *ctx, struct page_call *call, enum paper_part part,
                                    json_t **answer)
@@ -377,6 +400,8 @@ static enum gz_err send_paper_part(void *ctx, struct page_call *call, enum paper
     const char *record = part == PART_CERTIFICATE ? paper->exhibit_id : paper->receipt_id;
     if (part == PART_FILE) TRY(party_file_read(&p.desk, paper, body));
     else if (part == PART_RECEIPT) TRY(buf_add_str(body, paper->receipt));
+    else if (part == PART_RECEIPT_PDF)
+        TRY(party_receipt_pdf(&p.visit.of, p.defendant, paper, body));
     else TRY(party_certificate_read(&p.desk, record, body, &call->why));
     TRY(send_body(call, answer));
     if (part == PART_RECEIPT) call->reply->content_type = "text/plain; charset=utf-8";
@@ -391,6 +416,11 @@ static enum gz_err get_paper_file(void *ctx, struct page_call *call, json_t **an
 static enum gz_err get_receipt(void *ctx, struct page_call *call, json_t **answer)
 {
     return send_paper_part(ctx, call, PART_RECEIPT, answer);
+}
+
+static enum gz_err get_receipt_pdf(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_paper_part(ctx, call, PART_RECEIPT_PDF, answer);
 }
 
 static enum gz_err get_receipt_certificate(void *ctx, struct page_call *call, json_t **answer)
@@ -409,6 +439,8 @@ const struct page_route party_page_routes[] = {
     {"GET /party/api/forms/{name}", get_own_form},
     {"GET /party/api/suit", get_suit},
     {"GET /party/api/suit/questions", get_questions},
+    {"GET /party/api/suit/report.pdf", get_report},
+    {"GET /party/api/suit/case.html", get_case_file},
     {"GET /party/api/suit/papers/{sm3}", get_document},
     {"GET /party/api/suit/evidence/{number}", get_evidence},
     {"GET /party/api/suit/evidence/{number}/certificate", get_evidence_certificate},
@@ -424,6 +456,7 @@ const struct page_route party_page_routes[] = {
     {"POST /party/api/papers/{number}/take-back", post_take_back},
     {"GET /party/api/papers/{number}/file", get_paper_file},
     {"GET /party/api/papers/{number}/receipt", get_receipt},
+    {"GET /party/api/papers/{number}/receipt.pdf", get_receipt_pdf},
     {"GET /party/api/papers/{number}/receipt/certificate", get_receipt_certificate},
     {"GET /party/api/papers/{number}/certificate", get_paper_certificate},
 };

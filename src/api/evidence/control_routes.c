@@ -17,6 +17,7 @@
 #include "api/permit_route.h"
 #include "app/outage.h"
 #include "app/people/assurance.h"
+#include "app/verify/bank_directory.h"
 #include "app/verify/policy_history.h"
 #include "app/evidence/issue_receipt.h"
 #include "app/evidence/look_batch.h"
@@ -622,6 +623,16 @@ static enum gz_err get_policy(struct control_site *s, const struct control_call 
     return GZ_OK;
 }
 
+static enum gz_err get_directory(struct control_site *s, const struct control_call *call,
+                                 struct http_reply *reply)
+{
+    DEFER(json_unref) json_t *directory = NULL;
+    (void)call;
+    DB_SESSION(db, s->o.bank->pool);
+    TRY(bank_directory_read(db, &directory));
+    return reply_json(directory, reply);
+}
+
 static enum gz_err post_permit(struct control_site *s, const struct control_call *call,
                                struct http_reply *reply)
 {
@@ -643,6 +654,7 @@ static const struct {
     {"GET /control/status", get_status},
     {"GET /control/progress", get_progress},
     {"GET /control/policy", get_policy},
+    {"GET /control/directory", get_directory},
     {"GET /control/records", get_records},
     {"GET /control/originals/{id}/{number}", get_original},
     {"GET /control/receipts/{id*}", get_receipt},

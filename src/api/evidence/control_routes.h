@@ -10,6 +10,7 @@
  *   GET  /control/originals/<id>/<n> → the file
  *   GET  /control/receipts/<id> → the receipt
  *   GET  /control/policy → the genesis' policy
+ *   GET  /control/directory → the names and the address that certificates print
  *   POST /control/reconcile {"extent":"full"|"sample","record"} → the result with "found":[…]
  *   POST /control/import: api/import_route.h; besides "court" (read_court, once it is
  *        done) and "filings", as in the status

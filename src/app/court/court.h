@@ -18,9 +18,10 @@ struct kept_texts;
 struct court {
     const struct bank        *records; /* organisation, keys, vaults, mirror: its records' side */
     const struct court_rules *rules;
-    const char               *folder;  /* of files that are still coming */
-    _Atomic int              *batches; /* whose lines are committed and not all synced yet */
-    struct kept_texts        *kept;    /* for the desks' lists */
+    const json_t             *directory; /* document/paper_head.h */
+    const char               *folder;    /* of files that are still coming */
+    _Atomic int              *batches;   /* whose lines are committed and not all synced yet */
+    struct kept_texts        *kept;      /* for the desks' lists */
     claim_recalculator        recalculate;
     const struct unwrap_key  *seal_secret; /* opens kept evidence; NULL: there is none */
     struct key                seal_key;    /* its public half */

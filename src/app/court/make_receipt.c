@@ -117,6 +117,30 @@ enum gz_err party_exhibit_record(const struct court *c, struct db *db, const str
     return record_item(c, db, f, kind, &item);
 }
 
+static struct bytes report_event_number(int64_t filing_id, struct time at,
+                                        char out[INTAKE_EVENT_NUMBER_MAX])
+{
+    (void)snprintf(out, INTAKE_EVENT_NUMBER_MAX, "report-%lld-%lld", (long long)filing_id,
+                   (long long)time_to_ms(at));
+    return bytes_str(out);
+}
+
+enum gz_err gate_report_fingerprint(struct db *db, int64_t filing_id, struct time at,
+                                    struct hash *out)
+{
+    DEFER(record_fini) struct record r = {0};
+    char                             number[INTAKE_EVENT_NUMBER_MAX];
+    const struct event               event = {.source = BYTES_LIT("guzheng"),
+                                              .number = report_event_number(filing_id, at, number)};
+    enum event_answer                answer;
+    int64_t                          id = 0;
+    TRY(event_find(db, &event, &answer, &id));
+    if (answer == EVENT_IS_NEW) return GZ_MISSING;
+    TRY(record_get_id(db, id, &r));
+    *out = r.fingerprint;
+    return GZ_OK;
+}
+
 enum gz_err gate_report_record(const struct court *c, struct db *db, const struct filing_row *f,
                                const char *result, struct bytes report, struct time now)
 {
@@ -124,12 +148,10 @@ enum gz_err gate_report_record(const struct court *c, struct db *db, const struc
     char               number[INTAKE_EVENT_NUMBER_MAX], id[ENTRY_ID_SIZE + 3], word[32];
     char               at[TIME_TEXT_SIZE], when[TIME_TEXT_SIZE + 2];
     struct court_item  item = {0};
-    (void)snprintf(number, sizeof number, "report-%lld-%lld", (long long)f->id,
-                   (long long)time_to_ms(now));
     (void)snprintf(id, sizeof id, "\"%s\"", f->receipt_id);
     (void)snprintf(word, sizeof word, "\"%s\"", result);
     (void)snprintf(when, sizeof when, "\"%s\"", time_encode(now, BEIJING_MINUTES, at));
-    item.number = bytes_str(number);
+    item.number = report_event_number(f->id, now, number);
     add_value(&item, kind, "evidence_no", (struct intake_value){.json = bytes_str(id)});
     add_value(&item, kind, "result", (struct intake_value){.json = bytes_str(word)});
     add_value(&item, kind, "occurred_at", (struct intake_value){.json = bytes_str(when)});

@@ -28,6 +28,9 @@ enum gz_err party_exhibit_record(const struct court *c, struct db *db, const str
 /* In a transaction: result is 有效, 无效 or 不完整. */
 enum gz_err gate_report_record(const struct court *c, struct db *db, const struct filing_row *f,
                                const char *result, struct bytes report, struct time now);
+/* The fingerprint of the record that gate_report_record made at this time. GZ_MISSING. */
+enum gz_err gate_report_fingerprint(struct db *db, int64_t filing_id, struct time at,
+                                    struct hash *out);
 struct court_decision {
     const char   *kind;          /* 判决书, 裁定书 or 调解书 */
     const json_t *line, *status; /* of its suit */

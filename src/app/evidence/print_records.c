@@ -6,11 +6,13 @@
 #include "app/loan/court_disclosure.h"
 #include "app/loan/verify_evidence.h"
 #include "app/record/issue_certificate.h"
+#include "app/verify/bank_directory.h"
 #include "app/verify/render.h"
 #include "base/wiped_buf.h"
 #include "document/package_write.h"
 #include "document/pdf_join.h"
 #include "document/pdf_read.h"
+#include "host/json_ref.h"
 
 enum {
     ORIGINALS_MAX = 16, /* of a record */
@@ -48,7 +50,7 @@ static bool is_handed_out(struct bytes kind, struct bytes field)
 }
 
 /* Only where it is valid with the originals as they lie in the vault now. */
-static enum gz_err draw_certificate(struct fonts *fonts, struct proved_record *r)
+static enum gz_err draw_certificate(const struct record_printing *p, struct proved_record *r)
 {
     const struct issued_certificate *c = &r->certificate;
     const struct policy_version      version = {.version = 1, .policy = c->policy};
@@ -67,8 +69,10 @@ static enum gz_err draw_certificate(struct fonts *fonts, struct proved_record *r
     struct arena arena = {.p = memory.p, .cap = room};
     TRY(verify_certificate(buf_bytes(&c->gzcert), &history, files, c->files_n, &arena, &report));
     if (report.result != VERIFY_VALID) return GZ_CORRUPT;
-    return render_certificate(fonts, &report, buf_bytes(&c->gzcert), NULL,
-                              bytes_str(c->corrected_by), &r->pdf);
+    DEFER(json_unref) json_t *directory = NULL;
+    TRY(bank_directory_read(p->db, &directory));
+    return render_certificate(p->fonts, &report, buf_bytes(&c->gzcert), NULL,
+                              bytes_str(c->corrected_by), directory, &r->pdf);
 }
 
 static enum gz_err prove_record(const struct record_printing *p, struct bytes id,
@@ -82,7 +86,7 @@ static enum gz_err prove_record(const struct record_printing *p, struct bytes id
     if (r->certificate.files_n > ORIGINALS_MAX) return GZ_LIMIT;
     for (size_t i = 0; e == GZ_OK && i < r->certificate.files_n; i++)
         e = evidence_file(p->bank, p->db, id, r->certificate.files[i].n, &r->originals[i]);
-    if (e == GZ_OK) e = draw_certificate(p->fonts, r);
+    if (e == GZ_OK) e = draw_certificate(p, r);
     if (e != GZ_CORRUPT) return e;
     return refuse_print(why, e, "有记录或其原件与存证时不一致，无法出具：请通知运维人员核查");
 }

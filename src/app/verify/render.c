@@ -22,7 +22,7 @@ static void free_list(struct certificate_masked **list)
 
 enum gz_err render_certificate(struct fonts *fonts, const struct verify_report *report,
                                struct bytes gzcert, const json_t *masked, struct bytes corrected_by,
-                               struct buf *pdf)
+                               const json_t *directory, struct buf *pdf)
 {
     const size_t                                n = json_array_size(masked);
     DEFER(free_list) struct certificate_masked *list = calloc(n + 1, sizeof *list);
@@ -39,7 +39,8 @@ enum gz_err render_certificate(struct fonts *fonts, const struct verify_report *
                                           .is_masked = masked != NULL,
                                           .masked_n = n,
                                           .masked = list,
-                                          .corrected_by = corrected_by};
+                                          .corrected_by = corrected_by,
+                                          .directory = directory};
     return certificate_pdf(fonts, &page, pdf);
 }
 
@@ -48,7 +49,7 @@ static enum gz_err render_into(const struct verify_report *report, struct bytes 
 {
     DEFER(fonts_close) struct fonts *fonts = NULL;
     TRY(fonts_open(NULL, &fonts, why));
-    return render_certificate(fonts, report, gzcert, NULL, (struct bytes){NULL, 0}, pdf);
+    return render_certificate(fonts, report, gzcert, NULL, (struct bytes){NULL, 0}, NULL, pdf);
 }
 
 enum gz_err render_to_file(const struct verify_report *report, struct bytes gzcert,

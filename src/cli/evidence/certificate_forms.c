@@ -19,6 +19,7 @@ void certificate_forms_fini(struct certificate_forms *f)
     buf_fini(&f->text);
     buf_fini(&f->memory);
     fonts_close(&f->fonts);
+    json_decref(f->directory);
 }
 
 static enum gz_err say(const char *path, enum gz_err e, struct bytes why)
@@ -31,10 +32,12 @@ static enum gz_err say(const char *path, enum gz_err e, struct bytes why)
 
 enum gz_err certificate_forms_open(struct certificate_forms *f, struct bank_client *bank)
 {
-    DEFER(buf_fini) struct buf why = {0};
+    DEFER(buf_fini) struct buf why = {0}, directory = {0};
     const char                *reason = "";
     if (!f->pdf && !f->package && !f->vouchers) return GZ_OK;
     TRY(bank_client_get(bank, "/control/policy", &f->text));
+    TRY(bank_client_get(bank, "/control/directory", &directory));
+    f->directory = json_loadb((const char *)directory.p, directory.n, 0, NULL);
     TRY(buf_reserve(&f->memory, POLICY_MEMORY));
     struct arena      arena = {.p = f->memory.p, .cap = POLICY_MEMORY};
     const enum gz_err e = policy_history_decode(buf_bytes(&f->text), &arena, &f->history, &reason);
@@ -94,7 +97,8 @@ static enum gz_err make_pdf(const struct certificate_forms *f, struct bytes gzce
     TRY(verify_certificate(gzcert, &f->history, NULL, 0, &arena, &report));
     if (report.result == VERIFY_INVALID) return GZ_CORRUPT;
     return render_certificate(f->fonts, &report, gzcert, masked,
-                              bytes_str(corrected_by == NULL ? "" : corrected_by), pdf);
+                              bytes_str(corrected_by == NULL ? "" : corrected_by), f->directory,
+                              pdf);
 }
 
 static void free_originals(struct originals **o)

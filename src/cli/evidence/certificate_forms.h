@@ -12,6 +12,7 @@ struct certificate_forms {
     struct buf            text, memory;           /* of the policy */
     struct policy_history history;
     struct fonts         *fonts;
+    json_t               *directory;
 };
 void        certificate_forms_fini(struct certificate_forms *f); /* for DEFER */
 /* Asks the bank for its policy and opens the fonts, if anything is wanted. */

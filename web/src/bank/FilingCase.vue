@@ -87,8 +87,18 @@ const enterRuling = async () => {
   await taken(bank.POST('/api/filings/done', { body }))
   await asked()
 }
-const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
-  `/api/filings/papers/${encodeURIComponent(paper.filing)}/${paper.number}`
+/** The court prints these two texts as PDF. A suit has one report, which covers its supplements. */
+const papers = computed(() => {
+  const links = new Map<string, string>()
+  for (const { filing, number, name, label } of data.value?.papers ?? []) {
+    const at = `/api/filings/papers/${encodeURIComponent(filing)}`
+    if (number === 0) links.set(`${at}/receipt.pdf`, label)
+    if (name === '核验报告.txt' && filing === props.reference)
+      links.set(`${at}/report.pdf`, '证据核验报告')
+    links.set(`${at}/${number}`, (label || name) + (name.endsWith('.txt') ? '（文本）' : ''))
+  }
+  return links
+})
 </script>
 
 <template>
@@ -199,8 +209,8 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
       <template v-if="data.papers.length">
         <h3 class="part">法院文书</h3>
         <ul class="papers">
-          <li v-for="paper in data.papers" :key="paper.filing + paper.number">
-            <a :href="href(paper)" download>{{ paper.label || paper.name }}</a>
+          <li v-for="[href, label] in papers" :key="href">
+            <a :href="href" download>{{ label }}</a>
           </li>
         </ul>
       </template>

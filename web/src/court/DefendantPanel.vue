@@ -67,7 +67,7 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
           <td>
             <p class="line">
               <a :href="fileAt(p.number)" target="_blank" rel="noopener">{{ p.title }}</a>
-              <a :href="fileAt(p.number, 'receipt')" target="_blank" rel="noopener">回执</a>
+              <a :href="fileAt(p.number, 'receipt.pdf')" target="_blank" rel="noopener">回执</a>
               <a
                 v-if="p.kind === 'evidence'"
                 :href="fileAt(p.number, 'certificate')"

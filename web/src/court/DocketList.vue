@@ -5,7 +5,7 @@ import { placeOf } from './queue'
 
 /** What has happened to a filing, with the court's own papers beside their steps. */
 const props = defineProps<{ filing: Review }>()
-const RECEIPT = { name: '收件回执', sm3: 'receipt' }
+const RECEIPT = { name: '收件回执', sm3: 'receipt.pdf' }
 const papersOf = (i: number) => [
   ...(i === 0 ? [RECEIPT] : []),
   ...(props.filing.docket[i]?.files ?? []),

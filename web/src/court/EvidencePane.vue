@@ -48,7 +48,17 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
 
 <template>
   <p v-if="!filing.evidence.length" class="note how">未提交证据。登记立案不以证据齐全为条件。</p>
-  <ol v-else>
+  <p v-else class="note how no-print">
+    <a :href="fileAt('report.pdf')" target="_blank" rel="noopener">证据核验报告</a>
+    <a
+      v-if="filing.kind === 'first_instance'"
+      class="whole"
+      :href="fileAt('case.html')"
+      :download="`${filing.case_number ?? filing.reference}案件材料.html`"
+      >下载全部材料和证书</a
+    >
+  </p>
+  <ol v-if="filing.evidence.length">
     <li
       v-for="{ e, mark, fixing } in items"
       :key="e.number"
@@ -95,6 +105,7 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
   <div class="limit note">
     <p>粗线：可证明未改动的期间。点线：无法证明的期间。细线：原始记录存证后的期间。</p>
     <p>“一致”仅表示存证后未改动，依据本院自有的链上副本核对。真实性、合法性、关联性由法庭认定。</p>
+    <p>{{ filing.ledger_form }}</p>
     <template v-if="filing.unproved">
       <h3>核验不能证明的事项</h3>
       <p v-for="(line, i) in filing.unproved" :key="i">{{ line.trim() }}</p>
@@ -103,6 +114,9 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
 </template>
 
 <style scoped>
+.whole {
+  margin-left: 16px;
+}
 .how {
   padding: 10px 14px;
 }

@@ -9,6 +9,7 @@ import ChainHours from './ChainHours.vue'
 import ChainMembers from './ChainMembers.vue'
 import { open } from './client'
 import { useWords } from './language'
+import { memberName } from './names'
 
 /** Does it work, how fast, and what does it mean where a member is behind? */
 const words = useWords()
@@ -39,7 +40,8 @@ const state = computed((): { tone: Tone; word: string; says: string } => {
 })
 const says = computed(() => {
   const { members, needed, waiting_since } = chain.value!
-  const names = (state: string) => members.filter((m) => m.state === state).map((m) => m.name)
+  const names = (state: string) =>
+    members.filter((m) => m.state === state).map((m) => memberName(m.name))
   const [behind, silent] = [names('behind'), names('silent')]
   const barred = members.filter((m) => m.standing === 'frozen' || m.standing === 'suspended')
   if (members.length === 0) return ''
@@ -52,7 +54,7 @@ const says = computed(() => {
   return [
     behind.length > 0 ? t.value.behind(behind) : '',
     silent.length > 0 ? t.value.silent(silent) : '',
-    barred.length > 0 ? t.value.barred(barred.map((m) => m.name)) : '',
+    barred.length > 0 ? t.value.barred(barred.map((m) => memberName(m.name))) : '',
     effect(),
   ]
     .filter((part) => part !== '')

@@ -1,26 +1,29 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import type { components } from '../api/open'
 import { open } from './client'
 import { useWords } from './language'
+import { lookupCodeOf } from './lookup-code'
+import { memberName } from './names'
 
 /** Is a fingerprint on the chain? The answer says no more than that. */
+const props = defineProps<{ code?: string; photo?: File }>()
 const words = useWords()
 const t = computed(() => words.value.chainWords)
 const route = useRoute()
 const text = ref('')
 const found = ref<components['schemas']['Place'][]>()
-const problem = ref<'findId' | 'findBad' | 'findNone' | 'findFailed'>()
+const problem = ref<
+  'findId' | 'findBad' | 'findNone' | 'findFailed' | 'findReading' | 'findUnread'
+>()
 
 const find = async () => {
   const typed = text.value.replace(/\s/g, '')
-  // The code on a certificate reads GZ1:origin:index:fingerprint:id.
-  const fingerprint = typed.startsWith('GZ1:') ? (typed.split(':').at(-2) ?? '') : typed
   found.value = problem.value = undefined
   if (/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(typed)) return (problem.value = 'findId')
-  if (!/^([0-9a-fA-F]{64}|[\w-]{43})$/.test(fingerprint)) return (problem.value = 'findBad')
-  const asked = fingerprint.length === 64 ? fingerprint.toLowerCase() : fingerprint
+  const asked = lookupCodeOf(typed)
+  if (!asked) return (problem.value = 'findBad')
   const { data, response } = await open
     .GET('/open/api/entries', { params: { query: { fingerprint: asked } } })
     .catch(() => ({ data: undefined, response: undefined }))
@@ -28,9 +31,24 @@ const find = async () => {
   else if (data.entries.length === 0) problem.value = 'findNone'
   else found.value = data.entries
 }
+watch(
+  () => [props.code, props.photo] as const,
+  async ([code, photo]) => {
+    found.value = undefined
+    problem.value = photo && 'findReading'
+    const read = photo
+      ? await import('./qr-reader').then((m) => m.readLookupCode(photo)).catch(() => undefined)
+      : code
+    if (photo !== props.photo) return
+    text.value = read ?? ''
+    if (read) await find()
+    else if (photo) problem.value = 'findUnread'
+  },
+  { immediate: true },
+)
 const says = (x: components['schemas']['Place']) =>
   [
-    t.value.findAt(x.index, x.org),
+    t.value.findAt(x.index, memberName(x.org)),
     x.time === 0
       ? t.value.findWaits
       : t.value[x.is_first ? 'findBy' : 'findByLater'](words.value.time(x.time)),
@@ -57,7 +75,10 @@ const says = (x: components['schemas']['Place']) =>
       <p v-if="problem">{{ t[problem] }}</p>
       <p v-for="x in found" :key="x.index">{{ says(x) }}{{ words.stop }}</p>
     </div>
-    <p class="note">
+    <template v-if="route.path === '/verify'">
+      <p v-if="found" class="note">{{ t.findNoProof }}</p>
+    </template>
+    <p v-else class="note">
       {{ t.findNote
       }}<RouterLink :to="{ path: '/verify', query: route.query }">{{ t.findVerify }}</RouterLink
       >{{ words.stop }}

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import Mark, { type Tone } from '../common/Mark.vue'
 import type { components } from '../api/open'
 import { useWords } from './language'
+import { memberName } from './names'
 
 const props = defineProps<{ chain: components['schemas']['Chain'] }>()
 const words = useWords()
@@ -31,7 +32,7 @@ const behindBy = (size: number) => words.value.count(Math.max(0, props.chain.siz
       </thead>
       <tbody>
         <tr v-for="m in chain.members" :key="m.name">
-          <td>{{ m.name }}</td>
+          <td>{{ memberName(m.name) }}</td>
           <template v-if="m.size > 0">
             <td class="right num">{{ words.count(m.size) }}</td>
             <td class="right num wide">{{ behindBy(m.size) }}</td>

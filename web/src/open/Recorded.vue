@@ -4,6 +4,7 @@ import { kinds } from 'virtual:program-words'
 import { computed } from 'vue'
 import { yuan } from '../common/format'
 import { useWords } from './language'
+import { memberName } from './names'
 import { disclosedRows } from './read-fields'
 import { shown } from './text'
 
@@ -71,7 +72,7 @@ const rows = computed(() =>
         <dt>{{ t.kind }}</dt>
         <dd>{{ t.kindName(report.entry.kind) }}</dd>
         <dt>{{ t.org }}</dt>
-        <dd>{{ report.entry.org }}</dd>
+        <dd>{{ memberName(report.entry.org) }}</dd>
         <dt>{{ t.id }}</dt>
         <dd class="mono">{{ report.entry.id }}</dd>
         <dt>{{ t.fingerprint }}</dt>

@@ -6,6 +6,7 @@ import Mark, { type Tone } from '../common/Mark.vue'
 import Recorded from './Recorded.vue'
 import Trust from './Trust.vue'
 import { useWords } from './language'
+import { memberName } from './names'
 import { changedRows } from './read-fields'
 import { shown } from './text'
 import { isSound, type Judged } from './verify/judge'
@@ -78,7 +79,7 @@ const says = computed(() => {
   if (result === 'invalid') return (check === 3 ? t.value.changed : '') + t.value.nextStep(check!)
   if (result === 'incomplete')
     return files_missing > 0 ? t.value.addFiles(missing.value) : t.value.addProof
-  return t.value.existed(t.value.time(fixedBy(report.value)), entry!.org)
+  return t.value.existed(t.value.time(fixedBy(report.value)), memberName(entry!.org))
 })
 
 /** What a passed check has found; of the others their reason. */
@@ -89,7 +90,7 @@ const saysOf = ({ name, outcome, detail }: Check): string => {
   if (name === 'disclosures') return passed.disclosures(Object.keys(disclosed).length)
   if (name === 'files') return passed.files(files.value.length)
   if (name === 'inclusion') return passed.inclusion(position!.index)
-  if (name === 'checkpoint') return passed.checkpoint(Object.keys(times.witnesses))
+  if (name === 'checkpoint') return passed.checkpoint(Object.keys(times.witnesses).map(memberName))
   if (name === 'times') return passed.times(lag(times.lag_recorded_ms ?? 0))
   return name === 'form' ? passed.form : ''
 }

@@ -61,6 +61,15 @@ const rows = computed(() =>
     ),
 )
 const isLate = (one: Judged) => isSound(one) && lateness(one.report) !== undefined
+/** Only the court has the records beneath such a paper, and counts it as late if they were. */
+const isMade = (one: Judged) =>
+  isSound(one) &&
+  one.report.entry?.kind === 'case.exhibit' &&
+  one.report.disclosed.records_n !== '0'
+const made = computed(() => {
+  const n = count(isMade)
+  return n > 0 ? [{ tone: 'warn' as const, says: t.value.severalMade(n) }] : []
+})
 /** Files that belong to none. */
 const NAMES = 5
 const strays = computed(() => {
@@ -97,6 +106,7 @@ const notes = computed((): { tone: Tone; says: string }[] => [
     })),
   ...strays.value,
   ...late.value,
+  ...made.value,
   ...absent.value,
   ...copies.value,
 ])
@@ -110,6 +120,11 @@ const says = (one: Judged) => {
     shown(t.value.fieldName(report.entry!.kind, field)),
   )
   return [
+    ...(isMade(one)
+      ? [t.value.isMade]
+      : report.entry && isSound(one)
+        ? [shown(t.value.kindName(report.entry.kind))]
+        : []),
     result === 'valid'
       ? t.value.time(fixedBy(report))
       : [t.value.reason(reason ?? ''), ...altered].join(t.value.colon),
@@ -137,7 +152,7 @@ const says = (one: Judged) => {
         <tr>
           <th>{{ t.certificate }}</th>
           <th class="answer">{{ t.answer }}</th>
-          <th class="says" />
+          <th class="says">{{ t.kindAndTime }}</th>
         </tr>
       </thead>
       <tbody ref="body">

@@ -6,6 +6,7 @@ import Result from './Result.vue'
 import Results from './Results.vue'
 import { useWords } from './language'
 import type { Dropped } from './verify/dropped'
+import { openSelfChecking } from './verify/embedded'
 import { formatOf } from './verify/format'
 import { isSound, judgeAll, type Judged, type Judgement } from './verify/judge'
 import {
@@ -18,13 +19,23 @@ import {
 
 /** `given` is verified at once. */
 const props = defineProps<{ given?: Dropped[] }>()
+const emit = defineEmits<{ givenInvalid: [] }>()
 const t = useWords()
 const judgement = shallowRef<Judgement>()
 const chosen = ref<number>()
 const progress = ref<[done: number, of: number]>()
 /** In place of a result. */
 const problem = ref<{
-  kind: 'noCertificate' | 'photo' | 'oldBrowser' | 'nothing' | 'policyBad' | 'policyNone' | 'failed'
+  kind:
+    | 'noCertificate'
+    | 'photo'
+    | 'oldBrowser'
+    | 'nothing'
+    | 'policyBad'
+    | 'policyNone'
+    | 'failed'
+    | 'notGiven'
+  photo?: File
   why?: string
 }>()
 let last: Dropped[] = []
@@ -57,12 +68,33 @@ const run = async (files: Dropped[], isCurrent: () => boolean): Promise<Answer> 
   if (!policy.value) await takeServedPolicy().catch(() => {})
   if (!policy.value) return { kind: 'policyNone' as const }
   if (files.length === 0) return { kind: 'nothing' as const }
-  const all = await judgeAll(files, verifier, policy.value.bytes, (done, of) => {
-    if (isCurrent()) progress.value = [Math.min(done + 1, of), of]
-  })
+  const all = await judgeAll(
+    await openSelfChecking(files),
+    verifier,
+    policy.value.bytes,
+    (done, of) => {
+      if (isCurrent()) progress.value = [Math.min(done + 1, of), of]
+    },
+  )
   if (all.certificates.length > 0) return all
+  if (props.given && files !== props.given) {
+    // A reader's own copies are compared with the certificates that the file brings.
+    const certificates = props.given.filter(({ path }) => path.endsWith('.gzcert'))
+    const tried = await judgeAll(
+      [...certificates, ...files],
+      verifier,
+      policy.value.bytes,
+      () => {},
+    )
+    const fitting = tried.certificates.filter(
+      (one) => isSound(one) && !one.isUncompared && one.report.originals.length > 0,
+    )
+    return fitting.length > 0 ? run([...fitting, ...files], isCurrent) : { kind: 'notGiven' }
+  }
   const formats = await Promise.all(files.map(formatOf))
-  return { kind: formats.every(({ isPicture }) => isPicture) ? 'photo' : 'noCertificate' }
+  return formats.every(({ isPicture }) => isPicture)
+    ? { kind: 'photo', photo: files[0]!.file }
+    : { kind: 'noCertificate' }
 }
 
 const problemOf = (e: Error): Answer => {
@@ -92,6 +124,7 @@ const verify = async (files: Dropped[]) => {
   progress.value = undefined
   if ('kind' in answer) problem.value = answer
   else judgement.value = answer
+  if (files === props.given && judgement.value?.result === 'invalid') emit('givenInvalid')
 }
 
 /** Another policy judges the same files anew. */
@@ -109,6 +142,7 @@ if (props.given) void verify(props.given)
 
 <template>
   <div class="wrap">
+    <slot v-if="isEmpty" name="first" />
     <div v-if="isEmpty" class="intro">
       <h1>{{ t.ask }}</h1>
       <p>{{ t.lead }}</p>
@@ -124,7 +158,10 @@ if (props.given) void verify(props.given)
       <section v-if="problem" class="problem">
         <h1>{{ t[problem.kind] }}</h1>
         <p>{{ says }}</p>
-        <button v-if="!lacks(problem)" type="button" @click="verify(last)">
+        <button v-if="problem.kind === 'notGiven'" type="button" @click="verify(given!)">
+          {{ t.back }}
+        </button>
+        <button v-else-if="!lacks(problem)" type="button" @click="verify(last)">
           {{ t.tryAgain }}
         </button>
       </section>
@@ -141,6 +178,12 @@ if (props.given) void verify(props.given)
         <Result :judged="one" @served-policy="changePolicy()" />
       </template>
     </div>
+    <slot
+      v-if="isEmpty || lacks(problem)"
+      name="lookup"
+      :photo="problem?.photo"
+      :is-empty="isEmpty"
+    />
     <div v-if="isEmpty" class="tells">
       <section>
         <h2>{{ t.can }}</h2>

@@ -3,12 +3,12 @@ import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
 import App from './App.vue'
-import Verify from './Verify.vue'
+import VerifyPage from './VerifyPage.vue'
 
 const router = createRouter({
   history: createWebHistory(),
   routes: [
-    { path: '/verify', component: Verify },
+    { path: '/verify', component: VerifyPage },
     { path: '/chain', component: () => import('./Chain.vue') },
     { path: '/about', component: () => import('./About.vue') },
     { path: '/:rest(.*)', redirect: '/verify' },

@@ -121,6 +121,10 @@ const zh = {
   fixed: (e: Fixed) => fixedSentence(e),
   late: (lag: string) => `存证间隔为${lag}，超过该类记录的规定时限，供法官审查时参考。`,
   isLate: '延迟存证',
+  isMade: '为起诉制作，原始记录未核对',
+  severalMade: (n: number) =>
+    `${count(n)} 份为起诉制作，本页未核对其原始记录是否及时存证。延迟的份数以法院的核验报告为准。`,
+  kindAndTime: '类别和存证时间',
   severalLate: (n: number) => `${count(n)} 份延迟存证，超过规定时限。`,
   /** The file is as it was fixed, and yet not as it was signed. */
   badSignature: (detail: string) =>
@@ -185,6 +189,9 @@ const zh = {
   noCertificate: '未找到证书',
   noCertificateSays:
     '请添加证书：PDF 证书、.gzcert 文件或证据包。仅有原件无法核对；如无证书，请向文件提供方索取。',
+  notGiven: '没有相同的原件',
+  notGivenSays:
+    '所给文件与本文件中已存证的原件均不相同。它可能是另一份文件，也可能被改动或重新保存过。',
   photo: '照片无法核对',
   photoSays:
     '照片、扫描件和截图均不是原文件，无法据以核对真伪。请向纸质文件提供方索取电子证书和原件；如该图片本身即为原件，请添加其证书。',
@@ -230,15 +237,19 @@ const zh = {
     barred: (names: string[]) => `${names.join('、')} 已由各成员表决冻结或暂停，不能提交。`,
     unsigned: (since: string) =>
       `法院有响应，但自 ${since} 起无新的共签，新证据待共签。已存证的证据不受影响。`,
-    find: '查询哈希值（数字指纹）是否已上链',
-    findHint: '粘贴 64 位哈希值，或证书上的 43 位哈希值',
+    find: '按查询码或哈希值（数字指纹）查询存证记录',
+    findHint: '二维码下方的 16 位查询码，或哈希值',
     findGo: '查询',
+    findReading: '正在识别照片中的二维码…',
+    findUnread: '未能识别二维码。请靠近二维码重新拍摄，或输入其下方的 16 位查询码。',
+    findNoProof:
+      '查到记录不表示纸面内容属实：二维码可以被复制。请索取电子证书和原件，放入本页核验。',
     findNote: '查询结果仅表明存在该记录。如需确认文件，请',
     findVerify: '核验原件',
     findBad:
-      '哈希值格式错误。哈希值为 64 位（0 至 9、a 至 f）或 43 位（字母、数字、- 和 _），见证书第一页。',
+      '查询码或哈希值格式错误。查询码为 16 位，在二维码下方；哈希值为 43 位或 64 位，见证书附页。',
     findId:
-      '输入的是证据编号，链上不支持按编号查询。请输入证书上的哈希值，或粘贴扫描二维码所得的文字。',
+      '输入的是证据编号，链上不支持按编号查询。请输入二维码下方的 16 位查询码，或粘贴扫描二维码所得的文字。',
     findNone: '链上无此哈希值。请核对输入是否完整；刚登记的记录请数秒后再查询。',
     findAt: (index: number, org: string) =>
       `已上链。账本第 ${count(index)} 号（自 0 起），由 ${org} 登记`,
@@ -417,6 +428,10 @@ const en: typeof zh = {
   late: (lag) =>
     `Fixed ${lag} after it happened, later than is set for this kind of record. A judge will consider this.`,
   isLate: 'fixed late',
+  isMade: 'made for the suit, source records not checked',
+  severalMade: (n) =>
+    `${count(n)} made for the suit. This page has not checked their source records; the court's verification report has the count of late items.`,
+  kindAndTime: 'Kind and time of recording',
   severalLate: (n) => `${count(n)} fixed later than is set for their kind.`,
   badSignature: (detail) =>
     `Note: when this file was fixed, something was already wrong with the electronic signature in it. ${detail}`,
@@ -481,6 +496,9 @@ const en: typeof zh = {
   noCertificate: 'No certificate found',
   noCertificateSays:
     'Add the certificate too: a PDF certificate, a .gzcert file or a package. An original alone has nothing to be compared with. Whoever gave you the file can give you its certificate.',
+  notGiven: 'No original is the same',
+  notGivenSays:
+    'The file matches no recorded original here. It may be another document, or it was altered or saved again.',
   photo: 'A photo cannot be compared',
   photoSays:
     'A photo, a scan or a screenshot is another file, and says nothing of true or false. Ask whoever gave you the paper for the electronic certificate and original. If this picture is the original itself, add its certificate.',
@@ -528,15 +546,20 @@ const en: typeof zh = {
     barred: (names) => `${names.join(', ')}: frozen or suspended by the members, submits nothing.`,
     unsigned: (since) =>
       `The courts answer but have cosigned nothing since ${since}; new evidence waits. What is fixed is not affected.`,
-    find: 'Is a fingerprint on the chain?',
-    findHint: 'Paste the 64 digits, or the 43 characters on the certificate',
+    find: 'Look up a code or fingerprint',
+    findHint: 'The 16 characters under the QR code, or a fingerprint',
     findGo: 'Find',
+    findReading: 'Reading the QR code in the photo…',
+    findUnread:
+      'No QR code could be read. Take a closer photo, or enter the 16 characters under the code.',
+    findNoProof:
+      'This does not show that the paper is genuine, because a QR code can be copied. Ask for the electronic certificate and original, and verify them here.',
     findNote: 'It only tells that there is such a record. To check a file, ',
     findVerify: 'verify the original',
     findBad:
-      'This is no fingerprint. It has 64 digits (0 to 9, a to f) or 43 characters (letters, digits, - and _), on the first page of the certificate.',
+      'This is no code or fingerprint. The code under the QR code has 16 characters; a fingerprint has 43 or 64.',
     findId:
-      'This is an evidence number, which the chain does not know. Enter the fingerprint of the certificate, or paste the text of its QR code.',
+      'This is an evidence number, which the chain does not know. Enter the 16 characters under the QR code, or paste its text.',
     findNone:
       'The chain has no such fingerprint. See whether all of it is there; a new one takes some seconds.',
     findAt: (index, org) => `Yes, at index ${count(index)} (from 0), recorded by ${org}`,

@@ -5,7 +5,8 @@ const FILES = {} // the build fills it
 const CACHE = 'open-pages'
 const PAGE = '/open.html'
 const ANSWERS = ['/open/api/policy', '/open/api/house']
-const isOnlineOnly = (path) => path.startsWith('/assets/chart-') // its data need the network
+// The chart's data and the lookup of a QR code need the network.
+const isOnlineOnly = (path) => /^\/assets\/(chart|qr-reader|zxing_reader)-/.test(path)
 
 /** All or nothing: until every file is there, the worker before this one goes on. */
 const install = async () => {

@@ -1,7 +1,8 @@
 <script setup lang="ts">
+import Download from './Download.vue'
 import EvidenceMark from './EvidenceMark.vue'
 import Row from './Row.vue'
-import { served } from './suit'
+import { seatUrl, served } from './suit'
 import { evidenceSummary } from './words'
 </script>
 
@@ -18,5 +19,8 @@ import { evidenceSummary } from './words'
     >
       <EvidenceMark :item="item" /> {{ item.is_disputed ? '您提过意见' : '' }}
     </Row>
+    <div v-if="served.evidence.length > 0" class="body">
+      <Download :url="seatUrl('suit/report.pdf')" name="证据核验报告">保存法院的核验报告</Download>
+    </div>
   </section>
 </template>

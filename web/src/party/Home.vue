@@ -68,6 +68,7 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
       served.papers ? `${served.papers} 件，有回执` : '您还没有交过材料'
     }}</Row>
     <Row v-if="!suit.agent" title="请人代理" to="/agents">请律师或家人替您办</Row>
+    <Row title="给律师一份" to="/copy">全部材料存成一个文件</Row>
     <Row title="用纸办" to="/paper">下载表格，交到法院窗口</Row>
   </section>
 

@@ -31,6 +31,7 @@ export const routes = [
   page('/sent', () => import('./Sent.vue'), '法院收到的', HELP.receipt),
   page('/sent/:number', () => import('./Receipt.vue'), '收件回执', HELP.receipt, '/sent'),
   page('/agents', () => import('./Agents.vue'), '请人代理', HELP.agent),
+  page('/copy', () => import('./CaseFile.vue'), '给律师一份', HELP.agent),
   page('/paper', () => import('./OnPaper.vue'), '用纸办', HELP.paper),
   { path: '/:rest(.*)', redirect: '/' },
 ]

@@ -3,24 +3,26 @@ import { ref, shallowRef } from 'vue'
 import Verify from '../open/Verify.vue'
 import type { Dropped } from '../open/verify/dropped'
 import { policy } from '../open/verify/trust'
-import { archive, readEvidence } from './source'
+import { archive, readEvidence, readPapers } from './source'
 
+const linkTo = ({ path, file }: Dropped) => ({
+  label: path.replace('/files/', '/'),
+  name: file.name,
+  url: URL.createObjectURL(new Blob([file], { type: 'application/octet-stream' })),
+})
 const files = shallowRef<Dropped[]>()
-const originals = shallowRef<{ label: string; name: string; url: string }[]>([])
+const originals = shallowRef<ReturnType<typeof linkTo>[]>([])
+const papers = shallowRef<ReturnType<typeof linkTo>[]>([])
 const archiveUrl = ref('')
 const isDamaged = ref(false)
+const isInvalid = ref(false)
 const title = document.title
 
 const load = async () => {
   files.value = await readEvidence()
   archiveUrl.value = URL.createObjectURL(archive())
-  originals.value = files.value
-    .filter(({ path }) => path.includes('/files/'))
-    .map(({ path, file }) => ({
-      label: path.replace('/files/', '/'),
-      name: file.name,
-      url: URL.createObjectURL(new Blob([file], { type: 'application/octet-stream' })),
-    }))
+  originals.value = files.value.filter(({ path }) => path.includes('/files/')).map(linkTo)
+  papers.value = (await readPapers()).map(linkTo)
 }
 load().catch(() => (isDamaged.value = true))
 </script>
@@ -39,22 +41,40 @@ load().catch(() => (isDamaged.value = true))
           <a :href="one.url" :download="one.name">{{ one.label }}</a>
         </p>
       </details>
+      <details v-if="papers.length > 0">
+        <summary>文书和未附证书的材料（{{ papers.length }} 份，不在核验范围内）</summary>
+        <p v-for="one in papers" :key="one.url">
+          <a :href="one.url" :download="one.name">{{ one.label }}</a>
+        </p>
+      </details>
       <p>
-        下面的核验在本设备上完成，不需要网络，不包括上面的说明文字。本文件由他人转交的，请保存并解压
-        ZIP，用从法院取得的核验工具和公钥再核验一次。
+        下面的核验在本设备上完成，不需要网络，不包括上面的说明文字。持有人可以改动本文件及其核验程序；由他人转交的，请将本文件放入法院的核验页再核验一次。
       </p>
       <p v-if="policy" class="soft">
         所用公钥的指纹：<span class="mono">{{ policy.digest.match(/.{8}/g)?.join(' ') }}</span>
       </p>
     </template>
   </section>
-  <Verify v-if="files?.length" :given="files" />
+  <Verify v-if="files?.length" :given="files" @given-invalid="isInvalid = true" />
+  <!-- The cover can fill the first screen, and it tells how things stood when the file was made. -->
+  <p v-if="isInvalid" class="failed-check">本文件中有证据未通过核验，详见页面末尾。</p>
 </template>
 
 <style>
 body {
   background: var(--paper);
   font-size: 15px;
+}
+.failed-check {
+  position: fixed;
+  top: 0;
+  left: 0;
+  right: 0;
+  padding: 4px 16px;
+  background: var(--bad);
+  color: #fff;
+  font-weight: 600;
+  text-align: center;
 }
 .cover {
   max-width: 1120px;

@@ -11,7 +11,7 @@ const SUBSTITUTED = ['.at', '.replaceAll', '.stream', 'DecompressionStream']
 /** Libraries ask whether these are there, or have something of their own by that name. */
 const HARMLESS =
   `.toReversed .toSorted .toSpliced BigInt64Array BigUint64Array Float16Array MathMLElement
-  scheduler .startViewTransition .Segmenter`.split(/\s+/)
+  scheduler .startViewTransition .Segmenter FinalizationRegistry`.split(/\s+/)
 /** The library asks whether the method is there. */
 const SEALING = ['0n', '.setBigUint64']
 const WEBKIT = 'AppleWebKit/605.1.15 (KHTML, like Gecko)'

@@ -11,7 +11,9 @@
 #include "api/person_request.h"
 #include "app/advice.h"
 #include "app/audit_note.h"
+#include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/error_text.h"
@@ -117,12 +119,45 @@ static enum gz_err add_file_name(const char *name, struct buf *fields)
     return buf_add_str(fields, "\r\nX-Content-Type-Options: nosniff\r\n");
 }
 
+static enum gz_err admit_filing(const struct case_site *site, struct page_call *call,
+                                struct filing *out)
+{
+    DEFER(litigation_give) struct litigation *l = NULL;
+    TRY(litigation_take(site->pool, &l, &call->why));
+    TRY(filing_get(l->db, call->names[0], out));
+    return loan_admit(l->bank, l->db, &call->permit, out->matter_id);
+}
+
+/* The bank keeps no copy, so that it always shows what the court and the defendants see. */
+static enum gz_err relay_court_pdf(const struct case_site *site, struct page_call *call,
+                                   const char *path, const char *name)
+{
+    DEFER(filing_fini) struct filing              f = {0};
+    DEFER(court_client_close) struct court_client client = {0};
+    DEFER(buf_fini) struct buf                    target = {0};
+    TRY(admit_filing(site, call, &f));
+    TRY(check_court(site, &call->why));
+    TRY(buf_addf(&target, "/v1/filings/%s/%s%c", f.reference, path, 0));
+    TRY(court_client_open(site->court, &client));
+    const enum gz_err e = court_get_raw(&client, (const char *)target.p, &call->reply->body);
+    if (e == GZ_MISSING)
+        TRY(buf_add_str(&call->why, "未能从法院取得该文书：请稍后重试，或下载其文本"));
+    TRY(e);
+    call->reply->content_type = "application/octet-stream";
+    call->reply->status = 200;
+    return add_file_name(name, &call->reply->fields);
+}
+
 static enum gz_err get_paper(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page *p = ctx;
     char               name[COURT_PAPER_NAME_MAX + 1];
     uint64_t           number;
     (void)answer;
+    if (bytes_eq(call->names[1], BYTES_LIT("receipt.pdf")))
+        return relay_court_pdf(p->site, call, "receipt.pdf", "收件回执.pdf");
+    if (bytes_eq(call->names[1], BYTES_LIT("report.pdf")))
+        return relay_court_pdf(p->site, call, "report.pdf", "证据核验报告.pdf");
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who, &call->permit};

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "core/json.h"
 #include "core/wording.h"
+#include "document/paper_head.h"
 
 enum { RECORDS_NAMED_MAX = 20 };
 
@@ -187,30 +188,37 @@ enum gate_result checked_evidence_worst(const struct checked_evidence *e)
     return worst;
 }
 
+enum gz_err gate_report_add_verdict(const json_t *results, const char *between, struct buf *out)
+{
+    const size_t n = json_array_size(results);
+    size_t       proved = 0, late = 0;
+    for (size_t i = 0; i < n; i++) {
+        const json_t *row = json_array_get(results, i);
+        proved += gate_result_proves(result_in(row));
+        late += json_is_true(json_object_get(json_object_get(row, "fixing"), "is_late"));
+    }
+    if (proved == n) TRY(buf_addf(out, "%zu 份证据，存证后均未改动。", n));
+    else TRY(buf_addf(out, "%zu 份证据，其中 %zu 份无法证明是存证时的文件。", n, n - proved));
+    if (late == 0) return GZ_OK;
+    return buf_addf(out, "%s%zu 份证据存证明显延迟；无法证明存证前是否改动。", between, late);
+}
+
 /* What a judge has to know: whether anything was altered, and each item that proves less than that
  * it was fixed on its day. */
 static enum gz_err add_summary(const struct checked_evidence *e, struct buf *out)
 {
-    const size_t               n = json_array_size(e->results);
-    size_t                     proved = 0, late = 0;
-    DEFER(buf_fini) struct buf lines = {0};
-    for (size_t i = 0; i < n; i++) {
+    TRY(buf_add_str(out, "本次提交 "));
+    TRY(gate_report_add_verdict(e->results, "", out));
+    TRY(buf_add_str(out, "\n"));
+    for (size_t i = 0; i < json_array_size(e->results); i++) {
         const json_t *row = json_array_get(e->results, i), *fixing = json_object_get(row, "fixing");
         const bool    is_proved = gate_result_proves(result_in(row));
-        proved += is_proved;
-        late += json_is_true(json_object_get(fixing, "is_late"));
         if (strcmp(text_in(fixing, "tone", ""), "ok") == 0) continue;
-        TRY(buf_addf(&lines, "  第 %lld 份：%s\n",
+        TRY(buf_addf(out, "  第 %lld 份：%s\n",
                      (long long)json_integer_value(json_object_get(row, "number")),
                      is_proved ? text_in(fixing, "short", "") : gate_result_word(result_in(row))));
     }
-    if (proved == n) TRY(buf_addf(out, "本次提交 %zu 份证据，存证后均未改动。", n));
-    else
-        TRY(buf_addf(out, "本次提交 %zu 份证据，其中 %zu 份无法证明是存证时的文件。", n,
-                     n - proved));
-    if (late > 0) TRY(buf_addf(out, "%zu 份证据存证明显延迟；无法证明存证前是否改动。", late));
-    TRY(buf_add_str(out, "\n"));
-    return buf_add(out, buf_bytes(&lines));
+    return GZ_OK;
 }
 
 enum gz_err gate_report_write(const struct court *c, const struct filing_row *filed, struct time at,
@@ -218,7 +226,7 @@ enum gz_err gate_report_write(const struct court *c, const struct filing_row *fi
 {
     struct log_status log;
     log_service_status(c->records->log, &log);
-    const bool is_chain = policy_count_logs(log_service_policy(c->records->log)) > 1;
+    const struct policy *policy = log_service_policy(c->records->log);
     TRY(buf_add_str(out, "证据核验报告\n\n"));
     TRY(add_summary(e, out));
     TRY(buf_addf(out, "\n申请编号：%s\n回执编号：%s\n核验时间：", filed->reference,
@@ -229,13 +237,9 @@ enum gz_err gate_report_write(const struct court *c, const struct filing_row *fi
                  "最不利的结论：%s\n",
                  (unsigned long long)log.size, (unsigned long long)log.published_size,
                  gate_result_word(checked_evidence_worst(e))));
-    /* LAW 人民法院在线诉讼规则#16 speaks of storage by blockchain technology. */
-    TRY(buf_add_str(
-        out, is_chain ? "存证方式：联盟链，由多个节点记录并共签；是否符合联盟链的全部条件，"
-                        "以联盟的公告为准。\n"
-                        "符合条件且核验一致的，依在线诉讼规则第十六条推定上链后未经篡改，"
-                        "有相反证据足以推翻的除外。\n"
-                      : "存证方式：由法院共签的日志，不是联盟链，不适用在线诉讼规则第十六条。\n"));
+    /* LAW 人民法院在线诉讼规则#16 speaks of storage by blockchain technology. The judge decides
+     * whether it applies. */
+    TRY(buf_add_all(out, "存证方式：", ledger_form_sentence(policy), "\n"));
     TRY(buf_add(out, e->report));
     return buf_add_str(out, "\n核验不能证明的事项\n"
                             "  内容在存证前是否真实；此后是否另有约定、还款或更正；证书以外的说明。"

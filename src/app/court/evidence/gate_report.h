@@ -12,6 +12,9 @@ struct checked_evidence {
 /* The worst of the results. */
 enum gate_result checked_evidence_worst(const struct checked_evidence *e);
 
+/* Appends a sentence on how many items are unaltered. If some were recorded late, `between` and a
+ * second sentence follow. */
+enum gz_err gate_report_add_verdict(const json_t *results, const char *between, struct buf *out);
 /* Appends what was found of one item. */
 enum gz_err gate_report_add(const struct filing_evidence *item, const struct upload *file,
                             const struct checked_item *found, struct buf *out);

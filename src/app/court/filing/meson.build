@@ -1,9 +1,13 @@
 app_sources += files(
+  'case_sheet.c',
   'open_case.c',
+  'receipt_pdf.c',
   'registration.c',
+  'report_pdf.c',
   'review_points.c',
   'sandbox_notice.c',
   'sandbox_script.c',
+  'stored_reports.c',
   'suit_amendment.c',
   'suit_request.c',
   'supplement_answer.c',

@@ -1,4 +1,5 @@
 app_sources += files(
+  'case_file.c',
   'party_act.c',
   'party_actor.c',
   'party_agent.c',

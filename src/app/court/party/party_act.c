@@ -179,7 +179,7 @@ static enum gz_err record_new_paper(const struct party_action *a, struct submitt
     TRY(court_receipt_record(d->court, d->db, suit, p->receipt_id, buf_bytes(receipt)));
     if (p->step.kind != PARTY_PAPER_EVIDENCE) return GZ_OK;
     uuid_v7(d->now, p->exhibit_id);
-    (void)snprintf(text, sizeof text, "exhibit.%s", party_file_extension(&p->file));
+    (void)snprintf(text, sizeof text, "exhibit.%s", party_file_extension(p->file.media_type));
     return party_exhibit_record(
         d->court, d->db, suit,
         &(struct party_exhibit){p->exhibit_id, text, a->file, p->received_at});

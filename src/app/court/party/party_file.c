@@ -1,5 +1,6 @@
 #include "app/court/party/party_file.h"
 
+#include "app/court/filing/receipt_pdf.h"
 #include "app/court/party/party_kept.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
@@ -41,11 +42,11 @@ enum gz_err party_file_read(const struct court_desk *d, const struct submitted_p
     return court_file_read(d->court, &parties, &p->file, p->file.size, out);
 }
 
-const char *party_file_extension(const struct upload *file)
+const char *party_file_extension(const char *media_type)
 {
-    if (strcmp(file->media_type, "application/pdf") == 0) return "pdf";
-    if (strcmp(file->media_type, "image/jpeg") == 0) return "jpg";
-    return strcmp(file->media_type, "image/png") == 0 ? "png" : "bin";
+    if (strcmp(media_type, "application/pdf") == 0) return "pdf";
+    if (strcmp(media_type, "image/jpeg") == 0) return "jpg";
+    return strcmp(media_type, "image/png") == 0 ? "png" : "bin";
 }
 
 /* The time of receipt is not disclosed: a verifier would take it for the time at which the evidence
@@ -65,6 +66,21 @@ enum gz_err party_certificate_read(const struct court_desk *d, const char *recor
                            "存证尚未完成，请稍后再下载证书。法院已收到该材料，提交时间以回执为准");
     TRY(e);
     return buf_add(out, buf_bytes(&issued.gzcert));
+}
+
+enum gz_err party_receipt_pdf(const struct party_case *c, const struct case_defendant *d,
+                              const struct submitted_paper *p, struct buf *out)
+{
+    DEFER(json_unref) json_t  *title = submitted_paper_title(p);
+    DEFER(buf_fini) struct buf from = {0};
+    if (title == NULL) return GZ_MEMORY;
+    TRY(buf_add_str(&from, d->name));
+    if (!p->is_on_paper && strcmp(p->by, d->name) != 0)
+        TRY(buf_add_all(&from, "（由", p->by, "提交）"));
+    const struct printed_receipt printed = {bytes_str(p->receipt),
+                                            bytes_str(json_string_value(title)), buf_bytes(&from),
+                                            p->is_on_paper ? p->step.came_on : (struct date){0}};
+    return receipt_pdf(&c->desk, &c->suit, &printed, out);
 }
 
 /* The court has opened the file itself, so the sealed file's record proves the earlier day. */

@@ -15,11 +15,14 @@ enum gz_err party_file_admit(struct bytes file, struct buf *why);
 enum gz_err party_file_read(const struct court_desk *d, const struct submitted_paper *p,
                             struct buf *out);
 /* "pdf", "jpg", "png" or "bin". */
-const char *party_file_extension(const struct upload *file);
+const char *party_file_extension(const char *media_type);
 /* Appends the certificate of a paper's receipt_id or exhibit_id. GZ_CONFLICT, with *why: the
  * courts have not cosigned the record yet. */
 enum gz_err party_certificate_read(const struct court_desk *d, const char *record_id,
                                    struct buf *out, struct buf *why);
+/* Appends the receipt for one of this defendant's papers, as a PDF. */
+enum gz_err party_receipt_pdf(const struct party_case *c, const struct case_defendant *d,
+                              const struct submitted_paper *p, struct buf *out);
 
 /* The record proves that the file has not changed since fixed_on, and nothing about earlier. */
 struct exhibit_check {

@@ -55,7 +55,7 @@ static enum gz_err give_files(const struct party_case *c, int place,
 {
     DEFER(wiped_buf_fini) struct buf file = {0}, content = {0}, certificate = {0}, why = {0};
     const bool                       is_evidence = p->step.kind == PARTY_PAPER_EVIDENCE;
-    const char                      *extension = party_file_extension(&p->file);
+    const char                      *extension = party_file_extension(p->file.media_type);
     const long long                  number = p->step.number;
     char                             name[FILE_NAME_SIZE];
     if (is_evidence) (void)snprintf(name, sizeof name, "被告证据%lld.%s", number, extension);

@@ -29,7 +29,12 @@ const fromCourt = computed(() => {
     ...(counter_record
       ? [{ name: '收件凭证', url: `/api/suits/${suit}/evidence/${counter_record}` }]
       : []),
-    ...(has_receipt ? [{ name: '收件回执', url: `${at}/0` }] : []),
+    ...(has_receipt
+      ? [
+          { name: '收件回执', url: `${at}/receipt.pdf` },
+          { name: '回执文本', url: `${at}/0` },
+        ]
+      : []),
     ...court_papers.map((name, i) => ({ name, url: `${at}/${i + 1}` })),
   ]
 })

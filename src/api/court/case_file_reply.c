@@ -1,0 +1,23 @@
+#include "api/court/case_file_reply.h"
+
+#include <pthread.h>
+
+#include "api/page_files.h"
+#include "app/court/party/case_file.h"
+#include "document/self_checking.h"
+
+enum gz_err case_file_reply(const struct party_case *c, const struct case_defendant *d,
+                            struct page_call *call)
+{
+    /* Making a large file takes several hundred megabytes, so only one is made at a time. */
+    static pthread_mutex_t     making = PTHREAD_MUTEX_INITIALIZER;
+    DEFER(buf_fini) struct buf blank_page = {0};
+    TRY(page_file_read(SELF_CHECKING_TEMPLATE, &blank_page));
+    pthread_mutex_lock(&making);
+    const enum gz_err e = case_file_write(c, d, buf_bytes(&blank_page), &call->reply->body);
+    pthread_mutex_unlock(&making);
+    TRY(e);
+    call->reply->status = 200;
+    call->reply->content_type = "application/octet-stream"; /* It must not run in our origin. */
+    return GZ_OK;
+}

@@ -1,0 +1,78 @@
+#include "app/court/filing/case_sheet.h"
+
+#include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "litigation/fixing.h"
+
+void case_sheet_fini(struct case_sheet *s)
+{
+    sheet_free(&s->w.sheet);
+    fonts_close(&s->w.fonts);
+    json_decref(s->line);
+    json_decref(s->status);
+}
+
+enum gz_err case_sheet_open(struct case_sheet *s, const struct court_desk *d,
+                            const struct filing_row *f, const char *title)
+{
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    DEFER(buf_fini) struct buf               foot = {0};
+    TRY(filing_row_get_id(d->db, f->about_id != 0 ? f->about_id : f->id, &suit));
+    *s = (struct case_sheet){.desk = d, .title = title, .status = filing_status_load(&suit)};
+    TRY(supplemented_line(d, &suit, &s->line));
+    TRY(fonts_open(NULL, &s->w.fonts, NULL));
+    TRY(buf_add_all(&foot, title, " "));
+    TRY(fonts_add_text(s->w.fonts, json_member_bytes(s->status, "case_number"), &foot));
+    return sheet_new(s->w.fonts, buf_bytes(&foot), &s->w.sheet);
+}
+
+enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
+                                  const struct hash *fingerprint)
+{
+    const struct court *c = s->desk->court;
+    const struct bytes  number = json_member_bytes(s->status, "case_number");
+    struct court_row    court;
+    const bool          is_named = court_policy_court(
+                 court_rules_on(c->rules, date_in_beijing(s->desk->now)), court_code, &court);
+    const struct paper_head head = {.title = s->title,
+                                    .subtitle = is_named ? court.name : court_code,
+                                    .label = "案号",
+                                    .value = number.n > 0 ? number : BYTES_LIT("尚无案号"),
+                                    .directory = c->directory,
+                                    .fingerprint = fingerprint};
+    return write_paper_head(&s->w, &head);
+}
+
+static enum gz_err write_side(struct case_sheet *s, const char *label, const char *role)
+{
+    DEFER(buf_fini) struct buf names = {0};
+    const json_t              *one;
+    size_t                     i;
+    json_array_foreach(json_object_get(s->line, "participants"), i, one)
+        if (json_member_is(one, "role", role) && json_object_get(one, "is_dropped") == NULL)
+            TRY(buf_add_all(&names, names.n > 0 ? "、" : "", json_member_str(one, "name")));
+    return write_text_value(&s->w, label, buf_bytes(&names));
+}
+
+enum gz_err case_sheet_write_parties(struct case_sheet *s)
+{
+    TRY(write_side(s, "原告", "plaintiff"));
+    return write_side(s, "被告", "defendant");
+}
+
+enum gz_err case_sheet_finish(struct case_sheet *s, const struct pdf_attachment *attachment,
+                              struct buf *out)
+{
+    DEFER(buf_fini) struct buf drawn = {0};
+    TRY(sheet_draw(s->w.sheet, &drawn));
+    return pdf_archive(buf_bytes(&drawn), bytes_str(s->title), attachment, out);
+}
+
+enum gz_err case_sheet_add_minute(struct time t, struct buf *out)
+{
+    char text[TIME_TEXT_SIZE];
+    TRY(fixing_add_day(date_in_beijing(t), out));
+    return buf_addf(out, " %.5s", time_encode(t, BEIJING_MINUTES, text) + DATE_TEXT_SIZE);
+}

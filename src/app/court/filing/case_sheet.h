@@ -1,0 +1,27 @@
+/* A PDF/A that the court prints about a suit, with the court, case number and parties at its head.
+ * It is made on request, because the case number comes after the receipt and the report. Its bytes
+ * depend neither on the reader nor on the time. */
+#pragma once
+#include "app/court/court_desk.h"
+#include "document/paper_head.h"
+#include "document/pdf_archive.h"
+
+struct case_sheet {
+    struct writing           w;
+    const struct court_desk *desk;
+    const char              *title;
+    json_t                  *line, *status; /* of the suit */
+};
+void        case_sheet_fini(struct case_sheet *s); /* for DEFER */
+/* f is a suit, or a later filing about one. */
+enum gz_err case_sheet_open(struct case_sheet *s, const struct court_desk *d,
+                            const struct filing_row *f, const char *title);
+/* Without a fingerprint, the head has no QR code. */
+enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
+                                  const struct hash *fingerprint);
+enum gz_err case_sheet_write_parties(struct case_sheet *s);
+/* Appends the PDF. */
+enum gz_err case_sheet_finish(struct case_sheet *s, const struct pdf_attachment *attachment,
+                              struct buf *out);
+/* Appends "2026年6月8日 09:49" in Beijing time. */
+enum gz_err case_sheet_add_minute(struct time t, struct buf *out);

@@ -1,0 +1,113 @@
+#include "app/court/filing/receipt_pdf.h"
+
+#include "app/court/filed_value.h"
+#include "app/court/filing/case_sheet.h"
+#include "app/court/filing_status.h"
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/filing_receipt.h"
+#include "litigation/fixing.h"
+#include "store/evidence/record.h"
+
+static enum gz_err write_receipt_facts(struct case_sheet *s, const struct printed_receipt *p,
+                                       struct time received_at)
+{
+    DEFER(buf_fini) struct buf sentence = {0}, minute = {0};
+    const bool                 is_on_paper = p->on_paper.year != 0;
+    TRY(case_sheet_add_minute(received_at, &minute));
+    TRY(buf_add_str(&sentence, "本院于 "));
+    TRY(is_on_paper ? fixing_add_day(p->on_paper, &sentence)
+                    : buf_add(&sentence, buf_bytes(&minute)));
+    TRY(buf_add_str(&sentence, " 收到下列材料。"));
+    TRY(write_banner(&s->w, buf_bytes(&sentence)));
+    TRY(write_text_value(&s->w, "材料", p->what));
+    TRY(write_text_value(&s->w, "提交人", p->from));
+    TRY(write_text_value(&s->w, "提交方式", bytes_str(is_on_paper ? "纸质" : "在线")));
+    if (is_on_paper) TRY(write_text_value(&s->w, "录入时间", buf_bytes(&minute)));
+    TRY(case_sheet_write_parties(s));
+    TRY(write_heading(&s->w, "说明"));
+    TRY(write_paragraph(&s->w, PAGE_BODY,
+                        "本回执证明材料的提交时间（北京时间），不证明内容属实，"
+                        "也不表示已经立案或准许。案号和当事人按下载时的登记信息列出。"));
+    return write_paragraph(
+        &s->w, PAGE_BODY,
+        "扫描二维码，或在核验网址输入其下方的 16 位查询码，可查询回执的存证时间。");
+}
+
+static enum gz_err write_receipt_annex(struct writing *w, struct bytes note)
+{
+    static const char *const labels[] = {"格式",         "账本",     "签发机构",   "法院代字",
+                                         "提交方",       "申请编号", "材料的 SM3", "收件时间",
+                                         "最迟存证时间", "回执编号"};
+    struct bytes             line;
+    TRY(write_annex_title(w));
+    TRY(write_paragraph(w, PAGE_SMALL,
+                        "法院的电子签名仅及于下列内容，原文见本 PDF 的附件 receipt.txt。"));
+    for (size_t i = 0; bytes_take_line(&note, &line); i++) {
+        DEFER(buf_fini) struct buf safe = {0};
+        TRY(fonts_add_text(w->fonts, line, &safe));
+        const enum page_style style = line.n >= (size_t)2 * HASH_SIZE ? PAGE_MONO : PAGE_BODY;
+        if (line.n > 0)
+            TRY(write_value(w, i < COUNT_OF(labels) ? labels[i] : "电子签名", buf_bytes(&safe),
+                            style));
+    }
+    return GZ_OK;
+}
+
+enum gz_err receipt_pdf(const struct court_desk *d, const struct filing_row *f,
+                        const struct printed_receipt *p, struct buf *out)
+{
+    DEFER(case_sheet_fini) struct case_sheet s = {0};
+    DEFER(record_fini) struct record         record = {0};
+    struct filing_receipt                    says;
+    struct note                              note;
+    const char                              *why;
+    TRY(filing_receipt_decode(p->note, &note, &says, &why));
+    /* A restore from an older backup can lose the record of a receipt that is still valid. */
+    const enum gz_err found = record_get(d->db, says.evidence_number, &record);
+    if (found != GZ_MISSING) TRY(found);
+    TRY(case_sheet_open(&s, d, f, "收件回执"));
+    TRY(case_sheet_write_head(&s, says.court_code, found == GZ_OK ? &record.fingerprint : NULL));
+    TRY(write_receipt_facts(&s, p, says.received_at));
+    TRY(write_receipt_annex(&s.w, p->note));
+    const struct pdf_attachment attached = {"receipt.txt", "text/plain", "法院签名的回执原文",
+                                            p->note, says.received_at.s};
+    return case_sheet_finish(&s, &attached, out);
+}
+
+static enum gz_err add_document_labels(const json_t *documents, const json_t *labels,
+                                       struct buf *out)
+{
+    const json_t *one, *other;
+    size_t        i, k;
+    json_array_foreach(documents, i, one) {
+        const char *slot = filed_text(one, "slot"), *label = filed_text(labels, slot);
+        size_t      n = 0;
+        if (filed_row(documents, "slot", slot) != one) continue;
+        json_array_foreach(documents, k, other) n += filed_is(other, "slot", slot);
+        TRY(buf_add_all(out, i == 0 ? "：" : "、",
+                        label[0] != 0 ? label : filed_text(one, "name")));
+        if (n > 1) TRY(buf_addf(out, " %zu 份", n));
+    }
+    return GZ_OK;
+}
+
+enum gz_err filing_receipt_pdf(const struct court_desk *d, const struct filing_row *f,
+                               struct buf *out)
+{
+    const struct bytes        text = court_rules_on(d->court->rules, date_in_beijing(d->now))->text;
+    DEFER(json_unref) json_t *rules = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *status = filing_status_load(f), *line = NULL;
+    DEFER(buf_fini) struct buf what = {0};
+    const json_t              *labels = json_object_get(rules, "labels");
+    TRY(desk_read_line(d, f, &line));
+    TRY(buf_add_str(&what, filed_text(labels, f->kind)));
+    TRY(add_document_labels(json_object_get(line, "documents"), labels, &what));
+    const size_t items = json_array_size(json_object_get(line, "evidence"));
+    if (items > 0) TRY(buf_addf(&what, "；证据 %zu 份", items));
+    const struct printed_receipt p = {.note = json_member_bytes(status, "receipt"),
+                                      .what = buf_bytes(&what),
+                                      .from = BYTES_LIT("原告")};
+    return receipt_pdf(d, f, &p, out);
+}

@@ -1,0 +1,111 @@
+#include "app/court/filing/stored_reports.h"
+
+#include "app/court/court_files.h"
+#include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
+#include "base/text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { REPORT_MAX = 4 * 1024 * 1024 };
+
+struct report_reading {
+    const struct court_desk  *desk;
+    const struct court_filer *filer;
+    int64_t                   filing_id;
+    struct stored_reports    *out;
+};
+
+void stored_reports_fini(struct stored_reports *r)
+{
+    json_decref(r->sections);
+    buf_fini(&r->newest);
+}
+
+/* Lines from here to the next heading: an item of evidence, or what was not proved. */
+static json_t *take_section(struct bytes *rest)
+{
+    json_t      *lines = json_array();
+    struct bytes line;
+    while (bytes_take_line(rest, &line) && line.n > 0)
+        (void)json_array_append_new(lines, json_stringn((const char *)line.p, line.n));
+    return lines;
+}
+
+/* "证据 4　…": the number. 0: another section. */
+static json_int_t number_of(struct bytes heading)
+{
+    const struct bytes word = BYTES_LIT("证据 ");
+    json_int_t         n = 0;
+    if (!bytes_starts(heading, word)) return 0;
+    for (size_t i = word.n; i < heading.n && heading.p[i] >= '0' && heading.p[i] <= '9'; i++)
+        n = n * 10 + heading.p[i] - '0';
+    return n;
+}
+
+/* Stored reports keep the heading of the version that wrote them. */
+static bool is_limits_heading(struct bytes heading)
+{
+    return bytes_eq(heading, BYTES_LIT("核验不能证明的事项")) ||
+           bytes_eq(heading, BYTES_LIT("没有证明的"));
+}
+
+/* The report has a section for each item (gate_report.c), and a later one counts for its number. */
+static enum gz_err take_report(json_t *reports, struct bytes text)
+{
+    struct bytes heading;
+    while (bytes_take_line(&text, &heading)) {
+        char             name[TEXT_U64_SIZE];
+        const bool       is_end = is_limits_heading(heading);
+        const json_int_t number = number_of(heading);
+        if (number == 0 && !is_end) continue;
+        const char *key = is_end ? "unproved" : text_of_u64((uint64_t)number, name);
+        if (json_object_set_new(reports, key, take_section(&text)) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_report(const struct report_reading *x, const struct filing_row *f,
+                               const json_t *entry, const json_t *file)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    struct hash                digest;
+    struct upload              u;
+    struct time                at;
+    TRY(text_from_hex(json_member_bytes(file, "sm3"), digest.b, sizeof digest.b));
+    TRY(upload_of_filing(x->desk->db, x->filing_id, &digest, &u));
+    TRY(court_file_read(x->desk->court, x->filer, &u, REPORT_MAX, &text));
+    TRY(take_report(x->out->sections, buf_bytes(&text)));
+    TRY(time_decode(json_member_bytes(entry, "at"), &at));
+    if (at.s < x->out->newest_at.s) return GZ_OK;
+    x->out->newest_at = at;
+    x->out->newest_filing_id = f->id;
+    x->out->newest.n = 0;
+    return buf_add(&x->out->newest, buf_bytes(&text));
+}
+
+/* Each check of evidence leaves an entry in its filing's docket. */
+static enum gz_err read_docket_reports(void *ctx, const struct filing_row *f)
+{
+    const struct report_reading *x = ctx;
+    size_t                       i, k;
+    const json_t                *entry, *file;
+    if (f->id != x->filing_id && !supplemented_by(f)) return GZ_OK;
+    DEFER(json_unref) json_t *status = filing_status_load(f);
+    if (status == NULL) return GZ_CORRUPT;
+    json_array_foreach(json_object_get(status, "docket"), i, entry)
+        json_array_foreach(json_object_get(entry, "files"), k, file)
+            if (json_member_is(file, "slot", "report")) TRY(read_report(x, f, entry, file));
+    return GZ_OK;
+}
+
+enum gz_err stored_reports_read(const struct court_desk *d, const struct filing_row *f,
+                                struct stored_reports *out)
+{
+    DEFER(court_filer_fini) struct court_filer filer = {0};
+    struct report_reading                      x = {d, &filer, f->id, out};
+    out->sections = json_object();
+    TRY(court_filer_of(d->court, d->db, f->filer_id, &filer));
+    TRY(read_docket_reports(&x, f));
+    return filing_row_about(d->db, f->id, read_docket_reports, &x);
+}

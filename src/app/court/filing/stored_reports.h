@@ -1,0 +1,15 @@
+/* Reads the text reports (gate_report.h) of a filing and of the later filings that changed its
+ * evidence. Other later filings are left out, because a defendant must not learn of a motion for
+ * preservation. */
+#pragma once
+#include "app/court/court_desk.h"
+
+struct stored_reports {
+    json_t     *sections; /* lists of lines, by the item's number and under "unproved" */
+    struct buf  newest;   /* the text of the latest report; empty: there is none */
+    struct time newest_at;
+    int64_t     newest_filing_id;
+};
+void        stored_reports_fini(struct stored_reports *r); /* for DEFER */
+enum gz_err stored_reports_read(const struct court_desk *d, const struct filing_row *f,
+                                struct stored_reports *out);

@@ -1,0 +1,169 @@
+#include "app/court/party/case_file.h"
+
+#include "app/court/evidence/gate_report.h"
+#include "app/court/filed_value.h"
+#include "app/court/filing/case_sheet.h"
+#include "app/court/filing/report_pdf.h"
+#include "app/court/party/party_file.h"
+#include "app/court/party/served_papers.h"
+#include "app/verify/policy_history.h"
+#include "base/content_type.h"
+#include "base/text.h"
+#include "document/self_checking.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { FILE_TITLE_MAX = 150 }; /* bytes; file systems take names of 255 */
+
+struct case_file {
+    const struct party_case     *of;
+    const struct case_defendant *defendant;
+    struct self_checking         page;
+    struct buf                   left_out;
+};
+
+static void case_file_fini(struct case_file *f)
+{
+    self_checking_fini(&f->page);
+    buf_fini(&f->left_out);
+}
+
+struct case_item {
+    const char *group;
+    int64_t     number;
+    const char *title;
+    struct buf  content, certificate; /* the certificate may be empty */
+};
+
+static void case_item_fini(struct case_item *item)
+{
+    buf_fini(&item->content);
+    buf_fini(&item->certificate);
+}
+
+static enum gz_err leave_item_out(struct case_file *f, const struct case_item *item,
+                                  const char *why)
+{
+    return buf_addf(&f->left_out, "%s%lld %s：%s。\n", item->group, (long long)item->number,
+                    item->title, why);
+}
+
+static enum gz_err embed_case_item(struct case_file *f, const struct case_item *item)
+{
+    DEFER(buf_fini) struct buf stem = {0}, name = {0};
+    const struct bytes         content = buf_bytes(&item->content);
+    const char                *extension = party_file_extension(content_type_of(content));
+    const char                *dot = strrchr(item->title, '.');
+    struct bytes               title = bytes_str(item->title);
+    size_t                     n = 0;
+    if (dot != NULL && strcmp(dot + 1, extension) == 0) title.n -= strlen(dot);
+    while (n < title.n && n < FILE_TITLE_MAX) (void)text_next_rune(title, &n);
+    TRY(buf_addf(&stem, "%lld %.*s%c", (long long)item->number, (int)n, item->title, 0));
+    TRY(buf_addf(&name, "%s%s.%s%c", item->group, (const char *)stem.p, extension, 0));
+    if (item->certificate.n == 0)
+        return self_checking_add_paper(&f->page, (const char *)name.p, content);
+    const struct self_checking_item place = {item->group, (const char *)stem.p};
+    TRY(self_checking_add_certificate(&f->page, place, buf_bytes(&item->certificate)));
+    return self_checking_add_original(&f->page, place, 1, (const char *)name.p, content);
+}
+
+static enum gz_err add_case_item(struct case_file *f, const struct case_item *item)
+{
+    const enum gz_err e = embed_case_item(f, item);
+    return e == GZ_LIMIT ? leave_item_out(f, item, "超出本文件的容量，请单独下载") : e;
+}
+
+static enum gz_err add_case_documents(struct case_file *f)
+{
+    DEFER(json_unref)
+    json_t       *list = f->defendant != NULL
+                             ? served_documents(f->of, f->defendant)
+                             : json_incref(json_object_get(f->of->open.line, "documents"));
+    const json_t *one;
+    size_t        i;
+    json_array_foreach(list, i, one) {
+        DEFER(case_item_fini)
+        struct case_item item = {"文书", (int64_t)i + 1, .title = filed_text(one, "name")};
+        TRY(served_file_read(f->of, json_member_bytes(one, "sm3"), &item.content));
+        TRY(add_case_item(f, &item));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_plaintiff_item(struct case_file *f, const json_t *filed)
+{
+    const int64_t      number = json_integer_value(json_object_get(filed, "number"));
+    const struct bytes certificate = json_member_bytes(filed, "certificate");
+    DEFER(case_item_fini)
+    struct case_item item = {"原告证据", number, .title = filed_text(filed, "name")};
+    if (f->defendant != NULL && served_evidence_is_private(f->of, f->defendant, filed))
+        return leave_item_out(f, &item, "含有他人的身份信息，请到法院查阅");
+    TRY(served_file_read(f->of, json_member_bytes(filed, "sm3"), &item.content));
+    if (certificate.n > 0) TRY(served_file_read(f->of, certificate, &item.certificate));
+    return add_case_item(f, &item);
+}
+
+static enum gz_err add_defendant_item(struct case_file *f, const struct submitted_paper *p)
+{
+    DEFER(json_unref) json_t  *title = submitted_paper_title(p);
+    DEFER(buf_fini) struct buf why = {0};
+    if (title == NULL) return GZ_MEMORY;
+    DEFER(case_item_fini)
+    struct case_item item = {"被告材料", p->step.number, .title = json_string_value(title)};
+    TRY(party_file_read(&f->of->desk, p, &item.content));
+    if (p->exhibit_id[0] != 0) {
+        const enum gz_err e =
+            party_certificate_read(&f->of->desk, p->exhibit_id, &item.certificate, &why);
+        TRY(e == GZ_CONFLICT ? leave_item_out(f, &item, "存证尚未完成，只有文件，没有证书") : e);
+    }
+    return add_case_item(f, &item);
+}
+
+static enum gz_err add_case_report(struct case_file *f)
+{
+    DEFER(buf_fini) struct buf pdf = {0}, text = {0};
+    const json_t              *results = json_object_get(f->of->open.status, "evidence");
+    if (json_array_size(results) == 0) return GZ_OK;
+    TRY(report_pdf(&f->of->desk, &f->of->suit, &pdf));
+    TRY(self_checking_add_paper(&f->page, "证据核验报告.pdf", buf_bytes(&pdf)));
+    TRY(buf_add_str(&text, "原告提交 "));
+    TRY(gate_report_add_verdict(results, "", &text));
+    return self_checking_add_section(&f->page, "法院收件时的核验结果", buf_bytes(&text));
+}
+
+static enum gz_err add_case_cover(struct case_file *f)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct party_case   *c = f->of;
+    const char                *page = directory_verify_page(c->desk.court->directory);
+    TRY(buf_add_all(&text, filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name"),
+                    " 诉 "));
+    for (size_t i = 0; i < c->defendants_n; i++)
+        TRY(buf_add_all(&text, i > 0 ? "、" : "", c->defendants[i].name));
+    TRY(buf_add_str(&text, "\n材料截至 "));
+    TRY(case_sheet_add_minute(c->desk.now, &text));
+    TRY(buf_add_str(&text, "。本文件含个人信息，未加密，请仅用于本案。"));
+    if (page[0] != 0) TRY(buf_add_all(&text, "\n法院的核验页：", page));
+    return self_checking_add_section(&f->page, c->court_name, buf_bytes(&text));
+}
+
+enum gz_err case_file_write(const struct party_case *c, const struct case_defendant *d,
+                            struct bytes blank_page, struct buf *out)
+{
+    DEFER(buf_fini) struct buf title = {0}, policy = {0};
+    const struct bank         *records = c->desk.court->records;
+    const json_t              *item;
+    size_t                     i;
+    TRY(buf_addf(&title, "%s案件材料%c", filed_text(c->open.status, "case_number"), 0));
+    DEFER(case_file_fini) struct case_file f = {c, d, .page.title = (const char *)title.p};
+    TRY(add_case_cover(&f));
+    TRY(add_case_report(&f));
+    TRY(add_case_documents(&f));
+    json_array_foreach(json_object_get(c->open.line, "evidence"), i, item)
+        TRY(add_plaintiff_item(&f, item));
+    for (i = 0; d != NULL && i < d->papers_n; i++) TRY(add_defendant_item(&f, &d->papers[i]));
+    if (f.left_out.n > 0)
+        TRY(self_checking_add_section(&f.page, "未收入的材料", buf_bytes(&f.left_out)));
+    TRY(policy_of_log_write(records->log, records->origin, records->policy_text, &policy));
+    return self_checking_write(&f.page, blank_page, buf_bytes(&policy), out);
+}

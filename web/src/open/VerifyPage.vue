@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { useRoute } from 'vue-router'
+import ChainFind from './ChainFind.vue'
+import Verify from './Verify.vue'
+
+/** The served page adds the lookup of a paper's code, which needs the network. */
+const route = useRoute()
+</script>
+
+<template>
+  <Verify>
+    <template #first
+      ><ChainFind v-if="route.hash" class="lookup" :code="route.hash.slice(1)"
+    /></template>
+    <template #lookup="{ photo, isEmpty }">
+      <ChainFind
+        v-if="!isEmpty || !route.hash"
+        :class="isEmpty ? 'lookup' : 'below'"
+        :photo="photo"
+      />
+    </template>
+  </Verify>
+</template>
+
+<style scoped>
+.lookup {
+  max-width: 720px;
+  margin: 24px auto 32px;
+}
+.below {
+  margin-top: 24px;
+}
+</style>
