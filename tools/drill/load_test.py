@@ -42,8 +42,8 @@ class LoadTest(Play):
     def play_steps(self) -> None:
         self.stage.create()
         self.stage.connect_platform()
+        self.stage.start(["court"])  # before the bank, which backs off from a silent court
         contracts = self.stage.open_with_overdue_loans(self.size["loans"])
-        self.stage.start(["court"])
         for role in ("officer", "reviewer"):
             self.stage.add_staff(role, role)
         session = PageSession(self.stage, "officer")
