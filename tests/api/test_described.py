@@ -32,7 +32,7 @@ def main():
         check(f"{door}: what the program does is described", built <= told, built - told)
         check(f"{door}: what is described the program does", told and told <= built, told - built)
     unused = set(ACTS) - {route.act.act for route in ROUTES}
-    unused -= {"fee.read", "fee.pay", "report.read", "drill.run"}  # reserved
+    unused -= {"drill.run"}  # reserved
     check("each act has a route", not unused, unused)
     check.finish()
 

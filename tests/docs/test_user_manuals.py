@@ -17,7 +17,7 @@ SCREENS = {"personal-data": BANK, "privacy": BANK,
            "callers": BANK, "procedures": BANK,
            "borrower": ["web/src/phone", "src/app/procedure"],
            "defendant": ["web/src/party"],
-           "accounts": BANK,
+           "accounts": BANK, "reports": BANK,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR}
 HAN = "[一-鿿]"

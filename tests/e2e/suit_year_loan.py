@@ -77,6 +77,7 @@ class Suit:
     answered: list = field(default_factory=list)  # references of motions
     is_frozen: bool = False
     is_judged: bool = False
+    awarded: int = 0  # by the operative part that staff have entered, without the fee
     is_final: bool = False  # the second instance has decided
     pay_by: date | None = None
     agreed_days: list = field(default_factory=list)  # of a settlement's instalments, as written

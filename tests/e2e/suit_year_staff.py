@@ -183,6 +183,7 @@ class Office:
                           on_default="其余各期一并到期" if "broken settlement" in loan.detours
                           else "只能执行到期的各期", **lateness)
         loan.debt = debt
+        loan.suit.awarded = loan.suit.claim.principal + loan.suit.claim.interest
         loan.set_time_to_pay(debt.plan[-1][0])
         self.done["settlement"] += 1
 
@@ -202,6 +203,7 @@ class Office:
             self.press_judged(loan, "upheld" if suit.is_final else "in_full")
         if suit.is_final or "appeal" not in loan.detours:
             loan.debt = JudgedDebt(loan.note, suit)
+        suit.awarded = suit.claim.total - (0 if loan.debt else suit.claim.penalty)
 
     def take_money(self, loan, share):
         fen = int(loan.debt.total(self.today) * share)

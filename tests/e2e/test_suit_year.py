@@ -4,7 +4,8 @@ a case system whose clocks are set to each day that is played.
 
 Staff of both sides work on the routes of their pages, or with --clicks in Chromium. The officer
 does what the page of today tells him. After each round of work that page must say what the
-script's own account says; each evening so must both sides' pages of a suit, and the phones.
+script's own account says; each evening so must both sides' pages of a suit, the phones, the
+reports and the sheet of fees.
 """
 import argparse
 import contextlib
@@ -31,6 +32,7 @@ from suit_year_clicks import ClickHands
 from suit_year_court import Courts, Today, Trial
 from suit_year_hands import RouteHands
 from suit_year_loan import DETOURS, SuedLoan
+from suit_year_reports import compare_fees, compare_reports
 from suit_year_staff import Office, task_of
 from year_days import DaysWatch, count_rows
 
@@ -70,6 +72,7 @@ class Year:
         self.office = Office(self.officer, reviewer, hands, self.start_trial)
         self.watch, self.stirred, self.rounds = DaysWatch(self.officer), set(), 0
         self.duties = self.tasks = None  # the page of today, as it was last read
+        self.loans_n = len(loans)
         self.phoned = set(loans[:len(DETOURS)] + loans[::PHONE_EVERY])
 
     def give_up(self, loan, what, found):
@@ -191,6 +194,17 @@ class Year:
         for loan, differences in found.items():
             self.give_up(loan, what, differences)
 
+    def check_sums(self, what, compare):
+        """They include every loan, so they cannot agree once the script has given one up."""
+        if len(self.loans) < self.loans_n:
+            return
+        end = time.monotonic() + SETTLED_S
+        while (found := compare()) and time.monotonic() < end:
+            time.sleep(0.4)
+        if found:
+            self.check(f"{self.today}: {what}", False, found)
+            self.check.finish()
+
     def check_days_kept(self, rows):
         """The bank has no row that is over, or will be on the next day and was not seen to."""
         for loan in list(self.loans):
@@ -245,6 +259,9 @@ class Year:
                 break
         self.await_agreement("both sides and the phones agree", self.compare_stirred)
         self.check_days_kept(rows)
+        self.check_sums("the fees are right", lambda: compare_fees(self.officer, rows, today))
+        self.check_sums("the reports are right",
+                        lambda: compare_reports(self.office.reviewer, self.loans, today))
         open_ones = [loan for loan in self.loans if not loan.is_paid or loan.courses]
         print(f"{today}: {len(open_ones)} open, {self.rounds} rounds", flush=True)
         return open_ones
@@ -255,6 +272,8 @@ class Year:
         duties, tasks = self.read_today()
         self.check(f"{len(self.loans)} of {total} loans are paid, and both sides agree on them",
                    len(self.loans) == total and all(loan.is_paid for loan in self.loans))
+        found = compare_reports(self.office.reviewer, self.loans, self.today, with_suits=True)
+        self.check("each figure of the reports is right and opens its suits", not found, found)
         self.check("nothing is left on the page of today",
                    not any(duties[loan] or tasks[loan] for loan in [None, *self.loans]), duties)
 

@@ -93,6 +93,8 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/forwards",
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES
                   if re.search("/api/(grievances|compensations|incidents|exit)", route.path)}
+# test_reports.py checks who reaches a figure or a fee.
+WITHOUT_THING |= {route.name for route in ROUTES if route.act.act.startswith(("fee.", "report."))}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER,
           "letter": "NO-LETTER"}

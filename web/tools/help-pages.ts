@@ -10,6 +10,7 @@ const MANUALS = {
   officer: '经办人员',
   'personal-data': '客户信息',
   reviewer: '复核人员',
+  reports: '报表与诉讼费',
   privacy: '授权和个人信息',
   robots: 'RPA 机器人',
   callers: '接入方',

@@ -356,6 +356,17 @@ const takeAudit = async () => {
   await take('about', auditor, ['95533'])
 }
 
+const takeReports = async (suit) => {
+  const chief = await openDesk(BANK, 'liang')
+  await take('reports', chief, [chief.locator('figure')])
+  // The demonstration's fees are paid by themselves, so a notice on paper keeps one open.
+  const notice = { event: 'fee_due', on: dayIn(0), suit: suit.reference, reason: '邮寄送达' }
+  await call(officer, `suits/${suit.reference}/days`, { act: 'enter', ...notice })
+  await until('the fee', async () => (await call(officer, 'fees')).due.length)
+  const treasurer = await openDesk(BANK, 'huimin')
+  await take('fees', treasurer, [treasurer.locator('main table')])
+}
+
 const takeProcedures = async () => {
   const [person] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
   const handler = await openDesk(BANK, 'ruolan')
@@ -406,6 +417,7 @@ try {
   await takePublic()
   await takeContestedCase(suits)
   await takeProcedures()
+  await takeReports(judged)
 } finally {
   await browser.close()
 }

@@ -7,6 +7,8 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/accounts/, 'accounts.html#开立账号'],
   [/^\/me$/, 'accounts.html#我的账号'],
   [/^\/hearings/, 'officer.html#安排出庭'],
+  [/^\/reports/, 'reports.html#查看报表'],
+  [/^\/fees/, 'reports.html#缴纳诉讼费'],
   [/^\/review/, 'reviewer.html#复核起诉材料'],
   [/^\/suits\/./, 'officer.html#核对和修改案件'],
   [/^\/suits/, 'officer.html#起诉逾期贷款'],

@@ -9,6 +9,8 @@ const ENTRIES = {
   intake: { to: '/intake', name: '数据接入', act: 'evidence.add' },
   suits: { to: '/suits', name: '诉讼案件', act: 'suit.list' },
   filings: { to: '/filings', name: '批量立案', act: 'suit.list' },
+  reports: { to: '/reports', name: '报表', act: 'report.read' },
+  fees: { to: '/fees', name: '诉讼费用', act: 'fee.read' },
   robots: { to: '/robots', name: 'RPA 机器人', act: 'robot.read' },
   settings: { to: '/settings', name: '设置', act: 'setting.read' },
   alarms: { to: '/alarms', name: '告警', act: 'alarm.read' },
@@ -50,9 +52,13 @@ const SECTIONS: { name: string; tabs: EntryName[] }[] = [
 const MENUS: Record<string, EntryName[][]> = {
   officer: [['today'], ['loans', 'intake'], ['suits', 'filings'], ['robots', 'settings']],
   reviewer: [['review', 'today'], ['loans'], ['suits', 'filings'], ['exports', 'settings']],
-  chief: [['today'], ['loans', 'suits'], ['grievances', 'alarms', 'accounts', 'settings']],
+  chief: [
+    ['reports', 'today'],
+    ['loans', 'suits'],
+    ['grievances', 'alarms', 'accounts'],
+  ],
   protection: [['grievances', 'today'], ['loans'], ['compliance']],
-  treasurer: [['compensations', 'today']],
+  treasurer: [['fees'], ['compensations', 'today']],
   operator: [
     ['alarms', 'today'],
     ['intake', 'robots'],
@@ -78,3 +84,9 @@ export const menu = () =>
       return { key, to, name: sectionAt(to)?.name ?? name, also, gap: place > 0 && i === 0 }
     }),
   )
+
+/** The pages that 待办事项 links, because the person's menu has no room for them. */
+export const linksBesideMenu = () =>
+  (['fees', 'reports', 'settings'] as const)
+    .filter((key) => isOffered(key) && !menu().some((entry) => entry.key === key))
+    .map((key) => ENTRIES[key])

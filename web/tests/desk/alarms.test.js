@@ -47,13 +47,13 @@ test('a link leads the chief to its alarm, which his note ends', async () => {
   const one = chief.getByRole('article')
   await one.getByRole('heading', { name: REFUSED }).waitFor()
   assert.deepEqual(await entries(chief), [
+    '报表',
     '待办事项',
     '贷款与证据',
     '诉讼案件',
     '工单',
     '告警',
     '人员与权限',
-    '设置',
   ])
   await press(one, '登记处理情况')
   await one.getByLabel('处理情况', { exact: true }).fill('已请核心系统去掉这一列')

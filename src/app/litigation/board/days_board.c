@@ -33,8 +33,9 @@ struct counted_day {
     json_t *ahead;
 
     struct known_sum owed;
-    json_t          *debts; /* this loan's member of days_board_debts */
-    struct buf       suits; /* struct counted_suit */
+    json_t          *debts;   /* this loan's member of days_board_debts */
+    struct buf       suits;   /* struct counted_suit */
+    struct buf       figures; /* struct suit_figures, in the order of the history's suits */
 };
 struct held_loan {
     int64_t              id;
@@ -72,6 +73,7 @@ static void counted_day_fini(struct counted_day *d)
     json_decref(d->ahead);
     json_decref(d->debts);
     buf_fini(&d->suits);
+    buf_fini(&d->figures);
 }
 
 static void held_loan_free(struct held_loan **loan)
@@ -190,12 +192,12 @@ static json_t *row_of_failure(struct date day)
         "该笔贷款的记录无法读取，期限计算不完整");
 }
 
+/* *all: a new reference to all deadlines, listed or not; NULL if they cannot be counted. */
 static enum gz_err list_rows(const struct held_loan *h, const struct loan_history *history,
-                             struct counted_day *to)
+                             struct counted_day *to, json_t **all)
 {
-    const struct date         day = date_of_days(to->day);
-    DEFER(json_unref) json_t *all = NULL;
-    const enum gz_err e = history == NULL ? GZ_CORRUPT : deadline_rows_of(history, day, NULL, &all);
+    const struct date day = date_of_days(to->day);
+    const enum gz_err e = history == NULL ? GZ_CORRUPT : deadline_rows_of(history, day, NULL, all);
     json_t           *row;
     size_t            i;
     if (e == GZ_MEMORY) return e;
@@ -204,7 +206,7 @@ static enum gz_err list_rows(const struct held_loan *h, const struct loan_histor
                  (long long)h->id);
     if ((e != GZ_OK || h->has_failed) && json_array_append_new(to->rows, row_of_failure(day)) != 0)
         return GZ_MEMORY;
-    json_array_foreach(all, i, row) {
+    json_array_foreach(*all, i, row) {
         json_t *list = is_listed_row(row) ? to->rows : is_calendar_row(row) ? to->ahead : NULL;
         if (list != NULL && json_array_append(list, row) != 0) return GZ_MEMORY;
     }
@@ -251,13 +253,16 @@ static enum gz_err count_debts(const struct loan_history *history, struct counte
 }
 
 static enum gz_err count_suits(int64_t loan_id, const struct loan_history *history,
-                               struct counted_day *to)
+                               const json_t *deadlines, struct counted_day *to)
 {
     POOL_EACH(suit, history->suits) {
         struct counted_suit one = {.loan_id = loan_id};
         (void)snprintf(one.reference, sizeof one.reference, "%s", suit->reference);
         TRY(suit_stage_facts(history, suit->reference, date_of_days(to->day), &one.facts));
         TRY(buf_add(&to->suits, (struct bytes){(const uint8_t *)&one, sizeof one}));
+        struct suit_figures figures = {.fee = fee_standing_of(history, suit, deadlines)};
+        TRY(suit_figures_count(history, suit, &one.facts, date_of_days(to->day), &figures));
+        TRY(buf_add(&to->figures, (struct bytes){(const uint8_t *)&figures, sizeof figures}));
     }
     return GZ_OK;
 }
@@ -268,17 +273,19 @@ static enum gz_err count_day(struct held_loan *h, const struct loan_history *his
     struct counted_day                        *own = &h->days[day % DAYS_HELD];
     const struct counted_day                  *other = &h->days[(day + 1) % DAYS_HELD];
     if (made.rows == NULL || made.ahead == NULL) return GZ_MEMORY;
-    TRY(list_rows(h, history, &made));
+    DEFER(json_unref) json_t *deadlines = NULL;
+    TRY(list_rows(h, history, &made, &deadlines));
     if (history != NULL) TRY(count_debts(history, &made));
-    if (history != NULL) TRY(count_suits(h->id, history, &made));
+    if (history != NULL) TRY(count_suits(h->id, history, deadlines, &made));
     counted_day_fini(own);
     *own = (struct counted_day){day,
                                 share_rows(made.rows, other->rows),
                                 share_rows(made.ahead, other->ahead),
                                 made.owed,
                                 json_incref(made.debts),
-                                made.suits};
-    made.suits = (struct buf){0};
+                                made.suits,
+                                made.figures};
+    made.suits = made.figures = (struct buf){0};
     return GZ_OK;
 }
 
@@ -467,6 +474,27 @@ enum gz_err days_board_each(struct days_board *b, const struct permit *who, stru
         if (who == NULL || loan_is_reached(who, &h->lent_by))
             TRY(visit(ctx, &(struct listed_days){h->id, h->history, d->rows, &h->lent_by, d->ahead,
                                                  d->owed}));
+    }
+    return GZ_OK;
+}
+
+enum gz_err days_board_each_suit(struct days_board *b, const struct permit *who, struct date today,
+                                 measured_suit_visitor visit, void *ctx)
+{
+    DEFER(unlock_days) pthread_mutex_t *held = &b->lock;
+    const int64_t                       day = date_to_days(today);
+    bool                                has_more;
+    pthread_mutex_lock(held);
+    TRY(catch_up_until(b, day, 1, INT64_MAX, &has_more));
+    for (size_t i = 0; i < b->n; i++) {
+        const struct held_loan    *h = b->loans[i];
+        const struct buf          *kept = &h->days[day % DAYS_HELD].figures;
+        const struct suit_figures *all = (const void *)kept->p;
+        if (kept->n == 0 || !loan_is_reached(who, &h->lent_by)) continue;
+        for (size_t k = 0; k < kept->n / sizeof *all; k++)
+            if (all[k].filed_on.year != 0)
+                TRY(visit(ctx, &(struct measured_suit){h->history, &h->history->suits.all[k],
+                                                       &h->lent_by, &all[k]}));
     }
     return GZ_OK;
 }

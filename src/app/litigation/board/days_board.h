@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "app/bank.h"
+#include "app/litigation/board/suit_figures.h"
 #include "app/litigation/history/loan_history.h"
 #include "base/date.h"
 #include "compliance/permission.h"
@@ -43,6 +44,18 @@ typedef enum gz_err (*listed_days_visitor)(void *ctx, const struct listed_days *
  * (also ahead) or a suit whose end is unknown; who NULL: all. */
 enum gz_err days_board_each(struct days_board *b, const struct permit *who, struct date today,
                             listed_days_visitor visit, void *ctx);
+
+/* Borrowed while the visit lasts. */
+struct measured_suit {
+    const struct loan_history *history; /* without events */
+    const struct history_suit *suit;
+    const struct loan_branch  *lent_by;
+    const struct suit_figures *figures;
+};
+typedef enum gz_err (*measured_suit_visitor)(void *ctx, const struct measured_suit *s);
+/* Like days_board_each, for every suit that a court has received. */
+enum gz_err days_board_each_suit(struct days_board *b, const struct permit *who, struct date today,
+                                 measured_suit_visitor visit, void *ctx);
 
 /* What is owed today on each loan, as {loan's id: {"": text, suit's reference: text}}; each text is
  * the JSON of debt_brief_json, and "" stands for the whole loan. Just after a start some loans may

@@ -41,6 +41,7 @@ void kept_suit_fini(struct kept_suit *s)
     json_members_free(&s->row);
     json_decref(s->court);
     json_decref(s->borrower);
+    json_decref(s->drafter);
 }
 
 /* --- its parts -------------------------------------------------------------------------------- */
@@ -55,6 +56,8 @@ enum gz_err kept_suit_set_head(struct kept_suit *s, const struct suit_head *head
     if (state == NULL) return GZ_MEMORY;
     TRY(replace_members(&s->state, state));
     if (s->reference[0] == 0) memcpy(s->reference, head->reference, sizeof s->reference);
+    json_decref(s->drafter);
+    s->drafter = json_incref(json_object_get(state, "drafted_by"));
     s->head = *head;
     s->head.drafter = (struct bytes){0};
     return GZ_OK;
@@ -75,6 +78,8 @@ enum gz_err kept_suit_set_brief(struct kept_suit *s, json_t *overview)
     s->court = json_incref(json_object_get(overview, "court"));
     json_decref(s->borrower);
     s->borrower = json_incref(json_object_get(overview, "borrower"));
+    s->claimed.is_known =
+        money_decode(json_member_bytes(overview, "total"), &s->claimed.sum) == GZ_OK;
     return replace_members(&s->brief, overview);
 }
 

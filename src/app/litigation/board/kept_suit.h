@@ -58,8 +58,9 @@ struct kept_suit {
     char   *state; /* the members that its row in the list of suits has of the head */
     char   *brief; /* and those of its overview; NULL: there is nothing to list */
     bool    is_changed, lacks_facts;
-    json_t *court, *borrower; /* their names; NULL: none */
-    int64_t loan_id;
+    json_t *court, *borrower, *drafter; /* their names; NULL: none */
+    struct known_sum          claimed;
+    int64_t                   loan_id;
     const struct loan_branch *lent_by;
     struct kept_review        review;
     struct kept_case          now;

@@ -139,6 +139,8 @@ enum gz_err docket_events_add_held(const json_t *held, enum course_reader reader
     suit->state = pool_text(&history->pool, json_member_bytes(status, "state"));
     suit->case_number = pool_text(&history->pool, json_member_bytes(status, "case_number"));
     suit->fee = c.fee;
+    suit->fee_credited = c.fee_paid;
+    suit->payment_code = pool_text(&history->pool, json_member_bytes(fee, "payment_code"));
     suit->costs = money_fen(decode_sum(held, "costs").sum);
     POOL_EACH(thing, suit->course.preserved) POOL_APPEND(&history->pool, history->things, thing);
     return loan_history_check(history);

@@ -61,7 +61,8 @@ static const struct kept_member suit_members[] = {
     OWN(history_suit, is_entered, FLAG), OWN(history_suit, is_end_unknown, FLAG),
     OWN(history_suit, paid_on, DATE), OWN(history_suit, part_due_on, DATE),
     OWN(history_suit, enforce_from, DATE), OWN(history_suit, effect_due_on, DATE),
-    OWN(history_suit, costs, NUMBER), {0}};
+    OWN(history_suit, costs, NUMBER), OWN(history_suit, payment_code, TEXT),
+    OWN(history_suit, fee_credited, SUM), OWN(history_suit, recovered, NUMBER), {0}};
 // clang-format on
 
 static const char *name_of_number(enum event_kind kind)

@@ -301,6 +301,35 @@ static int32_t first_day_of_money(const struct loan_history *history, const char
     return counted != 0 && counted < filed ? counted + 1 : filed;
 }
 
+static struct judged_loan scope_of_money(const struct loan_facts *f, const struct loan_answer *a,
+                                         const struct loan_history *history, const char *suit)
+{
+    const struct loan_event *filed = suit_progress_last(history, suit, ON(FILED));
+    return (struct judged_loan){f, a, filed == NULL ? (struct name_list){0} : filed->notes,
+                                first_day_of_money(history, suit)};
+}
+
+void judgments_count_recoveries(const struct loan_facts *f, const struct loan_answer *a,
+                                struct loan_history *history)
+{
+    POOL_EACH(suit, history->suits) suit->recovered = judgment_money_unbooked(suit->judged);
+    for (size_t i = 0; i < a->entries_n; i++) {
+        struct history_suit *newest = NULL;
+        int32_t              since = 1; /* a suit that was never filed has the day 0 */
+        int64_t              amount = 0;
+        if (a->entries[i].kind != LOAN_KIND_REPAYMENT) continue;
+        POOL_EACH(suit, history->suits) {
+            const struct judged_loan loan = scope_of_money(f, a, history, suit->reference);
+            const int64_t            repaid = judgment_money_repaid(&loan, &a->entries[i]);
+            if (repaid == 0 || loan.since < since) continue;
+            newest = suit;
+            since = loan.since;
+            amount = repaid;
+        }
+        if (newest != NULL) newest->recovered += amount;
+    }
+}
+
 /* A status that names nobody is the borrower's. */
 static void mark_gone_parties(const struct loan_facts *f, const struct loan_answer *a,
                               struct loan_history *history)
@@ -327,9 +356,7 @@ enum gz_err judgments_add(const json_t *settings, const struct loan_facts *f,
         suit->judged = json_pack("{s:o, s:O*}", "entries", judgment_entries_of(f, reference), "lpr",
                                  json_object_get(settings, "lpr"));
         if (suit->judged == NULL) return GZ_MEMORY;
-        const struct loan_event *filed = suit_progress_last(history, reference, ON(FILED));
-        const struct judged_loan loan = {f, a, filed == NULL ? (struct name_list){0} : filed->notes,
-                                         first_day_of_money(history, reference)};
+        const struct judged_loan loan = scope_of_money(f, a, history, reference);
         TRY(judgment_money_add(&loan, suit->judged));
         mark_gone_parties(f, a, history);
         judgment_decode_part(history, suit);

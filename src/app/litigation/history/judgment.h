@@ -81,3 +81,7 @@ int32_t       judgment_day(const json_t *object, const char *member);
  * judgment in force is paid, its notes get EVENT_SETTLED, whatever the bank's books still show. */
 enum gz_err judgments_add(const json_t *settings, const struct loan_facts *f,
                           const struct loan_answer *a, struct loan_history *history);
+/* Then sets `recovered` of every suit, decided or not. A repayment counts for the newest suit that
+ * claimed its note on that day. */
+void        judgments_count_recoveries(const struct loan_facts *f, const struct loan_answer *a,
+                                       struct loan_history *history);

@@ -35,6 +35,18 @@ static int64_t repaid_fen(const struct loan_entry *e)
            loan_entry_number(e, LOAN_PENALTY) + loan_entry_number(e, LOAN_COMPOUND);
 }
 
+static bool is_sued_repayment(const struct judged_loan *loan, const struct loan_entry *e)
+{
+    return e->kind == LOAN_KIND_REPAYMENT && e->day >= loan->since &&
+           (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_NOT_YET) && is_of_sued_note(loan, e);
+}
+
+int64_t judgment_money_repaid(const struct judged_loan *loan, const struct loan_entry *e)
+{
+    return is_sued_repayment(loan, e) && !loan_entry_says(e, LOAN_CHANNEL, "减免") ? repaid_fen(e)
+                                                                                   : 0;
+}
+
 static json_t *row_of_repayment(const struct judged_loan *loan, const struct loan_entry *e,
                                 const json_t *entries)
 {
@@ -62,9 +74,7 @@ static enum gz_err list_repayments(const struct judged_loan *loan, json_t *judge
     int64_t                   remitted = 0;
     for (size_t i = 0; i < a->entries_n; i++) {
         const struct loan_entry *e = &a->entries[i];
-        if (e->kind != LOAN_KIND_REPAYMENT || e->day < loan->since ||
-            (e->use != LOAN_USE_COUNTS && e->use != LOAN_USE_NOT_YET) || !is_of_sued_note(loan, e))
-            continue;
+        if (!is_sued_repayment(loan, e)) continue;
         if (loan_entry_says(e, LOAN_CHANNEL, "减免")) remitted += repaid_fen(e);
         else
             TRY(insert_by_day(rows, row_of_repayment(loan, e, json_object_get(judged, "entries"))));
@@ -136,6 +146,19 @@ static enum gz_err join_money(json_t *transfers, json_t *repayments, json_t *cam
     json_array_foreach(transfers, i, row) TRY(insert_by_day(came_in, json_incref(row)));
     json_array_foreach(came_in, i, row) json_object_del(row, "number");
     return GZ_OK;
+}
+
+int64_t judgment_money_unbooked(const json_t *judged)
+{
+    const json_t *row, *share;
+    size_t        i, k;
+    int64_t       sum = 0;
+    json_array_foreach(json_object_get(judged, "came_in"), i, row) {
+        const json_t *booked = json_object_get(row, "booked");
+        if (booked != NULL) sum += judgment_fen(row, "amount");
+        json_array_foreach(booked, k, share) sum -= judgment_fen(share, "amount");
+    }
+    return sum;
 }
 
 enum gz_err judgment_money_add(const struct judged_loan *loan, json_t *judged)

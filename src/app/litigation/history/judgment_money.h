@@ -24,3 +24,7 @@ struct judged_loan {
 };
 /* Sets both in `judged`, which has its `entries` (judgment_entries.h). */
 enum gz_err judgment_money_add(const struct judged_loan *loan, json_t *judged);
+/* The fen that this entry of the loan repays on the sued notes; 0 for any other entry. */
+int64_t     judgment_money_repaid(const struct judged_loan *loan, const struct loan_entry *e);
+/* The fen of the transfers in `judged`, which may be NULL, that no repayment has booked. */
+int64_t     judgment_money_unbooked(const json_t *judged);

@@ -25,7 +25,8 @@ enum {
 
 /* --- the type --------------------------------------------------------------------------------- */
 
-static const struct history_suit no_suit = {"", "", "", "", .course = {.room = "", .judge = ""}};
+static const struct history_suit no_suit = {"", "", "",
+                                            "", "", .course = {.room = "", .judge = ""}};
 
 struct loan_history *loan_history_new(void)
 {
@@ -269,6 +270,7 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     docket_mark_unknown_ends(h);
     loan_history_mark_unproved(h);
     TRY(judgments_add(l->settings, f, a, h));
+    judgments_count_recoveries(f, a, h);
     TRY(loan_history_check(h));
     *out = h;
     h = NULL;

@@ -22,8 +22,10 @@ struct history_note {
 struct history_suit {
     const char        *reference, *court, *case_number;
     const char        *state; /* the court's own code; "": no court has reported on the suit */
-    struct known_sum   fee;
-    int64_t            costs; /* that its complaint claims (实现债权的费用), in fen */
+    const char        *payment_code;      /* of the court fee */
+    struct known_sum   fee, fee_credited; /* what the court asks for, and what it has received */
+    int64_t            recovered; /* since it was filed, in fen; money counts for one suit only */
+    int64_t            costs;     /* that its complaint claims (实现债权的费用), in fen */
     struct suit_course course;
     bool               is_at_counter;  /* staff have entered that it was filed on paper */
     bool               is_entered;     /* and it was never drafted here, so it has no page */

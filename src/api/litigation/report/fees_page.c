@@ -1,0 +1,131 @@
+#include "api/litigation/report/fees_page.h"
+
+#include "api/litigation/report/report_json.h"
+#include "api/litigation/suits_page.h"
+#include "app/form/form.h"
+#include "app/litigation/history/judgment.h"
+#include "app/litigation/report/enter_fee.h"
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2 };
+
+static bool has_open_fee(const void *ctx, const struct suit_figures *f)
+{
+    (void)ctx;
+    return f->fee.pay_by.year != 0 || f->fee.sent_on.year != 0 || f->fee.refund_by.year != 0;
+}
+
+static enum gz_err add_payment_row(const struct reported_suit *s, struct date today, json_t *sheet)
+{
+    const struct fee_standing *fee = &s->figures.fee;
+    const bool                 is_due = fee->pay_by.year != 0;
+    const struct date          on = is_due ? fee->pay_by : fee->sent_on;
+    if (on.year == 0) return GZ_OK;
+    json_t *row =
+        json_pack("{s:o, s:o, s:b, s:o*, s:s}", "suit", reported_suit_json(s), "on", json_day(on),
+                  "is_late", day_number(today) > day_number(on) + (is_due ? 0 : FEE_CREDIT_DAYS),
+                  "amount", fee->open == 0 ? NULL : report_sum_json(fee->open), "payment_code",
+                  fee->open == 0 ? "" : s->payment_code);
+    return json_array_append_new(json_object_get(sheet, is_due ? "due" : "sent"), row) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+/* A refund's deadline is known before the decision takes effect, but nothing is due until then. The
+ * bank bears the fee of a lost suit, so only the ruling tells whether a part comes back. */
+static enum gz_err add_refund_row(const struct reported_suit *s, struct date today, json_t *sheet)
+{
+    static const char *const   causes[] = {"judgment", "settlement", "withdrawal", "dismissal"};
+    const struct fee_standing *fee = &s->figures.fee;
+    if (fee->refund_by.year == 0 || day_number(fee->refund_from) > day_number(today)) return GZ_OK;
+    const int64_t amount = s->figures.stage == STAGE_LOST
+                               ? -1
+                               : fee_expected_refund(fee, s->figures.values[SUIT_FIGURE_CLAIMED]);
+    if (amount == 0) return GZ_OK;
+    json_t *row = json_pack("{s:o, s:o, s:b, s:o*, s:s}", "suit", reported_suit_json(s), "on",
+                            json_day(fee->refund_by), "is_late",
+                            day_number(today) > day_number(fee->refund_by), "amount",
+                            report_sum_json(amount), "cause", causes[fee->cause]);
+    return json_array_append_new(json_object_get(sheet, "refunds"), row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err get_fees(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct suits_page                         *p = ctx;
+    const struct date                                today = date_in_beijing(call->now);
+    DEFER(reported_suits_fini) struct reported_suits suits = {0};
+    DEFER(json_unref) json_t *sheet = json_pack("{s:[], s:[], s:[]}", "due", "sent", "refunds");
+    TRY(suits_page_check(p, call));
+    TRY(reported_suits_read(
+        &(struct report_source){p->board, p->days, &call->permit, today, has_open_fee, NULL},
+        &suits));
+    for (size_t i = 0; i < suits.n; i++) {
+        TRY(add_payment_row(suits.all[i], today, sheet));
+        TRY(add_refund_row(suits.all[i], today, sheet));
+    }
+    *answer = json_incref(sheet);
+    return sheet == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* The money has moved whatever became of the other suits, so one refusal stops no other entry. */
+static enum gz_err enter_fee_item(const struct litigation *l, struct page_call *call,
+                                  struct fee_entry entry, const json_t *item, json_t *refused)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    entry.loan = json_member_bytes(item, "loan");
+    entry.suit = json_member_str(item, "reference");
+    entry.seen = judgment_fen(item, "amount");
+    const struct record_entering by = {l->bank, l->db, &call->who, &call->permit, call->now};
+    if (enter_fee(l, &by, &entry, &why) == GZ_OK) {
+        l->recorded(l->ctx);
+        return GZ_OK;
+    }
+    if (why.n == 0) TRY(buf_add_str(&why, "未能保存：请重试，仍失败的请联系运维人员"));
+    json_t *row = json_pack("{s:s, s:s%}", "reference", entry.suit, "why", why.p, why.n);
+    return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err enter_fee_batch(const struct suits_page *p, struct page_call *call,
+                                   bool is_refund, json_t **answer)
+{
+    const struct form_field fields[] = {{"on", is_refund ? "到账日" : "付款日", .type = TYPED_DAY},
+                                        {"voucher", "凭证号", .type = TYPED_TEXT},
+                                        {0}};
+    DEFER(form_fini) struct form form = {.body = call->body, .today = date_in_beijing(call->now)};
+    DEFER(litigation_give) struct litigation *l = NULL;
+    DEFER(json_unref) json_t                 *refused = json_array();
+    const json_t                             *items = json_object_get(call->body, "items");
+    const size_t                              n = json_array_size(items);
+    TRY(form_read(&form, fields, &call->why));
+    if (n == 0 || n > FEE_BATCH_MAX) {
+        TRY(buf_addf(&call->why, "每次请选择 1 至 %d 笔", FEE_BATCH_MAX));
+        return GZ_MALFORMED;
+    }
+    struct fee_entry entry = {is_refund, .voucher = json_member_str(form.values, "voucher")};
+    TRY(date_decode(json_member_bytes(form.values, "on"), &entry.on));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
+    for (size_t i = 0; i < n; i++)
+        TRY(enter_fee_item(l, call, entry, json_array_get(items, i), refused));
+    *answer = json_pack("{s:I, s:O}", "entered", (json_int_t)(n - json_array_size(refused)),
+                        "refused", refused);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err post_fee_payments(void *ctx, struct page_call *call, json_t **answer)
+{
+    return enter_fee_batch(ctx, call, false, answer);
+}
+
+static enum gz_err post_fee_refunds(void *ctx, struct page_call *call, json_t **answer)
+{
+    return enter_fee_batch(ctx, call, true, answer);
+}
+
+const struct page_route fees_page_routes[] = {
+    {"GET /api/fees", get_fees},
+    {"POST /api/fees/payments", post_fee_payments},
+    {"POST /api/fees/refunds", post_fee_refunds},
+};
+const size_t fees_page_routes_n = COUNT_OF(fees_page_routes);

@@ -1,0 +1,167 @@
+#include "api/litigation/report/reports_page.h"
+
+#include <stdlib.h>
+
+#include "api/litigation/report/report_json.h"
+#include "api/litigation/suits_page.h"
+#include "app/audit_note.h"
+#include "app/litigation/report/report_lines.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+
+enum { REPORT_SUITS_SHOWN = 200 };
+static const char *const axis_names[REPORT_AXES] = {"month", "branch", "officer", "court"};
+
+struct report_period {
+    struct date from, to;
+};
+
+static const char *report_query(const struct page_call *call, const char *name)
+{
+    const char *text = http_query(call->request, name);
+    return text == NULL ? "" : text;
+}
+
+static enum gz_err refuse_report(struct page_call *call, const char *sentence)
+{
+    TRY(buf_add_str(&call->why, sentence));
+    return GZ_MALFORMED;
+}
+
+static enum gz_err read_period_day(struct page_call *call, const char *name, struct date *day)
+{
+    const struct bytes text = bytes_str(report_query(call, name));
+    return text.n == 0 || (date_decode(text, day) == GZ_OK && day->year >= 1990)
+               ? GZ_OK
+               : refuse_report(call, "统计期间的日期无效：请填写 1990 年以后的日期，如 2026-01-31");
+}
+
+static bool is_filed_in_period(const void *ctx, const struct suit_figures *f)
+{
+    const struct report_period *period = ctx;
+    const int32_t               filed = day_number(f->filed_on);
+    return day_number(period->from) <= filed && filed <= day_number(period->to);
+}
+
+/* By default the period is this month and the eleven before it. */
+static enum gz_err read_period_suits(const struct suits_page *p, struct page_call *call,
+                                     struct report_period *period, struct reported_suits *out)
+{
+    const struct date today = period->to = date_in_beijing(call->now);
+    TRY(suits_page_check(p, call));
+    TRY(read_period_day(call, "to", &period->to));
+    period->from =
+        (struct date){period->to.year - (period->to.month < 12), period->to.month % 12 + 1, 1};
+    TRY(read_period_day(call, "from", &period->from));
+    if (day_number(period->from) > day_number(period->to))
+        return refuse_report(call, "起始日期晚于截止日期：请重新选择统计期间");
+    return reported_suits_read(&(struct report_source){p->board, p->days, &call->permit, today,
+                                                       is_filed_in_period, period},
+                               out);
+}
+
+static json_t *report_figures_json(const int64_t *values)
+{
+    DEFER(json_unref) json_t *all = json_object();
+    for (size_t i = 0; i < SUIT_FIGURES_N; i++) {
+        if (values[i] == FIGURE_ABSENT) continue;
+        json_t *value = figure_shapes[i].unit == FIGURE_IN_FEN ? report_sum_json(values[i])
+                                                               : json_integer(values[i]);
+        if (json_object_set_new(all, figure_shapes[i].name, value) != 0) return NULL;
+    }
+    return json_incref(all);
+}
+
+static enum gz_err set_report_lines(struct reported_suits *suits, enum report_axis axis, json_t *to)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    struct report_lines       lines = {0};
+    TRY(report_lines_of(suits, axis, &lines));
+    POOL_EACH(line, lines) {
+        json_t *row = json_pack("{s:s, s:s, s:o}", "key", line->group.key, "name", line->group.name,
+                                "figures", report_figures_json(line->values));
+        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+    }
+    return json_object_set(to, axis_names[axis], list) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err get_reports(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct suits_page                         *p = ctx;
+    DEFER(reported_suits_fini) struct reported_suits suits = {0};
+    struct report_period                             period;
+    struct report_line                               total;
+    TRY(read_period_suits(p, call, &period, &suits));
+    TRY(report_total_of(&suits, &total));
+    DEFER(json_unref)
+    json_t *report = json_pack("{s:o, s:o, s:o, s:I}", "from", json_day(period.from), "to",
+                               json_day(period.to), "total", report_figures_json(total.values),
+                               "left", (json_int_t)suit_board_left(p->board));
+    for (enum report_axis axis = 0; axis < REPORT_AXES; axis++)
+        TRY(set_report_lines(&suits, axis, report));
+    *answer = json_incref(report);
+    return GZ_OK;
+}
+
+/* --- the suits behind a figure ---------------------------------------------------------------- */
+
+/* The largest value first, then the newest suit. */
+static int compare_by_figure(const void *a, const void *b, void *ctx)
+{
+    const struct reported_suit *x = *(struct reported_suit *const *)a;
+    const struct reported_suit *y = *(struct reported_suit *const *)b;
+    const size_t                figure = *(const size_t *)ctx;
+    const int64_t               own = x->figures.values[figure], other = y->figures.values[figure];
+    return own != other ? (own > other ? -1 : 1) : strcmp(y->reference, x->reference);
+}
+
+static enum gz_err keep_suits_of_figure(struct page_call *call, struct reported_suits *suits)
+{
+    const char *by = report_query(call, "by"), *key = report_query(call, "key");
+    const char *name = report_query(call, "figure");
+    size_t      axis = 0, figure = 0, kept = 0;
+    while (axis < REPORT_AXES && strcmp(axis_names[axis], by) != 0) axis++;
+    while (figure < SUIT_FIGURES_N && name[0] != 0 && strcmp(figure_shapes[figure].name, name) != 0)
+        figure++;
+    if (figure == SUIT_FIGURES_N || (axis == REPORT_AXES && by[0] != 0))
+        return refuse_report(call, "报表无此分组或指标：请返回报表，重新点击数字");
+    for (size_t i = 0; i < suits->n; i++) {
+        struct reported_suit *s = suits->all[i];
+        if (s->figures.values[figure] != FIGURE_ABSENT &&
+            (axis == REPORT_AXES || strcmp(s->groups[axis].key, key) == 0))
+            suits->all[kept++] = s;
+    }
+    suits->n = kept;
+    if (kept > 0) qsort_r((void *)suits->all, kept, sizeof(void *), compare_by_figure, &figure);
+    return GZ_OK;
+}
+
+static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(reported_suits_fini) struct reported_suits suits = {0};
+    DEFER(json_unref) json_t                        *rows = json_array();
+    const bool           wants_all = strcmp(report_query(call, "rows"), "all") == 0;
+    struct report_period period;
+    struct report_line   total;
+    TRY(read_period_suits(ctx, call, &period, &suits));
+    TRY(keep_suits_of_figure(call, &suits));
+    TRY(report_total_of(&suits, &total));
+    for (size_t i = 0; i < suits.n && (wants_all || i < REPORT_SUITS_SHOWN); i++) {
+        const struct reported_suit *s = suits.all[i];
+
+        json_t *row = json_pack(
+            "{s:o, s:s, s:o, s:o, s:o}", "suit", reported_suit_json(s), "officer",
+            s->groups[REPORT_OFFICER].name, "filed_on", json_day(s->figures.filed_on), "progress",
+            suit_stage_json(s->figures.stage), "figures", report_figures_json(s->figures.values));
+        if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
+    }
+    audit_note_count(json_array_size(rows));
+    *answer = json_pack("{s:O, s:o}", "rows", rows, "total", report_figures_json(total.values));
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+const struct page_route reports_page_routes[] = {
+    {"GET /api/reports", get_reports},
+    {"GET /api/reports/suits", get_report_suits},
+};
+const size_t reports_page_routes_n = COUNT_OF(reports_page_routes);

@@ -1,0 +1,68 @@
+#include "app/litigation/board/fee_standing.h"
+
+#include "app/litigation/board/board_value.h"
+#include "app/litigation/history/judgment.h"
+#include "app/litigation/history/suit_progress.h"
+#include "host/json_member.h"
+#include "litigation/court_fee.h"
+
+static const json_t *find_suit_deadline(const json_t *deadlines, const char *suit, const char *code)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(deadlines, i, row)
+        if (json_member_is(row, "code", code) && json_member_is(row, "suit", suit)) return row;
+    return NULL;
+}
+
+static enum refund_cause find_refund_cause(const struct loan_history *h,
+                                           const struct history_suit *suit)
+{
+    const char              *paper = judgment_of(h, suit->reference).paper;
+    const struct loan_event *end =
+        suit_progress_last(h, suit->reference, ON(WITHDRAWN) | ON(DISMISSED));
+    if (paper == NULL && end != NULL)
+        return end->kind == EVENT_WITHDRAWN ? REFUND_WITHDRAWAL : REFUND_DISMISSAL;
+    const bool is_settlement = suit->part != NULL
+                                   ? suit->part->is_settlement
+                                   : paper != NULL && strcmp(paper, SETTLEMENT_PAPER) == 0;
+    return is_settlement ? REFUND_SETTLEMENT : REFUND_JUDGMENT;
+}
+
+struct fee_standing fee_standing_of(const struct loan_history *h, const struct history_suit *suit,
+                                    const json_t *deadlines)
+{
+    const char              *reference = suit->reference;
+    const json_t            *payment = find_suit_deadline(deadlines, reference, "fee");
+    const json_t            *refund = find_suit_deadline(deadlines, reference, "refund");
+    const struct loan_event *paid = suit_progress_last(h, reference, ON(FEE_PAID));
+    const int64_t asked = money_fen(suit->fee.sum), credited = money_fen(suit->fee_credited.sum);
+    const bool    is_pending =
+        suit_progress_end(h, reference) == NULL && !judgment_is_known(h, reference);
+    /* After a decision, a further notice is about another fee than the one that was paid. */
+    const bool          is_lacking = asked > credited && (is_pending || paid == NULL);
+    struct fee_standing fee = {.paid = paid != NULL && asked > credited ? asked : credited,
+                               .open = is_lacking ? asked - credited : 0,
+                               .asked_on = board_date(payment, "from"),
+                               .pay_by = board_date(payment, "last"),
+                               .refund_from = board_date(refund, "from"),
+                               .refund_by = board_date(refund, "last"),
+                               .cause = find_refund_cause(h, suit),
+                               .awarded =
+                                   suit->part == NULL ? -1 : suit->part->terms.given[OWED_FEE]};
+    if (payment == NULL && is_lacking) fee.sent_on = loan_event_on(paid);
+    return fee;
+}
+
+/* LAW 诉讼费用交纳办法#15
+ * A withdrawal or a settlement halves the fee, and a dismissal costs none. What the defendants owe
+ * to the bank under the operative part does not come back from the court as well. */
+int64_t fee_expected_refund(const struct fee_standing *fee, int64_t claimed)
+{
+    const bool is_halved = fee->cause == REFUND_WITHDRAWAL || fee->cause == REFUND_SETTLEMENT;
+    if (fee->paid == 0 || (is_halved && claimed <= 0)) return -1;
+    if (fee->cause == REFUND_DISMISSAL) return fee->paid;
+    const int64_t half = is_halved ? (int64_t)court_fee_of(claimed).half : -1;
+    const int64_t kept = half > fee->awarded ? half : fee->awarded;
+    return kept < 0 ? -1 : kept < fee->paid ? fee->paid - kept : 0;
+}

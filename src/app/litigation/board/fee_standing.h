@@ -1,0 +1,23 @@
+/* Where a suit's court fee stands: to be paid, on its way to the court, or to be refunded. */
+#pragma once
+#include "app/litigation/history/loan_history.h"
+
+enum refund_cause { REFUND_JUDGMENT, REFUND_SETTLEMENT, REFUND_WITHDRAWAL, REFUND_DISMISSAL };
+
+/* Sums are fen. A date in the year 0 is absent. */
+struct fee_standing {
+    int64_t     paid; /* by the court's account, or as staff have entered */
+    int64_t     open; /* what the court still lacks; 0 if it has named no sum, as for an appeal */
+    struct date asked_on, pay_by; /* while the deadline for paying is open */
+    struct date sent_on;          /* staff have entered a payment that the court has not credited */
+
+    struct date       refund_from, refund_by; /* while the court's deadline for refunding is open */
+    enum refund_cause cause;
+    int64_t           awarded; /* what the defendants must pay of it to the bank; -1: not entered */
+};
+/* deadlines: the loan's rows (deadline_rows.h), or NULL. */
+struct fee_standing fee_standing_of(const struct loan_history *h, const struct history_suit *suit,
+                                    const json_t *deadlines);
+/* The refund that the bank can expect; the court's ruling decides. A negative claim is unknown, and
+ * so is a result of -1. */
+int64_t             fee_expected_refund(const struct fee_standing *fee, int64_t claimed);

@@ -1,0 +1,51 @@
+/* What one suit contributes to the reports and to the sheet of court fees. */
+#pragma once
+#include "app/litigation/board/fee_standing.h"
+#include "litigation/case/case_standing.h"
+
+/* A group of suits has the sum of their counts and of their fen, and the median of their days. */
+enum figure_unit { FIGURE_IN_SUITS, FIGURE_IN_FEN, FIGURE_IN_DAYS };
+
+/* Constant, name, unit. data/api/pages/bank/reports.json says what each means. */
+#define SUIT_FIGURES(X)                                                                            \
+    X(SUITS, "suits", SUITS)                                                                       \
+    X(UNPRICED, "unpriced", SUITS)                                                                 \
+    X(SUPPLEMENTED, "supplemented", SUITS)                                                         \
+    X(DECIDED, "decided", SUITS)                                                                   \
+    X(CLAIMED, "claimed", FEN)                                                                     \
+    X(TRIED, "tried", FEN)                                                                         \
+    X(AWARDED, "awarded", FEN)                                                                     \
+    X(RECOVERED, "recovered", FEN)                                                                 \
+    X(OWED, "owed", FEN)                                                                           \
+    X(FEES, "fees", FEN)                                                                           \
+    X(COSTS, "costs", FEN)                                                                         \
+    X(ACCEPT_DAYS, "accept_days", DAYS)                                                            \
+    X(TRIAL_DAYS, "trial_days", DAYS)                                                              \
+    X(FORCE_DAYS, "force_days", DAYS)                                                              \
+    X(COLLECT_DAYS, "collect_days", DAYS)
+
+enum suit_figure {
+#define SUIT_FIGURE_ENUM(constant, name, unit) SUIT_FIGURE_##constant,
+    SUIT_FIGURES(SUIT_FIGURE_ENUM)
+#undef SUIT_FIGURE_ENUM
+        SUIT_FIGURES_N
+};
+extern const struct figure_shape {
+    const char      *name;
+    enum figure_unit unit;
+} figure_shapes[SUIT_FIGURES_N];
+
+enum { FIGURE_ABSENT = -1 }; /* the suit is not among those behind this figure */
+
+struct suit_figures {
+    struct date         filed_on; /* year 0: no court has received the suit */
+    enum suit_stage     stage;
+    int64_t             values[SUIT_FIGURES_N];
+    struct fee_standing fee;
+};
+/* facts: of suit_stage_facts on that day. The caller has set out->fee. */
+enum gz_err suit_figures_count(const struct loan_history *h, const struct history_suit *suit,
+                               const struct case_bank_facts *facts, struct date day,
+                               struct suit_figures *out);
+/* Adds the sum that the suit claims, which its loan's history does not know. */
+void        suit_figures_set_claim(struct suit_figures *f, struct money claimed);

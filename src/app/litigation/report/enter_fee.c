@@ -1,0 +1,45 @@
+#include "app/litigation/report/enter_fee.h"
+
+#include "app/litigation/board/fee_standing.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+#include "store/evidence/search.h"
+
+/* An event before the start of its deadline would be recorded, but leave the deadline open. */
+static enum gz_err check_fee_entry(const struct loan_deadlines *loan, const struct fee_entry *entry,
+                                   struct buf *why)
+{
+    const struct fee_standing fee =
+        fee_standing_of(loan->history, loan_history_suit(loan->history, entry->suit), loan->rows);
+    const struct date from = entry->is_refund ? fee.refund_from : fee.asked_on;
+    if (from.year == 0) TRY(buf_add_str(why, "本笔已登记，或已无需办理：请刷新页面"));
+    else if (!entry->is_refund && entry->seen != fee.open)
+        TRY(buf_add_str(why, "应缴金额已变化：请按最新金额核对"));
+    else if (day_number(entry->on) < day_number(from))
+        TRY(buf_add_all(why, "日期早于期限起算日 ", day_text(from).text,
+                        "：请核对；确属提前的，按起算日登记"));
+    else return GZ_OK;
+    return GZ_CONFLICT;
+}
+
+enum gz_err enter_fee(const struct litigation *l, const struct record_entering *by,
+                      const struct fee_entry *entry, struct buf *why)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
+    int64_t                                          loan_id = 0;
+    enum gz_err e = entry->loan.n == 0 ? GZ_MISSING : search_matter(l->db, entry->loan, &loan_id);
+    if (e == GZ_OK)
+        e = loan_deadlines_read(l, by->permit, loan_id, date_in_beijing(by->now), &loan);
+    if (e == GZ_MISSING) TRY(buf_add_str(why, "贷款不存在，或属于其他支行"));
+    TRY(e);
+    TRY(check_fee_entry(&loan, entry, why));
+    DEFER(json_unref)
+    json_t *event =
+        json_pack("{s:s, s:s, s:o, s:s+}", "event",
+                  event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name, "suit",
+                  entry->suit, "on", json_day(entry->on), "reason", "凭证号：", entry->voucher);
+    if (event == NULL) return GZ_MEMORY;
+    DEFER(event_entering_fini)
+    struct event_entering x = {.by = *by, .loan = &loan, .said = event, .why = why};
+    return enter_event(&x);
+}

@@ -1,0 +1,97 @@
+#include "app/litigation/report/reported_suits.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+void reported_suits_fini(struct reported_suits *s)
+{
+    pool_fini(&s->pool);
+}
+
+struct report_copying {
+    const struct report_source *from;
+    struct reported_suits      *to;
+};
+
+static const char *copy_report_text(struct reported_suits *to, const char *text)
+{
+    return text == NULL || text[0] == 0 ? "" : pool_text(&to->pool, bytes_str(text));
+}
+
+static struct report_group group_of_name(struct reported_suits *to, const char *name)
+{
+    const char *copy = copy_report_text(to, name);
+    return (struct report_group){copy, copy};
+}
+
+/* The key is the full name. Loans without a sub-branch stand under their lender's name. */
+static struct report_group group_of_branch(struct reported_suits *to, const struct loan_branch *b)
+{
+    char full[sizeof b->lender + sizeof b->sub_branch];
+    (void)snprintf(full, sizeof full, "%s%s", b->lender, b->sub_branch);
+    struct report_group group = group_of_name(to, full);
+    if (b->sub_branch[0] != 0 && !to->pool.has_failed) group.name += strlen(b->lender);
+    return group;
+}
+
+static enum gz_err copy_measured_suit(void *ctx, const struct measured_suit *m)
+{
+    const struct report_copying *x = ctx;
+    struct reported_suits       *to = x->to;
+    if (!x->from->is_wanted(x->from->ctx, m->figures)) return GZ_OK;
+    struct reported_suit *s = pool_alloc(&to->pool, sizeof *s);
+    if (s == NULL) return GZ_MEMORY;
+    struct day_text month = day_text(m->figures->filed_on);
+    month.text[strlen("2026-01")] = 0;
+    *s = (struct reported_suit){.reference = copy_report_text(to, m->suit->reference),
+                                .loan = copy_report_text(to, m->history->id),
+                                .borrower = copy_report_text(to, m->history->borrower),
+                                .contract_no = copy_report_text(to, m->history->contract_no),
+                                .case_number = copy_report_text(to, m->suit->case_number),
+                                .payment_code = copy_report_text(to, m->suit->payment_code),
+                                .is_entered = m->suit->is_entered,
+                                .groups = {[REPORT_MONTH] = group_of_name(to, month.text),
+                                           [REPORT_BRANCH] = group_of_branch(to, m->lent_by),
+                                           [REPORT_OFFICER] = {"", ""},
+                                           [REPORT_COURT] = group_of_name(to, m->suit->court)},
+                                .figures = *m->figures};
+    POOL_APPEND(&to->pool, *to, &s);
+    return pool_check(&to->pool);
+}
+
+static int compare_with_reference(const void *reference, const void *item)
+{
+    return strcmp(reference, (*(struct reported_suit *const *)item)->reference);
+}
+
+static int compare_references(const void *a, const void *b)
+{
+    return compare_with_reference((*(struct reported_suit *const *)a)->reference, b);
+}
+
+static enum gz_err join_drafted_suit(void *ctx, const struct kept_suit *kept)
+{
+    struct reported_suits *to = ctx;
+    struct reported_suit **found =
+        bsearch(kept->reference, (void *)to->all, to->n, sizeof(void *), compare_with_reference);
+    if (found == NULL) return GZ_OK;
+    struct reported_suit *s = *found;
+    char                  account[24];
+    (void)snprintf(account, sizeof account, "%lld", (long long)kept->head.drafted_by);
+    s->groups[REPORT_OFFICER] = (struct report_group){
+        copy_report_text(to, account), copy_report_text(to, json_string_value(kept->drafter))};
+    if (s->groups[REPORT_COURT].key[0] == 0)
+        s->groups[REPORT_COURT] = group_of_name(to, json_string_value(kept->court));
+    if (kept->claimed.is_known) suit_figures_set_claim(&s->figures, kept->claimed.sum);
+    return pool_check(&to->pool);
+}
+
+enum gz_err reported_suits_read(const struct report_source *from, struct reported_suits *out)
+{
+    TRY(days_board_each_suit(from->days, from->who, from->today, copy_measured_suit,
+                             &(struct report_copying){from, out}));
+    if (out->n == 0) return GZ_OK;
+    qsort((void *)out->all, out->n, sizeof(void *), compare_references);
+    return suit_board_each(from->board, from->who, &(struct board_look){0}, join_drafted_suit, out);
+}

@@ -1,0 +1,103 @@
+"""The reports and the sheet of fees that test_suit_year.py expects, computed from the script's own
+account of each loan."""
+from collections import defaultdict
+from decimal import Decimal
+from statistics import median_high
+from urllib.parse import urlencode
+
+from interest import round_half_up
+from oldsystems.courts import BANDS
+from suit_facts import COURTS
+from suit_year_checks import unequal
+from suit_year_loan import yuan
+
+COUNTS = ["suits", "unpriced", "supplemented", "decided"]
+SUMS = ["claimed", "tried", "awarded", "recovered", "owed", "fees", "costs"]
+STAGES = {"accept_days": ("filed", "accepted"), "trial_days": ("accepted", "decided"),
+          "force_days": ("decided", "effective"), "collect_days": ("effective", "settled")}
+PERIOD = {"from": "2000-01-01"}
+
+
+def days_of(loan, suit):
+    days = {e["event"]: e["on"] for e in loan.account if e.get("suit") == suit.reference}
+    if "effective" in days:
+        days.setdefault("decided", days["effective"])  # a settlement takes effect at once
+        if loan.is_paid:
+            days["settled"] = loan.debt.day
+    return days
+
+
+def figures_of(loan, suit, today):
+    """Only the figures behind which this suit stands. No debtor pays between two suits."""
+    days, is_last = days_of(loan, suit), suit is loan.suit
+    figures = {"suits": 1, "claimed": suit.claim.total, "fees": suit.fee * suit.is_fee_paid,
+               "supplemented": "supplement_due" in days, "decided": "decided" in days,
+               "recovered": loan.came_in * is_last, "awarded": suit.awarded,
+               "tried": suit.awarded and suit.claim.total,
+               "owed": is_last and loan.debt and loan.debt.total(today)}
+    return ({name: value for name, value in figures.items() if value}
+            | {name: (days[end] - days[start]).days for name, (start, end) in STAGES.items()
+               if end in days})
+
+
+def add_up(suits):
+    def values(name):
+        return [figures[name] for figures in suits.values() if name in figures]
+
+    return ({name: sum(values(name)) for name in COUNTS}
+            | {name: yuan(sum(values(name))) for name in SUMS}
+            | {name: median_high(values(name)) for name in STAGES if values(name)})
+
+
+def compare_reports(reader, loans, today, *, with_suits=False):
+    """with_suits: also opens every figure of every line."""
+    groups = defaultdict(dict)
+    for loan in loans:
+        for suit in (suit for suit in loan.suits if suit.state):
+            branch = loan.loan.sub_branch
+            for group in [("", ""), ("month", f"{days_of(loan, suit)['filed']:%Y-%m}"),
+                          ("branch", branch), ("officer", "行员yu"), ("court", COURTS[branch])]:
+                groups[group][suit.reference] = figures_of(loan, suit, today)
+    report = reader.ask(f"reports?{urlencode(PERIOD)}")
+    lines = {(by, line["name"]): line for by in ("month", "branch", "officer", "court")
+             for line in report[by]} | {("", ""): {"key": "", "figures": report["total"]}}
+    # The script does not count the debt under a judgment that the bank appeals against.
+    unknown = {"owed": None} if any(loan.suits and loan.suit.awarded and not loan.debt
+                                    for loan in loans) else {}
+    found = [("no line", group) for group in groups.keys() - lines.keys()]
+    for group, line in lines.items():
+        found += unequal(**{str(group): (add_up(groups[group]) | unknown,
+                                         line["figures"] | unknown)})
+        for figure in [*COUNTS, *SUMS, *STAGES] if with_suits else []:
+            query = {**PERIOD, "by": group[0], "key": line["key"], "figure": figure, "rows": "all"}
+            rows = reader.ask(f"reports/suits?{urlencode(query)}")["rows"]
+            found += unequal(**{f"{group} {figure}": (
+                sorted(suit for suit, figures in groups[group].items() if figure in figures),
+                sorted(row["suit"]["reference"] for row in rows))})
+    return found
+
+
+def refund_of(suit):
+    """A withdrawal costs half the fee of the claim as it was last amended, rounded once."""
+    fee, below = 5000, 0
+    for top, rate in BANDS:
+        reached = min(suit.claim.total, Decimal(top) * 100)
+        fee, below = fee + (reached - below) * Decimal(rate), reached
+    kept = {"dismissed": 0, "withdrawn": int(fee)}.get(suit.state, suit.fee)
+    return suit.fee - round_half_up(kept, 2)
+
+
+def compare_fees(reader, deadlines, today):
+    """deadlines: {loan: its rows}, counted from the script's events."""
+    own = {"due": set(), "sent": set(), "refunds": set()}
+    for loan, rows in deadlines.items():
+        for suit, row in ((s, r) for s in loan.suits for r in rows if r["suit"] == s.reference):
+            listed = (suit.reference, row["last"], (row["last"] or "") < str(today))
+            if row["code"] == "fee":
+                own["due"].add((*listed, yuan(suit.fee)))
+            if row["code"] == "refund" and row["from"] <= str(today):
+                own["refunds"].add((*listed, yuan(refund_of(suit))))
+    sheet = reader.ask("fees")
+    return unequal(**{name: (rows, {(row["suit"]["reference"], row["on"], row["is_late"],
+                                     row.get("amount")) for row in sheet[name]})
+                      for name, rows in own.items()})

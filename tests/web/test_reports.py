@@ -1,0 +1,148 @@
+#!/usr/bin/python3
+"""Accounting pays court fees in a batch and watches refunds, and the head reads the reports.
+e2e/suit_year checks the figures of whole cases. API_ONLY=1 leaves out the browser."""
+import os
+import subprocess
+from datetime import datetime, timedelta
+from decimal import Decimal
+
+from support.branch import Branch, Suit
+from support.consortium import ROOT, Checks, Consortium
+from support.played_loan import PASSWORD, Staff
+from support.small_court import CHINA
+from support.waiting import until
+
+TODAY = datetime.now(CHINA).date()
+NAMES = {"chief": "梁振宇", "treasurer": "许慧敏"}  # invented
+check = Checks()
+
+
+def day(offset):
+    return str(TODAY + timedelta(days=offset))
+
+
+def batch(rows, **changes):
+    items = [{"loan": row["suit"]["loan"], "reference": row["suit"]["reference"],
+              "amount": row.get("amount", "")} for row in rows]
+    return {"on": f"{datetime.now(CHINA):%F}", "voucher": "记-0042", "items": items, **changes}
+
+
+class Office:
+    """Four suits that the court has accepted, each with an open fee."""
+
+    def __init__(self, chain):
+        self.desk = desk = Branch(chain)
+        drafts = desk.ask("yu", "draft", "--all")[1]["drafts"]
+        self.references = sorted(draft["reference"] for draft in drafts)[:4]
+        for n, reference in enumerate(self.references):
+            desk.ask("feng", "approve", reference, "--confirm")
+            desk.ask("yu", "file", reference)
+            desk.wait_state(reference, "filed")
+            desk.court.move(reference, "accepted", case_number=f"（2026）鲁9902民初{n + 1}号", fee={
+                "amount": f"{n + 3}210.50", "paid": "0.00", "due_by": day(3 + n // 2 * 12),
+                "payment_code": f"0037000026000000123{n}"})
+        self.officer, self.treasurer, self.chief = map(self.hire, ["officer", "treasurer", "chief"])
+
+    def hire(self, role, branch="云汀分行", name=None):
+        person = Staff(self.desk.port, self.desk.config, name or role, role, branch,
+                       person=NAMES.get(role))
+        person.sign_in()
+        return person
+
+    def sheet(self, **counts):
+        return until(lambda: self.treasurer.ask("fees"),
+                     lambda sheet: all(len(sheet[name]) == n for name, n in counts.items()))
+
+    def credit(self, reference, paid):
+        court = self.desk.court
+        court.move(reference, "accepted", fee={**court.statuses[reference]["fee"], "paid": paid})
+
+
+def check_refusals(office):
+    due = office.sheet(due=4)["due"]
+    for wrong, words in [({"on": day(2)}, "付款日"), ({"voucher": " "}, "凭证号"),
+                         ({"items": []}, "1 至 50"), (batch(due * 13), "1 至 50")]:
+        status, said = office.treasurer.send("fees/payments", batch(due, **wrong))
+        check(f"a wrong batch is refused: {words}", status == 400 and words in str(said), said)
+    far = office.hire("officer", "别处支行", "far")
+    for person, path, body, words in [
+            (far, "payments", batch(due), "其他支行"),
+            (office.treasurer, "payments", batch(due, on=day(-9)), "早于"),
+            (office.treasurer, "payments", batch(due, items=[{}, 7]), "不存在"),
+            (office.treasurer, "refunds", batch(due), "无需办理")]:
+        said = person.ask(f"fees/{path}", body)
+        check(f"nothing is entered: {words}", not said["entered"] and words in str(said), said)
+    head = office.hire("reviewer", "别处支行", "far-head")
+    check("another sub-branch sees nothing", not far.ask("fees")["due"]
+          and not head.ask("reports")["month"] and not head.ask("reports/suits")["rows"])
+    for query in ["?from=2026-02-30", f"?from={day(2)}", "/suits?by=x", "/suits?figure=x"]:
+        check(f"reports{query} is refused", office.chief.send(f"reports{query}")[0] == 400)
+
+
+def check_payments(office):
+    first, second, *_ = office.sheet(due=4)["due"]
+    check("the sheet has the court's sum and code",
+          (first["amount"], first["payment_code"]) == ("3210.50", "00370000260000001230"), first)
+    office.credit(office.references[1], "210.50")
+    until(lambda: office.sheet()["due"][1]["amount"] == "4000.00")
+    said = office.treasurer.ask("fees/payments", batch([second, first, first]))
+    check("a changed sum and a repetition are refused, the rest is entered", said["entered"] == 1
+          and [one["why"][:5] for one in said["refused"]] == ["应缴金额已", "本笔已登记"], said)
+    office.sheet(due=3, sent=1)
+    route = f"suits/{office.references[0]}/days"
+    [entry] = office.officer.ask(route)["entered"]
+    check("the officer sees the voucher", "记-0042" in str(entry), entry)
+    office.officer.ask(route, {"act": "take_back", "record": entry["record"], "reason": "选错案件"})
+    office.sheet(due=4, sent=0)
+    office.treasurer.ask("fees/payments", batch([first]))
+    office.sheet(due=3, sent=1)
+    office.credit(office.references[0], "3210.50")
+    office.sheet(due=3, sent=0)
+
+
+def check_suit_on_paper(office):
+    """It was filed at the counter and withdrawn long ago, and its fee has not come back."""
+    route = f"suits/{office.references[3]}/days"
+    suit = "另一件"
+    for event, ago in ("filed", 70), ("accepted", 64), ("fee_paid", 62), ("withdrawn", 50):
+        entry = {"act": "enter", "event": event, "on": day(-ago), "suit": suit,
+                 "court": "示范县人民法院"}
+        suit = office.officer.ask(route, entry, "proof/1")["suit"]
+    [refund] = office.sheet(refunds=1)["refunds"]
+    check("its refund is overdue", refund["is_late"] and refund["cause"] == "withdrawal", refund)
+    total = office.chief.ask(f"reports?from={day(-70)}&to={day(-70)}")["total"]
+    check("a period includes both its ends, and an unknown claim is marked",
+          (total["suits"], total["unpriced"], total["accept_days"]) == (1, 1, 6), total)
+
+
+def check_totals(office):
+    earlier = office.chief.ask(f"reports?to={day(-2)}")["total"]
+    suit = Suit(office.desk, office.references[3])
+    _, refusal = suit.push("loan.repayment", {"note_no": suit.text["notes"][0]["no"],
+                           "principal": "20000.00", "interest": "0.00", "penalty": "0.00"})
+    assert not refusal, refusal
+    total = until(lambda: office.chief.ask(f"reports?from={day(-1)}")["total"],
+                  lambda total: total["recovered"] == "20000.00")
+    claimed = sum(Decimal(row["total"]) for row in office.officer.ask("suits")["suits"]
+                  if row["reference"] in office.references)
+    check("drafts do not count, and fees count as far as they are paid",
+          (total["suits"], total["claimed"], total["fees"]) == (4, str(claimed), "3421.00"), total)
+    check("a repayment counts for the newer suit alone",
+          office.chief.ask(f"reports?to={day(-2)}")["total"] == earlier, earlier)
+
+
+def main():
+    with Consortium() as chain:
+        office = Office(chain)
+        for step in check_refusals, check_payments, check_suit_on_paper, check_totals:
+            step(office)
+        if not os.environ.get("API_ONLY"):
+            node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
+            subprocess.run([f"{node}/node", ROOT / "web/tests/reports/walk.js"], check=True, env={
+                **os.environ, "BANK": f"http://127.0.0.1:{office.desk.port}", "PASSWORD": PASSWORD})
+            office.sheet(due=0, sent=3, refunds=0)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

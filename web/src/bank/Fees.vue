@@ -1,0 +1,235 @@
+<script setup lang="ts">
+import { computed, reactive, ref, watch } from 'vue'
+import Blank from '../common/Blank.vue'
+import ListOutput from '../common/ListOutput.vue'
+import Mark from '../common/Mark.vue'
+import { taken } from '../common/client'
+import { left, yuan } from '../common/format'
+import { useLoad } from '../common/load'
+import { may, session } from '../common/session'
+import { bank } from './client'
+import Acts from './parts/Acts.vue'
+import Head from './parts/Head.vue'
+import Views from './parts/Views.vue'
+import { day } from './parts/day'
+import type { Act, Values } from './parts/types'
+import {
+  FEE_LISTS,
+  describeFees,
+  detailOf,
+  sheetColumns,
+  sheetRows,
+  totalOf,
+  type Fee,
+  type FeeList,
+} from './reports/fees'
+import { pageOfSuit } from './reports/figures'
+
+const BATCH_MAX = 50
+const { data, error, reload, follow } = useLoad(() => taken(bank.GET('/api/fees')), 60)
+const today = computed(() => session.value?.today ?? '')
+const list = ref<FeeList>('due')
+const words = computed(() => FEE_LISTS[list.value])
+
+/** A fee whose sum changes is no longer ticked. */
+const keyOf = (fee: Fee, of = list.value) => `${of} ${fee.suit.reference} ${fee.amount}`
+const ticked = reactive(new Set<string>())
+/** The server lists an entered fee a moment longer, and nobody must pay it twice. */
+const entered = reactive(new Set<string>())
+const LISTS = Object.keys(FEE_LISTS) as FeeList[]
+watch(data, (sheet) => {
+  const listed = new Set(LISTS.flatMap((of) => sheet![of].map((fee) => keyOf(fee, of))))
+  for (const key of entered) if (!listed.has(key)) entered.delete(key)
+})
+follow(1, () => entered.size > 0)
+const feesOf = (of: FeeList) =>
+  (data.value?.[of] ?? []).filter((fee) => !entered.has(keyOf(fee, of)))
+
+const views = computed(() =>
+  LISTS.map((key) => ({ key, name: FEE_LISTS[key].name, n: feesOf(key).length })),
+)
+const fees = computed(() =>
+  feesOf(list.value).sort(
+    (a, b) => a.on.localeCompare(b.on) || a.suit.court.localeCompare(b.suit.court),
+  ),
+)
+const groups = computed(() =>
+  [...new Set(fees.value.map((fee) => fee.on))].map((on) => ({
+    on,
+    fees: fees.value.filter((fee) => fee.on === on),
+  })),
+)
+const isUrgent = (fee: Fee) => fee.is_late || (list.value === 'due' && fee.on === today.value)
+const title = computed(() => {
+  const urgent = fees.value.filter(isUrgent)
+  if (!fees.value.length) return '诉讼费用'
+  if (!urgent.length) return `${words.value.name} ${describeFees(fees.value)}`
+  return `${list.value === 'due' ? '今日须缴' : words.value.late} ${describeFees(urgent)}`
+})
+const unconfirmed = computed(() => feesOf('sent').filter((fee) => fee.is_late).length)
+
+const canEnter = computed(() => may('fee.pay') && list.value !== 'sent')
+const chosen = computed(() => fees.value.filter((fee) => ticked.has(keyOf(fee))))
+const areTicked = (some: Fee[]) => some.every((fee) => ticked.has(keyOf(fee)))
+const toggle = (some: Fee[]) => {
+  const change = areTicked(some) ? 'delete' : 'add'
+  for (const fee of some) ticked[change](keyOf(fee))
+}
+const acts = computed<Act[]>(() => [
+  {
+    key: list.value,
+    name: list.value === 'due' ? '登记缴费' : '登记退费到账',
+    main: true,
+    not: chosen.value.length ? undefined : '请先勾选',
+    says: `已选 ${describeFees(chosen.value)}。`,
+    fields: [
+      {
+        key: 'on',
+        label: list.value === 'due' ? '付款日' : '到账日',
+        kind: 'date',
+        known: today.value,
+      },
+      { key: 'voucher', label: '凭证号' },
+    ],
+  },
+])
+/** Refused fees stay ticked, and the form stays open with the reasons. */
+const enter = async (_: Act, { on, voucher }: Values) => {
+  const [of, all] = [list.value, chosen.value]
+  const path = of === 'due' ? '/api/fees/payments' : '/api/fees/refunds'
+  const refusals: string[] = []
+  if (!all.length) throw new Error('请先勾选要登记的案件')
+  for (let at = 0; at < all.length; at += BATCH_MAX) {
+    const batch = all.slice(at, at + BATCH_MAX)
+    const items = batch.map(({ suit: { loan, reference }, amount }) => ({
+      loan,
+      reference,
+      amount,
+    }))
+    const { refused } = await taken(
+      bank.POST(path, { body: { on: on!, voucher: voucher!, items } }),
+    )
+    for (const fee of batch) {
+      const why = refused.find((one) => one.reference === fee.suit.reference)?.why
+      if (why) refusals.push(`${fee.suit.borrower}：${why}。`)
+      else {
+        entered.add(keyOf(fee, of))
+        ticked.delete(keyOf(fee, of))
+      }
+    }
+  }
+  await reload()
+  const done = `已登记 ${all.length - refusals.length} 笔`
+  if (refusals.length) throw new Error(`${done}，${refusals.length} 笔未登记。${refusals.join('')}`)
+  return done
+}
+</script>
+
+<template>
+  <Head :title="title">
+    {{ words.says }}
+    <b v-if="unconfirmed && list !== 'sent'" class="urgent"
+      >{{ unconfirmed }} 笔付款已超过两天，法院尚未确认到账。</b
+    >
+    <template #do>
+      <ListOutput
+        v-if="fees.length"
+        :name="`诉讼费${words.name}清单`"
+        :rows="sheetRows(list, chosen.length ? chosen : fees)"
+        :columns="sheetColumns(list)"
+        :filter="chosen.length ? `已选 ${describeFees(chosen)}` : describeFees(fees)"
+      />
+      <Acts v-if="canEnter" :key="list" :acts="acts" :run="enter" />
+    </template>
+  </Head>
+  <Views
+    :model-value="list"
+    :views="views"
+    label="诉讼费用"
+    @update:model-value="(key) => (list = key as FeeList)"
+  />
+  <section class="panel wide" tabindex="0" :aria-label="words.name">
+    <Blank v-if="error" kind="error" title="诉讼费用加载失败" :says="error">
+      <el-button size="small" @click="reload">重试</el-button>
+    </Blank>
+    <Blank v-else-if="!data" kind="loading" />
+    <Blank v-else-if="!fees.length" kind="empty" :title="`暂无${words.name}的案件`" />
+    <table v-else class="sheet">
+      <thead>
+        <tr>
+          <th v-if="canEnter" class="tick">
+            <input
+              type="checkbox"
+              aria-label="全选"
+              :checked="areTicked(fees)"
+              @change="toggle(fees)"
+            />
+          </th>
+          <th>法院</th>
+          <th>案号</th>
+          <th>被告</th>
+          <th class="right">{{ words.sum }}</th>
+          <th>{{ words.detail }}</th>
+          <th>状态</th>
+        </tr>
+      </thead>
+      <tbody v-for="group in groups" :key="group.on">
+        <tr class="sum">
+          <td v-if="canEnter">
+            <input
+              type="checkbox"
+              :aria-label="`选择${day(group.on)}到期的全部案件`"
+              :checked="areTicked(group.fees)"
+              @change="toggle(group.fees)"
+            />
+          </td>
+          <th scope="rowgroup" colspan="3">
+            {{ words.day }} {{ day(group.on)
+            }}<span v-if="list !== 'sent'" :class="{ urgent: group.fees.some(isUrgent) }"
+              >（{{ left(today, group.on) }}）</span
+            >，{{ group.fees.length }} 笔
+          </th>
+          <td class="right num">{{ yuan(totalOf(group.fees)) }}</td>
+          <td colspan="2" />
+        </tr>
+        <tr v-for="fee in group.fees" :key="fee.suit.reference">
+          <td v-if="canEnter">
+            <input
+              type="checkbox"
+              :aria-label="`选择${fee.suit.borrower}`"
+              :checked="areTicked([fee])"
+              @change="toggle([fee])"
+            />
+          </td>
+          <td>{{ fee.suit.court }}</td>
+          <td class="num">{{ fee.suit.case_number }}</td>
+          <td>
+            <RouterLink v-if="may('suit.read')" :to="pageOfSuit(fee.suit)">{{
+              fee.suit.borrower || fee.suit.reference
+            }}</RouterLink>
+            <template v-else>{{ fee.suit.borrower }}</template>
+          </td>
+          <td class="right num">{{ fee.amount ? yuan(fee.amount) : '见法院文书' }}</td>
+          <td class="num code">{{ detailOf(fee) || '见缴费通知' }}</td>
+          <td class="nowrap">
+            <Mark :tone="fee.is_late ? 'bad' : list === 'due' ? 'warn' : 'info'" plain>{{
+              fee.is_late ? words.late : words.state
+            }}</Mark>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
+</template>
+
+<style scoped>
+.tick {
+  width: 36px;
+}
+input {
+  vertical-align: middle;
+}
+.code {
+  user-select: all;
+}
+</style>

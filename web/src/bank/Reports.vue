@@ -1,0 +1,160 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Blank from '../common/Blank.vue'
+import ListOutput from '../common/ListOutput.vue'
+import { taken } from '../common/client'
+import { longDate, yuan } from '../common/format'
+import type { Column } from '../common/list-output'
+import { useLoad } from '../common/load'
+import { bank } from './client'
+import Acts from './parts/Acts.vue'
+import Head from './parts/Head.vue'
+import Views from './parts/Views.vue'
+import type { Act, Values } from './parts/types'
+import FigureTable from './reports/FigureTable.vue'
+import MonthChart from './reports/MonthChart.vue'
+import {
+  AXES,
+  EFFORTS,
+  MEASURES,
+  RESULTS,
+  columnOf,
+  linesOf,
+  percent,
+  suitsBehind,
+  type Axis,
+  type Line,
+} from './reports/figures'
+
+const VIEWS: { key: Axis; name: string }[] = [
+  { key: 'month', name: '按月' },
+  { key: 'branch', name: '按支行' },
+  { key: 'officer', name: '按经办' },
+  { key: 'court', name: '按法院' },
+]
+/** The period and the view are in the address, so that going back from the suits restores them. */
+const route = useRoute()
+const router = useRouter()
+const axis = computed(() => VIEWS.find(({ key }) => key === route.query.by)?.key ?? 'month')
+const show = (query: Values) => router.replace({ query: { ...route.query, ...query } })
+const ask = ({ from, to }: Values) =>
+  taken(bank.GET('/api/reports', { params: { query: { from, to } } }))
+const { data: report, error, reload } = useLoad(() => ask(route.query as Values), 60)
+watch([() => route.query.from, () => route.query.to], reload)
+
+const period = computed(
+  () => report.value && `${longDate(report.value.from)}至${longDate(report.value.to)}`,
+)
+const title = computed(() => {
+  const { suits, recovered = '0.00', claimed } = report.value?.total ?? {}
+  const share = percent(recovered, claimed)
+  if (!suits) return '诉讼报表'
+  return `已收回 ${yuan(recovered)} 元${share === undefined ? '' : `，占起诉金额的 ${share}%`}`
+})
+const acts = computed<Act[]>(() => [
+  {
+    key: 'period',
+    name: '更改期间',
+    fields: [
+      { key: 'from', label: '起始日期', kind: 'date', known: report.value?.from },
+      { key: 'to', label: '截止日期', kind: 'date', known: report.value?.to },
+    ],
+  },
+])
+/** Asks first, so that a refused period stays in the form. */
+const changePeriod = async (_: Act, values: Values) => {
+  await ask(values)
+  await show(values)
+}
+
+/** The sub-branch or court whose suits are accepted most slowly, if it takes twice the usual time
+ * and more than the law's seven days. Fewer than three suits show no pattern. */
+const slowest = computed(() => {
+  const all = report.value
+  if (!all) return undefined
+  return (['branch', 'court'] as const)
+    .flatMap((by) =>
+      linesOf(all, by).map((line) => ({ by, line, days: line.figures.accept_days ?? 0 })),
+    )
+    .filter(
+      ({ line, days }) =>
+        line.figures.suits! >= 3 && days > 7 && days >= 2 * all.total.accept_days!,
+    )
+    .sort((a, b) => b.days - a.days)[0]
+})
+const columns = computed<Column<Line>[]>(() => [
+  [AXES[axis.value], (line) => line.name],
+  ...MEASURES.map(columnOf),
+])
+</script>
+
+<template>
+  <Head :title="title">
+    <template v-if="report">
+      {{ period }}起诉 {{ report.total.suits }} 件，{{ yuan(report.total.claimed!) }} 元。
+      <RouterLink v-if="report.total.unpriced" :to="suitsBehind(report, 'unpriced')"
+        >{{ report.total.unpriced }} 件未计起诉金额</RouterLink
+      >
+      <span v-if="report.left" class="soon">数据正在更新，请稍后刷新。</span>
+    </template>
+    <template #do>
+      <Acts :acts="acts" :run="changePeriod" />
+      <ListOutput
+        v-if="report?.total.suits"
+        name="诉讼报表"
+        :rows="[...linesOf(report, axis), { key: '', name: '合计', figures: report.total }]"
+        :columns="columns"
+        :filter="period"
+      />
+    </template>
+  </Head>
+  <Blank v-if="error" kind="error" title="报表加载失败" :says="error">
+    <el-button size="small" @click="reload">重试</el-button>
+  </Blank>
+  <Blank v-else-if="!report" kind="loading" />
+  <Blank
+    v-else-if="!report.total.suits"
+    kind="empty"
+    title="该期间无起诉案件"
+    says="法院收件后，案件计入报表。"
+  />
+  <template v-else>
+    <p v-if="slowest" class="panel remark">
+      <b>{{ slowest.line.name }}</b> 立案用时 {{ slowest.days }} 天，全部案件为
+      {{ report.total.accept_days }} 天。
+      <RouterLink :to="suitsBehind(report, 'accept_days', slowest.by, slowest.line)"
+        >查看案件</RouterLink
+      >
+    </p>
+    <Views
+      :model-value="axis"
+      :views="VIEWS"
+      label="分组方式"
+      @update:model-value="(by) => show({ by })"
+    />
+    <section class="panel">
+      <MonthChart v-if="axis === 'month'" :report="report" />
+      <FigureTable :report="report" :axis="axis" :measures="RESULTS" label="起诉和收回" />
+    </section>
+    <h2>费用和用时 <span class="note">用时为已完成该阶段案件的中位数</span></h2>
+    <section class="panel">
+      <FigureTable :report="report" :axis="axis" :measures="EFFORTS" label="费用和用时" />
+    </section>
+  </template>
+</template>
+
+<style scoped>
+.remark {
+  padding: 10px 16px;
+  margin-bottom: var(--s3);
+  border-left: 3px solid var(--warn);
+}
+h2 {
+  margin: 20px 0 8px;
+}
+h2 .note {
+  margin-left: 8px;
+  font-weight: 400;
+}
+</style>

@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRoute } from 'vue-router'
+import Blank from '../../common/Blank.vue'
+import ListOutput from '../../common/ListOutput.vue'
+import Mark from '../../common/Mark.vue'
+import { taken } from '../../common/client'
+import { describeFilter, type Column } from '../../common/list-output'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Head from '../parts/Head.vue'
+import type { Values } from '../parts/types'
+import { MEASURES, columnOf, pageOfSuit, textOf } from './figures'
+
+/** The suits behind one figure of the report. */
+const { from, to, by, key, figure, name } = useRoute().query as Values
+const ask = (rows?: 'all') =>
+  taken(bank.GET('/api/reports/suits', { params: { query: { from, to, by, key, figure, rows } } }))
+const { data, error, reload } = useLoad(ask)
+const fetchAll = async () => (await ask('all')).rows
+type Row = Awaited<ReturnType<typeof fetchAll>>[number]
+
+const OF_ONE_SUIT = MEASURES.filter((one) => one.type || one.figure.endsWith('_days'))
+const shown = OF_ONE_SUIT.filter((one) => ['claimed', 'recovered', figure].includes(one.figure))
+const chosen = MEASURES.find((one) => one.figure === figure)
+const filter = describeFilter(
+  from && to && `${from} 至 ${to} 起诉`,
+  name,
+  chosen && `指标：${chosen.name}`,
+)
+const count = computed(() => data.value?.total.suits ?? 0)
+const COLUMNS: Column<Row>[] = [
+  ['借款人', (row) => row.suit.borrower],
+  ['合同编号', (row) => row.suit.contract_no],
+  ['法院', (row) => row.suit.court],
+  ['案号', (row) => row.suit.case_number],
+  ['支行', (row) => row.suit.sub_branch],
+  ['经办人', (row) => row.officer],
+  ['起诉日期', (row) => row.filed_on, 'date'],
+  ['阶段', (row) => row.progress.label],
+  ...shown.map(columnOf),
+]
+</script>
+
+<template>
+  <Head :title="data ? `案件明细：${count} 件` : '案件明细'">
+    <template #before>
+      <RouterLink :to="{ path: '/reports', query: { from, to, by } }">返回报表</RouterLink>
+    </template>
+    {{ filter }}
+    <b v-if="data && count > data.rows.length"
+      >仅列出前 {{ data.rows.length }} 件，合计、导出和打印含全部案件。</b
+    >
+    <template #do>
+      <ListOutput
+        v-if="count"
+        name="报表案件明细"
+        :rows="fetchAll"
+        :columns="COLUMNS"
+        :filter="filter"
+      />
+    </template>
+  </Head>
+  <section class="panel wide" tabindex="0" aria-label="案件明细">
+    <Blank v-if="error" kind="error" title="案件明细加载失败" :says="error">
+      <el-button size="small" @click="reload">重试</el-button>
+    </Blank>
+    <Blank v-else-if="!data" kind="loading" />
+    <Blank v-else-if="!count" kind="empty" title="无符合条件的案件" />
+    <table v-else class="sheet">
+      <thead>
+        <tr>
+          <th>借款人</th>
+          <th>法院和案号</th>
+          <th>起诉日期</th>
+          <th>阶段</th>
+          <th v-for="measure in shown" :key="measure.name" class="right">{{ measure.name }}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="row in data.rows" :key="row.suit.reference">
+          <td>
+            <RouterLink :to="pageOfSuit(row.suit)">{{
+              row.suit.borrower || row.suit.reference
+            }}</RouterLink>
+            <p class="note">{{ row.suit.sub_branch }} {{ row.officer }}</p>
+          </td>
+          <td>
+            {{ row.suit.court }}
+            <p class="note">{{ row.suit.case_number }}</p>
+          </td>
+          <td class="num">{{ row.filed_on }}</td>
+          <td class="nowrap">
+            <Mark :tone="row.progress.tone" plain>{{ row.progress.label }}</Mark>
+          </td>
+          <td v-for="measure in shown" :key="measure.name" class="right num">
+            {{ textOf(row.figures, measure) }}
+          </td>
+        </tr>
+        <tr class="sum">
+          <th scope="row" colspan="4">
+            合计{{ figure?.endsWith('_days') ? '（用时为中位数）' : '' }}
+          </th>
+          <td v-for="measure in shown" :key="measure.name" class="right num">
+            {{ textOf(data.total, measure) }}
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
+</template>

@@ -1,0 +1,68 @@
+import type { components } from '../../api/bank'
+import { yuan } from '../../common/format'
+import type { Column } from '../../common/list-output'
+import { sumOf } from '../suits/rows'
+
+export type Fee = components['schemas']['FeeRow']
+export type FeeList = keyof components['schemas']['FeeSheet']
+
+const CAUSES = {
+  judgment: '判决生效',
+  settlement: '调解结案',
+  withdrawal: '撤诉',
+  dismissal: '驳回起诉',
+}
+export const FEE_LISTS = {
+  due: {
+    name: '待缴费',
+    day: '缴费期限',
+    sum: '诉讼费（元）',
+    detail: '缴款码',
+    state: '待缴',
+    late: '已逾期',
+    says: '逾期未缴的，按撤诉处理。付款后请勾选并登记。',
+  },
+  sent: {
+    name: '已付待到账',
+    day: '付款日',
+    sum: '诉讼费（元）',
+    detail: '缴款码',
+    state: '等待法院确认',
+    late: '请向法院核实',
+    says: '到账以法院的记录为准。付款两天后仍未到账的，请向法院核实，不要重复付款。',
+  },
+  refunds: {
+    name: '待退费',
+    day: '退费期限',
+    sum: '预计退费（元）',
+    detail: '退费原因',
+    state: '等待法院退费',
+    late: '逾期未退',
+    says: '金额为估算，以法院文书为准。逾期未退的，请经办人催促法院。',
+  },
+}
+
+export const detailOf = (fee: Partial<Fee>) => (fee.cause ? CAUSES[fee.cause] : fee.payment_code)
+export const totalOf = (fees: Fee[]): string => sumOf(fees.map((fee) => fee.amount ?? '0.00'))
+export const describeFees = (fees: Fee[]): string => {
+  const unknown = fees.filter((fee) => !fee.amount).length
+  if (unknown === fees.length) return `${fees.length} 笔`
+  return `${fees.length} 笔，${yuan(totalOf(fees))} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
+}
+
+/** On paper and in Excel a total follows the fees. Fees to be paid also get a line for signing. */
+type SheetRow = Partial<Fee> & { words?: string[] }
+export const sheetRows = (list: FeeList, fees: Fee[]): SheetRow[] => [
+  ...fees,
+  { words: ['合计'], amount: totalOf(fees) },
+  ...(list === 'due' ? [{ words: ['经办：', '复核：', '财务：'] }] : []),
+]
+export const sheetColumns = (list: FeeList): Column<SheetRow>[] => [
+  ['法院', (row) => row.suit?.court ?? row.words?.[0]],
+  ['案号', (row) => row.suit?.case_number ?? row.words?.[1]],
+  ['被告', (row) => row.suit?.borrower ?? row.words?.[2]],
+  ['支行', (row) => row.suit?.sub_branch],
+  [FEE_LISTS[list].sum, (row) => row.amount, 'money'],
+  [FEE_LISTS[list].detail, detailOf],
+  [FEE_LISTS[list].day, (row) => row.on, 'date'],
+]

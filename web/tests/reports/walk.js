@@ -1,0 +1,67 @@
+// The browser's part of tests/web/test_reports.py.
+import assert from 'node:assert/strict'
+import { BANK, checkPage, openBrowser, openPage, signIn } from '../world.js'
+
+const browser = await openBrowser()
+const land = async (name) => {
+  const page = await openPage(browser, BANK)
+  await signIn(page, name, process.env.PASSWORD)
+  return page
+}
+const heading = (page, name) => page.getByRole('heading', { name, level: 1 }).waitFor()
+const press = (page, name) => page.getByRole('button', { name }).click()
+const checkWidths = async (page, name) => {
+  for (const width of [1024, 1440]) {
+    await page.setViewportSize({ width, height: 800 })
+    await checkPage(page, `${name}-${width}`)
+  }
+}
+const enterAll = async (page, action, count) => {
+  await page.getByLabel('全选').check()
+  await press(page, action)
+  await page.getByLabel('凭证号').fill('记-0043')
+  await checkPage(page, `fees-form-${count}`)
+  await press(page, action)
+  await page.getByText(`已登记 ${count} 笔`, { exact: true }).waitFor()
+}
+
+try {
+  const chief = await land('chief')
+  await heading(chief, /已收回 [\d,.]+ 元，占起诉金额的 \d+%/)
+  await checkWidths(chief, 'reports')
+  await chief.locator('figure a rect.claimed').last().click()
+  await heading(chief, /案件明细：\d 件/)
+  await chief.goBack()
+  await press(chief, '按法院')
+  await chief.getByRole('columnheader', { name: '法院' }).first().waitFor()
+  await checkWidths(chief, 'reports-court')
+  await chief.getByRole('link', { name: '20,000.00' }).first().click()
+  await heading(chief, '案件明细：1 件')
+  await checkWidths(chief, 'report-suits')
+  await chief.getByRole('link', { name: '返回报表' }).click()
+  await heading(chief, '已收回')
+  await press(chief, '更改期间')
+  for (const label of ['起始日期', '截止日期']) {
+    await chief.getByLabel(label).fill('2001-01-01')
+    await chief.getByLabel(label).blur()
+  }
+  await press(chief, '更改期间')
+  await chief.getByText('该期间无起诉案件').waitFor()
+
+  const treasurer = await land('treasurer')
+  await heading(treasurer, '待缴费 3 笔，15,421.00 元')
+  await checkWidths(treasurer, 'fees')
+  await treasurer.evaluate(() => (window.print = () => undefined))
+  await press(treasurer, '打印清单')
+  assert.match(
+    await treasurer.locator('.printed-list tbody').textContent(),
+    /00370000260000001231.*合计\s*15,421.00.*财务：/s,
+  )
+  await enterAll(treasurer, '登记缴费', 3)
+  await press(treasurer, '已付待到账 3')
+  await press(treasurer, '待退费')
+  await heading(treasurer, '逾期未退 1 笔')
+  await enterAll(treasurer, '登记退费到账', 1)
+} finally {
+  await browser.close()
+}
