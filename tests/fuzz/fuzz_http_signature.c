@@ -31,10 +31,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     bool                              is_taken = false;
     const struct http_signature_judge j = {
         "https://court.example", NOW, &is_taken, find_key, take_nonce, NULL};
-    const struct bytes                target = http_target_find((struct bytes){data, size});
-    static struct http_head           head;
-    struct http_signature             s = {0};
-    char                             *text = malloc(size + 1), *copy = calloc(1, target.n + 1);
+    const struct bytes      target = http_target_find((struct bytes){data, size});
+    static struct http_head head;
+    struct http_signature   s = {0};
+    char                   *text = malloc(size + 1), *copy = calloc(1, target.n + 1);
     if (target.n > 0) memcpy(copy, target.p, target.n);
     if (size > 0) memcpy(text, data, size);
     if (http_head_read(text, size, &head) == GZ_OK) {

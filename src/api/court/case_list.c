@@ -69,11 +69,11 @@ static enum gz_err gather_case(void *ctx, const struct desk_row *r)
 
 static enum gz_err gather_party_work(struct gathering *g)
 {
-    DEFER(json_unref) json_t *work = NULL;
+    DEFER(json_unref) json_t        *work = NULL;
     DEFER(wiped_buf_fini) struct buf text = {0};
     struct listed_step               step;
-    json_t                   *row;
-    size_t                    i;
+    json_t                          *row;
+    size_t                           i;
     TRY(listed_work_read(&g->lister.desk, WORK_LIST_RULINGS, SIZE_MAX, &work));
     json_array_foreach(json_object_get(work, "rows"), i, row)
         TRY(listed_step_write(row, row, &text));

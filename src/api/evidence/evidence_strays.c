@@ -30,8 +30,8 @@ enum gz_err evidence_get_strays(void *ctx, const struct http_request *r, struct 
     if (after != NULL && text_to_u64(bytes_str(after), INT64_MAX, &after_id) != GZ_OK)
         return problem_reply(&(struct problem){.kind = PROBLEM_PARAMETER, .request_id = r->id},
                              reply);
-    struct stray_query q = {.after = (int64_t)after_id,
-                            .source = bytes_str(source == NULL ? "" : source)};
+    struct stray_query   q = {.after = (int64_t)after_id,
+                              .source = bytes_str(source == NULL ? "" : source)};
     const struct problem foreign = {PROBLEM_PARAMETER, .detail = "source 须为本接入方的来源",
                                     .request_id = r->id};
     if (!evidence_may_use_source(r, q.source)) return problem_reply(&foreign, reply);

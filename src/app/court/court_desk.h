@@ -35,7 +35,7 @@ struct desk_order {
     const json_t *changes;
     bool          is_for_judge;
     bool          is_same_person; /* a changed identity number only mends a typing error */
-    const json_t *said;   /* of docket: see docket_by_hand.h */
+    const json_t *said;           /* of docket: see docket_by_hand.h */
     bool can_give_reason; /* of docket: the caller's form has the field for an unusual decision */
 };
 

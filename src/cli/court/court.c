@@ -121,24 +121,16 @@ static bool take_desk_option(struct desk_options *o, int c)
 
 static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
 {
-    static const struct option longs[] = {{"socket", required_argument, NULL, 's'},
-                                          {"user", required_argument, NULL, 'u'},
-                                          {"text", required_argument, NULL, 'x'},
-                                          {"to", required_argument, NULL, 't'},
-                                          {"ruling", required_argument, NULL, 'g'},
-                                          {"file", required_argument, NULL, 'g'},
-                                          {"case", required_argument, NULL, 'c'},
-                                          {"code", required_argument, NULL, 'C'},
-                                          {"on", required_argument, NULL, 'o'},
-                                          {"reason", required_argument, NULL, 'r'},
-                                          {"days", required_argument, NULL, 'd'},
-                                          {"entry", required_argument, NULL, 'e'},
-                                          {"set", required_argument, NULL, 'S'},
-                                          {"version", required_argument, NULL, 'v'},
-                                          {"judge", no_argument, NULL, 'j'},
-                                          {"same-person", no_argument, NULL, 'P'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {
+        {"socket", required_argument, NULL, 's'}, {"user", required_argument, NULL, 'u'},
+        {"text", required_argument, NULL, 'x'},   {"to", required_argument, NULL, 't'},
+        {"ruling", required_argument, NULL, 'g'}, {"file", required_argument, NULL, 'g'},
+        {"case", required_argument, NULL, 'c'},   {"code", required_argument, NULL, 'C'},
+        {"on", required_argument, NULL, 'o'},     {"reason", required_argument, NULL, 'r'},
+        {"days", required_argument, NULL, 'd'},   {"entry", required_argument, NULL, 'e'},
+        {"set", required_argument, NULL, 'S'},    {"version", required_argument, NULL, 'v'},
+        {"judge", no_argument, NULL, 'j'},        {"same-person", no_argument, NULL, 'P'},
+        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
         if (!take_desk_option(o, c)) return false;
     o->verb = optind < argc ? argv[optind] : "";

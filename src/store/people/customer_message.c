@@ -56,7 +56,7 @@ enum gz_err customer_message_add_for_loan(struct db *db, int64_t matter_id,
                                           enum customer_message_kind kind, const char *link,
                                           const char *once, struct time now)
 {
-    static const char sql[] =
+    static const char  sql[] =
         INSERT_MESSAGE FOR_PEOPLE(" WHERE matter_id = " LOAN_OF("?6") " AND role IN (?7, ?8)");
     const struct customer_message         m = make_message(kind, link, once, now);
     DEFER(statement_end) struct statement q = {0};

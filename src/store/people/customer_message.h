@@ -27,7 +27,7 @@ struct customer_message {
     enum customer_message_kind kind;
     char                       link[CUSTOMER_MESSAGE_TEXT_SIZE]; /* such as /phone/loans/ID */
     char                       once[CUSTOMER_MESSAGE_TEXT_SIZE]; /* names the occasion */
-    int64_t                    made_s, until_s; /* It is not sent after until_s. */
+    int64_t                    made_s, until_s;                  /* It is not sent after until_s. */
     int64_t                    tries;
 };
 

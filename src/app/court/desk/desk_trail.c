@@ -128,9 +128,9 @@ struct transfer_search {
 static enum gz_err read_defendants(const struct transfer_search *s, const struct filing_row *f,
                                    json_t *names, bool *is_sought)
 {
-    DEFER(json_unref) json_t *line = NULL;
-    const json_t             *party;
-    size_t                    i;
+    DEFER(json_unref) json_t        *line = NULL;
+    const json_t                    *party;
+    size_t                           i;
     DEFER(wiped_buf_fini) struct buf terms = {0}, folded = {0};
     TRY(desk_read_line(s->desk, f, &line));
     TRY(suit_terms_write(f, line, NULL, &terms));
