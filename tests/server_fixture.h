@@ -45,7 +45,8 @@ static inline struct db *server_open(const struct test_database *d, enum db_kind
 {
     DEFER(buf_fini) struct buf why = {0};
     struct db                 *opened = NULL;
-    if (db_server_open(&(struct db_server){d->url, "", ""}, kind, DB_MAKE, &opened, &why) != GZ_OK)
+    const struct db_server     server = {d->url, "", "", 0};
+    if (db_server_open(&server, kind, DB_MAKE, &opened, &why) != GZ_OK)
         fail_msg("%.*s", (int)why.n, why.p);
     return opened;
 }

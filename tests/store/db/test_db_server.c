@@ -22,25 +22,27 @@ static void what_cannot_be_used_is_refused_with_its_remedy(void **state)
     char                       url[1024];
     (void)state;
     (void)snprintf(url, sizeof url, "%s&password=s3cret", on_server.url);
-    assert_refused((struct db_server){url, "", ""}, DB_OF_BANK, GZ_MALFORMED,
+    assert_refused((struct db_server){url, "", "", 0}, DB_OF_BANK, GZ_MALFORMED,
                    "database_password_file");
-    assert_refused((struct db_server){"s3cret", "", ""}, DB_OF_BANK, GZ_MALFORMED, "postgresql://");
-    assert_refused((struct db_server){on_server.url, "s3cret", ""}, DB_OF_BANK, GZ_DENIED, "路径");
+    assert_refused((struct db_server){"s3cret", "", "", 0}, DB_OF_BANK, GZ_MALFORMED,
+                   "postgresql://");
+    assert_refused((struct db_server){on_server.url, "s3cret", "", 0}, DB_OF_BANK, GZ_DENIED,
+                   "路径");
     assert_ok(file_create(in_folder("open"), BYTES_LIT("s3cret\n"), 0600));
     assert_int_equal(chmod(in_folder("open"), 0644), 0);
-    assert_refused((struct db_server){on_server.url, in_folder("open"), ""}, DB_OF_BANK, GZ_DENIED,
-                   "chmod 600");
-    assert_refused((struct db_server){absent.url, "", ""}, DB_OF_BANK, GZ_DENIED, "absent");
-    assert_refused((struct db_server){on_server.url, "", ""}, DB_OF_COURT, GZ_CORRUPT,
+    assert_refused((struct db_server){on_server.url, in_folder("open"), "", 0}, DB_OF_BANK,
+                   GZ_DENIED, "chmod 600");
+    assert_refused((struct db_server){absent.url, "", "", 0}, DB_OF_BANK, GZ_DENIED, "absent");
+    assert_refused((struct db_server){on_server.url, "", "", 0}, DB_OF_COURT, GZ_CORRUPT,
                    "分别使用不同的库");
     assert_true(server_order("CREATE DATABASE %s TEMPLATE template0 ENCODING 0", ascii.name));
-    assert_refused((struct db_server){ascii.url, "", ""}, DB_OF_BANK, GZ_MALFORMED,
+    assert_refused((struct db_server){ascii.url, "", "", 0}, DB_OF_BANK, GZ_MALFORMED,
                    "CREATE DATABASE");
 }
 
 static void a_copy_of_the_folder_is_refused_while_the_true_one_is_connected(void **state)
 {
-    const struct db_server     own = {on_server.url, "", "a'1"}, copy = {on_server.url, "", "b"};
+    const struct db_server own = {on_server.url, "", "a'1", 0}, copy = {on_server.url, "", "b", 0};
     DEFER(db_close) struct db *process = NULL, *command = NULL, *looking = NULL, *trial = NULL;
     DEFER(buf_fini) struct buf why = {0};
     (void)state;
@@ -56,8 +58,8 @@ static void a_password_may_be_saved_on_windows(void **state)
     DEFER(pg_login_fini) struct pg_login login = {0};
     (void)state;
     assert_ok(file_create(in_folder("password"), BYTES_LIT("\xef\xbb\xbfp 'w\r\n"), 0600));
-    assert_ok(pg_login_init(&(struct db_server){on_server.url, in_folder("password"), ""}, &login,
-                            &(struct buf){0}));
+    assert_ok(pg_login_init(&(struct db_server){on_server.url, in_folder("password"), "", 0},
+                            &login, &(struct buf){0}));
     assert_string_equal(login.password.p, "p 'w");
 }
 
