@@ -119,7 +119,7 @@ def keys_are_fresh(root):
         init(root / name)
         texts.append({hashlib.sha256(p.read_bytes()).digest()
                       for p in (root / name).rglob("*") if p.suffix in (".pem", ".key")})
-    check("two demonstrations share no key", len(texts[0]) == 14 and not texts[0] & texts[1])
+    check("two demonstrations share no key", len(texts[0]) == 15 and not texts[0] & texts[1])
 
 
 def beside_others(root):
