@@ -40,8 +40,8 @@ const rows = computed(() => data.value?.rows ?? [])
 const countOf = (some: Row[], ...kinds: Kind[]) =>
   some.flatMap((row) => kinds.map((kind) => row[kind])).reduce((a, b) => a + b, 0)
 const lines = computed(() => [
-  ...rows.value.map((row) => ({ row: row.name, of: [row] })),
-  { row: undefined, of: rows.value },
+  ...rows.value.map((row) => ({ row: row.name, some: [row] })),
+  { row: undefined, some: rows.value },
 ])
 // The page opens with the first list that has something in it.
 watch(
@@ -83,7 +83,7 @@ const heading = computed(() => {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ row, of: some } in lines" :key="row ?? ''">
+          <tr v-for="{ row, some } in lines" :key="row ?? ''">
             <th scope="row">{{ row ?? '合计' }}</th>
             <td v-for="(name, kind) in NAMES" :key="kind" class="num count">
               <button
