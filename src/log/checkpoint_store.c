@@ -164,6 +164,15 @@ static enum gz_err append(struct checkpoint_store *s, const struct record *r)
     return synced;
 }
 
+/* A second sync would prove nothing about a record whose sync failed, so the record is removed. */
+static enum gz_err cut_failed_record(struct checkpoint_store *s)
+{
+    TRY(file_truncate(s->fd, s->end));
+    TRY(file_sync(s->fd));
+    s->is_broken = false;
+    return GZ_OK;
+}
+
 /* Only zeros from offset on: a file that had grown when the power went. */
 static bool is_zero_tail(const struct checkpoint_store *s, uint64_t offset, uint64_t size)
 {
@@ -332,7 +341,7 @@ enum gz_err checkpoint_store_put(struct checkpoint_store *s, struct bytes wire, 
     TRY(note_decode(wire, &note));
     TRY(checkpoint_decode(note.text, &c));
     LOCKED(s);
-    if (s->is_broken) return GZ_IO;
+    if (s->is_broken) TRY(cut_failed_record(s));
     TRY(compose(s, wire, &note, c.size, &r, &is_news));
     if (!is_news) return GZ_OK;
     TRY(judge(s, c.size, &r));

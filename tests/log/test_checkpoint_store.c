@@ -256,6 +256,25 @@ static void a_failed_write_or_sync_leaves_what_was_there(void **state)
     }
 }
 
+static void the_store_goes_on_after_a_failed_sync_when_the_disk_does(void **state)
+{
+    (void)state;
+    struct checkpoint_store *s = open_store();
+    uint64_t                 offset;
+    assert_ok(put(s, 5, 100, 100, 0, CHECKPOINT_ORDINARY));
+    file_fault_set(FILE_FAULT_SYNC, 0, 28 /* ENOSPC */);
+    assert_err(put(s, 6, 101, 101, 101, CHECKPOINT_ORDINARY), GZ_IO);
+    assert_err(put(s, 6, 101, 101, 101, CHECKPOINT_ORDINARY), GZ_IO);
+    file_fault_set(FILE_FAULT_NONE, 0, 0);
+    assert_ok(put(s, 7, 102, 102, 0, CHECKPOINT_ORDINARY)); /* shorter than the failed record */
+    checkpoint_store_close(&s);
+    assert_ok(checkpoint_store_visit(path, NULL, NULL, &offset));
+    s = open_store();
+    assert_int_equal(covering(s, 0), 5);
+    assert_int_equal(covering(s, 5), 7);
+    checkpoint_store_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -267,6 +286,8 @@ int main(void)
         cmocka_unit_test_setup(late_lines_are_merged_and_repeats_change_nothing, empty_file),
         cmocka_unit_test_setup(another_root_for_a_size_is_a_conflict, empty_file),
         cmocka_unit_test_setup(a_tail_cut_anywhere_loses_only_the_last, empty_file),
+        cmocka_unit_test_setup(the_store_goes_on_after_a_failed_sync_when_the_disk_does,
+                               empty_file),
         cmocka_unit_test_setup(a_flipped_byte_before_the_tail_is_reported, empty_file),
         cmocka_unit_test_setup(a_failed_write_or_sync_leaves_what_was_there, empty_file),
     };
