@@ -6,6 +6,7 @@ import hashlib
 import http.client
 import json
 import secrets
+import select
 import sys
 import time
 from pathlib import Path
@@ -82,6 +83,8 @@ class Filer:
 
     def send(self, method, target, body=b"", headers=None):
         """(status, headers, body: decoded where it is JSON)"""
+        if self.connection.sock and select.select([self.connection.sock], [], [], 0)[0]:
+            self.connection.close()  # the server has ended an idle connection
         self.connection.request(method, target, body, headers or {})
         answer = self.connection.getresponse()
         content = answer.read()
