@@ -722,6 +722,7 @@ static const char *const bank_steps[] = {
     schema_callers,
     schema_exports,
     schema_privacy,
+    schema_stand_in_counts,
 };
 
 /* The courts' platform has records as a bank does, and filings beside them. */

@@ -47,7 +47,7 @@ extern const char schema_notice_letters[]; /* of a bank, in schema_notice.c */
 extern const char schema_procedures[];
 extern const char schema_duties[];        /* of a bank, in schema_duty.c */
 extern const char schema_change_counts[]; /* of a bank, in schema_change.c */
-extern const char schema_settlements[];
+extern const char schema_settlements[], schema_stand_in_counts[];
 extern const char schema_privacy[];
 extern const char schema_kept_lives[];
 extern const char schema_motions[]; /* of a bank, in schema_motion.c */

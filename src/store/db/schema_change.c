@@ -35,4 +35,7 @@ const char schema_settlements[] =
     ") STRICT;"
     "CREATE INDEX settlement_ended ON settlement (ended_day, matter_id);"
     COUNT_CHANGES("settlement", "1");
+
+/* The court has this table too, but counts no changes. */
+const char schema_stand_in_counts[] = COUNT_CHANGES("stand_in", "1");
 // clang-format on

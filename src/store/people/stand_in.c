@@ -1,7 +1,6 @@
 #include "store/people/stand_in.h"
 
 #include "store/db/statement.h"
-#include "store/people/account.h"
 
 enum gz_err stand_in_put(struct db *db, const struct stand_in *s)
 {
@@ -10,10 +9,6 @@ enum gz_err stand_in_put(struct db *db, const struct stand_in *s)
         " ON CONFLICT (account_id) DO UPDATE SET deputy_id = excluded.deputy_id,"
         " first_day = excluded.first_day, last_day = excluded.last_day";
     DEFER(statement_end) struct statement q = {0};
-    struct account                        a;
-    /* Writing the account counts a change of duties, so cached to-do lists are built again. */
-    TRY(account_get_id(db, s->account, &a));
-    TRY(account_set(db, &a));
     TRY(statement_write(db, sql, &q));
     bind_i64(&q, s->account);
     bind_i64(&q, s->deputy);
