@@ -83,7 +83,9 @@ static void each_field_is_protected(void **state)
     for (size_t i = 0; i < COUNT_OF(kind_names); i++) {
         const struct kind *k = kind_at(*state, i);
         assert_true(k->label.n > 0 && k->legal_ground.n > 0);
-        assert_true(k->late_after_s > 0 && k->retention_days >= 5 * 365);
+        /* A complaint is kept for three years, and must not delay its loan's destruction. */
+        const unsigned years = strcmp(kind_names[i], "operation.step") == 0 ? 3 : 5;
+        assert_true(k->late_after_s > 0 && k->retention_days >= years * 365);
         assert_true(has_field(k, "occurred_at"));
         for (size_t j = 0; j < k->fields_n; j++) check_field(k, &k->fields[j]);
     }
