@@ -196,6 +196,15 @@ def bank_beside_its_node(root):
     of_court = init_bank("court.sd", "desk")
     check("init-bank: a court's node is refused", of_court.returncode == 1 and
           "receipt.pem" in of_court.stderr and not (root / "desk").exists(), of_court)
+    bare = init_bank("ccb.sd", "bare")
+    check("init-bank with its released flags leaves keys and settings to the operator's script",
+          bare.returncode == 0 and not (root / "bare/master.key").exists(), bare)
+    with open(root / "bare/config.yaml", "a", encoding="utf-8") as settings:
+        settings.write("inbox: in\ninbox_done: done\nsuits: suits.json\nclock_check: peers\n")
+    steps = [run("make-master", "--config", root / "bare/config.yaml"),
+             run("keygen", "--suite", "gm", "--purpose", "http", "--name", "ccb.sd",
+                 "--out", root / "bare/http.pem")]
+    check("and that script goes on", all(step.returncode == 0 for step in steps), steps)
     made = run("init-bank", "--node", os.path.relpath(root / "ccb.sd"), "--folder", root / "desk",
                "--pages", "https://suits.example", "--platform", "https://filing.example")
     config = root / "desk/config.yaml"

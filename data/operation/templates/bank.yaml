@@ -16,7 +16,10 @@ submission_key: submission.pem
 receipt_key: receipt.pem
 submitted: submitted
 @end
+@if bare
+@else
 clock_check: @clock-check@
+@end
 
 # ==== 保存 ====
 folder: .
@@ -44,8 +47,11 @@ signature_roots: roots
 inbox: /srv/guzheng/in
 inbox_done: /srv/guzheng/done
 @else
+@if bare
+@else
 inbox: in
 inbox_done: done
+@end
 @end
 @if push
 api_port: @push_local@
@@ -62,7 +68,10 @@ calls_gateway_header: ""
 daily_report: true
 
 # ==== 诉讼 ====
+@if bare
+@else
 suits: suits.json
+@end
 @if pages
 pages_port: @pages_local@
 pages_url: @pages@

@@ -205,20 +205,48 @@ static enum gz_err add_chain_addresses(struct init_run *r, const struct init_opt
     return init_add_address(values, "platform", CHAIN_COURT_PORT);
 }
 
+/* Scripts that know only --node, --folder, --port and --api-port go on to make the keys and to
+ * append settings, which would fail if those existed. */
+static bool wants_bare_folder(const struct init_options *o)
+{
+    static const char *const newer[] = {"pages", "calls", "push", "platform", "clock-check"};
+    for (size_t i = 0; i < COUNT_OF(newer); i++)
+        if (is_given(o, newer[i])) return false;
+    return true;
+}
+
+static enum gz_err write_bare_folder(struct init_run *r, const struct init_options *o,
+                                     json_t *values, struct buf *said)
+{
+    DEFER(buf_fini) struct buf config = {0};
+    (void)json_object_del(values, "packaged");
+    if (json_object_set_new(values, "bare", json_true()) != 0) return GZ_MEMORY;
+    TRY(init_template_config("bank.yaml", values, bank_config, bank_config_n, &config));
+    TRY(init_write(r, o->folder, "config.yaml", buf_bytes(&config)));
+    return buf_addf(said,
+                    "银行进程的目录已建立：%s\n"
+                    "  一、主密钥  guzheng make-master --config %s/config.yaml\n"
+                    "  二、启动    guzheng bank --config %s/config.yaml\n"
+                    "  此目录只用于存证。建立时加 --pages，可一并生成网页、诉讼和网关的配置\n",
+                    o->folder, o->folder, o->folder);
+}
+
 static enum gz_err create_beside_node(struct init_run *r, const struct init_options *o,
                                       struct buf *said)
 {
     json_t     *values = o->given;
     const char *node = json_member_str(values, "node");
+    const bool  is_bare = wants_bare_folder(o);
     TRY(init_add_node_values(r, values));
     if (!init_is_there(node, "receipt.pem"))
         return init_refuse(r, "%s 不是银行的节点：其中没有回执密钥 receipt.pem", node);
     TRY(add_chain_addresses(r, o, values));
     DEFER(json_unref) json_t *described = init_describe(o, "bank");
     TRY(init_claim_folder(r, o->folder, INIT_PRIVATE));
+    TRY(write_bank_data(r, o));
+    if (is_bare) return write_bare_folder(r, o, values, said);
     TRY(init_write_key(r, o->folder, KEY_HTTP, described));
     TRY(init_write(r, o->folder, "http.vkey", json_member_bytes(described, "http")));
-    TRY(write_bank_data(r, o));
     TRY(write_bank_files(r, o, values));
     return init_template_fill("bank-joined.txt", values, said);
 }
