@@ -2,6 +2,7 @@
 """Active and standby: handover, takeover and fencing. A standby that must not take over has a lease
 time of an hour, so a slow machine changes nothing."""
 import json
+import os
 import shutil
 import signal
 from contextlib import closing
@@ -89,6 +90,7 @@ def check_frozen(bank, server):
                                   {"Content-Type": "application/json"})
         until(lambda: "advisory" in server.sql("SELECT locktype FROM pg_locks WHERE NOT granted"))
         a.process.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, a.process.pid, os.WSTOPPED)  # until then its writer could still commit
     b.start(lease_time=SHORT).wait_active()
     status, answer = push(b, item)
     check("the standby replaces a process that froze with the writer's lock", status == 201, answer)

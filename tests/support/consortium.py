@@ -146,7 +146,7 @@ class Consortium:
     def stop(self, name):
         child = self.children.pop(name)
         child.terminate()
-        return child.wait(timeout=20)
+        return child.wait(timeout=120)  # OCR finishes its page at a low priority
 
     def stop_all(self):
         return [self.stop(name) for name in list(self.children)]
