@@ -90,7 +90,7 @@ void node_choice_note_survey(struct node_choice *c, const struct node_seen *seen
         switch_node(c, i);
         break;
     }
-    if (!seen[c->current].answers) switch_node(c, (c->current + 1) % c->n);
+    if (c->n > 1 && !seen[c->current].answers) switch_node(c, (c->current + 1) % c->n);
     for (size_t i = 0; i < c->n; i++)
         if (seen[i].size > c->newest) c->newest = seen[i].size;
     pthread_mutex_unlock(&c->lock);
