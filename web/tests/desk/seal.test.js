@@ -298,7 +298,6 @@ test('where seals are asked for, nothing leaves without; a command brings a scan
   assert.match(bring('负责人身份证明书'), /^1 [^]*待盖章 {2}起诉状[^]*已盖章 {2}负责人身份证明书/)
   if (!GUZHENG_SOAK) return
   await page.goto(`${BANK}/seals?suit=${reference}`)
-  await world.signIn(page, 'yu')
   const pile = await scanOf('whole.pdf', [reference], (_, n) =>
     Array.from({ length: n }, (__, i) => n - i),
   )
@@ -314,7 +313,6 @@ test('without any of this a suit is filed as ever, and the scan answers the cour
   const reference = suits[3]
   await startAnew('recognition: nowhere')
   await page.goto(`${BANK}/filings`)
-  await world.signIn(page, 'yu')
   await page.getByText(/^\d 件未盖章$/).waitFor()
   bankCase('yu', 'file', reference)
   clerkOf((await filed(reference)).court, 'list')
