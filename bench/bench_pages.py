@@ -5,7 +5,8 @@ that comes in. Bank, three courts and all callers share this machine.
 
 Nine suits are drafted, and most of them approved and filed; the others are their copies, each on a
 loan of its own (copy_suits.c). Everybody sees all of them. Each page belongs to another signed-in
-member of staff, and the audit log must have their reads afterwards.
+member of staff, and the audit log must have their reads afterwards. One in twenty has a duty of his
+own, so that the bank builds his to-do list for him alone.
 
     GUZHENG=build/guzheng bench/bench_pages.py [SUITS [PAGES [ROWS]]]
 """
@@ -168,6 +169,17 @@ def sign_in_staff(desk: Any, number: int) -> Browser:
     return Browser(desk, name)
 
 
+def hand_out_duties(desk: Any, people: int) -> None:
+    rows = desk.page("today?duties=all&open=all")["duties"]
+    keys = [duty["key"] for row in rows if not row["is_shared"] for duty in row.get("loans", [])]
+    takers = desk.page(f"today/colleagues?duties=all&key={keys[0]}")["colleagues"]
+    officers = [taker for taker in takers if taker["person"].startswith("staff")]
+    for key, taker in zip(keys[:people], officers[::len(officers) // people], strict=False):
+        handed = {"duties": "all", "key": key, "to": taker["id"]}
+        if desk.pages["yu"].ask("POST", "today/hand", handed)[0] != 200:
+            sys.exit("a duty was not handed over")
+
+
 def logged_readers(desk: Any) -> set[str]:
     lines = stored_lines(desk.config.parent / "bank.sqlite")
     return {line["by"] for line in lines if line["act"] == "suit.list"}
@@ -177,6 +189,8 @@ def measure(desk: Any, suit: Any, pages: int, rows: int) -> None:
     folder = repayments.write(desk.chain.folder / "month", "month", rows)
     with ThreadPoolExecutor(2) as pool:
         browsers = list(pool.map(lambda number: sign_in_staff(desk, number), range(pages)))
+    desk.sign_in()  # the connections have been idle for long
+    hand_out_duties(desk, max(1, pages // 20))
     person, over = Browser(desk, "yu"), threading.Event()
     with ThreadPoolExecutor(pages + 2) as pool:
         try:

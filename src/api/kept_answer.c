@@ -12,9 +12,11 @@ struct kept_answer {
     size_t              users;
     int64_t             used_ms;
 
-    pthread_mutex_t lock;            /* protects the rest */
-    struct hash     version, digest; /* a version of zeros means that no answer was built */
-    struct buf      text;
+    pthread_mutex_t       lock;            /* protects the rest */
+    struct hash           version, digest; /* a version of zeros means that no answer was built */
+    int64_t               current_ms;      /* when that version was last found to be the newest */
+    struct buf            text;
+    struct named_accounts named; /* of a shared answer */
 };
 
 void version_add_number(struct hasher *version, uint64_t n)
@@ -89,30 +91,70 @@ static void drop_surplus(struct kept_answers *k)
 
 /* --- one answer ------------------------------------------------------------------------------- */
 
-static enum gz_err renew_answer(struct kept_answer *a, const struct kept_question *q)
+static bool is_overspent(struct kept_answers *k, int64_t now_ms)
 {
+    pthread_mutex_lock(&k->lock);
+    const int64_t owed_ms = k->paid_ms - now_ms;
+    pthread_mutex_unlock(&k->lock);
+    return owed_ms > KEPT_BUILD_SHARE * KEPT_BUILD_BURST_MS;
+}
+
+/* The debt is bounded, so that polls are current again soon after a rush. */
+static void pay_for_build(struct kept_answers *k, int64_t begun_ms)
+{
+    const int64_t now_ms = clock_monotonic_ms();
+    const int64_t most_ms = now_ms + 2 * KEPT_BUILD_SHARE * KEPT_BUILD_BURST_MS;
+    pthread_mutex_lock(&k->lock);
+    if (k->paid_ms < begun_ms) k->paid_ms = begun_ms;
+    k->paid_ms += KEPT_BUILD_SHARE * (now_ms - begun_ms);
+    if (k->paid_ms > most_ms) k->paid_ms = most_ms;
+    pthread_mutex_unlock(&k->lock);
+}
+
+static enum gz_err renew_answer(struct kept_answers *k, struct kept_answer *a,
+                                const struct kept_question *q, struct named_accounts *named)
+{
+    const int64_t now_ms = clock_monotonic_ms();
+    const bool    is_built = !hash_eq(a->version, (struct hash){0});
     struct hasher sources;
+    if (q->is_poll && is_built && now_ms - a->current_ms < KEPT_STALE_MS && is_overspent(k, now_ms))
+        return GZ_OK;
     hasher_init(&sources, SUITE_GM);
-    version_add_permit(&sources, q->permit);
     TRY(q->read_version(q->ctx, &sources));
     const struct hash version = hasher_end(&sources);
+    a->current_ms = now_ms;
     if (hash_eq(version, a->version)) return GZ_OK;
+    const int64_t begun_ms = clock_monotonic_ms();
     a->version = (struct hash){0};
     wiped_buf_fini(&a->text);
     a->text = (struct buf){0};
-    TRY(q->build(q->ctx, &a->text));
+    a->named = (struct named_accounts){0};
+    TRY(q->build(q->ctx, named, &a->text));
     a->version = version;
     a->digest = hash_of(SUITE_GM, buf_bytes(&a->text));
+    pay_for_build(k, begun_ms);
     return GZ_OK;
 }
 
-enum gz_err kept_answer_get(struct kept_answers *k, const struct kept_question *q, struct buf *out,
-                            struct hash *digest)
+/* The caller holds a->lock. A person who was named last time is not worth a shared build. */
+static enum gz_err renew_shared(struct kept_answers *k, struct kept_answer *a,
+                                const struct kept_question *q, bool *is_named)
+{
+    if (!named_accounts_has(&a->named, q->permit->account)) TRY(renew_answer(k, a, q, &a->named));
+    *is_named = named_accounts_has(&a->named, q->permit->account);
+    return GZ_OK;
+}
+
+/* With is_named NULL it copies the asker's own answer, and otherwise the shared one unless that
+ * names him. */
+static enum gz_err copy_answer(struct kept_answers *k, const struct kept_question *q,
+                               bool *is_named, struct buf *out, struct hash *digest)
 {
     struct hasher question;
     hasher_init(&question, SUITE_GM);
-    version_add_number(&question, (uint64_t)q->permit->account);
+    version_add_number(&question, is_named == NULL ? (uint64_t)q->permit->account : UINT64_MAX);
     version_add_number(&question, q->permit->act);
+    version_add_permit(&question, q->permit);
     hasher_add(&question, q->name);
     pthread_mutex_lock(&k->lock);
     struct kept_answer *a = use_answer(k, hasher_end(&question));
@@ -120,9 +162,12 @@ enum gz_err kept_answer_get(struct kept_answers *k, const struct kept_question *
     if (a == NULL) return GZ_MEMORY;
 
     pthread_mutex_lock(&a->lock);
-    enum gz_err e = renew_answer(a, q);
-    if (e == GZ_OK) e = buf_add(out, buf_bytes(&a->text));
-    if (e == GZ_OK) *digest = a->digest;
+    enum gz_err e =
+        is_named == NULL ? renew_answer(k, a, q, NULL) : renew_shared(k, a, q, is_named);
+    if (e == GZ_OK && (is_named == NULL || !*is_named)) {
+        e = buf_add(out, buf_bytes(&a->text));
+        *digest = a->digest;
+    }
     pthread_mutex_unlock(&a->lock);
 
     pthread_mutex_lock(&k->lock);
@@ -130,4 +175,12 @@ enum gz_err kept_answer_get(struct kept_answers *k, const struct kept_question *
     drop_surplus(k);
     pthread_mutex_unlock(&k->lock);
     return e;
+}
+
+enum gz_err kept_answer_get(struct kept_answers *k, const struct kept_question *q, struct buf *out,
+                            struct hash *digest)
+{
+    bool needs_own = true;
+    if (q->is_shared) TRY(copy_answer(k, q, &needs_own, out, digest));
+    return needs_own ? copy_answer(k, q, NULL, out, digest) : GZ_OK;
 }

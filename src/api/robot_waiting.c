@@ -54,11 +54,12 @@ static enum gz_err count_scan(void *ctx, const struct scanned_paper *p)
     return GZ_OK;
 }
 
-static enum gz_err build_counts(void *view, struct buf *out)
+static enum gz_err build_counts(void *view, struct named_accounts *named, struct buf *out)
 {
     struct robot_waiting w = {0};
     struct counting      c = {view, &w};
     struct db           *db = c.view->db;
+    (void)named; /* the counts depend on the permit alone */
     TRY(robot_question_list(db, count_question, &c));
     TRY(scanned_paper_list(db, SCANNED_OPEN, SCANS_MAX, count_scan, &c));
     TRY(robot_head_list(db, INT64_MAX, count_head, &c));
@@ -85,8 +86,12 @@ static enum gz_err read_robots_version(void *view, struct hasher *version)
 enum gz_err robot_waiting_count(struct kept_answers *kept, struct loan_view *v,
                                 struct robot_waiting *out)
 {
-    const struct kept_question q = {BYTES_LIT("robots"), v->permit, v, read_robots_version,
-                                    build_counts};
+    const struct kept_question q = {.name = BYTES_LIT("robots"),
+                                    .permit = v->permit,
+                                    .is_shared = true,
+                                    .ctx = v,
+                                    .read_version = read_robots_version,
+                                    .build = build_counts};
     DEFER(buf_fini) struct buf counts = {0};
     struct hash                digest;
     TRY(kept_answer_get(kept, &q, &counts, &digest));

@@ -44,6 +44,11 @@ static enum gz_err answer_marked(struct http_reply *reply, const char *mark)
     return buf_add_all(&reply->fields, "X-Mark: ", mark, "\r\n");
 }
 
+bool board_is_poll(const struct page_call *call)
+{
+    return mark_asked(call)[0] != 0;
+}
+
 bool board_shows_mark(const struct page_call *call, struct hash mark)
 {
     char text[2 * HASH_SIZE + 1];

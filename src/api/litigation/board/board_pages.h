@@ -6,6 +6,7 @@
 enum { BOARD_TOGETHER_MAX = 1000 /* suits handed in by one call */ };
 
 /* A page that polls sends the mark of the answer that it shows as `since` in the query. */
+bool        board_is_poll(const struct page_call *call);
 bool        board_shows_mark(const struct page_call *call, struct hash mark);
 /* Sends the reply's body, which is JSON, with this mark, or 204 if the page shows it already. */
 enum gz_err board_answer_if_new(const struct page_call *call, struct hash mark);

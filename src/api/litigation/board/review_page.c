@@ -39,9 +39,10 @@ static enum gz_err read_queue_version(void *ctx, struct hasher *version)
     return GZ_OK;
 }
 
-static enum gz_err build_queue(void *ctx, struct buf *out)
+static enum gz_err build_queue(void *ctx, struct named_accounts *named, struct buf *out)
 {
     const struct queue_question *x = ctx;
+    (void)named;
     return review_queue_list(&x->by, x->today, out);
 }
 
@@ -49,8 +50,12 @@ static enum gz_err get_queue(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page         *p = ctx;
     struct queue_question      x = {reviewer_of(p, call), date_in_beijing(call->now)};
-    const struct kept_question q = {BYTES_LIT("reviews"), &call->permit, &x, read_queue_version,
-                                    build_queue};
+    const struct kept_question q = {.name = BYTES_LIT("reviews"),
+                                    .permit = &call->permit,
+                                    .is_poll = board_is_poll(call),
+                                    .ctx = &x,
+                                    .read_version = read_queue_version,
+                                    .build = build_queue};
     struct hash                digest;
     (void)answer;
     TRY(suits_page_check(p, call));

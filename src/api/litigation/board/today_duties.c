@@ -215,7 +215,7 @@ static json_t *counts_json(const struct duty_list *l, enum duty_whose whose)
     json_int_t own = 0, changed = 0;
     for (size_t i = 0; i < duty_list_size(l); i++) {
         const struct duty *d = duty_list_at(l, i);
-        own += d->owner == l->who->id;
+        own += duty_list_is_his(l, d->owner);
         changed += d->group == DUTIES_CHANGE && (whose == SHOW_ALL || d->is_mine);
     }
     const size_t must = duty_count_between(l, whose, INT64_MIN, date_to_days(l->today)).duties;

@@ -12,11 +12,12 @@
 #include "host/json_text.h"
 #include "store/operation/change_count.h"
 
+/* The list is the caller's unless l->who is set. */
 static enum gz_err read_duties(const struct suits_page *p, struct db *db, struct page_call *call,
                                struct duty_list *l)
 {
     TRY(suits_page_check(p, call));
-    l->who = &call->who;
+    if (l->who == NULL) l->who = &call->who;
     l->today = date_in_beijing(call->now);
     l->roster.at = (struct duty_place){p->bank, db, call->permit.house};
     return duty_list_read(l, p->board, p->days, &call->permit);
@@ -54,11 +55,13 @@ static enum gz_err read_today_version(void *ctx, struct hasher *version)
     return GZ_OK;
 }
 
-static enum gz_err build_today(void *ctx, struct buf *out)
+static enum gz_err build_today(void *ctx, struct named_accounts *named, struct buf *out)
 {
-    const struct today_question           *x = ctx;
-    DEFER(duty_list_fini) struct duty_list l = {0};
-    DEFER(json_unref) json_t              *answer = NULL;
+    const struct today_question *x = ctx;
+    const struct account         nobody = {.id = INT64_MAX, .role = x->call->who.role};
+    DEFER(duty_list_fini)
+    struct duty_list          l = {.who = named == NULL ? NULL : &nobody, .named = named};
+    DEFER(json_unref) json_t *answer = NULL;
     TRY(read_duties(x->page, x->db, x->call, &l));
     TRY(today_json(&x->from, &l, &answer));
     return json_add_text(answer, out);
@@ -72,8 +75,13 @@ static enum gz_err get_kept_today(struct today_question *x, struct buf *out, str
     TRY(buf_addf(&name, "today %d %d-%d-%d %llu %llu ", (int)v->whose, v->on.year, v->on.month,
                  v->on.day, (unsigned long long)v->rows, (unsigned long long)v->loans));
     TRY(buf_add_str(&name, v->open));
-    const struct kept_question q = {buf_bytes(&name), x->from.permit, x, read_today_version,
-                                    build_today};
+    const struct kept_question q = {.name = buf_bytes(&name),
+                                    .permit = x->from.permit,
+                                    .is_shared = true,
+                                    .is_poll = board_is_poll(x->call),
+                                    .ctx = x,
+                                    .read_version = read_today_version,
+                                    .build = build_today};
     return kept_answer_get(&x->page->answers, &q, out, digest);
 }
 

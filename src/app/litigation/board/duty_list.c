@@ -77,7 +77,7 @@ static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
         TRY(duty_roster_owner(
             &l->roster, &(struct duty_claim){d.loan_id, d.code, s->lent_by, w->drafter}, &d.owner));
     d.is_mine = (w->his_tasks >> kind & 1) != 0 ||
-                (!d.is_shared && (d.owner == 0 || d.owner == l->who->id));
+                (!d.is_shared && (d.owner == 0 || duty_list_is_his(l, d.owner)));
     if (kind == DAY_APPROVE && !d.is_mine) d.way = duty_way_named(WAY_AWAIT_REVIEW);
     if (kind == DAY_MOTION_REVIEW && !d.is_mine) d.way = duty_way_named(WAY_MOTION_IN_REVIEW);
     if (kind == DAY_CHANGED) d.way = duty_way_of_change(w);
@@ -110,8 +110,8 @@ enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s)
                           .motions = c->motions,
                           .tasks = tasks_of_anybody(c, l->today),
                           .first_duty = duty_list_size(l)};
-    w.state.is_own = w.drafter == l->who->id;
-    w.state.has_reason = c->reason_by != 0 && c->reason_by != l->who->id;
+    w.state.is_own = duty_list_is_his(l, w.drafter);
+    w.state.has_reason = c->reason_by != 0 && !duty_list_is_his(l, c->reason_by);
     if (account_may(l->who, ACT_SUIT_REVIEW))
         w.his_tasks = day_case_needs(&w.state, DAY_REVIEWER, l->today);
     for (enum day_task_kind k = 0; w.tasks >> k != 0; k++)
@@ -249,7 +249,7 @@ static enum gz_err keep_day_row(struct duty_list *l, struct day_row *r)
     const struct duty_claim claim = {d->loan_id, d->code, r->loan->lent_by,
                                      r->work == NULL ? 0 : r->work->drafter};
     TRY(duty_roster_owner(&l->roster, &claim, &d->owner));
-    d->is_mine = d->is_mine || d->owner == 0 || d->owner == l->who->id;
+    d->is_mine = d->is_mine || d->owner == 0 || duty_list_is_his(l, d->owner);
     TRY(keep_words(l, r));
     return keep_duty(l, d);
 }

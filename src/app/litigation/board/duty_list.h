@@ -6,6 +6,7 @@
 #include "app/litigation/board/duty_roster.h"
 #include "app/litigation/board/hearing_list.h"
 #include "app/litigation/board/suit_board.h"
+#include "app/named_accounts.h"
 
 /* A suit's own work. */
 struct duty_work {
@@ -19,10 +20,11 @@ struct duty_work {
 };
 
 struct duty_list {
-    const struct account *who;
-    struct date           today;
-    struct duty_roster    roster;
-    struct hearing_list   hearings; /* of the whole bank */
+    const struct account  *who;
+    struct named_accounts *named; /* gets the accounts of duty_list_is_his; may be NULL */
+    struct date            today;
+    struct duty_roster     roster;
+    struct hearing_list    hearings; /* of the whole bank */
 
     struct buf       duties, works, texts;
     struct buf       ahead;    /* struct duty: days of suits that are in the calendar alone */
@@ -50,6 +52,13 @@ void duty_list_keep(struct duty_list *l, bool (*is_kept)(const void *ctx, const 
 /* Do they stand in one row? Such duties follow one another. */
 bool duty_is_alike(const struct duty *a, const struct duty *b);
 
+/* Compare accounts with the list's person only here. The list is then the same for all people of
+ * one permit who are not in `named`. */
+static inline bool duty_list_is_his(const struct duty_list *l, int64_t account)
+{
+    if (l->named != NULL) named_accounts_add(l->named, account);
+    return account == l->who->id;
+}
 static inline size_t duty_list_size(const struct duty_list *l)
 {
     return l->duties.n / sizeof(struct duty);

@@ -102,7 +102,7 @@ static const struct duty_way *way_of_hearing(const struct duty_list *l, struct d
     const struct hearing *h = r->hearing = hearing_list_find(
         &l->hearings, r->duty.loan_id, json_member_str(r->row, "suit"), r->duty.on);
     if (h == NULL || h->goer.person[0] == 0) return duty_way_named(WAY_HEARING);
-    r->duty.is_mine = h->goer.account == l->who->id;
+    r->duty.is_mine = duty_list_is_his(l, h->goer.account);
     r->clash = hearing_list_clash(&l->hearings, h, &h->goer);
     return duty_way_named(r->clash != NULL ? WAY_CLASH : WAY_ATTENDED);
 }

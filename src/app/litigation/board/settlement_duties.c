@@ -49,7 +49,7 @@ static enum gz_err add_settlement_duty(const struct settled_loan *x, struct duty
     if (!d.is_shared) {
         const struct duty_claim claim = {d.loan_id, d.code, x->lent_by, x->s->officer};
         TRY(duty_roster_owner(&l->roster, &claim, &d.owner));
-        d.is_mine = d.owner == 0 || d.owner == l->who->id;
+        d.is_mine = d.owner == 0 || duty_list_is_his(l, d.owner);
     }
     TRY(duty_list_keep_text(l, d.way->kind, &d.text.kind));
     TRY(duty_list_keep_text(l, x->s->borrower, &d.text.who));

@@ -443,6 +443,52 @@ static void nobody_gets_the_answer_of_another_person_permit_or_query(void **stat
     ASSERT_NEWS(&o, &page, "\"duties\":[]");
 }
 
+static size_t rows_of_first_poll(struct office *o, const struct account *who, const char *text)
+{
+    struct open_page page = {.route = today_routes, .who = who};
+    reading = (struct reading){0};
+    assert_true(has_news(o, &page, text));
+    return reading.rows;
+}
+
+static void colleagues_without_duties_share_one_build(void **state)
+{
+    DEFER(office_close) struct office o;
+    office_open(state, &o);
+    hold_figures(&o);
+    add_busy_loans(&o, 1);
+    struct account he = o.officer, she = o.officer;
+    (void)strcpy(he.name, "he");
+    (void)strcpy(she.name, "she");
+    WRITE(&o, account_add(o.db, &he));
+    WRITE(&o, account_add(o.db, &she));
+    (void)rows_of_first_poll(&o, &he, "\"own\":0");
+    const size_t without_build = rows_of_first_poll(&o, &he, "\"own\":0");
+    assert_int_equal(rows_of_first_poll(&o, &she, "\"own\":0"), without_build);
+    hand_hearing(&o, id_of_loan((struct test_loan){o.b, "HT-1"}), she.id);
+    (void)rows_of_first_poll(&o, &he, "\"own\":0");
+    (void)rows_of_first_poll(&o, &she, "\"own\":1");
+    (void)rows_of_first_poll(&o, &o.officer, "\"own\":1");
+}
+
+static void only_polls_wait_while_builds_exceed_their_share(void **state)
+{
+    DEFER(office_close) struct office o;
+    office_open(state, &o);
+    hold_figures(&o);
+    const int64_t    loan = add_loan(&o);
+    struct open_page page = {.route = today_routes, .who = &o.officer};
+    ASSERT_NEWS(&o, &page, "\"duties\":[]");
+    set_hearing(&o, loan, "2024-12-20");
+    o.page.answers.paid_ms = INT64_MAX / 2;
+    assert_int_equal(poll_page(&o, &page, NULL), 204);
+    page.mark[0] = 0;
+    ASSERT_NEWS(&o, &page, "hearing.20241220");
+    o.page.answers.paid_ms = INT64_MAX / 2;
+    (void)strcpy(o.officer.branch, "二支行");
+    ASSERT_NEWS(&o, &page, "\"duties\":[]");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -453,6 +499,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(changes_of_suits_show_at_the_next_poll),
         INSTALLED_TEST(changes_of_robots_and_restores_show_at_the_next_poll),
         INSTALLED_TEST(nobody_gets_the_answer_of_another_person_permit_or_query),
+        INSTALLED_TEST(colleagues_without_duties_share_one_build),
+        INSTALLED_TEST(only_polls_wait_while_builds_exceed_their_share),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
