@@ -98,3 +98,12 @@ static inline enum gz_err alter_rows(struct db *on, const char *sql)
         assert_err(call, GZ_MALFORMED);                                                            \
         if (tests_on_server()) assert_ok(alter_rows(on, "ROLLBACK TO refused"));                   \
     } while (0)
+
+/* How often this connection has run a prepared statement. */
+static inline int64_t server_count_calls(struct db *on)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    assert_ok(pg_link_run(
+        on->link, "SELECT sum(generic_plans + custom_plans) FROM pg_prepared_statements", &r));
+    return pg_result_number(r);
+}

@@ -7,8 +7,8 @@ on_postgres = {
     'litigation/filing', 'litigation/found_filing', 'litigation/loan_look', 'litigation/overview',
     'litigation/suit', 'people/account', 'people/person_loan', 'robot/robot_heads',
     'robot/robot_task', 'robot/robot_trace'],
-  'app': ['correction', 'thousand_rows', 'evidence/intake_queue', 'record/event_recognition',
-    'record/record_pipeline'],
+  'app': ['correction', 'thousand_rows', 'evidence/check_many', 'evidence/intake_queue',
+    'record/event_recognition', 'record/record_pipeline'],
 }
 foreach folder, names : on_postgres
   units = []

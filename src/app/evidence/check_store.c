@@ -6,6 +6,7 @@
 #include "app/record/record_parts.h"
 #include "core/entry.h"
 #include "host/host.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/annotation.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/correction.h"
@@ -16,6 +17,8 @@
 #include "vault/blob_stream.h"
 
 enum { ENTRY_MEMORY = 4 * ENTRY_SIZE_MAX, DISCLOSURE_MEMORY = 4 * DISCLOSURE_SIZE_MAX };
+/* A destruction waits for the key gate, so a group with large originals ends early. */
+enum { GROUP_ROWS = 128, GROUP_MS = 200 };
 
 static const struct {
     const char *word, *what;
@@ -247,15 +250,47 @@ static enum gz_err check_content(struct exam *x, const struct record *r)
 static enum gz_err check_record(struct exam *x)
 {
     DEFER(record_fini) struct record r = {0};
-    enum gz_err                      e = record_get_head(x->db, x->id, &x->head);
+    const enum gz_err                e = record_get_id(x->db, x->id, &r);
     if (e == GZ_MISSING || is_about_us(e)) return e;
-    x->has_head = e == GZ_OK;
     x->counts->records++;
     progress_note();
-    e = record_get_id(x->db, x->id, &r);
-    if (is_about_us(e)) return e;
-    if (e == GZ_OK) return check_content(x, &r);
+    if (e == GZ_OK) {
+        x->has_head = true;
+        x->head = r;
+        x->head.entry = x->head.sealed = (struct buf){0};
+        return check_content(x, &r);
+    }
+    const enum gz_err head = record_get_head(x->db, x->id, &x->head);
+    if (is_about_us(head)) return head;
+    x->has_head = head == GZ_OK;
     say(x, FOUND_ROW, 0);
+    return GZ_OK;
+}
+
+/* Rows that are fetched together, from the id or number `next` on. */
+struct group {
+    const struct bank           *bank;
+    struct db                   *db;
+    const struct store_listener *listener;
+    struct store_check          *counts;
+    int64_t                      first, next, until_ms;
+};
+
+static size_t begin_group(struct group *g, int64_t last)
+{
+    g->first = g->next;
+    return last - g->first < GROUP_ROWS ? (size_t)(last - g->first + 1) : GROUP_ROWS;
+}
+
+/* The caller is inside the key gate. */
+static enum gz_err examine_record(const struct group *g, int64_t id)
+{
+    DEFER(exam_fini)
+    struct exam x = {
+        .bank = g->bank, .db = g->db, .listener = g->listener, .counts = g->counts, .id = id};
+    TRY(check_record(&x));
+    g->counts->damaged += x.is_damaged;
+    g->counts->erased += x.is_erased;
     return GZ_OK;
 }
 
@@ -263,29 +298,70 @@ enum gz_err check_stored_record(const struct bank *bank, struct db *db, int64_t 
                                 const struct store_listener *listener, struct store_check *counts)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    DEFER(exam_fini)
-    struct exam x = {
-        .bank = bank, .db = db, .listener = listener, .counts = counts, .id = record_id};
-    TRY(check_record(&x));
-    counts->damaged += x.is_damaged;
-    counts->erased += x.is_erased;
+    const struct group g = {.bank = bank, .db = db, .listener = listener, .counts = counts};
+    return examine_record(&g, record_id);
+}
+
+static enum gz_err pass_file(void *ctx, const struct record_file *file)
+{
+    (void)ctx, (void)file;
     return GZ_OK;
 }
 
-static enum gz_err check_submissions(struct db *db, const struct store_listener *listener,
-                                     struct store_check *counts)
+/* Asks what check_record asks of nearly every record. */
+static enum gz_err foresee_record(void *ctx, size_t i)
+{
+    const struct group              *g = ctx;
+    DEFER(record_fini) struct record r = {0};
+    struct exam                      x = {.db = g->db, .id = g->first + (int64_t)i};
+    TRY(record_get_id(g->db, x.id, &r));
+    x.head = r;
+    (void)!record_list_files(g->db, x.id, pass_file, NULL);
+    const enum gz_err origin = read_origin(&x), parts = record_parts_foresee(g->db, &r);
+    return origin == GZ_BUSY ? origin : parts;
+}
+
+static enum gz_err check_next_record(void *ctx, size_t i)
+{
+    struct group *g = ctx;
+    if (i == 0) g->until_ms = clock_monotonic_ms() + GROUP_MS;
+    else if (clock_monotonic_ms() > g->until_ms) return GZ_OK;
+    const enum gz_err e = examine_record(g, g->next++);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Wrapped keys are fetched and opened within one visit to the gate. */
+static enum gz_err check_record_group(struct group *g, int64_t last)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(g->bank->gate);
+    return db_read_many(g->db, begin_group(g, last), foresee_record, check_next_record, g);
+}
+
+static enum gz_err read_submission(void *ctx, size_t i)
+{
+    const struct group                                    *g = ctx;
+    DEFER(outbox_submission_fini) struct outbox_submission s = {0};
+    return outbox_get(g->db, (uint64_t)g->first + i, &s);
+}
+
+static enum gz_err check_next_submission(void *ctx, size_t i)
+{
+    struct group               *g = ctx;
+    const struct found_in_store f = {.what = FOUND_SUBMISSION, .seq = (uint64_t)g->next++};
+    const enum gz_err           e = read_submission(g, i);
+    if (e == GZ_OK || is_about_us(e)) return e;
+    g->counts->damaged++;
+    g->listener->found(g->listener->ctx, &f);
+    return GZ_OK;
+}
+
+static enum gz_err check_submissions(struct group *g)
 {
     uint64_t last = 0;
-    TRY(outbox_last_seq(db, &last));
-    for (uint64_t seq = 1; seq <= last; seq++) {
-        DEFER(outbox_submission_fini) struct outbox_submission s = {0};
-        const enum gz_err                                      e = outbox_get(db, seq, &s);
-        if (is_about_us(e)) return e;
-        if (e == GZ_OK) continue;
-        const struct found_in_store f = {.what = FOUND_SUBMISSION, .seq = seq};
-        counts->damaged++;
-        listener->found(listener->ctx, &f);
-    }
+    TRY(outbox_last_seq(g->db, &last));
+    for (g->next = 1; g->next <= (int64_t)last;)
+        TRY(db_read_many(g->db, begin_group(g, (int64_t)last), read_submission,
+                         check_next_submission, g));
     return GZ_OK;
 }
 
@@ -310,14 +386,14 @@ static enum gz_err check_audit(struct db *db, const struct store_listener *liste
 enum gz_err check_store(const struct bank *bank, struct db *db,
                         const struct store_listener *listener, struct store_check *counts)
 {
-    int64_t last = 0;
+    struct group g = {.bank = bank, .db = db, .listener = listener, .counts = counts, .next = 1};
+    int64_t      last = 0;
     TRY(record_last_id(db, &last));
-    for (int64_t id = 1; id <= last; id++) {
-        const enum gz_err e = check_stored_record(bank, db, id, listener, counts);
-        if (e != GZ_OK && e != GZ_MISSING) return e;
+    while (g.next <= last) {
+        TRY(check_record_group(&g, last));
         if (listener->progress != NULL)
-            listener->progress(listener->ctx, (uint64_t)id, (uint64_t)last);
+            listener->progress(listener->ctx, (uint64_t)g.next - 1, (uint64_t)last);
     }
-    TRY(check_submissions(db, listener, counts));
+    TRY(check_submissions(&g));
     return check_audit(db, listener, counts);
 }

@@ -4,6 +4,7 @@
 #include "core/tile.h"
 #include "host/alarm.h"
 #include "host/host.h"
+#include "store/db/db_bulk.h"
 #include "store/evidence/outbox.h"
 #include "store/evidence/record.h"
 #include "store/evidence/search.h"
@@ -133,12 +134,26 @@ static enum gz_err note_place(void *ctx, const struct record *head)
     return GZ_OK;
 }
 
-static enum gz_err check_entry(struct reconciliation *r, uint64_t index)
+struct entry_bundle {
+    struct reconciliation *r;
+    uint64_t               first;
+};
+
+static enum gz_err foresee_entry(void *ctx, size_t i)
 {
-    struct chain_entry  e;
-    struct entry_search s = {.index = index};
-    struct place        place = {0};
-    bool                is_lost = false, is_carried = false;
+    const struct entry_bundle *b = ctx;
+    return search_by_index(b->r->db, b->first + i, note_place, &(struct place){0});
+}
+
+static enum gz_err check_entry(void *ctx, size_t i)
+{
+    const struct entry_bundle *b = ctx;
+    struct reconciliation     *r = b->r;
+    const uint64_t             index = b->first + i;
+    struct chain_entry         e;
+    struct entry_search        s = {.index = index};
+    struct place               place = {0};
+    bool                       is_lost = false, is_carried = false;
     TRY(chain_entry(r->chain, index, &e));
     r->result->entries++;
     if (!bytes_eq(e.org, r->bank->organisation)) return GZ_OK;
@@ -164,9 +179,8 @@ static enum gz_err check_entry(struct reconciliation *r, uint64_t index)
 
 static enum gz_err check_entries(void *ctx, uint64_t bundle, unsigned width)
 {
-    struct reconciliation *r = ctx;
-    for (unsigned i = 0; i < width; i++) TRY(check_entry(r, bundle * TILE_HASHES + i));
-    return GZ_OK;
+    struct entry_bundle b = {.r = ctx, .first = bundle * TILE_HASHES};
+    return db_read_many(b.r->db, width, foresee_entry, check_entry, &b);
 }
 
 /* --- all together ----------------------------------------------------------------------------- */

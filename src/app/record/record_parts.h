@@ -15,5 +15,7 @@ enum gz_err record_parts_open(const struct bank *bank, struct db *db, const stru
                               struct record_parts *out);
 enum gz_err record_parts_unseal(struct db *db, const struct record *r,
                                 const struct matter_keys *keys, struct record_parts *out);
+/* For db_read_many: asks what record_parts_open asks, and opens no key. */
+enum gz_err record_parts_foresee(struct db *db, const struct record *r);
 /* Each disclosure is one of the entry's; where both parts are there, they are all. GZ_CORRUPT. */
 enum gz_err record_parts_check(const struct record_parts *p, const struct entry *e);

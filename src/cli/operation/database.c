@@ -128,8 +128,7 @@ static void say_finding(void *ctx, const struct found_in_store *f)
             store_finding_what(f->what), store_finding_word(f->what));
 }
 
-/* Both sides are the same by now, so SQLite's is read: the server would take several round trips
- * for each record, while the process stands still. */
+/* Both sides are the same by now, so the faster one, SQLite's, is read. */
 static enum gz_err check_moved_records(struct moving *m)
 {
     const struct bank           bank = {.suite = m->genesis.genesis.suite,

@@ -36,10 +36,8 @@ struct pg_bulk {
     struct question    questions[QUESTIONS_MAX];
 };
 
-static enum gz_err take_bulk(struct db *db, struct pg_bulk **out)
+static enum gz_err take_bulk(struct pg_link *link, struct pg_bulk **out)
 {
-    struct pg_link *link = db->writer->link;
-    assert(db->in_transaction);
     if (link->bulk == NULL) link->bulk = calloc(1, sizeof *link->bulk);
     if (link->bulk == NULL) return GZ_MEMORY;
     assert(!link->bulk->keeps_writes && !link->bulk->rehearses);
@@ -105,7 +103,8 @@ enum gz_err db_write_many(struct db *db, size_t n, db_bulk_step write, void *ctx
 {
     DEFER(forget_writes) struct pg_bulk *b = NULL;
     if (db_is_on_server(db) && n > 1) {
-        TRY(take_bulk(db, &b));
+        assert(db->in_transaction);
+        TRY(take_bulk(db->writer->link, &b));
         b->keeps_writes = true;
     }
     for (size_t i = 0; i < n; i++) TRY(write(ctx, i));
@@ -202,16 +201,43 @@ static enum gz_err rehearse_reads(struct pg_bulk *b, size_t n, db_bulk_step read
     }
 }
 
-enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx)
+static enum gz_err fetch_answers(struct pg_link *link, size_t n, db_bulk_step read, void *ctx)
 {
     struct pg_bulk *b = NULL;
-    if (!db_is_on_server(db) || n < 2) return GZ_OK;
-    TRY(take_bulk(db, &b));
+    TRY(take_bulk(link, &b));
     forget_answers(b);
     b->rehearses = true;
     const enum gz_err e = rehearse_reads(b, n, read, ctx);
     b->rehearses = false;
     if (e != GZ_OK) forget_answers(b);
+    return e;
+}
+
+enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx)
+{
+    if (!db_is_on_server(db) || n < 2) return GZ_OK;
+    assert(db->in_transaction);
+    return fetch_answers(db->writer->link, n, read, ctx);
+}
+
+static enum gz_err read_each(size_t n, db_bulk_step read, void *ctx)
+{
+    for (size_t i = 0; i < n; i++) TRY(read(ctx, i));
+    return GZ_OK;
+}
+
+enum gz_err db_read_many(struct db *db, size_t n, db_bulk_step foresee, db_bulk_step read,
+                         void *ctx)
+{
+    struct db *connection = NULL;
+    assert(!db->in_transaction);
+    if (!db_is_on_server(db) || n < 2) return read_each(n, read, ctx);
+    TRY(db_borrow(db, &connection));
+    /* The single statements connect again after a cut, and tell which row cannot be read. */
+    enum gz_err e = fetch_answers(connection->link, n, foresee, ctx);
+    if (e == GZ_OK || e == GZ_CORRUPT || connection->link->was_cut) e = read_each(n, read, ctx);
+    pg_bulk_free(&connection->link->bulk);
+    db_give_back(db);
     return e;
 }
 

@@ -1,5 +1,5 @@
-/* Many alike statements of one transaction in few calls to a server, which spends more on beginning
- * a statement than on its row. The nouns' functions are called as always. */
+/* Many alike statements in few calls to a server, which spends more on beginning a statement
+ * than on its row. The nouns' functions are called as always. */
 #pragma once
 #include "store/db/db.h"
 
@@ -17,3 +17,8 @@ enum gz_err db_write_many(struct db *db, size_t n, db_bulk_step write, void *ctx
  * An answer serves until the next db_read_ahead, the end of the transaction, or a write to one of
  * its tables, though not a trigger's. No statement of db is open meanwhile. */
 enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx);
+
+/* Outside a transaction: db_read_ahead with foresee, then read for each i below n until one fails.
+ * Both only read, and read may get answers that are as old as this call. */
+enum gz_err db_read_many(struct db *db, size_t n, db_bulk_step foresee, db_bulk_step read,
+                         void *ctx);

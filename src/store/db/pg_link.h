@@ -14,7 +14,7 @@ struct pg_link {
     uint64_t           connections; /* made so far: what an earlier one had prepared is gone */
     uint64_t           names;       /* given to statements and cursors so far */
     bool               in_transaction;
-    struct pg_bulk    *bulk;        /* of this transaction, or NULL */
+    struct pg_bulk    *bulk;        /* of this transaction or db_read_many, or NULL */
     bool               has_written; /* in this transaction */
     bool               was_warned;  /* by the server, since the last pg_link_ready */
     bool               was_cut;     /* the last answer failed by a connection that broke */

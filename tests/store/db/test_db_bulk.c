@@ -21,25 +21,17 @@ static enum gz_err read_by_reference_then_id(void *ctx, size_t i)
     return matter_get_id(db, m.id, &m);
 }
 
-static int64_t count_calls(void)
-{
-    DEFER(pg_result_free) PGresult *r = NULL;
-    assert_ok(pg_link_run(
-        db->link, "SELECT sum(generic_plans + custom_plans) FROM pg_prepared_statements", &r));
-    return pg_result_number(r);
-}
-
 static void many_rows_take_few_calls(void **state)
 {
     struct matter m;
     (void)state;
     assert_ok(db_begin(db));
     add_matter(MANY + 1, &m);
-    const int64_t before = count_calls();
+    const int64_t before = server_count_calls(db);
     assert_ok(db_write_many(db, MANY, add_numbered, &(uint64_t){0}));
     assert_ok(db_read_ahead(db, 100, read_by_reference_then_id, NULL));
     for (size_t i = 0; i < 100; i++) assert_ok(read_by_reference_then_id(NULL, i));
-    assert_int_equal(count_calls() - before, 3);
+    assert_int_equal(server_count_calls(db) - before, 3);
     assert_ok(db_read_ahead(db, MANY, read_by_reference_then_id, NULL));
     for (size_t i = 0; i < MANY; i++) {
         assert_ok(matter_get(db, hash_n(i).b, &m));
@@ -76,6 +68,27 @@ static void no_answer_outlives_a_write_or_its_transaction(void **state)
     assert_err(matter_get(db, hash_n(1).b, &m), GZ_MISSING);
 }
 
+static enum gz_err read_second(void *ctx, size_t i)
+{
+    struct matter m;
+    (void)ctx, (void)i;
+    return matter_get(db, hash_n(1).b, &m);
+}
+
+static void no_answer_outlives_a_read_of_many(void **state)
+{
+    struct matter m;
+    (void)state;
+    assert_err(db_read_many(db, 2, read_second, read_second, NULL), GZ_MISSING);
+    assert_null(db->link->bulk);
+    assert_ok(db_begin(db));
+    add_matter(1, &m);
+    assert_ok(db_commit(db));
+    const int64_t before = server_count_calls(db);
+    assert_ok(db_read_many(db, 50, read_second, read_second, NULL));
+    assert_int_equal(server_count_calls(db) - before, 1);
+}
+
 static enum gz_err add_and_read_first(void *ctx, size_t i)
 {
     TRY(add_numbered(ctx, i));
@@ -107,6 +120,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {STORE_TEST(many_rows_take_few_calls),
                                        STORE_TEST(no_answer_outlives_a_write_or_its_transaction),
+                                       STORE_TEST(no_answer_outlives_a_read_of_many),
                                        STORE_TEST(a_read_sees_what_was_kept_back),
                                        STORE_TEST(what_is_refused_is_told_at_the_end)};
     RUN_TESTS(tests);
