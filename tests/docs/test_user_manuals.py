@@ -3,6 +3,7 @@
 screenshots` takes, each name in bold occurs in the sources, and each help link has its heading."""
 import re
 import sys
+from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -28,9 +29,20 @@ def read(path):
     return path.read_text(encoding="utf-8")
 
 
-def sources(folders):
-    return "\n".join(read(path) for folder in folders for path in (ROOT / folder).rglob("*")
+@cache
+def sources(folder):
+    return "\n".join(read(path) for path in (ROOT / folder).rglob("*")
                      if path.suffix in (".vue", ".ts", ".c", ".h"))
+
+
+@cache
+def screen_words(folder):
+    return HELP_LINK.sub("", sources(folder))
+
+
+def has_whole_name(words, name):
+    """The pattern begins with the name, so that the search skips ahead to it."""
+    return re.search(f"{re.escape(name)}(?<!{HAN}{re.escape(name)})(?!{HAN})", words)
 
 
 def wrong_pictures():
@@ -47,15 +59,14 @@ def wrong_pictures():
 
 def unknown_names():
     for page in MANUALS + READMES:
-        words = HELP_LINK.sub("", sources(SCREENS[page.stem]))
         for name in sorted(set(re.findall(r"\*\*(.+?)\*\*", read(page)))):
-            if not re.search(f"(?<!{HAN}){re.escape(name)}(?!{HAN})", words):  # the whole name
+            if not any(has_whole_name(screen_words(folder), name) for folder in SCREENS[page.stem]):
                 yield f"{page.name}: no screen has **{name}**"
 
 
 def dangling_help_links():
     headings = {page.stem: re.findall(r"^#+ (.+)$", read(page), re.M) for page in MANUALS}
-    links = HELP_LINK.findall(sources(["web/src"]))
+    links = HELP_LINK.findall(sources("web/src"))
     for manual in headings.keys() - {manual for manual, _ in links}:
         yield f"no help link opens {manual}.md"
     for manual, heading in links:

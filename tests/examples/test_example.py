@@ -46,6 +46,7 @@ def installed(folder):
 
 def all_vectors(program, environment):
     wrong = []
+    environment = {**environment, "MALLOC_PERTURB_": "0"}  # it would fill the large read buffers
     for row in json.loads((VECTORS / "vectors.json").read_text()):
         files = [VECTORS / f for f in row["files"]]
         out = run(program, VECTORS / row["policy"], VECTORS / row["certificate"], *files,

@@ -93,11 +93,11 @@ def cms(covered, signer, options=()):
 
 def update(pdf, objects):
     """What an editor appends: {number: body}, and the cross references that make it count."""
-    out, table = pdf, b""
+    out, table = bytearray(pdf), bytearray()
     for number, body in sorted(objects.items()):
         table += b"%d 1\n%010d 00000 n \n" % (number, len(out))
         out += b"%d 0 obj\n%s\nendobj\n" % (number, body)
-    return out + references(pdf, len(out), max(objects, default=0), table)
+    return bytes(out) + references(pdf, len(out), max(objects, default=0), table)
 
 
 def packed_update(pdf, objects, is_hybrid=False):

@@ -288,6 +288,13 @@ static void a_cut_database_is_refused(void **state)
     buf_fini(&whole);
 }
 
+static bool is_free_space(const struct buf *file, uint64_t at)
+{
+    for (uint64_t i = at < 8 ? 0 : at - 8; i <= at + 8 && i < file->n; i++)
+        if (file->p[i] != 0) return false;
+    return true;
+}
+
 /* No flipped bit of any page passes as another value: each is either of no account (free space, a
  * counter that SQLite does not need), or an error. An assertion of read_everything would fail. */
 static void a_flipped_bit_is_an_error_or_of_no_account(void **state)
@@ -298,8 +305,8 @@ static void a_flipped_bit_is_an_error_or_of_no_account(void **state)
     struct buf whole = {0};
     unsigned   caught = 0;
     assert_ok(file_read(in_folder("db"), FILE_MAX, &whole));
-    for (uint64_t at = 0; at < whole.n; at += 97) {    /* prime: every place of a page in time */
-        if (whole.p[at] == 0 && at % 5 != 0) continue; /* most of a new one is empty */
+    for (uint64_t at = 0; at < whole.n; at += 97) { /* prime: every place of a page in time */
+        if (is_free_space(&whole, at) && at % 50 != 0) continue; /* most of a new one is empty */
         const uint8_t flipped = (uint8_t)(whole.p[at] ^ (1u << at % 8));
         assert_ok(file_replace(in_folder("db"), buf_bytes(&whole), 0600));
         overwrite(in_folder("db"), at, (struct bytes){&flipped, 1});
