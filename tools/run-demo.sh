@@ -16,6 +16,7 @@
 #   BEHAVIOUR=F     settings of the sandbox, in place of sandbox/demonstration.json
 #   CONTESTED=0     no defendant answers. Otherwise the court's page for defendants takes the tenth
 #                   port, or any free one, and a simulated identity service takes a free port
+#   COLLECT=N       the robot collects the facts of only N of the six loans that are left
 #   ONCE=1          ends with the status of the main job; else it stays until Ctrl-C
 #   GUZHENG=P       the program; AGAIN=COMMAND: what started this, for what is said to people
 # A second start keeps everything and takes seconds.
@@ -560,7 +561,8 @@ start_robot() {
     start robot "$program" robot --config "$folder/robot.yaml"
     local contracts
     mapfile -t contracts < <(to_collect)
-    password_of yu | "$program" robot collect "${contracts[@]}" --user yu --socket "$socket"
+    password_of yu | "$program" robot collect "${contracts[@]:0:${COLLECT:-6}}" --user yu \
+        --socket "$socket"
 }
 
 # The contract that was signed last: its number, which names its file, begins with the day.
@@ -691,6 +693,7 @@ courts="court-high court-intermediate court-basic"
 socket=$folder/bank/bank.sock
 
 [[ "${LOANS:-20}" =~ ^[1-9][0-9]{0,5}$ ]] || fail "LOANS 须是正整数"
+[[ "${COLLECT:-6}" =~ ^[1-6]$ ]] || fail "COLLECT 须是 1 到 6 的整数"
 command -v "$program" >/dev/null || fail "未找到 $program：请先执行 make build"
 lock
 choose_port

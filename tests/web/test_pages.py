@@ -29,6 +29,7 @@ def start(folder, names):
     behaviour["settings"]["manual_requests"] = ["withdrawal"]  # a script's judge rules on them
     if names == ["roles"]:  # the other scripts look at cases between two steps of the court
         behaviour["settings"]["court_step_s"] = 1
+        env["COLLECT"] = "1"  # the robot ends one system for all loans before it begins the next
     env["BEHAVIOUR"] = str(folder / "behaviour.json")
     Path(env["BEHAVIOUR"]).write_text(json.dumps(behaviour), "utf-8")
     with open(folder / "run.log", "w", encoding="utf-8") as log:
