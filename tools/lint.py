@@ -5,8 +5,10 @@ Checkstyle, and the workspace web/ by its own scripts `lint` and `types`.
 `lint.py [ROOT [BUILD]]` passes on what the tools say. Status 1: a defect; 2: a tool is not to be
 had. Files from before this check stand in tools/lint-exempt.txt and are left alone.
 GUZHENG_SOAK=1: the analyzer follows the paths of each function as far as it does by default.
+C files that passed before and have not changed are not analysed again (lint_cache.py).
 SINCE=COMMIT: only the files that differ from this commit are checked.
 """
+import fcntl
 import os
 import re
 import shutil
@@ -16,6 +18,7 @@ from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from lint_cache import PassedFiles
 from tidy import tracked
 
 SUFFIXES = (".c", ".h", ".py", ".sh", ".java")
@@ -39,7 +42,10 @@ def python_tools(build: Path) -> Path:
     """The folder of ruff and mypy, in an environment of their own."""
     folder = build / "lint"
     mark = folder / "-".join(["ready", *PYTHON_TOOLS])
-    if not mark.exists():
+    with open(build / "lint.lock", "wb") as lock:  # CI lints beside the test of this script
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if mark.exists():
+            return folder / "bin"
         install: list[list[str | Path]] = [[sys.executable, "-m", "venv", folder],
                                            [folder / "bin/pip", "install", "-q", *PYTHON_TOOLS]]
         for command in install:
@@ -96,8 +102,9 @@ def check_c(root: Path, build: Path, files: list[Path]) -> bool:
     if not files:
         return True
     is_formatted = passes(root, [program("clang-format-14"), "--dry-run", "--Werror", *files])
-    tidy: list[str | Path] = [program("clang-tidy-14"), "--quiet", "-p", build]
-    if not os.environ.get("GUZHENG_SOAK"):
+    tidy = [program("clang-tidy-14"), "--quiet"]
+    is_soak, passed = bool(os.environ.get("GUZHENG_SOAK")), PassedFiles(root, build)
+    if not is_soak:
         bound = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_STEPS}"]
         tidy += [f"--extra-arg-before={word}" for word in bound]
     # A header that cannot be checked with its source gets the flags of a source near it.
@@ -106,8 +113,13 @@ def check_c(root: Path, build: Path, files: list[Path]) -> bool:
 
     def check_file(path: Path) -> bool:
         header = path.with_suffix(".h")
-        with_header = [f"--header-filter=/{header}$"] if header in paired else []
-        return passes(root, [*tidy, *with_header, root / path])
+        command = [*tidy, *([f"--header-filter=/{header}$"] if header in paired else [])]
+        mark = passed.mark(path, command)
+        is_due = is_soak or not mark.exists()
+        if is_due and not passes(root, [*command, "-p", build, root / path]):
+            return False
+        mark.touch()
+        return True
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         good = list(pool.map(check_file, (path for path in files if path not in paired)))

@@ -21,6 +21,8 @@ BAD = {"src/base/{}.c": BAD_C, "src/base/{}.h": BAD_H, "tools/{}.py": BAD_PYTHON
        "tests/{}.py": BAD_PYTHON, "tools/{}.sh": BAD_SHELL}
 GOOD = {"src/base/good.c": "int one(void);\nint one(void)\n{\n    return 1;\n}\n",
         "tools/good.py": "def size(text: str) -> int:\n    return len(text)\n"}
+CALLER = {"src/base/part.c": '#include "old.h"\nint part(int n);\nint part(int n)\n{\n'
+                             "    return n / PARTS;\n}\n"}
 OLD = {name.format("old"): text for name, text in BAD.items()}
 LIST = "# Old\nsrc/base: old\ntools: old\ntests: old\n"
 CASES = [
@@ -35,6 +37,10 @@ CASES = [
      ["src/base/new.h:2:"]),
     ("new C that is not formatted", {**OLD, "src/base/new.c": CRAMPED_C}, LIST, 1,
      ["src/base/new.c:2:", "clang-format"]),
+    ("a source in order", {**OLD, **CALLER, "src/base/old.h": "enum { PARTS = 1 };\n"}, LIST, 0,
+     ["1 new files"]),
+    ("the same source after its header has changed",
+     {**OLD, **CALLER, "src/base/old.h": "enum { PARTS = 0 };\n"}, LIST, 1, ["src/base/part.c:5:"]),
     ("a name that no file has", OLD, LIST + "tools: gone\n", 1, [f"{EXEMPT}:5: no gone"]),
 ]
 
