@@ -1,6 +1,7 @@
 import createClient, { type Client } from 'openapi-fetch'
 import { sendWithSafeguards } from './safeguards'
 import { waitOutOutage } from './outage'
+import { isSomebodyPresent } from './presence'
 import { askToSignIn, session, signedOut } from './session'
 
 /** What the server refused, in its words for people. */
@@ -38,6 +39,7 @@ const fetchInSession = async (
     for (const [name, value] of Object.entries(headers)) attempt.headers.set(name, value)
     attempt.headers.set('X-Captions', CURRENT_CAPTIONS['X-Captions'])
     if (session.value) attempt.headers.set('X-Csrf-Token', session.value.csrf)
+    if (request.method === 'GET' && !isSomebodyPresent()) attempt.headers.set('X-Unattended', '1')
     const answer = await fetch(attempt)
     if (answer.status === 503) {
       const copy = answer.clone()

@@ -70,6 +70,20 @@ test('an act is sent once, after ten seconds, with the token of the session', as
   expect(Object.keys(localStorage)).toEqual([])
 })
 
+test('a page that reloads by itself keeps no session alive', async () => {
+  const isUnattended = async () => {
+    await client.makeClient().GET('/api/thing')
+    return fetch.mock.lastCall[0].headers.has('X-Unattended')
+  }
+  vi.stubGlobal('location', { origin: 'http://pages.invalid' })
+  expect(await isUnattended()).toBe(false)
+  vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 31_000)
+  expect(await isUnattended()).toBe(true)
+  page.dispatchEvent(new Event('keydown'))
+  expect(await isUnattended()).toBe(false)
+  vi.restoreAllMocks()
+})
+
 test('an act that is taken back is never sent and leaves nothing stored', async () => {
   acts.hold(ACT)
   acts.takeBack(acts.held[0])
