@@ -35,7 +35,7 @@ from table import head, row
 SIZES = [5000, 400, 200_000]
 TICK_S = 5
 # What an open page asks by itself, every so many ticks; one page in four shows the batches.
-ASKED = {"today": 1, "robots/waiting": 2, "publishing": 6}
+ASKED = {"today": 1, "robots/waiting": 2, "publishing": 6, "business": 6}
 PATIENCE_S = 600
 
 
@@ -166,7 +166,9 @@ def sign_in_staff(desk: Any, number: int) -> Browser:
     name, role = f"staff{number}", "reviewer" if number % 5 == 0 else "officer"
     add_account(desk.config, name, name, role, desk.branch, PASSWORD)
     desk.pages[name] = Pages(desk.port, name)
-    return Browser(desk, name)
+    browser = Browser(desk, name)
+    browser.headers = browser.headers | {"X-Unattended": "1"}  # as the pages mark their polls
+    return browser
 
 
 def hand_out_duties(desk: Any, people: int) -> None:

@@ -82,7 +82,10 @@ static enum gz_err write_activity(struct db *db, int64_t id, struct time now)
 
 void page_session_keep_awake(struct db *db, const struct page_session *s, struct time now)
 {
-    if (now.s - s->row.seen_s < PAGE_SEEN_EVERY_S || outage_is_on()) return;
+    enum { PATIENT_S = 120 }; /* until then, a page does not wait behind a batch file's writes */
+    const int64_t unseen_s = now.s - s->row.seen_s;
+    if (unseen_s < PAGE_SEEN_EVERY_S || outage_is_on()) return;
+    if (unseen_s < PATIENT_S && session_store_is_busy(db)) return;
     const enum gz_err e = write_activity(db, s->row.id, now);
     if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a session was not extended: %s", err_name(e));
 }

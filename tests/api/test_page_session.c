@@ -70,11 +70,21 @@ static void only_its_own_cookie_and_listener_open_a_session(void **state)
     assert_err(find_after(AT_PHONE, 1, true), GZ_MISSING);
 }
 
+static void a_read_does_not_wait_for_another_writer(void **state)
+{
+    (void)state;
+    begin_session_at(AT_PHONE);
+    assert_ok(db_begin(db));
+    assert_ok(find_after(AT_PHONE, 60, true));
+    assert_ok(db_commit(db));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         STORE_TEST(each_listener_and_mode_has_its_limits),
         STORE_TEST(only_its_own_cookie_and_listener_open_a_session),
+        STORE_TEST(a_read_does_not_wait_for_another_writer),
     };
     RUN_TESTS(tests);
 }

@@ -54,6 +54,13 @@ enum gz_err session_get(struct db *db, const struct hash *token, struct session_
     return GZ_OK;
 }
 
+bool session_store_is_busy(struct db *db)
+{
+    if (write_turn_take(db->turn, 0) != GZ_OK) return true;
+    write_turn_give(db->turn);
+    return false;
+}
+
 enum gz_err session_note_seen(struct db *db, int64_t id, int64_t now_s)
 {
     return change_sessions(db, "UPDATE session SET seen_s = ? WHERE id = ?", now_s, id);

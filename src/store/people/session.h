@@ -15,6 +15,8 @@ struct session_row {
 enum gz_err session_add(struct db *db, struct session_row *s);
 /* GZ_MISSING: no session has this token. */
 enum gz_err session_get(struct db *db, const struct hash *token, struct session_row *out);
+/* Whether a write would have to wait now for another one of this process. */
+bool        session_store_is_busy(struct db *db);
 enum gz_err session_note_seen(struct db *db, int64_t id, int64_t now_s);
 enum gz_err session_note_code(struct db *db, int64_t id, int64_t now_s);
 enum gz_err session_mark_replaced(struct db *db, int64_t door, int64_t who);
