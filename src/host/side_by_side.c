@@ -51,7 +51,7 @@ static void *run_hand(void *ctx)
         w->in_hand[h->number] = w->begun++;
         step_unlocked(h, w->s->work, w->in_hand[h->number]);
         w->in_hand[h->number] = SIZE_MAX;
-        while (can_end_next(w)) {
+        while (w->s->then != NULL && can_end_next(w)) {
             w->is_ending = true;
             step_unlocked(h, w->s->then, w->ended);
             w->is_ending = false;

@@ -10,7 +10,7 @@ struct side_by_side {
     size_t            pieces;
     void             *ctx;
     side_by_side_step work; /* of several pieces at a time */
-    side_by_side_step then; /* after its work, one at a time, for piece 0, 1, …; by any hand */
+    side_by_side_step then; /* NULL, or after its work: one at a time, in order, by any hand */
 };
 
 /* As many as are of use: one a core and piece, 1 to HANDS_MAX. */

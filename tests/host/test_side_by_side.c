@@ -47,6 +47,14 @@ static void pieces_end_in_their_order(void **state)
     }
 }
 
+static void pieces_need_no_end(void **state)
+{
+    struct tally t = {0};
+    (void)state;
+    side_by_side_run(&(struct side_by_side){PIECES, &t, count_work, NULL}, HANDS_MAX);
+    for (size_t i = 0; i < PIECES; i++) assert_int_equal(t.worked[i], 1);
+}
+
 static void hold_first(void *ctx, size_t hand, size_t piece)
 {
     struct tally *t = ctx;
@@ -77,6 +85,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(pieces_end_in_their_order),
+        cmocka_unit_test(pieces_need_no_end),
         cmocka_unit_test(a_slow_piece_holds_up_no_other_work),
         cmocka_unit_test(one_piece_needs_no_thread),
     };
