@@ -5,11 +5,12 @@ import json
 import random
 import threading
 import time
+from collections import Counter
 
 from support.consortium import PROGRAM, Checks, Consortium, run
 from support.filer import Filer, tasks
-from support.small_court import Key
-from support.waiting import until
+from support.small_court import Key, sm3
+from support.waiting import PATIENCE_S, until
 
 
 def check_completeness(check, line):
@@ -46,6 +47,44 @@ def check_gateway(desk, check, contract):
     check("and the log", "status=413" in desk.chain.log("bank"))
     desk.ask("feng", "drop", reference, "--reason", "改日再交")
     desk.court.gateway_refuses = ""
+
+
+class Uploads:
+    """Holds the first until three are under way, and refuses one piece later on."""
+
+    def __init__(self):
+        self.lock, self.are_three = threading.Lock(), threading.Event()
+        self.digests, self.open, self.most = [], 0, 0
+
+    def admit(self, digest):
+        with self.lock:
+            self.digests.append(digest)
+            number = len(self.digests)
+            self.open += 1
+            self.most = max(self.most, self.open)
+            if self.open == 3:
+                self.are_three.set()
+        self.are_three.wait(PATIENCE_S)
+        self.are_three.set()
+        with self.lock:
+            self.open -= 1
+        return number != 10
+
+
+def check_uploads(desk, check, reference):
+    uploads = Uploads()
+    desk.court.before_upload = uploads.admit
+    desk.ask("yu", "file", reference)
+    desk.wait_state(reference, "filed")
+    desk.court.before_upload = lambda digest: True
+    check("files go up together, in half of the requests that the court allows",
+          uploads.most == 3, uploads.most)
+    refused, piece = uploads.digests[9], desk.court.policy["limits"]["chunk_bytes"]
+    again = {digest for digest, n in Counter(uploads.digests).items()
+             if n > 1 and len(desk.court.files[digest]) <= piece}
+    check("one that is refused goes again, alone and before the line",
+          again <= {refused} and sm3(desk.court.files[refused]) == refused
+          and desk.court.requests == [("", [reference])], (again, desk.court.requests))
 
 
 def check_expired_key(desk, check, reference):
@@ -90,7 +129,7 @@ def check_bad_manners(desk, check, references):
     check("all are filed in the end", all(f and f["state"] == "filed" for f in filed),
           (filed, desk.court.requests))
     check("each once", all(len(desk.court.lines[r]) == 1 for r in references)
-          and sorted(desk.court.statuses) == references, desk.court.requests)
+          and sorted(desk.court.statuses)[:-1] == references, desk.court.requests)
     held = run("hold", "list", "--config", desk.config).stdout
     check("their loans are kept", all(r in held for r in references), held)
     for reference in references:
@@ -231,7 +270,8 @@ def main():
         _, suit = desk.ask("yu", "show", references[2])
         check_expired_key(desk, check, references[0])
         check_dry_run(desk, check, references[0])
-        check_bad_manners(desk, check, references)
+        check_uploads(desk, check, references[-1])
+        check_bad_manners(desk, check, references[:-1])
         check_call_backs(desk, check, references[0])
         check_papers(desk, check, references[3])
         check_supplement(desk, check, references[1])

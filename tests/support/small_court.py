@@ -20,7 +20,7 @@ from urllib.parse import parse_qs, urlsplit
 CHINA = timezone(timedelta(hours=8))
 NAME = "court.test"
 POLICY = {"version": 1, "courts": [], "limits": {"batch_lines": 3, "batch_bytes": 1 << 24,
-                                                 "chunk_bytes": 1 << 16}}
+                                                 "chunk_bytes": 1 << 16, "parallel_requests": 6}}
 MANNERS = {"drop_request", "drop_answer", "busy", "unavailable", "defects", "wrong_receipt"}
 
 
@@ -74,6 +74,7 @@ class Court:
     def __init__(self, program, folder, filer, courts):
         self.gateway_refuses = ""  # the method whose requests a gateway finds too large
         self.check_refusal = ""  # the code with which the signature of a dry run is refused
+        self.before_upload = lambda digest: True  # False: that piece is refused as one too many
         self.filer = filer
         self.receipt_key, self.http_key = (Key(program, folder, p) for p in ("receipt", "http"))
         self.policy = {**POLICY, "courts": courts}
@@ -262,6 +263,9 @@ class Handler(BaseHTTPRequestHandler):
     do_GET = do_POST = do_PUT = handle_all  # noqa: N815 (http.server looks for these)
 
     def put_file(self, digest, body):
+        if not self.court.before_upload(digest):
+            self.refuse(429, "too_many")
+            return
         with self.court.lock:
             have = self.court.files.get(digest, b"")
             offset = int(self.query.get("offset", 0))

@@ -82,16 +82,17 @@ static enum gz_err read_filing_file(struct statement *q, int64_t filing_id, stru
     return GZ_OK;
 }
 
-enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms,
+enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms, int64_t after_id,
                              struct filing_file *out)
 {
     static const char sql[] = "SELECT id, content, size, record, sealed, uploaded_ms, row_sum"
                               " FROM filing_file WHERE filing_id = ? AND uploaded_ms < ?"
-                              " ORDER BY id LIMIT 1";
+                              " AND id > ? ORDER BY id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, filing_id);
     bind_i64(&q, since_ms);
+    bind_i64(&q, after_id);
     return read_filing_file(&q, filing_id, out);
 }
 

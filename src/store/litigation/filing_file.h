@@ -25,8 +25,8 @@ enum gz_err filing_file_remove_all(struct db *db, int64_t filing_id);
 enum gz_err filing_file_forget_uploads(struct db *db, int64_t filing_id);
 /* Has any filing taken this to a court? */
 enum gz_err filing_file_was_sent(struct db *db, struct hash content, bool *was_sent);
-/* The first one that the court has not had since since_ms. GZ_MISSING: it has all. */
-enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms,
+/* The first one behind after_id that the court has not had since since_ms. GZ_MISSING: none. */
+enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms, int64_t after_id,
                              struct filing_file *out);
 /* GZ_MISSING: the filing has no file with this digest. */
 enum gz_err filing_file_get(struct db *db, int64_t filing_id, struct hash content,

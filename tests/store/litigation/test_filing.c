@@ -125,16 +125,20 @@ static void files_are_known_by_their_content(void **state)
     assert_ok(filing_file_add(db, &paper));
     assert_ok(filing_file_add(db, &paper)); /* named twice by the line */
     assert_ok(filing_file_add(db, &original));
-    assert_ok(filing_file_next(db, f.id, 100, &next));
+    assert_ok(filing_file_next(db, f.id, 100, 0, &next));
     assert_true(hash_eq(next.content, paper.content) && next.sealed.n == 5);
-    assert_ok(filing_file_set_uploaded(db, next.id, 100));
-    assert_ok(filing_file_next(db, f.id, 100, &next));
+    const int64_t first_id = next.id;
+    assert_ok(filing_file_next(db, f.id, 100, first_id, &next));
+    assert_string_equal(next.record, original.record);
+    assert_err(filing_file_next(db, f.id, 100, next.id, &next), GZ_MISSING);
+    assert_ok(filing_file_set_uploaded(db, first_id, 100));
+    assert_ok(filing_file_next(db, f.id, 100, 0, &next));
     assert_string_equal(next.record, original.record);
     assert_ok(filing_file_set_uploaded(db, next.id, 100));
-    assert_err(filing_file_next(db, f.id, 100, &next), GZ_MISSING);
-    assert_ok(filing_file_next(db, f.id, 101, &next)); /* the court keeps them for some days */
+    assert_err(filing_file_next(db, f.id, 100, 0, &next), GZ_MISSING);
+    assert_ok(filing_file_next(db, f.id, 101, 0, &next)); /* the court keeps them for some days */
     assert_ok(filing_file_forget_uploads(db, f.id));
-    assert_ok(filing_file_next(db, f.id, 1, &next));
+    assert_ok(filing_file_next(db, f.id, 1, 0, &next));
     assert_ok(db_commit(db));
     filing_file_fini(&paper);
 }

@@ -14,6 +14,7 @@ static bool goes_on(void *ctx, uint64_t received)
 {
     const struct court_client *c = ctx;
     (void)received;
+    if (c->leader != NULL && c->leader->is_ending) return false;
     return !c->is_ending && clock_monotonic_ms() < c->deadline_ms;
 }
 

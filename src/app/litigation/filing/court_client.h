@@ -31,6 +31,8 @@ struct court_client {
     _Atomic bool        is_ending;   /* another thread says: no answer is waited for any more */
     int64_t             deadline_ms; /* of the request under way, clock_monotonic_ms */
     unsigned            lost_n;      /* requests in a row without a certain answer */
+
+    const struct court_client *leader; /* NULL, or another whose is_ending holds for this one too */
 };
 enum gz_err court_client_open(const struct court *court, struct court_client *c);
 void        court_client_close(struct court_client *c); /* for DEFER */

@@ -24,9 +24,12 @@ struct court_limits court_limits_of(const struct court_feed *f)
 {
     DEFER(json_unref) json_t *rules = read_rules(f);
     const json_t             *limits = json_object_get(rules, "limits");
+    /* Half of them stay free for what staff ask the court meanwhile. */
+    const json_int_t parallel = json_integer_value(json_object_get(limits, "parallel_requests"));
     return (struct court_limits){.lines = least_of(limits, "batch_lines", LINES),
                                  .batch = least_of(limits, "batch_bytes", BATCH),
-                                 .piece = least_of(limits, "chunk_bytes", UPLOAD_PIECE_MAX)};
+                                 .piece = least_of(limits, "chunk_bytes", UPLOAD_PIECE_MAX),
+                                 .uploads = parallel < 2 ? 1 : (size_t)parallel / 2};
 }
 
 enum gz_err court_code_of(const struct court_feed *f, struct bytes name,

@@ -10,6 +10,7 @@ enum { COURT_CODE_MAX = 16 };
 /* How much a court takes at once; careful values where the rules are not known yet. */
 struct court_limits {
     size_t lines, batch, piece; /* bytes but for lines */
+    size_t uploads;             /* that may be under way together, at least 1 */
 };
 struct court_limits court_limits_of(const struct court_feed *f);
 /* The code of the court with this name: 鲁9902. GZ_MISSING: it takes nothing on line; GZ_BUSY: the

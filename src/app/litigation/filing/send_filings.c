@@ -153,7 +153,7 @@ static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f,
     DEFER(court_answer_fini) struct court_answer answer = {0};
     struct batch_line                            line = {f->id, f->line, b->text.n, 0, false, 0};
     TRY(check_papers(s, f, &line.seq));
-    TRY(upload_filing(&s->client, s->bank, s->db, f, s->limits.piece, &answer, &line.has_files));
+    TRY(upload_filing(&s->client, s->bank, s->db, f, s->limits, &answer, &line.has_files));
     if (line.has_files)
         TRY(upload_kept_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
                                &line.has_files));

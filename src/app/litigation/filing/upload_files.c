@@ -3,8 +3,9 @@
 #include "app/litigation/filing/filing_store.h"
 #include "app/loan/verify_evidence.h"
 #include "host/host.h"
+#include "host/side_by_side.h"
 
-enum { DAY_MS = 24 * 3600 * 1000 };
+enum { DAY_MS = 24 * 3600 * 1000, UPLOAD_GROUP = 32 };
 
 enum gz_err upload_content(struct court_client *c, struct hash digest, struct bytes content,
                            size_t piece_max, struct court_answer *answer, bool *has_all)
@@ -33,29 +34,103 @@ static enum gz_err read_content(const struct bank *bank, struct db *db, const st
     return hash_eq(hash_of(SUITE_GM, buf_bytes(out)), file->content) ? GZ_OK : GZ_CORRUPT;
 }
 
-static enum gz_err note_uploaded(struct db *db, int64_t id, int64_t now_ms)
+/* Files that are read, sent and noted together. */
+struct upload_group {
+    struct court_client *leader;
+    struct court_limits  limits;
+    _Atomic bool         is_stopped; /* one was not taken, so no further one is begun */
+    size_t               n;
+    struct file_upload {
+        struct filing_file  file;
+        struct buf          content;
+        struct court_answer answer;
+        enum gz_err         error;
+        unsigned            lost_n; /* as the leader's would be, had this been its only file */
+        bool                is_begun, is_taken;
+    } list[UPLOAD_GROUP];
+};
+
+static void upload_group_fini(struct upload_group *g)
+{
+    for (struct file_upload *u = g->list; u < g->list + UPLOAD_GROUP; u++) {
+        filing_file_fini(&u->file);
+        buf_fini(&u->content);
+        court_answer_fini(&u->answer);
+    }
+}
+
+/* It holds no more than one piece and one further file in memory. */
+static enum gz_err read_upload_group(const struct bank *bank, struct db *db, const struct filing *f,
+                                     int64_t since_ms, struct upload_group *g)
+{
+    for (size_t size = 0; g->n < UPLOAD_GROUP && size < UPLOAD_PIECE_MAX; g->n++) {
+        struct file_upload *u = &g->list[g->n];
+        const int64_t       after_id = g->n == 0 ? 0 : g->list[g->n - 1].file.id;
+        const enum gz_err   e = filing_file_next(db, f->id, since_ms, after_id, &u->file);
+        if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+        TRY(read_content(bank, db, f, &u->file, &u->content));
+        size += u->content.n;
+    }
+    return GZ_OK;
+}
+
+static void send_upload(void *ctx, size_t hand, size_t piece)
+{
+    struct upload_group *g = ctx;
+    struct file_upload  *u = &g->list[piece];
+    (void)hand;
+    if (g->is_stopped) return;
+    DEFER(court_client_close)
+    struct court_client own = {.leader = g->leader, .lost_n = g->leader->lost_n};
+    u->is_begun = true;
+    u->error = court_client_open(g->leader->court, &own);
+    if (u->error == GZ_OK)
+        u->error = upload_content(&own, u->file.content, buf_bytes(&u->content), g->limits.piece,
+                                  &u->answer, &u->is_taken);
+    u->lost_n = own.lost_n;
+    if (!u->is_taken) g->is_stopped = true;
+}
+
+/* The outcome is that of sending one after the other, up to the first that was not taken. */
+static enum gz_err send_upload_group(struct upload_group *g, struct court_answer *answer)
+{
+    const size_t hands = g->limits.uploads < g->n ? g->limits.uploads : g->n;
+    side_by_side_run(&(struct side_by_side){g->n, g, send_upload, NULL},
+                     hands < HANDS_MAX ? hands : HANDS_MAX);
+    for (struct file_upload *u = g->list; u < g->list + g->n; u++) {
+        if (!u->is_begun) continue;
+        TRY(u->error);
+        g->leader->lost_n = u == g->list || u->lost_n == 0 ? u->lost_n : 1;
+        court_answer_fini(answer);
+        *answer = u->answer;
+        u->answer = (struct court_answer){0};
+        if (!u->is_taken) break;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err note_uploaded(struct db *db, const struct upload_group *g, int64_t now_ms)
 {
     DB_BEGIN(db);
-    TRY(filing_file_set_uploaded(db, id, now_ms));
+    for (const struct file_upload *u = g->list; u < g->list + g->n; u++)
+        if (u->is_taken) TRY(filing_file_set_uploaded(db, u->file.id, now_ms));
     return db_commit(db);
 }
 
 enum gz_err upload_filing(struct court_client *c, const struct bank *bank, struct db *db,
-                          const struct filing *f, size_t piece_max, struct court_answer *answer,
-                          bool *has_all)
+                          const struct filing *f, struct court_limits limits,
+                          struct court_answer *answer, bool *has_all)
 {
     const int64_t now_ms = clock_now().s * 1000;
     const int64_t since_ms = now_ms - (int64_t)UPLOAD_KEPT_DAYS * DAY_MS;
     *has_all = true;
     while (*has_all) {
-        DEFER(filing_file_fini) struct filing_file file = {0};
-        DEFER(buf_fini) struct buf                 content = {0};
-        const enum gz_err                          e = filing_file_next(db, f->id, since_ms, &file);
-        if (e == GZ_MISSING) return GZ_OK;
-        TRY(e);
-        TRY(read_content(bank, db, f, &file, &content));
-        TRY(upload_content(c, file.content, buf_bytes(&content), piece_max, answer, has_all));
-        if (*has_all) TRY(note_uploaded(db, file.id, now_ms));
+        DEFER(upload_group_fini) struct upload_group g = {.leader = c, .limits = limits};
+        TRY(read_upload_group(bank, db, f, since_ms, &g));
+        if (g.n == 0) return GZ_OK;
+        TRY(send_upload_group(&g, answer));
+        TRY(note_uploaded(db, &g, now_ms));
+        *has_all = !g.is_stopped;
     }
     return GZ_OK;
 }
