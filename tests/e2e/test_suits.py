@@ -11,6 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from support.bank_desk import PASSWORDS, Desk, check_drafts, typed
 from support.bank_pages import Pages
 from support.consortium import (COURTS, Checks, Consortium, free_ports, run)
+from support.waiting import until
 
 PAPERS = {"complaint.pdf", "elements.pdf", "evidence-list.pdf", "interest.pdf",
           "service-address.pdf", "head.pdf", "authority.pdf", "matter.json", "claim.json"}
@@ -38,6 +39,43 @@ def check_files(desk, check, reference):
     check("its evidence verified", shown["suit"]["evidence"]
           and {e["check"] for e in shown["suit"]["evidence"]} == {"一致"},
           shown["suit"]["evidence"])
+
+
+def read_folder(folder):
+    return {path.name: path.read_bytes() for path in folder.iterdir()}
+
+
+def check_many_files(desk, check, references):
+    """More names than one request takes."""
+    many, single = desk.chain.folder / "many", desk.chain.folder / "single"
+    ask = ["--user", "xue", "--socket", desk.chain.socket, "--json"]
+    names = references * 3
+    together = typed(PASSWORDS["xue"], "case", "show", *names, "--into", many, *ask)
+    until(lambda: {line.get("thing") for line in audit_lines(desk.chain)
+                   if line.get("by") == "xue" and line["act"] == "suit.read"},
+          lambda read: read == set(references))
+    alone = {r: typed(PASSWORDS["xue"], "case", "show", r, "--files", single / r, *ask).stdout
+             for r in references}
+    check("many suits are shown as each is alone", together.returncode == 0
+          and together.stdout == "".join(alone[r] for r in names), together.stderr)
+    check("and have the same files", all(read_folder(many / r) == read_folder(single / r)
+                                         and set(read_folder(many / r)) >= PAPERS
+                                         for r in references))
+    none = desk.chain.folder / "none"
+    status, said = desk.ask("xue", "show", references[0], "S0-1", "--into", none)
+    check("an unknown suit among them is named", status == 1 and "S0-1：该编号的案件不存在" in said
+          and not none.exists(), said)
+    status, said = desk.ask("xue", "show", *references[:2], "--into", none, password="a wrong one")
+    check("a wrong password writes none", status == 1 and not none.exists(), said)
+    status, said = desk.ask("xue", "show", *references[:2], "--into", desk.config)
+    check("a folder that cannot be made is named", status == 4 and desk.config.name in said, said)
+    check("several suits never share a folder",
+          desk.ask("xue", "show", *references[:2], "--files", none)[0] == 2)
+
+
+def audit_lines(chain):
+    rows = chain.databases["bank"].sql("SELECT json FROM audit_line")
+    return [json.loads(line) for line, in rows]
 
 
 def check_who_may(desk, check, reference):
@@ -137,6 +175,7 @@ def main():
         references = check_drafts(desk, check)
         (first, reference), (second, _) = sorted(references.items())[:2]
         check_files(desk, check, reference)
+        check_many_files(desk, check, sorted(references.values()))
         check_who_may(desk, check, reference)
         check_review(desk, check, first, reference)
         check_silent_courts(desk, check, port, list(references.values())[:5])

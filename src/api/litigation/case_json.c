@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "api/litigation/filing_json.h"
+#include "api/paper_limit.h"
+#include "app/audit_note.h"
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/filing/draft_group.h"
@@ -11,9 +13,11 @@
 #include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/correction/suit_changes.h"
 #include "app/litigation/draft/suit_papers.h"
+#include "app/litigation/litigation_pool.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
 #include "core/base64.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
@@ -107,6 +111,70 @@ enum gz_err case_show_json(const struct litigation *l, struct bytes reference, b
     if (with_papers) TRY(set_papers(l, suit, answer));
     *out = json_incref(answer);
     return GZ_OK;
+}
+
+/* --- several suits ---------------------------------------------------------------------------- */
+
+struct shown_suits {
+    const struct litigation *hands[HANDS_MAX];
+    bool                     with_papers;
+    struct shown_suit {
+        struct bytes reference;
+        json_t      *answer;
+        enum gz_err  error;
+        struct buf   why;
+    } list[SHOWN_TOGETHER_MAX];
+};
+
+static void shown_suits_fini(struct shown_suits *x)
+{
+    for (size_t i = 0; i < COUNT_OF(x->list); i++) {
+        json_decref(x->list[i].answer);
+        buf_fini(&x->list[i].why);
+    }
+}
+
+static void show_one_of_many(void *ctx, size_t hand, size_t piece)
+{
+    struct shown_suits *x = ctx;
+    struct shown_suit  *s = &x->list[piece];
+    s->error = case_show_json(x->hands[hand], s->reference, x->with_papers, &s->answer, &s->why);
+}
+
+static enum gz_err refuse_references(struct buf *why)
+{
+    TRY(buf_addf(why, "references 须列出 1 至 %d 个案件编号", SHOWN_TOGETHER_MAX));
+    return GZ_MALFORMED;
+}
+
+static enum gz_err refuse_shown(const struct shown_suit *s, struct buf *why)
+{
+    TRY(buf_add(why, s->reference));
+    TRY(buf_add_str(why, "："));
+    TRY(buf_add(why, s->why.n > 0 ? buf_bytes(&s->why) : bytes_str(error_text(s->error))));
+    return s->error;
+}
+
+enum gz_err case_show_many_json(const struct litigation *l, const json_t *references,
+                                bool with_papers, json_t **out, struct buf *why)
+{
+    DEFER(shown_suits_fini) struct shown_suits x = {.with_papers = with_papers};
+    DEFER(json_unref) json_t                  *suits = json_array();
+    const size_t                               n = json_array_size(references);
+    if (n == 0 || n > SHOWN_TOGETHER_MAX) return refuse_references(why);
+    for (size_t i = 0; i < n; i++) {
+        const char *reference = json_string_value(json_array_get(references, i));
+        if (reference == NULL) return refuse_references(why);
+        x.list[i].reference = bytes_str(reference);
+        audit_note_thing(x.list[i].reference);
+    }
+    litigation_side_by_side(l, x.hands, &(struct side_by_side){n, &x, show_one_of_many, NULL}, 1);
+    for (const struct shown_suit *s = x.list; s < x.list + n; s++) {
+        if (s->error != GZ_OK) return refuse_shown(s, why);
+        if (json_array_append(suits, s->answer) != 0) return GZ_MEMORY;
+    }
+    *out = json_pack("{s:O}", "suits", suits);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 /* --- the list --------------------------------------------------------------------------------- */

@@ -37,9 +37,11 @@ static enum gz_err act_list(const struct case_call *c, const struct account *who
 static enum gz_err act_show(const struct case_call *c, const struct account *who,
                             const json_t *request, json_t **answer, struct buf *why)
 {
+    const json_t *references = json_object_get(request, "references");
+    const bool    wants_papers = json_is_true(json_object_get(request, "papers"));
     (void)who;
-    return case_show_json(c->l, request_text(request, "reference"),
-                          json_is_true(json_object_get(request, "papers")), answer, why);
+    if (references != NULL) return case_show_many_json(c->l, references, wants_papers, answer, why);
+    return case_show_json(c->l, request_text(request, "reference"), wants_papers, answer, why);
 }
 
 static enum gz_err act_draft(const struct case_call *c, const struct account *who,

@@ -16,7 +16,9 @@
  *     seal     {"reference","again"}, or with "paper" and its stamped scan as "request" →
  * SealedSuit of data/api/pages/bank/seals.json; with "papers": true each has its "pdf" done
  * {"reference": of the filing, "task", "reason"} → as status take     {"reference","contract_no"}:
- * a filing that only the court knows belongs to this loan → as status */
+ * a filing that only the court knows belongs to this loan → as status
+ *
+ * With "references", a list, in place of "reference", show answers {"suits":[…]}. */
 #pragma once
 #include <pthread.h>
 

@@ -94,3 +94,24 @@ void litigation_give(struct litigation **l)
     pthread_mutex_unlock(&p->lock);
     *l = NULL;
 }
+
+void litigation_side_by_side(const struct litigation *l, const struct litigation *hands[HANDS_MAX],
+                             const struct side_by_side *works, size_t works_n)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct litigation          own = *l, *taken[HANDS_MAX] = {0};
+    size_t                     n = 1;
+    own.turn = NULL;
+    hands[0] = &own;
+    for (; n < side_by_side_hands(works[0].pieces); n++) {
+        if (litigation_take(l->pool, &taken[n], &why) != GZ_OK) break;
+        hands[n] = taken[n];
+    }
+    if (l->turn != NULL) pthread_mutex_unlock(l->turn);
+    for (size_t i = 0; i < works_n; i++) side_by_side_run(&works[i], n);
+    if (l->turn != NULL) pthread_mutex_lock(l->turn);
+    for (size_t i = 0; i < n; i++) {
+        litigation_give(&taken[i]);
+        hands[i] = NULL;
+    }
+}

@@ -25,6 +25,7 @@ enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, CASE_ANSWERS_MAX = 4 * 1024 * 1024
 static const char usage[] =
     "usage: guzheng case list --user NAME\n"
     "       guzheng case show REFERENCE --user NAME [--files FOLDER]\n"
+    "       guzheng case show REFERENCE… --user NAME --into FOLDER\n"
     "       guzheng case draft CONTRACT…|--all --user NAME [--answers F] [--decide CODE=REASON]\n"
     "       guzheng case approve REFERENCE --user NAME [--version N] [--confirm]\n"
     "       guzheng case return|drop REFERENCE --user NAME --reason TEXT\n"
@@ -53,13 +54,14 @@ static const char usage[] =
     "  --decide   筛查结果为暂不能起诉但仍须起草的理由，如 balance=已与核心系统对账\n"
     "  --confirm  已查看需要确认的提醒\n"
     "  --files    文书 (PDF) 与案件数据写入该目录\n"
+    "  --into     同 --files，用于多件案件：每件写入该目录下以其编号命名的子目录\n"
     "  --json     按 JSON 输出；--socket PATH 为银行进程的套接字，默认 $GUZHENG_SOCKET\n"
     "  --current-captions  JSON 中的简短名称采用界面的现行措辞；默认沿用 0.2.1418 的措辞\n"
     "退出码：0 完成，1 被拒绝或须先处理，2 参数错误，4 银行进程无响应\n";
 
 struct case_options {
     const char *verb, *socket, *user, *answers, *reason, *files, *request, *task, *batch, *contract;
-    const char *paper, *scan;
+    const char *paper, *scan, *into;
     json_t     *decisions;
     uint64_t    version;
     bool        all, confirm, json, help, site, again, current_captions;
@@ -87,6 +89,7 @@ static bool take_case_option(struct case_options *o, int c)
     case 'd': return take_decision(o, optarg);
     case 'r': o->reason = optarg; return true;
     case 'f': o->files = optarg; return true;
+    case 'i': o->into = optarg; return true;
     case 'q': o->request = optarg; return true;
     case 't': o->task = optarg; return true;
     case 'b': o->batch = optarg; return true;
@@ -125,6 +128,7 @@ static bool is_case_order(const struct case_options *o)
     if ((o->again || o->scan != NULL) && strcmp(o->verb, "seal") != 0) return false;
     if ((o->paper == NULL) != (o->scan == NULL) || (o->scan != NULL && o->names_n != 1))
         return false;
+    if (o->into != NULL && (strcmp(o->verb, "show") != 0 || o->files != NULL)) return false;
     for (size_t i = 0; i < COUNT_OF(verbs); i++) {
         const struct case_verb *v = &verbs[i];
         if (strcmp(o->verb, v->name) != 0) continue;
@@ -134,7 +138,7 @@ static bool is_case_order(const struct case_options *o)
             (o->contract != NULL) != (v->needs == CONTRACT))
             return false;
         if (o->all) return strcmp(o->verb, "draft") == 0 && o->names_n == 0;
-        return o->names_n >= v->least && o->names_n <= v->most;
+        return o->names_n >= v->least && (o->names_n <= v->most || o->into != NULL);
     }
     return false;
 }
@@ -147,6 +151,7 @@ static bool parse_case_options(int argc, char **argv, struct case_options *o)
                                           {"decide", required_argument, NULL, 'd'},
                                           {"reason", required_argument, NULL, 'r'},
                                           {"files", required_argument, NULL, 'f'},
+                                          {"into", required_argument, NULL, 'i'},
                                           {"request", required_argument, NULL, 'q'},
                                           {"task", required_argument, NULL, 't'},
                                           {"batch", required_argument, NULL, 'b'},
@@ -215,7 +220,7 @@ static json_t *case_request(const struct case_options *o, struct bytes password,
     if (o->paper != NULL) json_object_set_new(r, "paper", json_string(o->paper));
     if (o->again) json_object_set_new(r, "again", json_true());
     json_object_set_new(r, "confirm", json_boolean(o->confirm));
-    json_object_set_new(r, "papers", json_boolean(o->files != NULL));
+    json_object_set_new(r, "papers", json_boolean(o->files != NULL || o->into != NULL));
     return r;
 }
 
@@ -255,6 +260,36 @@ static enum gz_err ask_all(const struct case_options *o, struct bank_client *ban
     return GZ_OK;
 }
 
+/* One call for many suits, so that the bank checks the password once and prints on all cores. */
+static enum gz_err show_group(const struct case_options *o, struct bank_client *bank,
+                              struct bytes password, char *const *names, size_t n)
+{
+    DEFER(json_unref) json_t *request = case_request(o, password, NULL), *answer = NULL;
+    DEFER(json_unref) json_t *references = json_array();
+    bool                      stopped = false;
+    for (size_t i = 0; i < n; i++) (void)json_array_append_new(references, json_string(names[i]));
+    /* Without a request, the client says that what was typed is no text. */
+    const bool is_text =
+        json_array_size(references) == n && json_object_set(request, "references", references) == 0;
+    TRY(bank_client_call(bank, "/control/cases", is_text ? request : NULL, &answer));
+    const json_t *suits = json_object_get(answer, "suits");
+    if (json_array_size(suits) != n) return GZ_MALFORMED;
+    TRY(case_files_write_each(suits, o->into));
+    for (size_t i = 0; i < n; i++) TRY(show_answer(o, json_array_get(suits, i), &stopped));
+    return GZ_OK;
+}
+
+static enum gz_err show_all(const struct case_options *o, struct bank_client *bank,
+                            struct bytes password)
+{
+    for (size_t at = 0; at < (size_t)o->names_n; at += SHOWN_TOGETHER_MAX) {
+        const size_t left = (size_t)o->names_n - at;
+        TRY(show_group(o, bank, password, o->names + at,
+                       left < SHOWN_TOGETHER_MAX ? left : SHOWN_TOGETHER_MAX));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err run_case_order(const struct case_options *o, bool *stopped)
 {
     DEFER(bank_client_close) struct bank_client *bank = NULL;
@@ -267,6 +302,7 @@ static enum gz_err run_case_order(const struct case_options *o, bool *stopped)
     if (e != GZ_OK) fprintf(stderr, "guzheng case: %.*s", (int)why.n, (const char *)why.p);
     TRY(e);
     TRY(bank_client_open(o->socket, &bank));
+    if (o->into != NULL) return show_all(o, bank, buf_bytes(&password));
     return ask_all(o, bank, buf_bytes(&password), answers, stopped);
 }
 

@@ -4,10 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/paper_limit.h"
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/side_by_side.h"
 
 enum { CASE_PATH = 4096, CASE_FILE_MODE = 0600, CASE_FOLDER_MODE = 0700 };
 
@@ -56,4 +59,38 @@ enum gz_err case_files_write(const json_t *answer, const char *folder)
     json_t *claim = json_pack("{s:O, s:O}", "input", json_object_get(suit, "claim"), "output",
                               json_object_get(suit, "result"));
     return claim == NULL ? GZ_OK : write_json(folder, "claim.json", claim);
+}
+
+struct suit_folders {
+    const json_t *suits;
+    const char   *parent;
+    enum gz_err   errors[SHOWN_TOGETHER_MAX];
+};
+
+static enum gz_err write_into(const json_t *suit, const char *parent)
+{
+    char              folder[CASE_PATH];
+    const char       *name = json_member_str(suit, "reference");
+    const bool        is_name = name[0] != 0 && name[0] != '.' && strchr(name, '/') == NULL;
+    const enum gz_err e = is_name ? path_join(parent, name, folder, sizeof folder) : GZ_MALFORMED;
+    if (e != GZ_OK) fprintf(stderr, "guzheng case: %s/%s：%s\n", parent, name, error_text(e));
+    return e == GZ_OK ? case_files_write(suit, folder) : e;
+}
+
+static void write_suit_folder(void *ctx, size_t hand, size_t piece)
+{
+    struct suit_folders *x = ctx;
+    (void)hand;
+    x->errors[piece] = write_into(json_array_get(x->suits, piece), x->parent);
+}
+
+/* More hands than cores are of use here, because each file waits for the disk twice. */
+enum gz_err case_files_write_each(const json_t *suits, const char *parent)
+{
+    struct suit_folders x = {.suits = suits, .parent = parent};
+    const size_t        n = json_array_size(suits);
+    assert(n <= SHOWN_TOGETHER_MAX);
+    side_by_side_run(&(struct side_by_side){n, &x, write_suit_folder, NULL}, HANDS_MAX);
+    for (size_t i = 0; i < n; i++) TRY(x.errors[i]);
+    return GZ_OK;
 }

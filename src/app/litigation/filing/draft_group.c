@@ -5,7 +5,6 @@
 #include "app/audit_note.h"
 #include "app/litigation/litigation_pool.h"
 #include "host/host.h"
-#include "host/side_by_side.h"
 
 struct draft_group {
     const struct account       *by;
@@ -77,20 +76,10 @@ static void end_draft(void *ctx, size_t hand, size_t piece)
 enum gz_err draft_group_make(const struct litigation *l, const struct account *by,
                              const struct draft_request *r, struct group_loan *list, size_t n)
 {
-    DEFER(buf_fini) struct buf why = {0};
-    struct litigation          own = *l, *taken[HANDS_MAX] = {0};
-    struct draft_group         x = {.by = by, .request = r, .list = list, .hands = {&own}};
-    size_t                     hands = 1;
-    own.turn = NULL;
-    for (; hands < side_by_side_hands(n); hands++) {
-        if (litigation_take(l->pool, &taken[hands], &why) != GZ_OK) break;
-        x.hands[hands] = taken[hands];
-    }
-    if (l->turn != NULL) pthread_mutex_unlock(l->turn);
-    side_by_side_run(&(struct side_by_side){n, &x, prepare_draft, begin_draft}, hands);
-    side_by_side_run(&(struct side_by_side){n, &x, prove_draft, end_draft}, hands);
-    if (l->turn != NULL) pthread_mutex_lock(l->turn);
-    while (hands > 1) litigation_give(&taken[--hands]);
+    struct draft_group        x = {.by = by, .request = r, .list = list};
+    const struct side_by_side works[] = {{n, &x, prepare_draft, begin_draft},
+                                         {n, &x, prove_draft, end_draft}};
+    litigation_side_by_side(l, x.hands, works, COUNT_OF(works));
     for (size_t i = 0; i < n; i++) { /* The other threads know nothing of the request. */
         if (list[i].draft.loan.facts.matter_id == 0) continue;
         audit_note_loan(list[i].draft.loan.facts.matter_id);
