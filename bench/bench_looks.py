@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """How fast a running bank looks at its loans anew: those in default, whose rows the list has, and
-those in order; and how soon a new record is in the list meanwhile. Each loan has its contract,
-twelve instalments and their repayments, 30 records or fewer. There is no peer.
+those in order; how soon a new record is in the list meanwhile; and how fast `case list` gives the
+stored rows. Each loan has its contract, twelve instalments and their repayments, 30 records or
+fewer. There is no peer.
 
     GUZHENG=build/guzheng bench/bench_looks.py [IN_DEFAULT [IN_ORDER]]
 """
@@ -94,6 +95,15 @@ def slowest_news(desk: EmptyBranch, loans: list[Loan]) -> float:
     return slowest
 
 
+def time_list(desk: EmptyBranch, in_default: int) -> float:
+    """The seconds of the whole command `case list`, once no loan is due."""
+    begin = time.monotonic()
+    listed = len(desk.ask("yu", "list")[1]["loans"])
+    if listed != in_default:
+        sys.exit(f"{listed} loans are listed")
+    return time.monotonic() - begin
+
+
 def main() -> None:
     in_default, in_order = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head("loans looked at", "")
@@ -105,6 +115,8 @@ def main() -> None:
                                   for n in range(at, min(at + 1000, in_default + in_order))])
         time.sleep(1)
         wait_until(chain, 0)
+        row("loans a second by `case list`, as stored",
+            in_default / time_list(desk, in_default), 0, "1000")
         start_anew(desk)
         begin, (before_s, _) = time.monotonic(), used(chain)
         wait_until(chain, in_order)

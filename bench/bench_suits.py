@@ -22,6 +22,7 @@ ROOT = Path(__file__).resolve().parents[1]
 
 
 LOANS = 1100  # about one in six stops paying
+SINGLY = 20
 PASSWORD = "a password for the bench"
 
 
@@ -72,21 +73,28 @@ def main() -> None:
         set_up(chain)
         ask = ["--user", "yu", "--socket", chain.socket, "--json"]
         begin = time.monotonic()
-        listed = json.loads(typed("case", "list", *ask))
+        listed = len(json.loads(typed("case", "list", *ask))["loans"])
         screened = time.monotonic()
         drafts = json.loads(typed("case", "draft", "--all", *ask))["drafts"]
         drafted = time.monotonic()
         references = [d["reference"] for d in drafts if d["outcome"] == "drafted"]
-        for reference in references[:20]:
+        for reference in references[:SINGLY]:
             typed("case", "show", reference, "--files", chain.folder / reference, *ask)
         shown = time.monotonic()
-        print(f"{len(listed['loans'])} loans in default, {len(references)} suits", file=sys.stderr)
-        row("loans listed a second by `case list`", len(listed["loans"]) / (screened - begin))
+        typed("case", "show", *references, "--into", chain.folder / "papers", *ask[:-1])
+        written = time.monotonic()
+        if len(list(chain.folder.glob("papers/*/complaint.pdf"))) != len(references):
+            sys.exit("not all papers were written")
+        print(f"{listed} loans in default, {len(references)} suits", file=sys.stderr)
+        # The command first screens all that were imported. bench_looks.py times it without that.
+        row("loans listed a second, just after import", listed / (screened - begin))
         row("suits drafted a second, of all in default",
             f"{len(references) / (drafted - screened):.1f}", 0, "10")
         chosen = [d["id"] for d in drafts if d["outcome"] == "drafted"]
         row("… of those that can be sued, anew", f"{draft_chosen(chain, chosen):.1f}", 0, "10")
-        row("suits a second, all papers as files", 20 / (shown - drafted), 0, "10")
+        row("suits a second, all papers as files", f"{len(references) / (written - shown):.1f}", 0,
+            "20")
+        row("… with a command for each", f"{len(references[:SINGLY]) / (shown - drafted):.1f}")
 
 
 if __name__ == "__main__":

@@ -106,6 +106,23 @@ def check_list(desk, check):
     check("and so has the page", totals(desk.page("suits")["loans"]) == wanted)
 
 
+def check_list_after_news(desk, check):
+    """The background screening looks for news five times a second, so the command often leads."""
+    def listed_total():
+        return next(row["total"] for row in desk.ask("yu", "list")[1]["loans"]
+                    if row["contract_no"] == loan.no)
+    loan = next(x for x in reversed(desk.loans) if x.answer["result"] and not x.codes)
+    totals, wanted = [], []
+    for _ in range(5):
+        desk.repay(loan, amount="1.00")
+        totals.append(listed_total())
+        loan.answer = count([(day(), loan.records)])[0]
+        wanted.append(loan.answer["result"]["total"])
+    check("the list never shows a stored sum that a repayment has outdated",
+          totals == wanted and len(set(totals)) == len(totals), (totals, wanted))
+    until(lambda: (r := desk.chain.status()["records"])["published"] == r["total"])
+
+
 def check_drafts(desk, check):
     decide = [word for code in DECIDABLE for word in ("--decide", f"{code}=已核对")]
     rows = {d["contract_no"]: d for d in desk.ask("yu", "draft", "--all", *decide)[1]["drafts"]}
@@ -286,6 +303,7 @@ def main():
     with Consortium() as chain:
         desk = Portfolio(chain)
         check_list(desk, check)
+        check_list_after_news(desk, check)
         drafted = check_drafts(desk, check)
         by_moment = {moment: drafted[at::len(MOMENTS)] for at, moment in enumerate(MOMENTS)}
         check_arrivals(desk, check, by_moment)
