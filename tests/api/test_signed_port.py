@@ -33,6 +33,7 @@ from support.evidence_client import (
 )
 from support.named import Named
 from support.page_client import PageClient
+from support.route_table import ROUTES
 from support.waiting import is_listening, until
 
 PUSH, BATCHES, DRY_RUN = "/v1/evidence", "/v1/evidence/batches", "/v1/evidence/check"
@@ -101,6 +102,16 @@ def check_signatures(core):
     headers = core.sign("POST", DRY_RUN, body)
     core.send("POST", DRY_RUN, body, headers)
     expect("a replay is refused", core.send("POST", DRY_RUN, body, headers), 401, "nonce_reused")
+
+
+def check_every_route(core):
+    """A caller with all rights gets past the gate wherever the unsigned port serves a script."""
+    answers = {route.name: core.get(re.sub(r"\{\w+\}", "0", route.path)) for route in ROUTES
+               if route.door == "push" and route.method == "GET"}
+    refused = {name: answer[2] for name, answer in answers.items() if answer[0] in (401, 403)}
+    check("no route is closed to all callers", len(answers) > 10 and not refused, refused)
+    check("the loan system learns whether it may lend",
+          answers["GET /v1/business"][2] == {"new_business": "open"})
 
 
 def check_forwarded_to_local_port(chain, local):
@@ -426,6 +437,7 @@ def main():
         core = register_core(calls)
         other = calls.admit("cards.bank", sources="cards、loans", tickets="no")
         check_signatures(core)
+        check_every_route(core)
         check_dry_run(core, "SIGNED")
         check_dry_run(local, "LOCAL")
         check_forwarded_to_local_port(chain, local)
