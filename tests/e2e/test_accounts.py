@@ -252,7 +252,7 @@ def check_staff_file(house):
     rows = [["云汀分行人员名单（虚构）"], HEADER,
             *([n, f"职员{n}", 20000 + n, "青棠支行", "经办", "2098/3/5"] for n in range(1, 401))]
     wrong = {"“姓名”": [1, "", "W1", "青棠支行", "经办", ""],
-             "“角色”": [2, "甲", "W2", "青棠支行", "法官", ""],
+             "“角色”只能是经办、复核": [2, "甲", "W2", "青棠支行", "法官", ""],
              "“机构”": [3, "乙", "W3", "", "经办", ""],
              "本级机构": [4, "丙", "W4", "青棠支行", "负责人", ""],
              "“培训有效期”": [5, "丁", "W5", "青棠支行", "经办", "明年"],
@@ -265,6 +265,10 @@ def check_staff_file(house):
               for n, words in enumerate(wrong, 1)), said)
     for content in b"", b"%PDF-1.7\0", template, template[:200], "姓名,电话\n甲,1\n".encode():
         expect("a file without staff is refused", upload(content), 400, "名单未导入")
+    for header, words in (("工号,姓名,角色,单位", "缺少“机构”列"),
+                          ("编号,姓名,角色,机构", "未找到“工号”列"),
+                          ("工号,姓名,手机,角色,机构", "第 3 列“手机”")):
+        expect("a wrong header is named", upload(f"名单\n{header}\n".encode("gbk")), 400, words)
     assert upload(fill_workbook(template, rows[:5]))[0] == 200
     expect("a wrong list is rejected at once", act_on_all(house.ops, "deny"), 200, " 3 人")
     expect("400 are asked for", upload(fill_workbook(template, rows)), 200, "申请开立 400 人")

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "intake/batch_head.h"
 #include "intake/batch_text.h"
 
 enum { STAFF_ROWS_MAX = 2000 };
@@ -129,6 +130,21 @@ static enum gz_err refuse_staff_file(const char *cause, struct buf *why)
     return GZ_MALFORMED;
 }
 
+static enum gz_err refuse_staff_header(const struct batch_text *text, struct buf *why)
+{
+    struct batch_head head;
+    TRY(batch_head_find(&text->mapping, text->rows, &head));
+    TRY(buf_add_str(why, "名单未导入："));
+    if (head.line == 0) TRY(buf_add_str(why, "未找到“工号”列。"));
+    else if (head.what == CELL_HEADER_MISSING) TRY(buf_add_all(why, "缺少“", head.column, "”列。"));
+    else if (head.what == CELL_HEADER_TWICE) TRY(buf_add_all(why, "“", head.column, "”列重复。"));
+    else if (head.what == CELL_HEADER_OTHER)
+        TRY(buf_addf(why, "无法识别第 %zu 列“%s”。", head.cell + 1, head.column));
+    TRY(buf_add_str(why, "表头须有工号、姓名、角色、机构，可另有登录名、培训有效期、部门、职务、"
+                         "备注；请删除其他列，或使用名单模板"));
+    return GZ_MALFORMED;
+}
+
 static enum gz_err take_staff_rows(const struct staff_import *x, struct row_reader *reader,
                                    struct buf *why)
 {
@@ -171,10 +187,7 @@ enum gz_err staff_file_take(struct staff_office *o, const struct staff_site *sit
     enum gz_err e = batch_text_open(&mapping, content, &text, &refusal);
     if (e != GZ_OK) return refusal.hint == NULL ? e : refuse_staff_file(refusal.hint, why);
     e = row_reader_open(&text.mapping, text.rows, &reader, &defect);
-    if (e == GZ_MALFORMED)
-        return refuse_staff_file("表头须有工号、姓名、角色、机构，可另有登录名、培训有效期、"
-                                 "部门、职务、备注；请删除其他列，或使用名单模板",
-                                 why);
+    if (e == GZ_MALFORMED) return refuse_staff_header(&text, why);
     TRY(e);
     return take_staff_rows(&(struct staff_import){o, site, &text.mapping, lines, out}, reader, why);
 }

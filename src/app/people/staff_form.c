@@ -6,6 +6,8 @@
 #include "base/text.h"
 #include "host/json_member.h"
 
+enum { ROLE_ADVICE_SIZE = 256 };
+
 static void copy_in_lower_case(struct bytes text, char out[ACCOUNT_NAME_MAX + 1])
 {
     size_t n = 0;
@@ -73,11 +75,17 @@ static void ask_post(struct form *form, const struct staff_site *site, const str
 {
     struct form_choice roles[ROLES + 1] = {{0}};
     enum role          chosen = ROLE_NOBODY;
+    char               advice[ROLE_ADVICE_SIZE] = ""; /* a staff file shows no choices */
     size_t             n = 0;
-    for (enum role r = ROLE_NOBODY; r < ROLES; r++)
-        if ((account_roles_at(site->is_court) & STEP_BIT(r)) != 0)
-            roles[n++] = (struct form_choice){role_label(r), role_name(r)};
-    form_ask(form, &(struct form_field){"role", "角色", TYPED_CHOICE, .choices = roles},
+    for (enum role r = ROLE_NOBODY; r < ROLES; r++) {
+        if ((account_roles_at(site->is_court) & STEP_BIT(r)) == 0) continue;
+        const size_t at = strlen(advice);
+        (void)snprintf(advice + at, sizeof advice - at, "%s%s", n == 0 ? "只能是" : "、",
+                       role_label(r));
+        roles[n++] = (struct form_choice){role_label(r), role_name(r)};
+    }
+    form_ask(form,
+             &(struct form_field){"role", "角色", TYPED_CHOICE, .choices = roles, .advice = advice},
              known == NULL ? NULL : role_label(known->life.post.role));
     const bool is_chosen = role_of_account(json_member_str(form->values, "role"), &chosen) == GZ_OK;
     const struct form_field unit = {
