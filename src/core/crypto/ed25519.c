@@ -221,16 +221,31 @@ enum gz_err ed25519_verify(const uint8_t key[ED25519_KEY_SIZE], struct bytes mes
     return memcmp(r, signature, sizeof r) == 0 ? GZ_OK : GZ_MISMATCH;
 }
 
+/* All points share one inversion, that of the product of their Z. */
+static void fill_table_row(const struct point   points[ED25519_TABLE_MULTIPLES],
+                           struct ed25519_entry row[ED25519_TABLE_MULTIPLES])
+{
+    struct u256 products[ED25519_TABLE_MULTIPLES + 1] = {one};
+    for (unsigned j = 0; j < ED25519_TABLE_MULTIPLES; j++)
+        products[j + 1] = mul(&products[j], &points[j].z);
+    struct u256 inverted = inverse(&products[ED25519_TABLE_MULTIPLES]);
+    for (unsigned j = ED25519_TABLE_MULTIPLES; j-- > 0;) {
+        const struct u256 z = mul(&inverted, &products[j]);
+        const struct u256 x = mul(&points[j].x, &z), y = mul(&points[j].y, &z), xy = mul(&x, &y);
+        row[j] = (struct ed25519_entry){add(&y, &x), sub(&y, &x), mul(&xy, &curve_2d)};
+        inverted = mul(&inverted, &points[j].z);
+    }
+}
+
 static void fill_table(struct point power, struct ed25519_table *out)
 {
-    _Static_assert(sizeof power == sizeof out->rows[0][0], "an entry is a point");
+    struct point multiples[ED25519_TABLE_MULTIPLES];
     for (unsigned i = 0; i < ED25519_TABLE_DIGITS; i++) {
-        struct point multiple = power;
-        for (unsigned j = 0; j < ED25519_TABLE_MULTIPLES; j++) {
-            if (j > 0) multiple = point_add(&multiple, &power);
-            memcpy(out->rows[i][j], &multiple, sizeof multiple);
-        }
-        power = point_double(&multiple);
+        multiples[0] = power;
+        for (unsigned j = 1; j < ED25519_TABLE_MULTIPLES; j++)
+            multiples[j] = point_add(&multiples[j - 1], &power);
+        fill_table_row(multiples, out->rows[i]);
+        power = point_double(&multiples[ED25519_TABLE_MULTIPLES - 1]);
     }
 }
 
@@ -248,28 +263,36 @@ void ed25519_table_init_base(struct ed25519_table *out)
     fill_table((struct point){base_x, base_y, one, base_t}, out);
 }
 
+/* point_add with seven products in place of nine. */
+static struct point add_table_entry(const struct point *p, const struct ed25519_entry *q,
+                                    bool is_negative)
+{
+    const struct u256 pd = sub(&p->y, &p->x), a = mul(&pd, is_negative ? &q->sum : &q->difference);
+    const struct u256 ps = add(&p->y, &p->x), b = mul(&ps, is_negative ? &q->difference : &q->sum);
+    const struct u256 c = mul(&p->t, &q->product), d = add(&p->z, &p->z);
+    const struct u256 e = sub(&b, &a), f = sub(&d, &c), g = add(&d, &c), h = add(&b, &a);
+    return point_of(&e, is_negative ? &g : &f, is_negative ? &f : &g, &h);
+}
+
 /* Adds k P by digits of -127 to 128. k is below L, so the last digit leaves no carry. All points
  * are fetched before the first is added, so that their cache misses overlap. */
 static void add_table_multiple(struct point *sum, const struct ed25519_table *table,
                                const struct u256 *k)
 {
-    uint8_t      digits[ED25519_TABLE_DIGITS];
-    struct point points[ED25519_TABLE_DIGITS];
-    bool         is_negative[ED25519_TABLE_DIGITS];
-    unsigned     carry = 0, n = 0;
+    uint8_t              digits[ED25519_TABLE_DIGITS];
+    struct ed25519_entry points[ED25519_TABLE_DIGITS];
+    bool                 is_negative[ED25519_TABLE_DIGITS];
+    unsigned             carry = 0, n = 0;
     u256_write_le(k, digits);
     for (unsigned i = 0; i < ED25519_TABLE_DIGITS; i++) {
         const unsigned digit = digits[i] + carry;
         carry = digit > ED25519_TABLE_MULTIPLES;
         const unsigned size = carry != 0 ? 2 * ED25519_TABLE_MULTIPLES - digit : digit;
         if (size == 0) continue;
-        memcpy(&points[n], table->rows[i][size - 1], sizeof points[n]);
+        points[n] = table->rows[i][size - 1];
         is_negative[n++] = carry != 0;
     }
-    for (unsigned i = 0; i < n; i++) {
-        const struct point p = is_negative[i] ? negative_point(&points[i]) : points[i];
-        *sum = point_add(sum, &p);
-    }
+    for (unsigned i = 0; i < n; i++) *sum = add_table_entry(sum, &points[i], is_negative[i]);
 }
 
 enum gz_err ed25519_table_verify(const struct ed25519_table *base, const struct ed25519_table *key,

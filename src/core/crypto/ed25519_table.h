@@ -6,10 +6,14 @@
 
 enum { ED25519_TABLE_DIGITS = 32, ED25519_TABLE_MULTIPLES = 128 };
 
-/* 512 KiB: rows[i][j] = (j + 1) 256^i P, in extended coordinates. For a key A, P is -A. */
+/* A point as y + x, y - x and 2 d x y. */
+struct ed25519_entry {
+    struct u256 sum, difference, product;
+};
+/* 384 KiB: rows[i][j] = (j + 1) 256^i P. For a key A, P is -A. */
 struct ed25519_table {
-    uint8_t     key[ED25519_KEY_SIZE];
-    struct u256 rows[ED25519_TABLE_DIGITS][ED25519_TABLE_MULTIPLES][4];
+    uint8_t              key[ED25519_KEY_SIZE];
+    struct ed25519_entry rows[ED25519_TABLE_DIGITS][ED25519_TABLE_MULTIPLES];
 };
 
 /* GZ_MALFORMED: the key is no point of the curve. */

@@ -57,8 +57,8 @@ static void absorb(struct state *s, const uint8_t *p)
         const uint64_t t1 = v[7] + s1 + ((v[4] & v[5]) ^ (~v[4] & v[6])) + constants[i] + w[i];
         const uint64_t s0 = ror(v[0], 28) ^ ror(v[0], 34) ^ ror(v[0], 39);
         const uint64_t maj = (v[0] & v[1]) ^ (v[0] & v[2]) ^ (v[1] & v[2]);
-        memmove(v + 1, v, 7 * sizeof v[0]);
-        v[4] += t1;
+        v[7] = v[6], v[6] = v[5], v[5] = v[4], v[4] = v[3] + t1; /* memmove would be a call */
+        v[3] = v[2], v[2] = v[1], v[1] = v[0];
         v[0] = t1 + s0 + maj;
     }
     for (unsigned i = 0; i < 8; i++) s->v[i] += v[i];
