@@ -94,7 +94,9 @@ class Permissions(unittest.TestCase):
         """No marker has reached a refusal, the audit log or a process's log."""
         status, log = cls.bank.aud.confirmed("POST", "log/file", {"act": ""})
         assert status == 200 and log["count"], log
-        texts = [log["csv"], *cls.refusals, *map(cls.chain.log, cls.chain.children)]
+        texts = [log["csv"], *cls.refusals,
+                 *((cls.chain.folder / f"{name}.log").read_text(errors="replace")
+                   for name in cls.chain.children)]
         assert not markers_in("".join(texts)), [text for text in texts if markers_in(text)]
 
     @classmethod
@@ -201,6 +203,20 @@ class Permissions(unittest.TestCase):
             self.assertEqual((status, markers_in(str(answer))), (422, []))
         for marker in MARKERS:
             self.assertEqual(self.find(self.far, marker), [])
+
+    def test_what_a_page_asks_by_itself_keeps_no_session_awake(self):
+        def status_after_idling(person, headers):
+            idle = ("UPDATE session SET seen_s = seen_s - 500 WHERE who ="
+                    f" (SELECT id FROM account WHERE name = '{person.name}')")
+            person.headers |= headers
+            self.bank.database.sql(idle)
+            self.assertEqual(person.call("GET", "me")[0], 200)
+            self.bank.database.sql(idle)
+            return person.call("GET", "me")[0]
+
+        person = self.bank.person("idle", "officer", NEAR)
+        self.assertEqual([status_after_idling(person, headers)
+                          for headers in ({}, {"X-Unattended": "1"})], [200, 401])
 
     # --- scopes and reveals
 
