@@ -175,7 +175,8 @@ static void note_refusal(struct audit_entry *x, const struct http_request *r,
 }
 
 /* Reads, strangers' attempts and requests to come back later are logged once an hour. The calls of
- * one page count as one read, but each download and each different search counts by itself. */
+ * one page count as one read, but each download, each different search and each list of another
+ * length counts by itself. */
 static uint64_t repeat_key(const struct audited_request *a, const struct audit_entry *x,
                            const struct http_request *r, const struct http_reply *reply)
 {
@@ -191,6 +192,7 @@ static uint64_t repeat_key(const struct audited_request *a, const struct audit_e
         hasher_add(&h, (struct bytes){(const uint8_t *)texts[i], strlen(texts[i]) + 1});
     hasher_add(&h, (struct bytes){(const uint8_t *)&x->thing.matter_id, sizeof x->thing.matter_id});
     if (is_file) hasher_add(&h, r->path);
+    if (x->has_count) hasher_add(&h, (struct bytes){(const uint8_t *)&x->count, sizeof x->count});
     if (is_search(a->route->act) && !is_stranger) hasher_add(&h, r->body);
     const struct hash key = hasher_end(&h);
     return read_be64(key.b);

@@ -31,7 +31,8 @@ static void add_noted_thing(struct audit_note *note, const struct audit_thing *t
     const size_t              n = note->things.n / sizeof *thing;
     for (note->latest = n; note->latest > 0; note->latest--) {
         const struct audit_thing *known = &things[note->latest - 1];
-        if (known->matter_id == thing->matter_id && strcmp(known->number, thing->number) == 0)
+        if (known->matter_id == thing->matter_id && known->refusal == NULL &&
+            strcmp(known->number, thing->number) == 0)
             return;
     }
     if (buf_add(&note->things, (struct bytes){(const uint8_t *)thing, sizeof *thing}) == GZ_OK)
@@ -67,6 +68,11 @@ void audit_note_refusal(const char *code)
     struct audit_thing *things = (void *)current_note->things.p;
     things[current_note->latest - 1].refusal = code;
     current_note->latest = 0;
+}
+
+void audit_note_forget_things(void)
+{
+    if (current_note != NULL) current_note->things.n = current_note->latest = 0;
 }
 
 void audit_note_count(size_t n)

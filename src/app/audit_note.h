@@ -14,8 +14,12 @@ void audit_note_thing(struct bytes number);
 void audit_note_loan(int64_t matter_id);
 /* Notes the loan only if the request asks for certificates, which many actions issue in passing. */
 void audit_note_certificate(int64_t matter_id);
-/* Refuses only the thing that was noted last, with a static code. */
+/* Refuses only the thing that was noted last, with a static code. If that thing is noted again,
+ * it gets another line. */
 void audit_note_refusal(const char *code);
+/* For a request that admits all its things first, and may then refuse single ones. It forgets them
+ * before its first transaction, and notes each again at its turn. */
+void audit_note_forget_things(void);
 /* How many things a list or an export showed. */
 void audit_note_count(size_t n);
 

@@ -5,17 +5,22 @@ import csv
 import json
 import os
 import sqlite3
+import subprocess
+import sys
 from urllib.parse import quote
 
 from support.audit_log import add_account, line_hash, opened, stored_lines
 from support.bank_desk import PASSWORDS, Desk, typed
-from support.consortium import Checks, Consortium, free_ports
+from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.court_client import Platform
 from support.evidence_client import Api, repayment
 from support.named import Named
 from support.page_client import PageClient
 from support.reminded_bank import set_clock
 from support.waiting import until
+from support.year_world import add_lines
+
+from oldsystems.seal import TOKEN
 
 PASSWORD = PASSWORDS["yu"]
 ID_NUMBER = "379999198704120115"  # invented
@@ -87,7 +92,7 @@ def check_reads(bank, desk, check):
     for typed_text in (quote("林晓岚"), ID_NUMBER):
         yu.call("GET", f"loans/{typed_text}")
     bank.find(thing="林晓岚")
-    return reference
+    return drafts
 
 
 def check_transaction(bank, reference, check):
@@ -109,6 +114,63 @@ def check_transaction(bank, reference, check):
     check("otherwise its line is stored with it, with long numbers masked", status == 200 and
           [line["reason"] for line in lines] == ["=客户****来电 ****，已还 123456 元"],
           (said, lines))
+
+
+def start_seal_service(chain, config):
+    port, token = free_ports(1), chain.folder / "seal.token"
+    service = chain.children["seal"] = subprocess.Popen(
+        [sys.executable, ROOT / "sandbox/seal.py", "--port", str(port), "--state", chain.folder],
+        stdout=subprocess.PIPE, text=True)
+    assert service.stdout
+    token.write_text(TOKEN + "\n")
+    add_lines(config, f"seal_url: http://127.0.0.1:{port}/qz/seal", f"seal_token_file: {token}",
+              f"seal_roots: {service.stdout.readline().strip()}")
+
+
+def check_batches(bank, desk, drafts, check):
+    """Each of these requests is answered with 200, whatever became of its items."""
+    yu = bank.sign_in("yu")
+    references = [draft["reference"] for draft in drafts]
+    contracts = [draft["contract_no"] for draft in drafts]
+    loans = [yu.call("GET", f"suits/{reference}")[1]["id"] for reference in references]
+
+    def outcomes(action, path, body, who=yu):
+        status, said = who.call("POST", path, body)
+        assert status == 200, said
+        return [[result == "done" for result in bank.results(thing=contract, action=action)]
+                for contract in contracts]
+
+    assert desk.ask("feng", "approve", references[0], "--confirm")[0] == 0
+    said = outcomes("suit.seal", "seals", {"act": "seal", "references": references})
+    check("a suit that is refused after a sealed one is not logged as sealed",
+          said == [[True], [False]], said)
+    said = outcomes("suit.file", "filings/site", {"references": references[1:]})
+    check("nor a refused filing as filed", said == [[], [False]], said)
+    said = outcomes("notice.write", "notices/write",
+                    {"loans": loans, "kind": "demand", "party": "nobody"})
+    check("nor a skipped notice as written", said == [[False], [False]], said)
+    outcomes("robot.collect", "robots/collect", {"contracts": contracts[1:]}, bank.sign_in("cao"))
+    said = outcomes("robot.collect", "robots/collect", {"contracts": contracts[:1] * 2})
+    check("collecting names each loan", said == [[True], [False]], said)
+    said = outcomes("robot.collect", "robots/collect", {"contracts": contracts})
+    check("and refuses one that is being collected", said == [[False, True], [True, False]], said)
+
+
+def check_cases_of_a_loan(bank, contract, check):
+    yu, feng = bank.sign_in("yu"), bank.sign_in("feng")
+    letter = {"act": "receive", "channel": "pbc", "reason": "催收不当", "loan": contract}
+    number = yu.call("POST", "grievances", letter)[1]["number"]
+    feng.call("GET", f"grievances/{number}")
+    assert feng.call("GET", "robots/tasks/1")[1]["task"]["contract_no"] == contract
+    lines = [(line["by"], line["act"]) for line in bank.find(thing=contract)[:3]]
+    check("the contract number finds who handled its complaint and saw what robots read", lines ==
+          [("feng", "robot.read"), ("feng", "process.read"), ("yu", "grievance.enter")], lines)
+    check("a new complaint has one line, with its number",
+          [line["thing"] for line in bank.find(action="grievance.enter")] == [number])
+    for path in "reports", "reports/suits":
+        feng.call("GET", path)
+    check("the suits behind a report's figure are counted",
+          [line.get("count") for line in bank.find(action="report.read")] == [0, None])
 
 
 def check_interfaces(chain, bank, court, check):
@@ -256,12 +318,16 @@ def main():
         desk.branch = "云汀分行"
         bank = House("bank", desk.config)
         court = House("court", chain.chain / "court-high/platform.yaml")
+        start_seal_service(chain, desk.config)
         desk.set_up()
         chain.open_court()
         bank.open("云汀分行", chain.chain / "bank/bank.sqlite", chain.socket)
         court.open("法院受理", chain.place / "platform/court.sqlite", chain.place / "court.sock")
         add_account(desk.config, "cao", "曹文博", "officer", "远山支行", PASSWORD)
-        check_transaction(bank, check_reads(bank, desk, check), check)
+        drafts = check_reads(bank, desk, check)
+        check_transaction(bank, drafts[0]["reference"], check)
+        check_batches(bank, desk, drafts[1:3], check)
+        check_cases_of_a_loan(bank, drafts[1]["contract_no"], check)
         check_interfaces(chain, bank, court, check)
         check_search_and_export(bank, chain.folder, check)
         for house in (bank, court):

@@ -88,13 +88,21 @@ def check_payments(office):
     said = office.treasurer.ask("fees/payments", batch([second, first, first]))
     check("a changed sum and a repetition are refused, the rest is entered", said["entered"] == 1
           and [one["why"][:5] for one in said["refused"]] == ["应缴金额已", "本笔已登记"], said)
+    auditor = office.hire("auditor")
+    lines = auditor.ask("log", {"action": "fee.pay"})["lines"][:2]
+    check("the audit log tells the one from the other",
+          [(line["loan"], line["result"]) for line in lines] ==
+          [(first["suit"]["loan"], "done"), (second["suit"]["loan"], "GZ_CONFLICT")], lines)
     office.sheet(due=3, sent=1)
     route = f"suits/{office.references[0]}/days"
     [entry] = office.officer.ask(route)["entered"]
     check("the officer sees the voucher", "记-0042" in str(entry), entry)
     office.officer.ask(route, {"act": "take_back", "record": entry["record"], "reason": "选错案件"})
     office.sheet(due=4, sent=0)
-    office.treasurer.ask("fees/payments", batch([first]))
+    office.treasurer.ask("fees/payments", batch([first | {"amount": "1.00"}, first]))
+    lines = auditor.ask("log", {"action": "fee.pay"})["lines"][:2]
+    check("a refusal does not hide a payment of the same loan",
+          [line["result"] for line in lines] == ["done", "GZ_CONFLICT"], lines)
     office.sheet(due=3, sent=1)
     office.credit(office.references[0], "3210.50")
     office.sheet(due=3, sent=0)

@@ -96,7 +96,6 @@ static enum gz_err post_case_event(const struct procedure_site *site, struct pag
         TRY(buf_addf(&call->why, "。未完成：%.*s", (int)undone.n, (const char *)undone.p));
     TRY(e);
     site->recorded(site->ctx);
-    if (is_new) audit_note_thing(bytes_str(r.row.number));
     *answer = json_pack("{ss ss+}", "number", r.row.number, "says",
                         is_new ? "已登记，编号 " : "已办理", is_new ? r.row.number : "");
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

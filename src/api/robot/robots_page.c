@@ -7,6 +7,7 @@
 #include "api/robot/robots_flows.h"
 #include "api/robot/robots_overview.h"
 #include "api/robot/robots_run.h"
+#include "app/audit_note.h"
 #include "app/robot/robot_desk.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -23,6 +24,13 @@ enum gz_err robots_view_task(struct robots_view *v, int64_t id, struct robot_tas
     if (!loan_view_has(&v->loans, t.matter_id)) return GZ_MISSING;
     *out = t;
     t = (struct robot_task){0};
+    return GZ_OK;
+}
+
+enum gz_err robots_admit_task(struct robots_view *v, int64_t id, struct robot_task *out)
+{
+    TRY(robots_view_task(v, id, out));
+    audit_note_loan(out->matter_id);
     return GZ_OK;
 }
 
@@ -150,7 +158,7 @@ static enum gz_err get_picture(void *ctx, struct page_call *call, json_t **answe
     TRY(view_begin(p, call, &v));
     TRY(number_of_path(call, &id));
     TRY(robot_file_visit(v.office.db, id, find_task_of_picture, &task));
-    TRY(robots_view_task(&v, task, &t));
+    TRY(robots_admit_task(&v, task, &t));
     TRY(robot_file_open(&v.office, id, &name, &call->reply->body));
     return reply_picture(call);
 }
@@ -197,8 +205,11 @@ static enum gz_err choose_contract(struct robots_view *v, json_t *number, json_t
     const enum gz_err e =
         robot_find_loan(&v->office, bytes_str(json_string_value(number)), &matter_id);
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (e == GZ_OK && !loan_view_has(&v->loans, matter_id))
+    if (e == GZ_OK && !loan_view_has(&v->loans, matter_id)) {
+        audit_note_loan(matter_id);
+        audit_note_refusal("reach");
         return refuse_contract(refused, number, "合同不存在，或不是本支行的逾期贷款");
+    }
     return json_array_append(chosen, number) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -238,7 +249,7 @@ static enum gz_err post_collect(void *ctx, struct page_call *call, json_t **answ
 static enum gz_err admit_question(void *ctx, const struct robot_question *q)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    return robots_view_task(ctx, q->task_id, &t);
+    return robots_admit_task(ctx, q->task_id, &t);
 }
 
 static enum gz_err post_reply(void *ctx, struct page_call *call, json_t **answer)
@@ -270,9 +281,10 @@ static enum gz_err act_on_tasks(struct robots_page *p, struct page_call *call, c
         DEFER(robot_task_fini) struct robot_task t = {0};
         DEFER(view_end) struct robots_view       v = {0};
         TRY(view_begin(p, call, &v));
-        enum gz_err e = robots_view_task(&v, json_integer_value(task), &t);
+        enum gz_err e = robots_admit_task(&v, json_integer_value(task), &t);
         if (e == GZ_OK) e = act(&v.office, &call->who, t.id, call->now);
         if (e != GZ_OK && e != GZ_MISSING) return e;
+        if (e == GZ_MISSING) audit_note_refusal(err_name(e));
         done += e == GZ_OK;
     }
     if (done == 0 && json_array_size(tasks) > 0) {

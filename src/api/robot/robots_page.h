@@ -33,3 +33,5 @@ struct robots_view {
 };
 /* GZ_MISSING: there is none, or not for him. */
 enum gz_err robots_view_task(struct robots_view *v, int64_t id, struct robot_task *out);
+/* The same for a task that he opens or acts on, whose loan the audit log names. */
+enum gz_err robots_admit_task(struct robots_view *v, int64_t id, struct robot_task *out);

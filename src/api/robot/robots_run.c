@@ -203,7 +203,7 @@ enum gz_err robots_run_json(struct robots_view *v, int64_t task, json_t **out)
     DEFER(json_unref) json_t                *head = NULL;
     DEFER(json_unref) json_t                *steps = NULL;
     DEFER(json_unref) json_t                *parts = NULL;
-    TRY(robots_view_task(v, task, &t));
+    TRY(robots_admit_task(v, task, &t));
     TRY(robot_task_open(o, &t, &text));
     TRY(robot_task_json(o, &t, &head));
     TRY(steps_json(o, &t, &steps));

@@ -2,6 +2,7 @@
 
 #include "api/person_request.h"
 #include "app/advice.h"
+#include "app/audit_note.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/motion/motion_work.h"
@@ -129,6 +130,7 @@ static enum gz_err file_from_page(const struct site_door *d, const struct litiga
                      &has_interface, &why);
     if (e == GZ_OK)
         return json_array_append_new(filed, json_string(reference)) == 0 ? e : GZ_MEMORY;
+    audit_note_refusal(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;

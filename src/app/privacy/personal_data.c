@@ -79,12 +79,11 @@ static enum gz_err add_kept_kind(const struct privacy_call *x, const struct data
 /* Opening a loan and preparing its suit read alike. */
 static const char *purpose_of_look(enum act act)
 {
-    static const char *const purposes[][2] = {{"consent.", "办理授权或个人信息请求"},
-                                              {"grievance.", "处理投诉"},
-                                              {"compensation.", "办理补偿"},
-                                              {"evidence.", "查阅或出具存证"},
-                                              {"export.", "经审批导出"},
-                                              {"reveal", "查看完整的号码或地址"}};
+    static const char *const purposes[][2] = {
+        {"consent.", "办理授权或个人信息请求"}, {"grievance.", "处理投诉"},
+        {"compensation.", "办理补偿"},          {"process.", "查看投诉或补偿"},
+        {"evidence.", "查阅或出具存证"},        {"export.", "经审批导出"},
+        {"reveal", "查看完整的号码或地址"}};
     for (size_t i = 0; act != ACT_NONE && i < COUNT_OF(purposes); i++)
         if (bytes_starts(bytes_str(permission_of(act)->name), bytes_str(purposes[i][0])))
             return purposes[i][1];

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/audit_note.h"
 #include "app/record/intake_closed.h"
 #include "base/content_type.h"
 #include "base/text.h"
@@ -260,6 +261,7 @@ enum gz_err procedure_act(const struct procedure_user *u, struct procedure_reque
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(u->bank->gate);
     DB_BEGIN(u->db);
     TRY(take_turn(&t));
+    audit_note_thing(bytes_str(t.file.row.number));
     if (turn_asks_for(&t, THEN_OPEN_COMPENSATION)) TRY(open_compensation_for(&t));
     TRY(db_commit(u->db));
     if (turn_asks_for(&t, THEN_CLOSE_INTAKE)) intake_close_for_good();

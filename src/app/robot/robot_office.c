@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/audit_note.h"
 #include "app/record/loan_text.h"
 #include "app/record/loan_number.h"
 #include "base/beijing.h"
@@ -132,8 +133,8 @@ static enum gz_err hasten_loan(const struct robot_office *o, int64_t matter_id, 
     uint64_t n = 0;
     DB_BEGIN(o->db);
     TRY(robot_task_hasten(o->db, matter_id, from_ms, &n));
-    TRY(db_commit(o->db));
-    if (n == 0) *refused = "该合同已在机器人处理中";
+    if (n > 0) return db_commit(o->db);
+    *refused = "该合同已在机器人处理中";
     return GZ_OK;
 }
 
@@ -155,6 +156,7 @@ static enum gz_err collect_one(const struct robot_office *o, const struct robot_
     const enum gz_err e = robot_find_loan(o, contract_no, &order.matter_id);
     if (e == GZ_MISSING) *refused = "该合同无存证记录：请先导入其批量文件";
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    audit_note_loan(order.matter_id);
     if (o->admit != NULL) TRY(o->admit(o, order.matter_id, refused));
     if (*refused != NULL) return GZ_OK;
     TRY(robot_task_list_matter(o->db, order.matter_id, note_open, &is_open));
@@ -186,10 +188,10 @@ enum gz_err robot_collect(const struct robot_office *o, const struct account *by
         const char   *text = json_string_value(number), *why = NULL;
         if (text == NULL || text[0] == 0) return GZ_MALFORMED;
         TRY(collect_one(o, &common, bytes_str(text), now, &why));
-        if (why == NULL) asked++;
-        else
-            json_array_append_new(refused,
-                                  json_pack("{s:s, s:s}", "contract_no", text, "why", why));
+        asked += why == NULL;
+        if (why == NULL) continue;
+        audit_note_refusal(err_name(GZ_CONFLICT));
+        json_array_append_new(refused, json_pack("{s:s, s:s}", "contract_no", text, "why", why));
     }
     *answer = json_pack("{s:I, s:s, s:O}", "asked", asked, "begins", begins, "refused", refused);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

@@ -186,6 +186,7 @@ enum gz_err audit_head_records(struct db *db, struct buf *ids)
     "coalesce((SELECT h.id FROM matter h WHERE h.handle = ?1),"                                    \
     " (SELECT s.matter_id FROM suit s WHERE s.reference = ?1),"                                    \
     " (SELECT f.matter_id FROM filing f WHERE f.reference = ?1),"                                  \
+    " (SELECT c.matter_id FROM procedure_case c WHERE c.number = ?1),"                             \
     " (SELECT r.matter_id FROM record r WHERE r.uuid = ?1))"
 
 enum gz_err audit_find_loan(struct db *db, int64_t matter_id, struct bytes number, char *out,

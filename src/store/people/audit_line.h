@@ -45,6 +45,7 @@ enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
 enum gz_err audit_head_records(struct db *db, struct buf *ids);
 
 /* Copies the handle of the loan that has this matter or, if matter_id is 0, this handle, suit
- * reference or evidence number. out is empty if there is none, as always at a court. */
+ * reference, number of a complaint or compensation, or evidence number. out is empty if there is
+ * none, as always at a court. */
 enum gz_err audit_find_loan(struct db *db, int64_t matter_id, struct bytes number, char *out,
                             size_t size);

@@ -2,6 +2,7 @@
 
 #include "api/litigation/report/report_json.h"
 #include "api/litigation/suits_page.h"
+#include "app/audit_note.h"
 #include "app/form/form.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/report/enter_fee.h"
@@ -78,10 +79,12 @@ static enum gz_err enter_fee_item(const struct litigation *l, struct page_call *
     entry.suit = json_member_str(item, "reference");
     entry.seen = judgment_fen(item, "amount");
     const struct record_entering by = {l->bank, l->db, &call->who, &call->permit, call->now};
-    if (enter_fee(l, &by, &entry, &why) == GZ_OK) {
+    const enum gz_err            e = enter_fee(l, &by, &entry, &why);
+    if (e == GZ_OK) {
         l->recorded(l->ctx);
         return GZ_OK;
     }
+    audit_note_refusal(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, "未能保存：请重试，仍失败的请联系运维人员"));
     json_t *row = json_pack("{s:s, s:s%}", "reference", entry.suit, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;

@@ -3,6 +3,7 @@
 #include "api/litigation/seal_json.h"
 #include "api/page_form.h"
 #include "api/person_request.h"
+#include "app/audit_note.h"
 #include "app/litigation/filing/seal_service.h"
 #include "app/loan/loan_reach.h"
 #include "base/text.h"
@@ -227,9 +228,11 @@ static enum gz_err seal_one(const struct seal_call *c, int64_t id, json_t *refus
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   why = {0};
     TRY(suit_get_id(c->l->db, id, &s));
+    audit_note_loan(s.matter_id);
     enum gz_err e = seal_check_in_hand(c->l, &s, &why);
     if (e == GZ_OK) e = suit_seal(c->l, &c->call->who, &s, seal_scope_read(c->call->body), &why);
     if (e == GZ_OK) return GZ_OK;
+    audit_note_refusal(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", s.reference, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
@@ -239,14 +242,16 @@ static enum gz_err seal_one(const struct seal_call *c, int64_t id, json_t *refus
 static enum gz_err keep_suits_in_hand(struct seal_call *c)
 {
     size_t n = 0;
+    audit_note_forget_things();
     for (size_t i = 0; i < c->n; i++) {
         DEFER(suit_fini) struct suit s = {0};
         TRY(suit_get_id(c->l->db, c->suits[i], &s));
         c->call->why.n = 0;
         const enum gz_err e = seal_check_in_hand(c->l, &s, &c->call->why);
-        if (e == GZ_CONFLICT) continue;
-        TRY(e);
-        c->suits[n++] = s.id;
+        audit_note_loan(s.matter_id);
+        if (e != GZ_CONFLICT) TRY(e);
+        if (e == GZ_OK) c->suits[n++] = s.id;
+        else audit_note_refusal(err_name(e));
     }
     if (n == 0) return GZ_CONFLICT;
     c->call->why.n = 0;
@@ -303,6 +308,7 @@ static enum gz_err post_seals(void *ctx, struct page_call *call, json_t **answer
     if (c.n == 1 && bytes_eq(act, BYTES_LIT("vouch"))) return vouch_for_scan(&c);
     if (c.n == 0 || !bytes_eq(act, BYTES_LIT("seal")))
         return refuse_seals(&c, GZ_MALFORMED, "请写明 act（seal、scan、vouch）和 references");
+    audit_note_forget_things(); /* or the first seal would log all suits as sealed */
     for (size_t i = 0; i < c.n; i++) TRY(seal_one(&c, c.suits[i], refused));
     return GZ_OK;
 }

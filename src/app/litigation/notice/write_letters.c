@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/audit_note.h"
 #include "app/litigation/notice/letter_text.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/loan/loan_reach.h"
@@ -144,6 +145,7 @@ static enum gz_err skip_loan(const struct lettered_loan *x, const char *handle, 
     const struct loan_facts *f = &x->loan.facts;
     const struct bytes       name =
         loan_fact(f, loan_fact_record(f, "loan.contract", 0), "borrower.name");
+    if (x->letters != NULL) audit_note_refusal(err_name(GZ_CONFLICT)); /* the loan was opened */
     json_t *row = json_pack("{s:s, s:s%, s:s}", "loan", handle, "borrower",
                             name.n == 0 ? "" : (const char *)name.p, name.n, "why", why);
     return json_array_append_new(json_object_get(answer, "skipped"), row) == 0 ? GZ_OK : GZ_MEMORY;
