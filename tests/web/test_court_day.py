@@ -2,26 +2,27 @@
 """Search, batches and the supervisors' page, over the API and in Chromium. All people are
 invented."""
 import json
+import os
+import re
 import threading
-from datetime import datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import urlencode
 
+from support.clean_suits import CleanSuits
 from support.consortium import Checks, free_ports
-from support.court_client import COURT, PDF, ROOT, Platform, document, item, party, suit
+from support.court_client import COURT, PDF, ROOT, Platform, document, party, suit
 from support.court_desk import PASSWORD, Desk, status
 from support.court_restore import Pages
 from support.desk_world import play
-from support.habits import CONTRACT, NAME, Loan, pdf, push
 from support.waiting import until
 
-from check_digits import credit_code
-
 check = Checks()
-FLORIST, OTHER_COURT = "37999919800101001X", "鲁9903"
+FLORIST, OPERATOR = "37999919800101001X", "379999198501010012"
+OTHER_COURT, THIRD_COURT = "鲁9903", "鲁9922"
+SINGLES = 50 if os.environ.get("GUZHENG_SOAK") else 3  # the suits that are reviewed one by one
 STAFF = {"fang": (COURT, "clerk", "方立新"), "province": ("鲁", "supervisor", "顾维钊"),
          "city": ("鲁99", "supervisor", "韩明远"), "district": (COURT, "supervisor", "苏蕴"),
-         "county": ("鲁9921", "supervisor", "郭晓岚")}
+         "county": ("鲁9921", "supervisor", "郭晓岚"), "bai": (THIRD_COURT, "clerk", "白露")}
 
 
 class StalledCaseSystem(BaseHTTPRequestHandler):
@@ -42,9 +43,9 @@ class StalledCaseSystem(BaseHTTPRequestHandler):
 
 class Court:
     def __init__(self, chain):
-        self.chain, self.port, self.filed = chain, free_ports(1), 0
+        self.chain, self.port = chain, free_ports(1)
         self.told = {"COURT": f"http://127.0.0.1:{self.port}", "PASSWORD": PASSWORD.strip(),
-                     "ID_NUMBER": FLORIST}
+                     "ID_NUMBER": FLORIST, "SINGLES": str(SINGLES)}
         self.config = chain.place / "platform.yaml"
         rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
         (chain.place / "rules").mkdir()
@@ -62,40 +63,14 @@ class Court:
         for name, (unit, role, person) in STAFF.items():
             desk.run("account", "add", "--config", self.config, "--name", name, "--person", person,
                      "--branch", unit, "--role", role, "--by", "test")
-        self.clerk, self.other = Pages(self.port, "fang"), Pages(self.port, "other")
-        self.borrower, self.evidence = self.record_contract()
-
-    def record_contract(self):
-        now = datetime.now().astimezone() - timedelta(seconds=1)
-        loan = Loan(1, [{"kind": "loan.contract", "event": "C", "source": "core", "fields": {
-            "occurred_at": now.isoformat(timespec="seconds"), "amount": "100000.00", "rate": "3.6",
-            "term.start": f"{now:%F}", "term.end": f"{now + timedelta(360):%F}",
-            "day_base": "360", "penalty_rate": "5.4", "compound_rule": "计收"}}])
-        push(self.chain.api_port, [loan])
-        original = pdf(f"{loan.no} C 1")
-        self.chain.submit(self.chain.batch(loans=1)[0])  # returns once all before it is cosigned
-        folder = self.chain.certificates()
-        found = next(f for f in (folder / "files").rglob("*.pdf") if f.read_bytes() == original)
-        certificate = (folder / f"{found.parent.name}.gzcert").read_bytes()
-        self.filer.put(original)
-        self.filer.put(certificate)
-        return loan.who, [item(1, original, certificate)]
-
-    def clean_suit(self, reference, address="云汀市青棠区望海街1号", **changes):
-        """Each has its own plaintiff, so that one contract serves all without being a duplicate."""
-        self.filed += 1
-        return suit(reference, **{
-            "amount": f"{50000 + self.filed}.00", "elements": {"borrower": NAME},
-            "evidence": self.evidence, "participants": [
-                party("plaintiff", credit_code(1, "379999", f"{self.filed:08}"),
-                      name=CONTRACT["lender"]),
-                party("defendant", self.borrower, name=NAME, type="person", address=address)],
-            **changes})
+        self.clerk, self.other, self.third = (Pages(self.port, name)
+                                              for name in ("fang", "other", "bai"))
+        self.clean = CleanSuits(chain, self.filer)
 
     def file(self, *lines):
         results = self.filer.post(*lines)
         assert all(r["result"] == "received" for r in results), results
-        for clerk in (self.clerk, self.other):
+        for clerk in (self.clerk, self.other, self.third):
             until(lambda c=clerk: all(
                 f["is_compared"] for f in c.ask("GET", "inbox?view=decide")[1]["filings"]))
 
@@ -122,10 +97,11 @@ def accept_rest(clerk, batch, *more):
 
 def check_search(court):
     court.file(suit("RETURNED", elements={"contract_number": "XW-2026-0417"},
-                    evidence=court.evidence, participants=[
+                    evidence=court.clean.evidence[0], participants=[
                         party("plaintiff", "91379999MA00000016"),
                         party("defendant", "92379999MA00000026", name="晨露花店",
-                              elements={"representative": "宋海涛"}),
+                              elements={"representative": "宋海涛", "entity_type":
+                                        f"个体工商户（经营者：宋海涛，身份证号码{OPERATOR}，住云汀市）"}),
                         party("third_party", FLORIST, name="罗春燕", type="person")]),
                suit("MOVED"), suit("UNSERVED", batch="sandbox:accept"),
                suit("ANSWERED", batch="sandbox:accept"))
@@ -133,9 +109,9 @@ def check_search(court):
     def find(text, clerk=court.clerk):
         return references(clerk.ask("POST", "inbox/find", {"q": text})[1]["filings"])
     for text in ("XW-2026-0417", "ｘｗ—2026—0417", "jj-returned", FLORIST.lower(), FLORIST[-6:],
-                 "海涛", status(court.filer, "RETURNED")["evidence"][0]["id"]):
+                 "海涛", OPERATOR, status(court.filer, "RETURNED")["evidence"][0]["id"]):
         check(f"{text} finds the suit", find(text) == ["RETURNED"], find(text))
-    for text in ("001X", "-", "XW-2026-0418"):
+    for text in ("001X", "-", "XW-2026-0418", "个体工商户"):
         check(f"{text} finds nothing", find(text) == [], find(text))
     check("another court finds nothing", find(FLORIST, court.other) == [])
     decide(court.clerk, "MOVED", "transfer", court=OTHER_COURT, text="约定管辖")
@@ -149,10 +125,10 @@ def check_search(court):
 
 def check_batch(court):
     clerk = court.clerk
-    court.file(*(court.clean_suit(f"A{n}") for n in range(4)),
-               court.clean_suit("VAGUE", address="云汀市"), court.clean_suit("BARE", evidence=[]))
+    court.file(*(court.clean.suit(f"A{n}") for n in range(4)),
+               court.clean.suit("VAGUE", address="云汀市"), court.clean.suit("BARE", evidence=[]))
     check("four clean suits are no batch", draw(clerk)[0] == 409)
-    court.file(*(court.clean_suit(f"A{n}") for n in range(4, 8)))
+    court.file(*(court.clean.suit(f"A{n}") for n in range(4, 8)))
     answer = draw(clerk)
     assert answer[0] == 200, clerk.ask("GET", "inbox?q=A7")
     batch = answer[1]["batches"][0]
@@ -171,16 +147,16 @@ def check_batch(court):
     check("another court has no such batch", accept_rest(court.other, batch)[0] == 404
           and court.other.ask("GET", "batches")[1]["batches"] == [])
     check("a number is no reference", accept_rest(clerk, batch, 7)[0] == 400)
-    answer = accept_rest(clerk, batch, "VAGUE")
-    check("changed suits and strangers are skipped",
-          answer[1] == {"accepted": 3, "skipped": [rest[0], "VAGUE"]}, answer)
+    answer = accept_rest(clerk, batch, "VAGUE", rest[1])
+    check("changed suits, strangers and repeats are skipped",
+          answer[1] == {"accepted": 3, "skipped": [rest[0], "VAGUE", rest[1]]}, answer)
     entry = clerk.ask("GET", f"filings/ccb.sd/{rest[1]}")[1]["docket"][-1]
     check("each suit has its own entry",
           entry["person"] == "方立新" and "同批 8 件，抽查 4 件" in entry["text"], entry)
 
 
 def check_failed_sample(court):
-    court.file(*(court.clean_suit(f"F{n}", court=OTHER_COURT) for n in range(5)))
+    court.file(*(court.clean.suit(f"F{n}", court=OTHER_COURT) for n in range(5)))
     batch = draw(court.other)[1]["batches"][0]
     decide(court.other, batch["samples"][0]["reference"], "supplement")
     for reference in references(batch["samples"]):
@@ -223,15 +199,16 @@ def check_supervisors(court):
     court.clerk.ask("GET", "filings/ccb.sd/VAGUE")
     pass_days(court, 25)
     decide(Pages(court.port, "fang"), "RETURNED", "return")
-    province, city, district, county = (Pages(court.port, name) for name in list(STAFF)[1:])
+    province, city, district, county = (Pages(court.port, name) for name in list(STAFF)[1:5])
     until(lambda: watch(city, kind="open")["total"] == 0)
     own = {"late": 59, "unserved": 1, "unforwarded": 1, "registered": 2, "twice": 1,
            "returned": 1, "out": 2}
     check("the intermediate court sees its courts", counts(city) == {
         "云汀市青棠区人民法院": own,
-        "云汀市石榴峪区人民法院": {"late": 6, "registered": 3, "into": 2}}, counts(city))
+        "云汀市石榴峪区人民法院": {"late": 6, "registered": 3, "into": 2},
+        "白鹭县人民法院": {"late": SINGLES}}, counts(city))
     check("the high court sees its cities", counts(province) == {
-        "云汀市中级人民法院辖区": {**own, "late": 65, "registered": 5, "into": 2}},
+        "云汀市中级人民法院辖区": {**own, "late": 65 + SINGLES, "registered": 5, "into": 2}},
         counts(province))
     check("a basic court sees its staff", counts(district) == {
         "方立新": {"late": 8, "registered": 1, "twice": 1, "returned": 1, "out": 2},
@@ -246,7 +223,9 @@ def check_supervisors(court):
                       ("out", "移送云汀市石榴峪区人民法院：约定管辖")):
         row = watch(city, kind=kind)["list"][-1]
         check(f"{kind} says who and why", why in row["why"] and row["person"] == "方立新", row)
-    check("a long list goes on", len(watch(city, skip=50)["list"]) == 15)
+    check("a long list goes on", len(watch(city, skip=50 + SINGLES)["list"]) == 15)
+    why = watch(district)["list"][0]["why"]
+    check("a late suit says since when it waits", re.match(r"\d+月\d+日收件，已同意立案", why), why)
     check("an unknown kind is refused", city.ask("GET", "late?kind=x")[0] == 400)
     check("a supervisor opens no case", district.ask("GET", "filings/ccb.sd/VAGUE")[0] == 403)
     check("the supervisor's page", play(court, "court_watch", []))
@@ -261,7 +240,8 @@ def main():
         check_search(court)
         check_batch(court)
         check_failed_sample(court)
-        court.file(*(court.clean_suit(f"S2026-{n:03}") for n in range(50)))
+        court.file(*(court.clean.suit(f"S2026-{n:03}") for n in range(50)))
+        court.file(*(court.clean.suit(f"T{n}", court=THIRD_COURT) for n in range(SINGLES)))
         check("the clerk's pages", play(court, "court_day", []))
         check_supervisors(court)
     check.finish()

@@ -346,11 +346,11 @@ static enum gz_err post_batch_accept(void *ctx, struct page_call *call, json_t *
     struct court_desk d = desk_of(s, db, call);
     const int64_t     batch = json_integer_value(json_object_get(call->body, "batch"));
     TURN_TAKE(s->turn);
-    const enum gz_err e =
-        desk_batch_accept(&d, batch, json_object_get(call->body, "references"), answer, &call->why);
+    TRY(desk_batch_accept(&d, batch, json_object_get(call->body, "references"), answer,
+                          &call->why));
     s->court->changed(s->court->ctx);
     s->approved(s->ctx);
-    return e;
+    return GZ_OK;
 }
 
 static enum gz_err get_late(void *ctx, struct page_call *call, json_t **answer)

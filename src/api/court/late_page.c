@@ -128,6 +128,18 @@ static enum gz_err count_reached_courts(struct late_count *c)
 
 /* --- the list --------------------------------------------------------------------------------- */
 
+/* A supplement is received too, and starts the review anew. */
+static json_t *explain_review(const struct docket *docket)
+{
+    const struct docket_entry *received = docket_last(docket, DOCKET_BIT(RECEIVED), 0);
+    const char                *state = docket_count(docket, DOCKET_BIT(APPROVED)) > 0
+                                           ? "已同意立案，办案系统尚未分配案号"
+                                           : "尚未作出决定";
+    if (received == NULL) return json_string(state);
+    const struct date day = date_in_beijing(received->at);
+    return json_sprintf("%d月%d日收件，%s", day.month, day.day, state);
+}
+
 static json_t *explain_watched_suit(const struct late_count *c, const struct watched_suit *s,
                                     const struct docket *docket)
 {
@@ -137,10 +149,7 @@ static json_t *explain_watched_suit(const struct late_count *c, const struct wat
     const char *colon = text[0] == 0 ? "" : "：";
     switch (s->kind) {
     case WATCH_OPEN:
-    case WATCH_LATE:
-        return json_string(docket_count(docket, DOCKET_BIT(APPROVED)) > 0
-                               ? "已同意立案，办案系统尚未分配案号"
-                               : "尚未作出决定");
+    case WATCH_LATE: return explain_review(docket);
     case WATCH_UNSERVED: return json_string("起诉状副本尚未登记送达");
     case WATCH_UNFORWARDED: return json_string("被告的材料尚未转送原告");
     case WATCH_TWICE:

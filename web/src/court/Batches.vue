@@ -166,6 +166,12 @@ useKeys({
 .head > :last-child {
   margin-left: auto;
 }
+@media (max-width: 700px) {
+  .grid tr > :nth-child(2),
+  .grid tr > :nth-child(4) {
+    display: none;
+  }
+}
 kbd {
   font: 11px/16px var(--sans);
   padding: 0 5px;

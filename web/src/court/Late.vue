@@ -106,7 +106,7 @@ const heading = computed(() => {
     <h2 aria-live="polite">
       {{ data.row && `${data.row}：` }}{{ NAMES[data.kind] }} {{ data.total }} 件
     </h2>
-    <table v-if="data.list.length" class="panel grid" aria-label="明细">
+    <table v-if="data.list.length" class="panel grid list" aria-label="明细">
       <thead>
         <tr>
           <th scope="col">{{ [...OVERDUE, 'open'].includes(data.kind) ? '期限' : '日期' }}</th>
@@ -189,5 +189,22 @@ td b {
 .pages {
   margin-top: 12px;
   text-align: center;
+}
+@media (max-width: 700px) {
+  .list thead {
+    display: none;
+  }
+  .list tr {
+    display: block;
+    padding: 8px 0;
+  }
+  .list tr + tr {
+    border-top: 1px solid var(--line);
+  }
+  .list td {
+    display: block;
+    padding: 1px 12px;
+    border: 0;
+  }
 }
 </style>

@@ -5,6 +5,7 @@ import * as world from '../world.js'
 
 const { COURT, checkPage, heldActs } = world
 const { PASSWORD, ID_NUMBER } = process.env
+const SINGLES = Number(process.env.SINGLES)
 const SUITS = 50
 const SAMPLE = 6
 const browser = await world.openBrowser()
@@ -26,6 +27,9 @@ test('fifty suits are accepted after their sample, with a dozen keys', async () 
   await press('Enter', '抽取样本')
   await page.getByText(`抽查 ${SAMPLE} 件，已登记 0 件`).waitFor()
   await checkPage(page, 'court-batch')
+  await page.setViewportSize({ width: 390, height: 844 })
+  await checkPage(page, 'court-batch-390')
+  await page.setViewportSize({ width: 1440, height: 900 })
   const drawn = await page.locator('tbody').first().locator('td:nth-child(2)').allInnerTexts()
   await press('Enter', '审查抽中的申请')
   for (const reference of drawn) {
@@ -41,6 +45,28 @@ test('fifty suits are accepted after their sample, with a dozen keys', async () 
   await sendHeldActs()
   await page.getByText('暂无可批量登记的申请').waitFor()
   assert.equal(presses, 12)
+})
+
+// With GUZHENG_SOAK there are fifty. What is left of five minutes is the clerk's time to read.
+test('suits are reviewed one after another, with one key each', async () => {
+  const own = await world.openPage(browser, `${COURT}/`)
+  await world.signIn(own, 'bai', PASSWORD)
+  await own.getByRole('button', { name: '开始审查' }).waitFor()
+  const ask = async (path) => (await own.request.get(`${COURT}/api/${path}`)).json()
+  const { filings } = await ask('inbox?view=decide')
+  const begin = performance.now()
+  await own.keyboard.press('Enter')
+  for (const { reference } of filings) {
+    await own.getByText(`编号 ${reference}`, { exact: true }).waitFor()
+    await own.keyboard.press('a')
+  }
+  await own.waitForURL(`${COURT}/`)
+  console.log(`${filings.length} reviewed in ${(performance.now() - begin).toFixed()} ms`)
+  await own
+    .getByRole('heading', { name: '暂无待审查的申请', level: 1 })
+    .waitFor({ timeout: 60_000 })
+  assert.equal((await ask('counts')).approved, SINGLES)
+  await own.context().close()
 })
 
 test('an identity number finds its suit and appears in no address', async () => {

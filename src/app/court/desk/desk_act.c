@@ -461,13 +461,12 @@ static enum gz_err store_act(struct doing *d)
     return call_back_now(db, d->f, d->desk->now);
 }
 
-enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
-                     struct buf *why)
+enum gz_err desk_act_store(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
+                           struct buf *why)
 {
     char text[DESK_TEXT_MAX + 1];
     if (o->text.n > DESK_TEXT_MAX) return desk_refuse(why, GZ_MALFORMED, "说明过长");
     (void)snprintf(text, sizeof text, "%.*s", (int)o->text.n, (const char *)o->text.p);
-    DB_BEGIN(d->db);
     TRY(desk_find(d, o->reference, out, why));
     TRY(check_unchanged(d, o, out, why));
     DEFER(json_unref) json_t *status = filing_status_load(out);
@@ -476,7 +475,14 @@ enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct fi
     if (status == NULL) return GZ_CORRUPT;
     x.entry = (struct docket_draft){.at = d->now, .text = text[0] == 0 ? NULL : text};
     TRY(run_act(&x));
-    TRY(store_act(&x));
+    return store_act(&x);
+}
+
+enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
+                     struct buf *why)
+{
+    DB_BEGIN(d->db);
+    TRY(desk_act_store(d, o, out, why));
     return db_commit(d->db);
 }
 

@@ -7,6 +7,10 @@
  * then. */
 enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
                      struct buf *why);
+/* The same in the caller's transaction, which he rolls back after an error. Only an acceptance that
+ * ends in GZ_CONFLICT has written nothing. */
+enum gz_err desk_act_store(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
+                           struct buf *why);
 /* Is the act of this name for his role? */
 bool        desk_may(const struct court_desk *d, const char *name);
 /* Is it a PDF of a size that the desk takes? */

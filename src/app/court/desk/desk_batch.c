@@ -263,7 +263,7 @@ static enum gz_err accept_batch_row(struct court_desk *d, const struct drawn_bat
         .text = bytes_str(remark),
         .version = (uint64_t)json_integer_value(json_object_get(row, "version"))};
     audit_note_thing(json_member_bytes(row, "reference"));
-    const enum gz_err e = desk_act(d, &order, &f, &why);
+    const enum gz_err e = desk_act_store(d, &order, &f, &why);
     if (e == GZ_CONFLICT) audit_note_refusal("conflict");
     return e;
 }
@@ -288,12 +288,14 @@ enum gz_err desk_batch_accept(struct court_desk *d, int64_t batch, const json_t 
         return desk_refuse(why, GZ_CONFLICT, "抽查尚未完成：请先逐件审查并登记抽中的申请");
     if (b.result == SAMPLE_FAILED)
         return desk_refuse(why, GZ_CONFLICT, "抽查未通过：该批申请须逐件审查");
+    DB_BEGIN(d->db);
     json_array_foreach(references, i, reference) {
         const json_t     *row = find_batch_row(&b, reference);
         const enum gz_err e = row == NULL ? GZ_CONFLICT : accept_batch_row(d, &b, row);
         if (e != GZ_CONFLICT) TRY(e);
         else if (json_array_append(skipped, reference) != 0) return GZ_MEMORY;
     }
+    TRY(db_commit(d->db));
     *out = json_pack("{s:I, s:O}", "accepted", (json_int_t)(n - json_array_size(skipped)),
                      "skipped", skipped);
     return *out == NULL ? GZ_MEMORY : GZ_OK;

@@ -10,7 +10,7 @@ enum gz_err desk_batches_list(const struct court_desk *d, json_t **out);
 
 /* The caller of these two has the desk's turn. GZ_CONFLICT and GZ_MISSING come with *why. */
 enum gz_err desk_batch_draw(const struct court_desk *d, const char *filer, struct buf *why);
-/* Accepts those of `references` that are still as they were drawn, each in its own transaction, and
+/* Accepts those of `references` that are still as they were drawn, all in one transaction, and
  * names the others in *out. */
 enum gz_err desk_batch_accept(struct court_desk *d, int64_t batch, const json_t *references,
                               json_t **out, struct buf *why);

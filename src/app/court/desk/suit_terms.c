@@ -4,7 +4,7 @@
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
 
-enum { NUMBER_PART_MIN = 6 };
+enum { NUMBER_PART_MIN = 6, IDENTITY_NUMBER_LENGTH = 18 };
 /* Each term is stored as its kind, its folded text and a NUL. */
 enum search_term { SEARCH_NAME = 1, SEARCH_NUMBER };
 
@@ -18,6 +18,17 @@ static enum gz_err add_search_term(enum search_term kind, const char *text, stru
     return buf_add_byte(out, 0);
 }
 
+/* A shop's operator has no element of his own, so his identity number stands in its type. */
+static enum gz_err add_operator_term(const char *type, struct buf *out)
+{
+    char number[IDENTITY_NUMBER_LENGTH + 1] = "";
+    for (size_t n; type != NULL && *type != 0; type += n + (n == 0)) {
+        n = strspn(type, "0123456789Xx");
+        if (n == IDENTITY_NUMBER_LENGTH) memcpy(number, type, n);
+    }
+    return add_search_term(SEARCH_NUMBER, number, out);
+}
+
 static enum gz_err add_element_terms(const json_t *owner, struct buf *out)
 {
     const char *name;
@@ -27,6 +38,8 @@ static enum gz_err add_element_terms(const json_t *owner, struct buf *out)
             TRY(add_search_term(SEARCH_NAME, json_string_value(value), out));
         if (filed_is_element(name, "contract_number"))
             TRY(add_search_term(SEARCH_NUMBER, json_string_value(value), out));
+        if (filed_is_element(name, "entity_type"))
+            TRY(add_operator_term(json_string_value(value), out));
     }
     return GZ_OK;
 }
