@@ -143,6 +143,7 @@ static void align_baselines(struct sheet_row *row)
 enum gz_err sheet_add(struct sheet *s, const struct page_row *row)
 {
     assert(row->cells_n >= 1 && row->cells_n <= PAGE_CELLS_MAX);
+    assert(row->timeline.cell < row->cells_n);
     if (s->rows_n == s->rows_cap) {
         const size_t      cap = s->rows_cap == 0 ? 64 : 2 * s->rows_cap;
         struct sheet_row *rows = realloc(s->rows, cap * sizeof *rows);
@@ -157,7 +158,8 @@ enum gz_err sheet_add(struct sheet *s, const struct page_row *row)
                              .tinted = row->tinted,
                              .kept = row->kept,
                              .first = row->first,
-                             .under = row->under};
+                             .under = row->under,
+                             .timeline = row->timeline};
     s->rows_n++; /* whatever happens, its layouts are freed with the sheet */
     TRY(add_cells(s, row, to));
     align_baselines(to);

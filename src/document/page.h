@@ -34,6 +34,16 @@ struct page_cell {
     enum page_align align;
     int             width_pt; /* 0: what the others leave, shared evenly */
 };
+/* A time line beside the first line of a cell. Its spans are in thousandths of the cell's width. */
+enum page_stroke { PAGE_DOTTED, PAGE_THIN, PAGE_THICK, PAGE_STROKES };
+enum { PAGE_SPAN_WHOLE = 1000 };
+struct page_timeline {
+    size_t cell;
+    struct page_span {
+        bool is_drawn;
+        int  from, to;
+    } spans[PAGE_STROKES];
+};
 struct page_row {
     size_t           cells_n;
     struct page_cell cells[PAGE_CELLS_MAX];
@@ -45,6 +55,8 @@ struct page_row {
     bool             first;    /* begins a page */
     bool             under; /* of a table: where a page begins with it, the row above the first such
                                one, its head, is repeated */
+
+    struct page_timeline timeline;
 };
 
 struct sheet;

@@ -52,6 +52,25 @@ static int aligned_x(const struct sheet_cell *cell, int i)
     return cell->x + (cell->align == PAGE_CENTER ? free / 2 : free);
 }
 
+/* A stroke is never shorter than it is high, so that a single day can be seen. */
+static void draw_timeline(cairo_t *cr, const struct sheet_row *row, int top)
+{
+    static const int         heights[PAGE_STROKES] = {[PAGE_DOTTED] = 2 * PANGO_SCALE,
+                                                      [PAGE_THIN] = PANGO_SCALE * 3 / 4,
+                                                      [PAGE_THICK] = 4 * PANGO_SCALE};
+    const struct sheet_cell *cell = &row->cells[row->timeline.cell];
+    const int middle = top + row->pad + cell->drop + page_line_height(cell->layout, 0, NULL) / 2;
+    for (enum page_stroke stroke = 0; stroke < PAGE_STROKES; stroke++) {
+        const struct page_span *span = &row->timeline.spans[stroke];
+        const int               height = heights[stroke];
+        const int               right = cell->x + cell->width * span->to / PAGE_SPAN_WHOLE;
+        const int left = MIN(cell->x + cell->width * span->from / PAGE_SPAN_WHOLE, right - height);
+        const int piece = stroke == PAGE_DOTTED ? height : right - left;
+        for (int x = left; span->is_drawn && x < right; x += 2 * piece)
+            fill(cr, INK_TEXT, x, middle - height / 2, MIN(piece, right - x), height);
+    }
+}
+
 static void draw_slice(cairo_t *cr, const struct sheet_row *row, const struct sheet_slice *slice)
 {
     const int left = PAGE_MARGIN_PT * PANGO_SCALE, width = PAGE_TEXT_PT * PANGO_SCALE;
@@ -64,6 +83,7 @@ static void draw_slice(cairo_t *cr, const struct sheet_row *row, const struct sh
     if (row->barred)
         fill(cr, INK_NAVY, left - 9 * PANGO_SCALE, slice->y + 3 * PANGO_SCALE, 3 * PANGO_SCALE,
              slice->height - 6 * PANGO_SCALE);
+    if (slice->from[row->timeline.cell] == 0) draw_timeline(cr, row, slice->y);
     for (size_t c = 0; c < row->cells_n; c++) {
         int y = slice->y + row->pad + (slice->from[c] == 0 ? row->cells[c].drop : 0);
         set_ink(cr, ink_of_style[row->cells[c].style]);

@@ -23,6 +23,8 @@ struct sheet_row {
     struct sheet_cell cells[PAGE_CELLS_MAX];
     int               above, pad;
     bool              ruled, tinted, kept, barred, first, under;
+
+    struct page_timeline timeline;
 };
 /* The lines from[i] to to[i] of a row's cells, on one page. */
 struct sheet_slice {

@@ -24,11 +24,12 @@ void self_checking_fini(struct self_checking *s)
     buf_fini(&s->cover_text);
 }
 
+/* '>' is escaped too, because a verification page finds the archive by the end of its tag. */
 static enum gz_err add_html_text(struct buf *out, struct bytes text)
 {
     for (size_t i = 0; i < text.n; i++) {
         const uint8_t c = text.p[i];
-        TRY(c == '<' || c == '&' ? buf_addf(out, "&#%d;", c) : buf_add_byte(out, c));
+        TRY(c == '<' || c == '>' || c == '&' ? buf_addf(out, "&#%d;", c) : buf_add_byte(out, c));
     }
     return GZ_OK;
 }
@@ -101,6 +102,11 @@ enum gz_err self_checking_add_paper(struct self_checking *s, const char *name, s
     if (s->size + content.n > SELF_CHECKING_SIZE_MAX) return GZ_LIMIT;
     TRY(add_path_part(&path, "文书/", name));
     return embed_file(s, buf_bytes(&path), content);
+}
+
+enum gz_err self_checking_add_names(struct self_checking *s, struct bytes json)
+{
+    return embed_file(s, BYTES_LIT("names.json"), json);
 }
 
 static enum gz_err add_embedded_zip(const struct self_checking *s, struct buf *out)

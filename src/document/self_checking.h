@@ -32,6 +32,8 @@ enum gz_err self_checking_add_original(struct self_checking *s, struct self_chec
 /* Adds a file without a certificate to 文书/, which the page does not verify. GZ_LIMIT as above. */
 enum gz_err self_checking_add_paper(struct self_checking *s, const char *name,
                                     struct bytes content);
+/* Adds a JSON object with the full names that the page shows in place of members' identifiers. */
+enum gz_err self_checking_add_names(struct self_checking *s, struct bytes json);
 
 /* Appends the page; call it once. GZ_MALFORMED: two items have one name, or the template is not
  * SELF_CHECKING_TEMPLATE. */

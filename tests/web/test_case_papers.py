@@ -15,7 +15,7 @@ from support import verapdf
 from support.bank_desk import PASSWORDS, Desk, typed
 from support.consortium import ROOT, Checks, free_ports, run
 from support.court_client import PDF, Platform, document, item
-from support.court_desk import CaseSystem, behave, join_court, status
+from support.court_desk import PASSWORD, CaseSystem, behave, join_court, status
 from support.court_desk import Desk as CourtDesk
 from support.court_restore import Pages
 from support.page_client import PageClient
@@ -25,12 +25,25 @@ from support.waiting import until
 
 NAMES = {"ccb.sd": "鲁商示范银行", "court.sd": "演示省高级人民法院",
          "court.jn": "云汀市中级人民法院", "court.lx": "云汀市青棠区人民法院"}
+ARCHIVE_MARK = 'id="archive">'  # as a name on the cover, it must not pass for the archive
 check = Checks()
 
 
 def first_page(pdf):
     text = subprocess.check_output(["pdftotext", "-raw", "-l", "1", "-", "-"], input=pdf)
     return "".join(text.decode().split())
+
+
+def dots_under(pdf, title):
+    """The most separate marks in one row of pixels, in the column of this title on page 1."""
+    words = subprocess.check_output(["pdftotext", "-bbox", "-l", "1", "-", "-"], input=pdf).decode()
+    boxes = {text: (float(x), float(top), float(bottom)) for x, top, bottom, text in re.findall(
+        r'xMin="(.*?)" yMin="(.*?)" xMax=".*?" yMax="(.*?)">(.{0,2})', words)}
+    (left, _, top), (_, bottom, _) = boxes[title[:2]], boxes["画线"]
+    drawn = subprocess.check_output(["pdftoppm", "-r", "144", "-gray", "-l", "1", "-"], input=pdf)
+    column = Image.open(io.BytesIO(drawn)).crop((2 * left, 2 * top, 2 * left + 104, 2 * bottom))
+    return max(len(re.findall(b"[\0-\x7f]+", column.crop((0, y, column.width, y + 1)).tobytes()))
+               for y in range(column.height))
 
 
 def photograph(pdf, path):
@@ -121,6 +134,7 @@ def check_report(suit):
     late = sum(e["fixing"]["is_late"] for e in review["evidence"])
     check("the case file has the review's count of late items",
           f"。{late} 份证据存证明显延迟".encode() in suit.visitor.get("suit/case.html")[1])
+    check("the time before a late recording is a dotted line", dots_under(report, "证明期间") > 5)
     return check_court_paper(suit, "report.pdf", report, f"。{late}份证据存证明显延迟",
                              review["ledger_form"])
 
@@ -157,7 +171,8 @@ def check_later_evidence(suit):
     taken = suit.filer.post({
         "reference": "MORE", "kind": "evidence", "court": suit.line["court"], "about": suit.name,
         "documents": [document("evidence_list", PDF)],
-        "evidence": [{**item(90, card), "name": "居民身份证", "proves": "案外人的身份"}]})
+        "evidence": [{**item(90, card), "name": f"居民身份证{ARCHIVE_MARK}",
+                      "proves": "案外人的身份"}]})
     check("the report covers later evidence",
           "其中1份无法证明" in first_page(suit.at_bank("report.pdf")), taken)
     check("its receipt names the suit",
@@ -166,7 +181,7 @@ def check_later_evidence(suit):
     courts = archive_of(suit.at_court("case.html"))
     check("another person's identity card is only in the court's file, and his file says so",
           card in map(courts.read, courts.namelist()) and card not in map(his.read, his.namelist())
-          and "90 居民身份证：含有他人" in his.read("说明.txt").decode())
+          and f"90 居民身份证{ARCHIVE_MARK}：含有他人" in his.read("说明.txt").decode())
 
 
 def check_certificate(suit):
@@ -197,7 +212,8 @@ def check_in_browser(suit, certificate, said):
     suit.keep("altered.html", alter_originals(suit.visitor.get("suit/case.html")[1], "借款合同"))
     node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
     given = {"FOLDER": str(suit.folder), "ADDRESS": address,
-             "INDEX": str(said["position"]["index"]),
+             "COURT": f"http://127.0.0.1:{suit.clerk.port}", "SUIT": suit.name,
+             "PASSWORD": PASSWORD.strip(), "INDEX": str(said["position"]["index"]),
              "ENTRY": f"{suit.page.url}#t={suit.page.ticket(*suit.identity())}"}
     done = subprocess.run([f"{node}/node", ROOT / "web/tests/case_papers.js"], check=False,
                           env=os.environ | given)

@@ -73,13 +73,13 @@ static json_t *needed_json(const struct policy *policy)
 
 /* --- heights ---------------------------------------------------------------------------------- */
 
-/* They were verified when the checkpoint was kept. */
-static int count_signers(const struct policy *policy, struct bytes wire)
+/* A new list of their names. They were verified when the checkpoint was kept. */
+static json_t *signers_json(const struct policy *policy, struct bytes wire)
 {
+    json_t          *names = json_array();
     struct note      note;
     struct note_line line;
-    int              found = 0;
-    if (note_decode(wire, &note) != GZ_OK) return 0;
+    if (note_decode(wire, &note) != GZ_OK) return names;
     for (size_t i = 0; i < policy_count_witnesses(policy); i++) {
         const struct key *k = policy_witness(policy, i, NULL);
         struct bytes      lines = note.lines;
@@ -87,9 +87,15 @@ static int count_signers(const struct policy *policy, struct bytes wire)
         while (!has_signed && note_next_line(&lines, &line))
             has_signed =
                 bytes_eq(line.name, bytes_str(k->name)) && memcmp(line.id, k->id, KEY_ID_SIZE) == 0;
-        found += has_signed;
+        if (has_signed) (void)json_array_append_new(names, json_string(k->name));
     }
-    return found;
+    return names;
+}
+
+static int count_signers(const struct policy *policy, struct bytes wire)
+{
+    DEFER(json_unref) json_t *names = signers_json(policy, wire);
+    return (int)json_array_size(names);
 }
 
 static json_t *height_json(const struct kept_checkpoint *c, uint64_t before, int signers)
@@ -232,6 +238,16 @@ static enum gz_err get_chain(struct open_pages *p, const struct http_request *r,
     return write_json(reply, j);
 }
 
+/* The list is empty while no checkpoint covers the entry. */
+static json_t *witnesses_json(struct log_service *log, uint64_t index)
+{
+    DEFER(buf_fini) struct buf note = {0};
+    struct kept_checkpoint     kept;
+    if (checkpoint_store_covering(log_service_checkpoints(log), index, &note, &kept) != GZ_OK)
+        return json_array();
+    return signers_json(log_service_policy(log), buf_bytes(&note));
+}
+
 static enum gz_err add_place(struct open_pages *p, uint64_t index, json_t *list)
 {
     struct log_service *log = p->bank->log;
@@ -244,9 +260,10 @@ static enum gz_err add_place(struct open_pages *p, uint64_t index, json_t *list)
     /* Courts sign whole seconds that have begun: by the end of this one it was cosigned. */
     const uint64_t            by_time = cosigned.time == 0 ? 0 : cosigned.time + 1;
     json_t                   *j =
-        json_pack("{s:I, s:s%, s:I, s:b, s:o}", "index", (json_int_t)index, "org", entry.org.p,
+        json_pack("{s:I, s:s%, s:I, s:b, s:o, s:o}", "index", (json_int_t)index, "org", entry.org.p,
                   entry.org.n, "time", (json_int_t)by_time, "is_first", cosigned.is_first,
-                  "corrected_by", is_corrected ? json_integer((json_int_t)by) : json_null());
+                  "corrected_by", is_corrected ? json_integer((json_int_t)by) : json_null(),
+                  "witnesses", witnesses_json(log, index));
     return json_array_append_new(list, j) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

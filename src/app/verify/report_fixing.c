@@ -2,6 +2,7 @@
 
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
+#include "host/json_member.h"
 #include "litigation/working_day.h"
 
 bool kind_is_made_for_suit(struct bytes kind)
@@ -51,4 +52,18 @@ json_t *fixing_json(const struct fixing *f)
     return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b}", "happened", known_day_json(f->happened),
                      "fixed", known_day_json(f->fixed), "basis", basis, "short",
                      fixing_short(f, words), "tone", fixing_tone(f), "is_late", fixing_is_late(f));
+}
+
+struct fixing fixing_of_json(const json_t *json)
+{
+    const json_t *basis = json_object_get(json, "basis");
+    struct fixing f = {.is_made = basis != NULL};
+    (void)!date_decode(json_member_bytes(json, "happened"), &f.happened);
+    (void)!date_decode(json_member_bytes(json, "fixed"), &f.fixed);
+    (void)!date_decode(json_member_bytes(basis, "since"), &f.basis.since);
+    f.basis.is_checked = json_is_true(json_object_get(basis, "checked"));
+    f.basis.records = (uint64_t)json_integer_value(json_object_get(basis, "records"));
+    f.basis.at_once = (uint64_t)json_integer_value(json_object_get(basis, "at_once"));
+    f.basis.days = json_integer_value(json_object_get(basis, "days"));
+    return f;
 }

@@ -13,3 +13,5 @@ struct fixing report_fixing(const struct verify_report *r);
 /* {"happened","fixed","basis":{"since","records","at_once","days","checked"},"short","tone",
  * "is_late"}; what is not known is absent. A new reference. */
 json_t       *fixing_json(const struct fixing *f);
+/* The inverse. Of NULL nothing is known. */
+struct fixing fixing_of_json(const json_t *json);

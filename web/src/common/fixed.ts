@@ -69,6 +69,9 @@ const dayInBeijing = (ms: number): string | undefined => {
   return day.getUTCFullYear() <= 9999 ? day.toISOString().slice(0, 10) : undefined
 }
 
+/** By this device's clock, for pages that have no session. */
+export const today = (): string => dayInBeijing(Date.now())!
+
 /** Of one certificate by itself: the records beneath a paper made for the suit are not checked. */
 export const fixedOf = ({ entry, disclosed, proven_time }: Report): Fixed => {
   const fixed = proven_time ? dayInBeijing(proven_time * 1000) : undefined

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { monthDay } from '../common/format'
 import Mark from '../common/Mark.vue'
-import { holdStep, isStepHeld, paperAt, type Case } from './cases'
+import { holdStep, isStepHeld, paperAt, papersOf, type Case } from './cases'
 import { doneBy } from './linked'
 
 /** The docket, the newest first. A wrong entry is struck with a reason, and stays to be seen. */
@@ -63,7 +63,7 @@ const isAhead = (e: Case['docket'][number]) =>
               撤销登记
             </button>
           </p>
-          <p v-for="paper in e.files" :key="paper.sm3">
+          <p v-for="paper in papersOf(e, e.place === 1)" :key="paper.sm3">
             <a :href="paperAt(one, paper.sm3)" target="_blank" rel="noopener">{{ paper.name }}</a>
           </p>
           <form v-if="striking === e.place" @submit.prevent="strike(e.label)">

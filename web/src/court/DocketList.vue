@@ -1,15 +1,10 @@
 <script setup lang="ts">
 import { monthDay } from '../common/format'
+import { paperAt, papersOf } from './cases'
 import { doneBy, type Review } from './linked'
-import { placeOf } from './queue'
 
 /** What has happened to a filing, with the court's own papers beside their steps. */
-const props = defineProps<{ filing: Review }>()
-const RECEIPT = { name: '收件回执', sm3: 'receipt.pdf' }
-const papersOf = (i: number) => [
-  ...(i === 0 ? [RECEIPT] : []),
-  ...(props.filing.docket[i]?.files ?? []),
-]
+defineProps<{ filing: Review }>()
 </script>
 
 <template>
@@ -22,9 +17,9 @@ const papersOf = (i: number) => [
           {{ entry.label }}{{ entry.is_struck ? '（已撤销）' : ''
           }}{{ entry.text ? `：${entry.text}` : '' }}
           <a
-            v-for="paper in papersOf(i)"
+            v-for="paper in papersOf(entry, i === 0)"
             :key="paper.sm3"
-            :href="`/api${placeOf(filing)}/files/${paper.sm3}`"
+            :href="paperAt(filing, paper.sm3)"
             target="_blank"
             rel="noopener"
             >{{ paper.name }}</a

@@ -4,6 +4,7 @@ import { taken } from '../common/client'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
 import { against } from './against'
+import { paperAt } from './cases'
 import { court } from './client'
 
 /** What the review of the filing has left open, such as late evidence. It is loaded once, because
@@ -16,6 +17,15 @@ const points = computed(() => (data.value ? against(data.value) : []))
 </script>
 
 <template>
+  <a
+    v-if="data?.evidence.length"
+    class="report no-print"
+    :class="{ inset: points.length }"
+    :href="paperAt(props, 'report.pdf')"
+    target="_blank"
+    rel="noopener"
+    >证据核验报告</a
+  >
   <p v-if="error" class="points">
     <Mark tone="warn">核对结果加载失败：{{ error }}</Mark>
   </p>
@@ -33,6 +43,13 @@ const points = computed(() => (data.value ? against(data.value) : []))
 <style scoped>
 .points {
   margin-bottom: 16px;
+}
+.report {
+  float: right;
+  margin-left: 16px;
+}
+.inset {
+  margin: 9px 18px 0 16px;
 }
 details {
   padding: 8px 18px;

@@ -12,8 +12,14 @@ export type Step = { code: string } & Record<string, string | number>
 
 export const caseAt = (one: { organisation: string; reference: string }): string =>
   placeOf(one).replace('/filings/', '/cases/')
-export const paperAt = (one: Omit<SeenCase, 'version'>, sm3: string): string =>
+export const paperAt = (one: { organisation: string; reference: string }, sm3: string): string =>
   `/api${placeOf(one)}/files/${sm3}`
+
+/** The papers of a docket's entry. The receipt belongs to the first. */
+export const papersOf = (entry: { files?: { name: string; sm3: string }[] }, isFirst: boolean) => [
+  ...(isFirst ? [{ name: '收件回执', sm3: 'receipt.pdf' }] : []),
+  ...(entry.files ?? []),
+]
 
 const actOn = (one: SeenCase, says: string, url: string, body: object) => ({
   says,

@@ -7,13 +7,15 @@ import { useWords } from './language'
 import { lookupCodeOf } from './lookup-code'
 import { memberName } from './names'
 
+type Place = components['schemas']['Place']
+
 /** Is a fingerprint on the chain? The answer says no more than that. */
 const props = defineProps<{ code?: string; photo?: File }>()
 const words = useWords()
 const t = computed(() => words.value.chainWords)
 const route = useRoute()
 const text = ref('')
-const found = ref<components['schemas']['Place'][]>()
+const found = ref<Place[]>()
 const problem = ref<
   'findId' | 'findBad' | 'findNone' | 'findFailed' | 'findReading' | 'findUnread'
 >()
@@ -46,12 +48,14 @@ watch(
   },
   { immediate: true },
 )
-const says = (x: components['schemas']['Place']) =>
+const when = (x: Place) =>
+  x.time === 0
+    ? t.value.findWaits
+    : t.value[x.is_first ? 'findBy' : 'findByLater'](words.value.time(x.time))
+const details = (x: Place) =>
   [
     t.value.findAt(x.index, memberName(x.org)),
-    x.time === 0
-      ? t.value.findWaits
-      : t.value[x.is_first ? 'findBy' : 'findByLater'](words.value.time(x.time)),
+    x.witnesses?.length ? t.value.findWitnesses(x.witnesses.map(memberName)) : '',
     x.corrected_by === null ? '' : t.value.findCorrected(x.corrected_by),
   ]
     .filter(Boolean)
@@ -73,7 +77,10 @@ const says = (x: components['schemas']['Place']) =>
     </div>
     <div role="status" class="answer">
       <p v-if="problem">{{ t[problem] }}</p>
-      <p v-for="x in found" :key="x.index">{{ says(x) }}{{ words.stop }}</p>
+      <template v-for="x in found" :key="x.index">
+        <p :class="{ lead: x.is_first && x.time }">{{ t.findFound }}{{ when(x) }}</p>
+        <p>{{ details(x) }}{{ words.stop }}</p>
+      </template>
     </div>
     <template v-if="route.path === '/verify'">
       <p v-if="found" class="note">{{ t.findNoProof }}</p>
@@ -121,6 +128,11 @@ button {
 }
 .answer p {
   margin-top: 10px;
+}
+.lead {
+  font-size: 20px;
+  word-break: keep-all;
+  font-weight: 600;
 }
 .note {
   margin-top: 6px;

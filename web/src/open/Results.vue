@@ -1,15 +1,21 @@
 <script setup lang="ts">
 import type { Result } from 'verify-core'
 import { computed, ref } from 'vue'
+import { axisOf, fixedOf, today } from '../common/fixed'
 import Mark, { type Tone } from '../common/Mark.vue'
+import Since from '../common/Since.vue'
 import { useWindow } from '../common/window'
+import SaveOriginals from './SaveOriginals.vue'
 import { useWords } from './language'
 import { shown } from './text'
+import type { Finding } from './verify/compare'
+import type { Dropped } from './verify/dropped'
 import { isSound, type Judged, type Judgement } from './verify/judge'
 import { badSignature, fixedBy, lateness } from './verify/told'
 
-/** Several certificates: a line each, those that need a look first. */
-const props = defineProps<{ judgement: Judgement }>()
+/** Several certificates: a line each, those that need a look first. `embedded` has the files of a
+ * self-checking file, whose rows also show the time line and save the originals. */
+const props = defineProps<{ judgement: Judgement; embedded?: Dropped[] }>()
 defineEmits<{ open: [at: number] }>()
 const t = useWords()
 const TONES: Record<Result, Tone> = { valid: 'ok', invalid: 'bad', incomplete: 'warn' }
@@ -81,16 +87,18 @@ const strays = computed(() => {
 const NOTES = 20
 const late = computed(() => {
   const n = count(isLate)
-  return n > 0 ? [{ tone: 'warn' as const, says: t.value.severalLate(n) }] : []
+  return n > 0 ? [{ tone: 'warn' as const, says: t.value.severalLate(n, count(isMade) > 0) }] : []
 })
-/** Records of the same loans that nobody has shown: no fault of those that are here. */
+/** Records of the same loans that nobody has shown: no fault of those that are here. A defendant's
+ * exhibit stands among a court's records, which are no loan. */
 const absent = computed(() => {
-  const gaps = props.judgement.findings.filter(({ kind }) => kind === 'missing')
-  const n = gaps.reduce((sum, { from, to }) => sum + to! - from! + 1, 0)
-  const entries = gaps.map(
-    (gap) => props.judgement.certificates[gap.certificates[0]!]!.report.entry,
+  const entryOf = (gap: Finding) =>
+    props.judgement.certificates[gap.certificates[0]!]!.report.entry!
+  const gaps = props.judgement.findings.filter(
+    (one) => one.kind === 'missing' && entryOf(one).kind !== 'party.exhibit',
   )
-  const matters = new Set(entries.map((entry) => entry!.matter)).size
+  const n = gaps.reduce((sum, { from, to }) => sum + to! - from! + 1, 0)
+  const matters = new Set(gaps.map((gap) => entryOf(gap).matter)).size
   return n > 0 ? [{ tone: 'wait' as const, says: t.value.absent(n, matters) }] : []
 })
 const copies = computed(() => {
@@ -110,6 +118,11 @@ const notes = computed((): { tone: Tone; says: string }[] => [
   ...absent.value,
   ...copies.value,
 ])
+
+const labelOf = ({ path }: Judged) => shown(props.embedded ? path.replace(/\.gzcert$/, '') : path)
+const proofOf = (one: Judged) => (one.result === 'valid' ? fixedOf(one.report) : undefined)
+const axis = computed(() => axisOf(props.judgement.certificates.map(proofOf), today()))
+const columns = computed(() => (props.embedded ? 5 : 3))
 
 const ROW = 42
 const body = ref<HTMLElement>()
@@ -153,16 +166,20 @@ const says = (one: Judged) => {
           <th>{{ t.certificate }}</th>
           <th class="answer">{{ t.answer }}</th>
           <th class="says">{{ t.kindAndTime }}</th>
+          <template v-if="embedded">
+            <th class="line">{{ t.provedTime }}</th>
+            <th class="save">{{ t.original }}</th>
+          </template>
         </tr>
       </thead>
       <tbody ref="body">
         <tr v-if="before > 0" aria-hidden="true">
-          <td colspan="3" :style="{ height: `${before}px` }" />
+          <td :colspan="columns" :style="{ height: `${before}px` }" />
         </tr>
         <tr v-for="{ one, at } in visible" :key="at">
           <td>
-            <button type="button" :aria-label="t.open(shown(one.path))" @click="$emit('open', at)">
-              {{ shown(one.path) }}
+            <button type="button" :aria-label="t.open(labelOf(one))" @click="$emit('open', at)">
+              {{ labelOf(one) }}
             </button>
           </td>
           <td>
@@ -171,9 +188,13 @@ const says = (one: Judged) => {
             <Mark v-else :tone="TONES[one.result]" plain>{{ t.result[one.result] }}</Mark>
           </td>
           <td class="soft says">{{ says(one) }}</td>
+          <template v-if="embedded">
+            <td class="line"><Since v-if="proofOf(one)" :of="proofOf(one)!" v-bind="axis" /></td>
+            <td><SaveOriginals :judged="one" :embedded="embedded" is-short /></td>
+          </template>
         </tr>
         <tr v-if="after > 0" aria-hidden="true">
-          <td colspan="3" :style="{ height: `${after}px` }" />
+          <td :colspan="columns" :style="{ height: `${after}px` }" />
         </tr>
       </tbody>
     </table>
@@ -210,6 +231,12 @@ table {
 .answer {
   width: 120px;
 }
+th.line {
+  width: 130px;
+}
+th.save {
+  width: 56px;
+}
 th.says {
   width: 42%;
 }
@@ -244,8 +271,12 @@ button {
   h1 {
     font-size: 22px;
   }
-  .says {
+  .says,
+  .line {
     display: none;
+  }
+  .answer {
+    width: 96px;
   }
 }
 </style>

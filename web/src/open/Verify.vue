@@ -4,6 +4,7 @@ import { computed, ref, shallowRef } from 'vue'
 import DropArea from './DropArea.vue'
 import Result from './Result.vue'
 import Results from './Results.vue'
+import SaveOriginals from './SaveOriginals.vue'
 import { useWords } from './language'
 import type { Dropped } from './verify/dropped'
 import { openSelfChecking } from './verify/embedded'
@@ -38,6 +39,8 @@ const problem = ref<{
   photo?: File
   why?: string
 }>()
+/** The evidence of the self-checking file whose result is shown. */
+const embedded = shallowRef<Dropped[]>()
 let last: Dropped[] = []
 let runs = 0
 
@@ -68,14 +71,11 @@ const run = async (files: Dropped[], isCurrent: () => boolean): Promise<Answer> 
   if (!policy.value) await takeServedPolicy().catch(() => {})
   if (!policy.value) return { kind: 'policyNone' as const }
   if (files.length === 0) return { kind: 'nothing' as const }
-  const all = await judgeAll(
-    await openSelfChecking(files),
-    verifier,
-    policy.value.bytes,
-    (done, of) => {
-      if (isCurrent()) progress.value = [Math.min(done + 1, of), of]
-    },
-  )
+  const opened = await openSelfChecking(files)
+  if (isCurrent()) embedded.value = opened !== files || files === props.given ? opened : undefined
+  const all = await judgeAll(opened, verifier, policy.value.bytes, (done, of) => {
+    if (isCurrent()) progress.value = [Math.min(done + 1, of), of]
+  })
   if (all.certificates.length > 0) return all
   if (props.given && files !== props.given) {
     // A reader's own copies are compared with the certificates that the file brings.
@@ -141,13 +141,14 @@ if (props.given) void verify(props.given)
 </script>
 
 <template>
-  <div class="wrap">
+  <div class="wrap" :class="{ given }">
     <slot v-if="isEmpty" name="first" />
     <div v-if="isEmpty" class="intro">
       <h1>{{ t.ask }}</h1>
       <p>{{ t.lead }}</p>
     </div>
     <DropArea
+      v-if="!given"
       :slim="!isEmpty"
       :lacks="lacks(problem ?? judgement)"
       @files="verify"
@@ -165,7 +166,13 @@ if (props.given) void verify(props.given)
           {{ t.tryAgain }}
         </button>
       </section>
-      <Results v-if="judgement && !one" :judgement="judgement" @open="chosen = $event" />
+      <p v-if="judgement && embedded && embedded !== given" class="only">{{ t.onlyEmbedded }}</p>
+      <Results
+        v-if="judgement && !one"
+        :judgement="judgement"
+        :embedded="embedded"
+        @open="chosen = $event"
+      />
       <template v-if="one">
         <button
           v-if="chosen !== undefined"
@@ -175,9 +182,17 @@ if (props.given) void verify(props.given)
         >
           ← {{ t.back }}
         </button>
+        <SaveOriginals v-if="embedded" :judged="one" :embedded="embedded" />
         <Result :judged="one" @served-policy="changePolicy()" />
       </template>
     </div>
+    <DropArea
+      v-if="given"
+      slim
+      :lacks="lacks(problem ?? judgement)"
+      @files="verify"
+      @policy="changePolicy"
+    />
     <slot
       v-if="isEmpty || lacks(problem)"
       name="lookup"
@@ -206,6 +221,16 @@ if (props.given) void verify(props.given)
   max-width: 1120px;
   margin: 0 auto;
   padding: 40px 24px 64px;
+}
+.wrap.given {
+  padding-top: 0;
+  padding-bottom: 0;
+}
+.given .answers {
+  margin-bottom: 24px;
+}
+.only {
+  margin-top: 24px;
 }
 .intro {
   max-width: 720px;

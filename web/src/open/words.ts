@@ -125,7 +125,14 @@ const zh = {
   severalMade: (n: number) =>
     `${count(n)} 份为起诉制作，本页未核对其原始记录是否及时存证。延迟的份数以法院的核验报告为准。`,
   kindAndTime: '类别和存证时间',
-  severalLate: (n: number) => `${count(n)} 份延迟存证，超过规定时限。`,
+  provedTime: '证明期间',
+  original: '原件',
+  save: '保存',
+  saveOriginal: (name: string) => `保存原件 ${name}`,
+  onlyEmbedded:
+    '本页仅核验该文件内的证书和原件，不含其中的文书，也不含该文件自行显示的内容。请从本页保存原件后阅读。',
+  severalLate: (n: number, mayBeMore: boolean) =>
+    `${mayBeMore ? '至少 ' : ''}${count(n)} 份延迟存证，超过规定时限。`,
   /** The file is as it was fixed, and yet not as it was signed. */
   badSignature: (detail: string) =>
     `注意：存证时，文件中的电子签名已存在问题。${detail || '签名无效。'}`,
@@ -251,8 +258,9 @@ const zh = {
     findId:
       '输入的是证据编号，链上不支持按编号查询。请输入二维码下方的 16 位查询码，或粘贴扫描二维码所得的文字。',
     findNone: '链上无此哈希值。请核对输入是否完整；刚登记的记录请数秒后再查询。',
-    findAt: (index: number, org: string) =>
-      `已上链。账本第 ${count(index)} 号（自 0 起），由 ${org} 登记`,
+    findFound: '链上有该记录：',
+    findWitnesses: (names: string[]) => `${names.join('、')} 已共签`,
+    findAt: (index: number, org: string) => `账本第 ${count(index)} 号（自 0 起），由 ${org} 登记`,
     findBy: (when: string) => `不晚于 ${when} 存证`,
     findByLater: (when: string) =>
       `仅查询到较晚的一次共签（${when}），实际存证时间可能更早，请查看证书或稍后再查询`,
@@ -432,7 +440,14 @@ const en: typeof zh = {
   severalMade: (n) =>
     `${count(n)} made for the suit. This page has not checked their source records; the court's verification report has the count of late items.`,
   kindAndTime: 'Kind and time of recording',
-  severalLate: (n) => `${count(n)} fixed later than is set for their kind.`,
+  provedTime: 'Proved period',
+  original: 'Original',
+  save: 'Save',
+  saveOriginal: (name) => `Save the original ${name}`,
+  onlyEmbedded:
+    'This page verifies only the certificates and originals inside the file, not its other papers or what it displays. Save the originals from this page to read them.',
+  severalLate: (n, mayBeMore) =>
+    `${mayBeMore ? 'At least ' : ''}${count(n)} fixed later than is set for their kind.`,
   badSignature: (detail) =>
     `Note: when this file was fixed, something was already wrong with the electronic signature in it. ${detail}`,
   isBadSignature: 'electronic signature not in order',
@@ -562,7 +577,9 @@ const en: typeof zh = {
       'This is an evidence number, which the chain does not know. Enter the 16 characters under the QR code, or paste its text.',
     findNone:
       'The chain has no such fingerprint. See whether all of it is there; a new one takes some seconds.',
-    findAt: (index, org) => `Yes, at index ${count(index)} (from 0), recorded by ${org}`,
+    findFound: 'The record is on the chain: ',
+    findWitnesses: (names) => `cosigned by ${names.join(', ')}`,
+    findAt: (index, org) => `At index ${count(index)} (from 0), recorded by ${org}`,
     findBy: (when) => `fixed not later than ${when}`,
     findByLater: (when) =>
       `only a later cosignature is known here (${when}); it may have been fixed earlier, as its certificate tells`,

@@ -1,18 +1,14 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import Verify from '../open/Verify.vue'
+import { memberNames } from '../open/names'
 import type { Dropped } from '../open/verify/dropped'
+import { linkTo } from '../open/verify/embedded'
 import { policy } from '../open/verify/trust'
-import { archive, readEvidence, readPapers } from './source'
+import { archive, readEvidence, readNames, readPapers } from './source'
 
-const linkTo = ({ path, file }: Dropped) => ({
-  label: path.replace('/files/', '/'),
-  name: file.name,
-  url: URL.createObjectURL(new Blob([file], { type: 'application/octet-stream' })),
-})
 const files = shallowRef<Dropped[]>()
-const originals = shallowRef<ReturnType<typeof linkTo>[]>([])
-const papers = shallowRef<ReturnType<typeof linkTo>[]>([])
+const papers = shallowRef<{ name: string; url: string }[]>([])
 const archiveUrl = ref('')
 const isDamaged = ref(false)
 const isInvalid = ref(false)
@@ -21,43 +17,37 @@ const title = document.title
 const load = async () => {
   files.value = await readEvidence()
   archiveUrl.value = URL.createObjectURL(archive())
-  originals.value = files.value.filter(({ path }) => path.includes('/files/')).map(linkTo)
-  papers.value = (await readPapers()).map(linkTo)
+  papers.value = (await readPapers()).map(({ file }) => ({ name: file.name, url: linkTo(file) }))
+  memberNames.value = await readNames()
 }
 load().catch(() => (isDamaged.value = true))
 </script>
 
 <template>
-  <section class="cover">
+  <Verify v-if="files?.length" :given="files" @given-invalid="isInvalid = true" />
+  <section class="cover last">
     <h2 v-if="isDamaged" role="alert">本文件已损坏，无法核验。请向出具方重新索取。</h2>
     <template v-else-if="files">
       <h2>保存和核验</h2>
       <p>
         <a :href="archiveUrl" :download="`${title}.zip`">保存全部证书和原件（ZIP）</a>
       </p>
-      <details v-if="originals.length > 0">
-        <summary>逐份保存原件（{{ originals.length }} 份）</summary>
-        <p v-for="one in originals" :key="one.url">
-          <a :href="one.url" :download="one.name">{{ one.label }}</a>
-        </p>
-      </details>
       <details v-if="papers.length > 0">
         <summary>文书和未附证书的材料（{{ papers.length }} 份，不在核验范围内）</summary>
         <p v-for="one in papers" :key="one.url">
-          <a :href="one.url" :download="one.name">{{ one.label }}</a>
+          <a :href="one.url" :download="one.name">{{ one.name }}</a>
         </p>
       </details>
       <p>
-        下面的核验在本设备上完成，不需要网络，不包括上面的说明文字。持有人可以改动本文件及其核验程序；由他人转交的，请将本文件放入法院的核验页再核验一次。
+        上面的核验在本设备上完成，不需要网络，不包括开头的说明文字。持有人可以改动本文件及其核验程序；由他人转交的，请将本文件放入法院的核验页再核验一次。
       </p>
       <p v-if="policy" class="soft">
         所用公钥的指纹：<span class="mono">{{ policy.digest.match(/.{8}/g)?.join(' ') }}</span>
       </p>
     </template>
   </section>
-  <Verify v-if="files?.length" :given="files" @given-invalid="isInvalid = true" />
   <!-- The cover can fill the first screen, and it tells how things stood when the file was made. -->
-  <p v-if="isInvalid" class="failed-check">本文件中有证据未通过核验，详见页面末尾。</p>
+  <p v-if="isInvalid" class="failed-check">本文件中有证据未通过核验，详见下方的核验结果。</p>
 </template>
 
 <style>
@@ -81,6 +71,9 @@ body {
   margin: 0 auto;
   padding: 0 24px;
   overflow-wrap: anywhere;
+}
+.cover.last {
+  padding-bottom: 48px;
 }
 .cover h1 {
   padding-top: 32px;

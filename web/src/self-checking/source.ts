@@ -5,6 +5,7 @@ import { EVIDENCE, fromBase64, unpack } from '../open/verify/embedded'
 /** Reads what src/document/self_checking.c and the build have embedded in this file. */
 
 const POLICY = 'policy.txt'
+const NAMES = 'names.json'
 
 const embedded = (id: string) => fromBase64(document.getElementById(id)!.textContent)
 
@@ -18,3 +19,8 @@ export const readEvidence = (): Promise<Dropped[]> => unpack(archive(), EVIDENCE
 export const readPapers = (): Promise<Dropped[]> => unpack(archive(), '文书/')
 export const readPolicy = async (): Promise<ArrayBuffer | undefined> =>
   (await unpack(archive(), POLICY))[0]?.file.arrayBuffer()
+export const readNames = async (): Promise<Map<string, string>> => {
+  const content = await (await unpack(archive(), NAMES))[0]?.file.arrayBuffer()
+  const text = content ? new TextDecoder().decode(content) : '{}'
+  return new Map(Object.entries(JSON.parse(text) as Record<string, string>))
+}

@@ -5,6 +5,7 @@
 #include "app/court/answer/filed_suit.h"
 #include "app/court/evidence/filed_evidence.h"
 #include "app/court/party/party_file.h"
+#include "app/verify/report_fixing.h"
 #include "document/identity_checks.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -24,21 +25,6 @@ static const char *const unprovable[] = {
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-/* The inverse of fixing_json. */
-static struct fixing decode_fixing(const json_t *json)
-{
-    const json_t *basis = json_object_get(json, "basis");
-    struct fixing f = {.is_made = basis != NULL};
-    (void)!date_decode(json_member_bytes(json, "happened"), &f.happened);
-    (void)!date_decode(json_member_bytes(json, "fixed"), &f.fixed);
-    (void)!date_decode(json_member_bytes(basis, "since"), &f.basis.since);
-    f.basis.is_checked = json_is_true(json_object_get(basis, "checked"));
-    f.basis.records = (uint64_t)json_integer_value(json_object_get(basis, "records"));
-    f.basis.at_once = (uint64_t)json_integer_value(json_object_get(basis, "at_once"));
-    f.basis.days = json_integer_value(json_object_get(basis, "days"));
-    return f;
-}
-
 static enum gz_err add_plaintiffs_item(struct contest_evidence *e, const json_t *item,
                                        const json_t *checked)
 {
@@ -47,7 +33,7 @@ static enum gz_err add_plaintiffs_item(struct contest_evidence *e, const json_t 
                                   .name = json_member_str(item, "name"),
                                   .purpose = json_member_str(item, "proves"),
                                   .sm3 = json_member_str(item, "sm3"),
-                                  .fixing = decode_fixing(json_object_get(checked, "fixing"))};
+                                  .fixing = fixing_of_json(json_object_get(checked, "fixing"))};
     return gate_result_of(json_member_str(checked, "result"), &x->result);
 }
 

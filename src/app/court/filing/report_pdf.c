@@ -7,15 +7,22 @@
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing_status.h"
 #include "app/court/make_receipt.h"
+#include "app/verify/report_fixing.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
-enum { REPORT_COLUMNS = 6, RESULT_COLUMN = 4, DELAY_COLUMN = 5 };
+enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5 };
+
+/* The ends that the lines of all items share, as date_to_days. */
+struct report_axis {
+    int64_t first, last;
+};
 
 static struct page_row report_row(const struct bytes texts[REPORT_COLUMNS], enum page_style style)
 {
-    static const int widths_pt[REPORT_COLUMNS] = {18, 0, 80, 80, 44, 112};
+    static const int widths_pt[REPORT_COLUMNS] = {14, 0, 78, 78, 52, 112};
     struct page_row  row = {.cells_n = REPORT_COLUMNS};
     for (size_t i = 0; i < REPORT_COLUMNS; i++)
         row.cells[i] = (struct page_cell){texts[i], style, PAGE_LEFT, widths_pt[i]};
@@ -27,50 +34,96 @@ static const char *item_number_text(const json_t *item, char out[TEXT_U64_SIZE])
     return text_of_u64((uint64_t)json_integer_value(json_object_get(item, "number")), out);
 }
 
-static enum gz_err add_day_or_dash(struct bytes text, struct buf *out)
+static enum gz_err add_day_or_dash(struct date day, struct buf *out)
 {
-    struct date day;
-    return date_decode(text, &day) == GZ_OK ? fixing_add_day(day, out) : buf_add_str(out, "—");
+    return day.year != 0 ? fixing_add_day(day, out) : buf_add_str(out, "—");
 }
 
-static enum gz_err write_item_row(struct writing *w, const json_t *item, const json_t *checked)
+/* It ends with the check and not today, so that all sides get the same paper on any day. */
+static struct report_axis find_report_axis(const json_t *results, struct time checked_at)
+{
+    const int64_t      checked_on = date_to_days(date_in_beijing(checked_at));
+    struct report_axis axis = {checked_on - 1, checked_on};
+    const json_t      *checked;
+    size_t             i;
+    json_array_foreach(results, i, checked) {
+        const struct fixing f = fixing_of_json(json_object_get(checked, "fixing"));
+        const struct date   days[] = {f.happened, f.fixed, f.basis.since};
+        for (size_t k = 0; k < COUNT_OF(days); k++) {
+            const int64_t day = days[k].year == 0 ? checked_on : date_to_days(days[k]);
+            if (day < axis.first) axis.first = day;
+            if (day > axis.last) axis.last = day;
+        }
+    }
+    return axis;
+}
+
+/* A day that is not known lies at the beginning. */
+static int place_on_axis(struct report_axis axis, struct date day)
+{
+    if (day.year == 0) return 0;
+    return (int)((date_to_days(day) - axis.first) * PAGE_SPAN_WHOLE / (axis.last - axis.first));
+}
+
+/* The same line as web/src/common/Since.vue draws. */
+static struct page_timeline item_timeline(const struct fixing *f, struct report_axis axis)
+{
+    const int  begun = place_on_axis(axis, f->happened), fixed = place_on_axis(axis, f->fixed);
+    const bool has_basis = f->is_made && fixing_days(f) == 0;
+    return (struct page_timeline){
+        TIMELINE_COLUMN,
+        {[PAGE_DOTTED] = {!has_basis && begun < fixed, begun, fixed},
+         [PAGE_THIN] = {has_basis, place_on_axis(axis, f->basis.since), PAGE_SPAN_WHOLE},
+         [PAGE_THICK] = {true, fixed, PAGE_SPAN_WHOLE}}};
+}
+
+/* An unaltered file is marked by when it was recorded, as on the review page. */
+static enum gz_err write_item_row(struct writing *w, const json_t *item, const json_t *checked,
+                                  struct report_axis axis)
 {
     DEFER(buf_fini) struct buf name = {0}, happened = {0}, fixed = {0};
-    const json_t              *fixing = json_object_get(checked, "fixing");
+    const json_t              *words = json_object_get(checked, "fixing");
+    const struct fixing        fixing = fixing_of_json(words);
     enum gate_result           result = GATE_PENDING;
     char                       number[TEXT_U64_SIZE];
     (void)!gate_result_of(filed_text(checked, "result"), &result);
+    const bool is_proved = gate_result_proves(result), is_timed = is_proved && words != NULL;
     TRY(fonts_add_text(w->fonts, json_member_bytes(item, "name"), &name));
-    if (json_object_get(fixing, "basis") != NULL) TRY(buf_add_str(&happened, "为起诉制作"));
-    else TRY(add_day_or_dash(json_member_bytes(fixing, "happened"), &happened));
-    TRY(add_day_or_dash(json_member_bytes(fixing, "fixed"), &fixed));
-    if (result == GATE_LATE && fixing != NULL) result = GATE_MATCHES; /* The delay has a column. */
-    const struct bytes texts[] = {bytes_str(item_number_text(item, number)),
-                                  buf_bytes(&name),
-                                  buf_bytes(&happened),
-                                  buf_bytes(&fixed),
-                                  bytes_str(gate_result_word(result)),
-                                  bytes_str(fixing == NULL ? "—" : filed_text(fixing, "short"))};
-    struct page_row    row = report_row(texts, PAGE_BODY);
+    if (fixing.is_made) TRY(buf_add_str(&happened, "为起诉制作"));
+    else TRY(add_day_or_dash(fixing.happened, &happened));
+    TRY(add_day_or_dash(fixing.fixed, &fixed));
+    const struct bytes texts[] = {
+        bytes_str(item_number_text(item, number)),
+        buf_bytes(&name),
+        buf_bytes(&happened),
+        buf_bytes(&fixed),
+        bytes_str(is_timed ? "" : "—"),
+        bytes_str(is_timed ? filed_text(words, "short") : gate_result_word(result))};
+    struct page_row row = report_row(texts, PAGE_BODY);
     row.ruled = row.under = true;
-    if (!gate_result_proves(result)) row.cells[RESULT_COLUMN].style = PAGE_STRONG;
-    if (filed_is(fixing, "tone", "warn")) row.cells[DELAY_COLUMN].style = PAGE_STRONG;
+    if (is_timed) row.timeline = item_timeline(&fixing, axis);
+    if (!is_proved || filed_is(words, "tone", "warn")) row.cells[RESULT_COLUMN].style = PAGE_STRONG;
     return sheet_add(w->sheet, &row);
 }
 
-static enum gz_err write_item_table(struct writing *w, const json_t *items, const json_t *results)
+static enum gz_err write_item_table(struct writing *w, const json_t *items, const json_t *results,
+                                    struct time checked_at)
 {
-    const struct bytes titles[] = {BYTES_LIT("号"),           BYTES_LIT("证据"),
-                                   BYTES_LIT("形成（自述）"), BYTES_LIT("存证"),
-                                   BYTES_LIT("核验结果"),     BYTES_LIT("是否及时存证")};
-    struct page_row    head = report_row(titles, PAGE_LABEL);
-    const json_t      *item;
-    size_t             i;
+    const struct bytes       titles[] = {BYTES_LIT("号"),           BYTES_LIT("证据"),
+                                         BYTES_LIT("形成（自述）"), BYTES_LIT("存证"),
+                                         BYTES_LIT("证明期间"),     BYTES_LIT("核验结果")};
+    const struct report_axis axis = find_report_axis(results, checked_at);
+    struct page_row          head = report_row(titles, PAGE_LABEL);
+    const json_t            *item;
+    size_t                   i;
     head.tinted = head.kept = true;
     head.above_pt = 10;
     TRY(sheet_add(w->sheet, &head));
-    json_array_foreach(items, i, item) TRY(write_item_row(w, item, filed_numbered(results, item)));
-    return GZ_OK;
+    json_array_foreach(items, i, item)
+        TRY(write_item_row(w, item, filed_numbered(results, item), axis));
+    return write_paragraph(w, PAGE_SMALL,
+                           "画线的证据均与存证时一致，线的右端为核验日。粗线：可证明未改动的期间。"
+                           "点线：无法证明的期间。细线：所依据的原始记录已存证的期间。");
 }
 
 static enum gz_err write_report_method(struct case_sheet *s, struct time at)
@@ -145,7 +198,7 @@ enum gz_err report_pdf(const struct court_desk *d, const struct filing_row *f, s
     TRY(write_banner(&s.w, buf_bytes(&verdict)));
     TRY(case_sheet_write_parties(&s));
     TRY(write_report_method(&s, reports.newest_at));
-    TRY(write_item_table(&s.w, json_object_get(line, "evidence"), results));
+    TRY(write_item_table(&s.w, json_object_get(line, "evidence"), results, reports.newest_at));
     TRY(write_report_annex(&s.w, f, json_object_get(line, "evidence"), reports.sections));
     const struct pdf_attachment attached = {"verification-report.txt", "text/plain",
                                             "最近一次核验的报告原文", buf_bytes(&reports.newest),

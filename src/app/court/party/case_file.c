@@ -12,6 +12,7 @@
 #include "document/self_checking.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 
 enum { FILE_TITLE_MAX = 150 }; /* bytes; file systems take names of 255 */
 
@@ -147,6 +148,15 @@ static enum gz_err add_case_cover(struct case_file *f)
     return self_checking_add_section(&f->page, c->court_name, buf_bytes(&text));
 }
 
+static enum gz_err add_member_names(struct case_file *f)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const json_t *names = json_object_get(f->of->desk.court->directory, "member_names");
+    if (names == NULL) return GZ_OK;
+    TRY(json_add_text(names, &text));
+    return self_checking_add_names(&f->page, buf_bytes(&text));
+}
+
 enum gz_err case_file_write(const struct party_case *c, const struct case_defendant *d,
                             struct bytes blank_page, struct buf *out)
 {
@@ -157,6 +167,7 @@ enum gz_err case_file_write(const struct party_case *c, const struct case_defend
     TRY(buf_addf(&title, "%s案件材料%c", filed_text(c->open.status, "case_number"), 0));
     DEFER(case_file_fini) struct case_file f = {c, d, .page.title = (const char *)title.p};
     TRY(add_case_cover(&f));
+    TRY(add_member_names(&f));
     TRY(add_case_report(&f));
     TRY(add_case_documents(&f));
     json_array_foreach(json_object_get(c->open.line, "evidence"), i, item)

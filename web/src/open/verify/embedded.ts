@@ -13,6 +13,10 @@ export const fromBase64 = (encoded: string): Uint8Array<ArrayBuffer> => {
   return bytes
 }
 
+/** The type keeps a browser from running the file in this page's origin. */
+export const linkTo = (file: File): string =>
+  URL.createObjectURL(new Blob([file], { type: 'application/octet-stream' }))
+
 export const unpack = async (zip: Blob, prefix: string): Promise<Dropped[]> => {
   const unpacking = new Unpacking(zip)
   const files: Dropped[] = []

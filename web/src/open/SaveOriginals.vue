@@ -1,0 +1,49 @@
+<script setup lang="ts">
+import { computed, onUnmounted } from 'vue'
+import { useWords } from './language'
+import { shown } from './text'
+import type { Dropped } from './verify/dropped'
+import { linkTo } from './verify/embedded'
+import type { Judged } from './verify/judge'
+
+/** Saves the originals of a valid certificate from a self-checking file. */
+const props = defineProps<{ judged: Judged; embedded: Dropped[]; isShort?: boolean }>()
+const t = useWords()
+const urls: string[] = []
+const links = computed(() =>
+  props.embedded
+    .filter(({ path }) => props.judged.report.originals.some((one) => one.path === path))
+    .filter(() => props.judged.result === 'valid')
+    .map(({ file }) => {
+      const url = linkTo(file)
+      urls.push(url)
+      // A folder tells the originals of one certificate apart by a number before the name.
+      return { url, name: file.name.replace(/^1-/, '') }
+    }),
+)
+onUnmounted(() => urls.forEach((url) => URL.revokeObjectURL(url)))
+</script>
+
+<template>
+  <a
+    v-for="{ url, name } in links"
+    :key="url"
+    :href="url"
+    :download="name"
+    :aria-label="t.saveOriginal(shown(name))"
+    :class="{ whole: !isShort }"
+    class="no-print"
+    >{{ isShort ? t.save : t.saveOriginal(shown(name)) }}</a
+  >
+</template>
+
+<style scoped>
+a {
+  margin-right: 8px;
+}
+.whole {
+  display: block;
+  margin-top: 12px;
+  overflow-wrap: anywhere;
+}
+</style>
