@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """A province's courts: how long clerks wait for their pages. All filings are of one court, whose
-lists are then the longest; a tenth waits for a decision, the others have their case number. There
-is no peer.
+lists are then the longest; a tenth waits for a decision, the others have their case number. One
+more clerk accepts a full batch of clean suits meanwhile. There is no peer.
 
     GUZHENG=build/guzheng bench/bench_province.py [FILINGS [CLERKS]]
 """
@@ -20,7 +20,8 @@ from typing import Any, ClassVar
 from urllib.parse import parse_qsl, quote, urlsplit
 
 from support import schemas
-from support.court_client import Platform, item, ndjson, party, record, signed, suit
+from support.clean_suits import CleanSuits
+from support.court_client import Platform, ndjson, party, signed, suit
 from support.court_desk import Desk
 from support.court_restore import Pages
 from support.waiting import until
@@ -81,22 +82,26 @@ def configure(chain: Any, pages_port: int) -> None:
                      f"case_system: {ROOT}/data/court/case-system-2020.json\n")
 
 
-def hand_in(chain: Any, filer: Any, filings: int) -> None:
+def send(filer: Any, *lines: Any) -> None:
     """Past the filer's own way of asking, whose check of each answer takes longer than it."""
-    certificate, original = record(chain)
-    filer.put(certificate)
-    filer.put(original)
-    evidence = [item(n + 1, original, certificate) for n in range(EVIDENCE)]
+    body = ndjson(*lines)
+    filer.connection.request("POST", "/v1/filings", body, signed(
+        filer.key, "POST", "/v1/filings", body, "application/x-ndjson"))
+    results = json.load(filer.connection.getresponse())["results"]
+    if refused := [r for r in results if r["result"] != "received"]:
+        sys.exit(f"a suit was not taken: {refused[0]}")
+
+
+def hand_in(chain: Any, filer: Any, filings: int) -> None:
+    """The clean suits come first, because a batch is drawn from the most urgent."""
+    clean = CleanSuits(chain, filer, BATCH)
+    send(filer, *(clean.suit(f"C{n}") for n in range(BATCH)))
+    evidence = [{**clean.evidence[0][0], "number": n + 1} for n in range(EVIDENCE)]
     for begin in range(0, filings, BATCH):
-        body = ndjson(*(suit(f"P{n}", evidence=evidence, participants=[
+        send(filer, *(suit(f"P{n}", evidence=evidence, participants=[
             party("plaintiff", "91379999MA00000016"),
             party("defendant", credit_code(2, "379999", f"{n:08}"), name=f"云汀第{n}商店")])
             for n in range(begin, min(begin + BATCH, filings))))
-        filer.connection.request("POST", "/v1/filings", body, signed(
-            filer.key, "POST", "/v1/filings", body, "application/x-ndjson"))
-        results = json.load(filer.connection.getresponse())["results"]
-        if refused := [r for r in results if r["result"] != "received"]:
-            sys.exit(f"a suit was not taken: {refused[0]}")
 
 
 def register(clerk: Any, cases: int) -> float:
@@ -141,6 +146,27 @@ def work(staff: dict[str, Any], number: int, filings: int, waits: dict[str, list
                 sys.exit(f"{name}: {answer.status} {content[:200]!r}")
 
 
+def accept_batch(port: int, waits: dict[str, list[float]]) -> None:
+    clerk = Pages(port, "clerk")
+
+    def ask(name: str, path: str, body: Any) -> Any:
+        asked = time.monotonic()
+        status, answer = clerk.ask("POST", path, body)
+        waits[name].append((time.monotonic() - asked) * 1000)
+        if status != 200:
+            sys.exit(f"{name}: {status} {answer}")
+        return answer
+    time.sleep(ROUND_S / 2)
+    batch = ask("drawing a sample", "batches", {"organisation": "ccb.sd"})["batches"][0]
+    for sample in batch["samples"]:
+        ask("accepting it", f"filings/ccb.sd/{sample['reference']}/acts", {"act": "accept"})
+    rest = [one["reference"] for one in batch["rest"]]
+    answer = ask(f"accepting {len(rest)} at once", "batches/accept",
+                 {"batch": batch["id"], "references": rest})
+    if answer["skipped"]:
+        sys.exit(f"the batch was not accepted whole: {answer}")
+
+
 def show_page_costs(chain: Any, staff: dict[str, Any]) -> None:
     """Processor time, unlike waiting time, depends little on what else the machine does."""
     def processor_ms() -> float:
@@ -173,8 +199,10 @@ def main() -> None:
         row("suits accepted and numbered a second", register(clerk, filings - waiting))
         staff = {name: Pages(clerk.port, name) for name in ("clerk", *SUPERVISORS)}
         waits: dict[str, list[float]] = defaultdict(list)
-        with ThreadPoolExecutor(clerks) as pool:
+        with ThreadPoolExecutor(clerks + 1) as pool:
+            batch = pool.submit(accept_batch, clerk.port, waits)
             list(pool.map(lambda n: work(staff, n, filings, waits), range(clerks)))
+            batch.result()
         for name, times in sorted(waits.items()):
             row(f"{name}, ms: median, worst", f"{sorted(times)[len(times) // 2]:.0f}, "
                 f"{max(times):.0f}", 0, "300 at worst")
