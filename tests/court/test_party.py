@@ -1,11 +1,12 @@
 #!/usr/bin/python3
 """Defendants at the court's page, from entering to the judgment. All people are invented."""
+import base64
 import http.client
 import json
 import re
 import shutil
 import subprocess
-from datetime import datetime, timedelta, timezone
+from datetime import date, datetime, timedelta, timezone
 
 from support.backups import MASTERS, answer_of, make_key, restore
 from support.consortium import Checks, free_ports, run
@@ -27,6 +28,7 @@ from support.court_client import (
 from support.court_desk import RULING, Desk, status
 from support.court_restore import Pages, set_back
 from support.party import PHOTO, PartyPage, Visitor
+from support.played_loan import PlayedLoan, write_news
 from support.route_table import ROUTES
 from support.waiting import is_listening, until
 
@@ -512,6 +514,46 @@ def check_at_rest(case):
               done.returncode != 0 and "不能兼任" in done.stdout + done.stderr, done)
 
 
+def find_image(folder, sort):
+    """(certificate, original, fields) of an image among the certificates in this folder."""
+    for path in sorted(folder.glob("*.gzcert")):
+        fields = dict(json.loads(base64.urlsafe_b64decode(f"{one}=="))[1:]
+                      for one in json.loads(path.read_bytes())["disclosures"])
+        if fields.get("image_kind") == sort:
+            [original] = (folder / "files" / path.stem).iterdir()
+            return path.read_bytes(), original.read_bytes(), fields
+    raise AssertionError(sort)
+
+
+def check_misnamed_card(case):
+    """The list calls a card and a licence "补充材料", and two defendants have the card's name."""
+    signed, batch = date(2025, 9, 10), case.chain.folder / "shop"
+    write_news([PlayedLoan(3, signed, 12)], batch, signed)
+    case.chain.submit(batch)
+    shutil.rmtree(case.chain.folder / "certificates")
+    folder = case.chain.certificates()
+    images = [find_image(folder, sort) for sort in ("身份证正面", "营业执照")]
+    name, holder = (images[0][2][f"subject.{field}"] for field in ("name", "id_number"))
+    for certificate, original, _ in images:
+        case.filer.put(certificate)
+        case.filer.put(original)
+    case.filer.post({
+        **case.line, "reference": "M", "subject": ["JJ-M"],
+        "participants": [*PARTICIPANTS[:2], *(party("defendant", number, name=name, type="person")
+                                              for number in (holder, NAMESAKE))],
+        "evidence": [{**item(n, original, certificate), "name": "补充材料"}
+                     for n, (certificate, original, _) in enumerate(images, 1)]})
+    number = until(lambda: status(case.filer, "M").get("case_number"))
+    clerk, opened = Pages(case.desk_port, "clerk"), []
+    for place, who in enumerate(([KEEPER, [SHOP]], [holder], [NAMESAKE]), 2):
+        clerk.call("POST", "cases/ccb.sd/M/docket",
+                   {"code": "served", "on": day(0), "party": place})
+        visitor = case.page.visitor(number, *who)
+        opened.append([visitor.get(f"suit/evidence/{path}")[0] for path in (1, "1/certificate", 2)])
+    check("whatever the list calls it, a card opens for its holder alone, and a licence for all",
+          opened == [[403, 403, 200], [200, 200, 200], [403, 403, 200]], opened)
+
+
 def correct(case, number, *options):
     answer = case.commands.act("clerk", "correct", "S", "--text", "号码有误", *options,
                                "--set", f"/participants/2/id_number={number}")
@@ -592,7 +634,9 @@ def main():
         check_session_limits(case)
         check_at_rest(case)
     with Platform() as chain:
-        check_corrected_number(Case(chain))
+        case = Case(chain)
+        check_corrected_number(case)
+        check_misnamed_card(case)
     check.finish()
 
 

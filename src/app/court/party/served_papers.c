@@ -2,7 +2,10 @@
 
 #include "app/court/court_files.h"
 #include "base/text.h"
+#include "core/verify.h"
 #include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/same_text.h"
 
 const struct docket_entry *served_decision(const struct party_case     *c,
                                            const struct case_defendant *d)
@@ -46,6 +49,78 @@ json_t *served_documents(const struct party_case *c, const struct case_defendant
     return list;
 }
 
+static enum gz_err read_filed_file(const struct party_case *c, struct bytes sm3, size_t max,
+                                   struct buf *out)
+{
+    struct hash   digest;
+    struct upload file;
+    if (text_from_hex(sm3, digest.b, sizeof digest.b) != GZ_OK) return GZ_MISSING;
+    TRY(upload_of_filing(c->desk.db, c->suit.id, &digest, &file));
+    return court_file_read(c->desk.court, &c->filer, &file, max, out);
+}
+
+enum gz_err served_file_read(const struct party_case *c, struct bytes sm3, struct buf *out)
+{
+    return read_filed_file(c, sm3, SIZE_MAX, out);
+}
+
+/* --- identity papers -------------------------------------------------------------------------- */
+
+/* Sets the kind and the disclosed fields that a certificate states, and nothing if there is none or
+ * it is malformed. It is not verified: a false one gains the filer no more than a false name. */
+static enum gz_err read_stated_record(const struct party_case *c, const json_t *sm3, json_t *out)
+{
+    DEFER(buf_fini) struct buf wire = {0}, work = {0};
+    struct certificate         certificate;
+    struct entry               entry;
+    struct disclosure          d;
+    const char                *why;
+    if (!json_is_string(sm3)) return GZ_OK;
+    const enum gz_err e =
+        read_filed_file(c, bytes_str(json_string_value(sm3)), CERTIFICATE_SIZE_MAX, &wire);
+    if (e != GZ_OK) return e == GZ_LIMIT ? GZ_OK : e;
+    const size_t room = verify_arena_size(wire.n);
+    TRY(buf_reserve(&work, room));
+    struct arena arena = {.p = work.p, .cap = room};
+    if (certificate_decode(buf_bytes(&wire), &arena, &certificate, &why) != GZ_OK ||
+        entry_decode(certificate.entry, &arena, &entry, &why) != GZ_OK)
+        return GZ_OK;
+    for (size_t i = 0; i < certificate.disclosures_n; i++)
+        if (disclosure_decode(certificate.disclosures[i], &arena, &d, &why) == GZ_OK)
+            (void)json_object_setn_new(
+                out, (const char *)d.name.p, d.name.n,
+                json_loadb((const char *)d.value.p, d.value.n, JSON_DECODE_ANY, NULL));
+    json_member_set(out, "kind", entry.kind);
+    return GZ_OK;
+}
+
+/* A reduced copy or a printed sheet is of the sort of the first record that it cites. */
+static enum gz_err read_item_record(const struct party_case *c, const json_t *item, json_t *out)
+{
+    TRY(read_stated_record(c, json_object_get(item, "certificate"), out));
+    if (!json_member_is(out, "kind", "case.exhibit")) return GZ_OK;
+    return read_stated_record(c, json_array_get(json_object_get(item, "records"), 0), out);
+}
+
+static bool has_personal_word(const char *text)
+{
+    static const char *const personal[] = {"身份", "护照", "通行证", "居住证", "户口", "信用报告"};
+    for (size_t i = 0; i < COUNT_OF(personal); i++)
+        if (strstr(text, personal[i]) != NULL) return true;
+    return false;
+}
+
+/* A file that staff have uploaded is recorded under the title of its sort, whatever the list calls
+ * it. One title stands for licences and identity cards alike, and a licence is public. */
+static bool is_personal_record(const json_t *record, const json_t *item)
+{
+    return json_member_is(record, "kind", "identity.check") ||
+           json_member_is(record, "kind", "credit.personal_inquiry") ||
+           has_personal_word(json_member_str(record, "image_kind")) ||
+           (has_personal_word(json_member_str(record, "title")) &&
+            strstr(json_member_str(item, "name"), "营业执照") == NULL);
+}
+
 /* The person behind a defendant: himself, or the head of a firm. */
 static const char *person_of_defendant(const struct case_defendant *d)
 {
@@ -60,28 +135,34 @@ static bool item_mentions(const json_t *item, const char *name)
            strstr(json_member_str(item, "proves"), name) != NULL;
 }
 
-/* A filing does not say whose an item is, so this goes by the words of the evidence list. */
+static bool is_own_by_wording(const struct party_case *c, const struct case_defendant *d,
+                              const json_t *item)
+{
+    const char *own = person_of_defendant(d);
+    for (size_t i = 0; i < c->defendants_n; i++) {
+        const char *other = person_of_defendant(&c->defendants[i]);
+        if (strstr(own, other) == NULL && item_mentions(item, other)) return false;
+    }
+    return item_mentions(item, own) || item_mentions(item, d->name);
+}
+
+/* A filing has the name of a firm's head, but not his number. */
+static bool is_own_by_record(const struct case_defendant *d, const json_t *record)
+{
+    if (json_member_is(d->participant, "type", "person"))
+        return numbers_are_same(json_member_bytes(record, "subject.id_number"),
+                                bytes_str(d->number));
+    return json_member_is(record, "subject.name", person_of_defendant(d)) ||
+           json_member_is(record, "subject.name", d->name);
+}
+
 bool served_evidence_is_private(const struct party_case *c, const struct case_defendant *d,
                                 const json_t *item)
 {
-    static const char *const personal[] = {"身份", "护照", "通行证", "居住证", "户口", "信用报告"};
-    const char *own = person_of_defendant(d);
-    bool        is_personal = false;
-    for (size_t i = 0; i < COUNT_OF(personal); i++)
-        is_personal |= strstr(json_member_str(item, "name"), personal[i]) != NULL;
-    if (!is_personal) return false;
-    for (size_t i = 0; i < c->defendants_n; i++) {
-        const char *other = person_of_defendant(&c->defendants[i]);
-        if (strstr(own, other) == NULL && item_mentions(item, other)) return true;
-    }
-    return !item_mentions(item, own) && !item_mentions(item, d->name);
-}
-
-enum gz_err served_file_read(const struct party_case *c, struct bytes sm3, struct buf *out)
-{
-    struct hash   digest;
-    struct upload file;
-    if (text_from_hex(sm3, digest.b, sizeof digest.b) != GZ_OK) return GZ_MISSING;
-    TRY(upload_of_filing(c->desk.db, c->suit.id, &digest, &file));
-    return court_file_read(c->desk.court, &c->filer, &file, file.size, out);
+    DEFER(json_unref) json_t *record = json_object();
+    if (record == NULL || read_item_record(c, item, record) != GZ_OK) return true;
+    if (!is_personal_record(record, item) && !has_personal_word(json_member_str(item, "name")))
+        return false;
+    const bool has_subject = json_member_bytes(record, "subject.id_number").n > 0;
+    return !(has_subject ? is_own_by_record(d, record) : is_own_by_wording(c, d, item));
 }

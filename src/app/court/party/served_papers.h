@@ -8,7 +8,9 @@ json_t *served_documents(const struct party_case *c, const struct case_defendant
 /* The newest decision, once he may read it. Otherwise NULL. */
 const struct docket_entry *served_decision(const struct party_case     *c,
                                            const struct case_defendant *d);
-/* Whether an item of the plaintiff's evidence is an identity paper that is not clearly his own. */
+/* Whether an item of the plaintiff's evidence is an identity paper that is not clearly his own.
+ * Its record says what it is and whose; the list's wording counts where the record is silent. An
+ * item whose certificate cannot be read from the vault stays closed. */
 bool        served_evidence_is_private(const struct party_case *c, const struct case_defendant *d,
                                        const json_t *item);
 /* Appends the suit's file with this SM3 in hex. The caller has checked that he may open it. */
