@@ -1,12 +1,14 @@
 #!/usr/bin/python3
 """The public page across the end of a month, and the page for inspectors."""
 import json
+from datetime import date
 
 from support.audit_log import add_account, opened
 from support.bank_pages import PASSWORD, Pages
 from support.consortium import ROOT, Checks, Consortium, free_ports, run
 from support.evidence_client import open_api, repayment, wait_published
 from support.page_client import PageClient
+from support.played_loan import PlayedLoan, write_news
 from support.reminded_bank import set_clock
 from support.waiting import is_listening, until
 
@@ -71,6 +73,58 @@ def check_promises(chain, config, port, check):
           "日志完整" not in says and states()["logged"] == "broken")
 
 
+def enter_cases(chain, config, port):
+    """Five customers complain and are paid, and an incident stops new business. Returns the paths
+    of the complaints, of which the first is late already."""
+    loans = [PlayedLoan(number, date(2026, 9, 29), 12) for number in range(5)]
+    write_news(loans, chain.folder / "loans", date(2026, 9, 30))
+    chain.submit(chain.folder / "loans")
+    for role in ("protection", "chief", "treasurer"):
+        add_account(config, role, f"虚构的{role}", role, "云汀分行", PASSWORD)
+    handler, chief, treasurer = (Pages(port, role) for role in ("protection", "chief", "treasurer"))
+
+    def begin(name, **members):
+        answer = until(lambda: handler.ask("POST", name, {"reason": "多扣了款", **members}),
+                       lambda answer: answer[0] == 200)
+        return f"{name}/{answer[1]['number']}/events"
+
+    paths = []
+    for i, person in enumerate(one.loan.party.person.id_number for one in loans):
+        paths.append(begin("grievances", act="receive", channel="letter", person=person,
+                           received_on="2026-09-30" if i else "2026-09-01"))
+        claim = begin("compensations", act="claim", loss="10", person=person)
+        post(handler, claim, act="find", loss="10", own="20")
+        post(chief, claim, act="approve")
+        post(treasurer, claim, act="pay", voucher=f"FK-{i}")
+    begin("incidents", act="open")
+    post(chief, begin("incidents", act="open", minutes_down="30"), act="stop_new")
+    return paths
+
+
+def post(who, path, **members):
+    answer = who.ask("POST", path, {"reason": "已核实", **members})
+    assert answer[0] == 200, answer
+
+
+def check_answers(port, complaints, check):
+    handler = Pages(port, "protection")
+    for path in complaints:
+        post(handler, path, act="assign", to="protection")
+        post(handler, path, act="answer", outcome="rejected", way="phone", loss="否")
+    said = about(port, lambda figures: figures["months"][0].get("answered"))
+    running, past = said["figures"]["months"]
+    check("a month has its complaints, payments and incidents of grade 4",
+          [past.get(name) for name in ("grievances", "paid_fen", "incidents", "answered")]
+          == [5, 4000, 1, 0], past)
+    check("a stop is divided between the months",
+          round(past["stopped_s"] / 3600) == 14 and round(running["stopped_s"] / 3600) == 10)
+    check("a late answer counts although its complaint came in the month before",
+          (running["answered_in_time"], running["answered"]) == (4, 5), running)
+    row = next(row for row in handler.ask("GET", "compliance")[1]["promises"]
+               if row["key"] == "grievances")
+    check("never says 「已落实」: of complaints, after a late answer", row["state"] == "broken", row)
+
+
 def check_finished_month(chain, port, check):
     chain.stop_all()
     said = run("fsck", "--config", chain.chain / "bank/config.yaml")
@@ -103,7 +157,9 @@ def main():
         check_declaration(config, check)
         check_running_month(chain, config, port, check)
         check_promises(chain, config, port, check)
+        complaints = enter_cases(chain, config, port)
         check_finished_month(chain, port, check)
+        check_answers(port, complaints, check)
     check.finish()
 
 

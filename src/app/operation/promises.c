@@ -4,11 +4,11 @@
 
 #include "app/operation/declaration.h"
 #include "app/operation/report_record.h"
+#include "app/procedure/procedure_figures.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/json_member.h"
 #include "store/operation/public_count.h"
-#include "store/operation/work_due.h"
 #include "store/people/audit_line.h"
 
 enum { PROOF_TEXT_SIZE = 256, RECENT_AUDIT_LINES = 200 };
@@ -104,26 +104,14 @@ static enum gz_err prove_by_action(const struct promise_sources *s, const char *
     return audit_lines_find(s->db, &query, keep_newest_success, &out->at);
 }
 
-struct late_grievances {
-    struct time today;
-    size_t      n;
-};
-
-static enum gz_err count_late_grievance(void *ctx, const struct work_due *due)
-{
-    struct late_grievances *late = ctx;
-    if (bytes_eq(due->list, BYTES_LIT("grievances")) && due->at.s < late->today.s) late->n++;
-    return GZ_OK;
-}
-
 static enum gz_err prove_answered_in_time(const struct promise_sources *s, const char *action,
                                           struct promise_proof *out)
 {
-    struct late_grievances late = {.today = beijing_midnight(date_in_beijing(s->now))};
-    TRY(work_due_each(s->db, count_late_grievance, &late));
-    if (late.n == 0) return prove_by_action(s, action, out);
+    size_t late;
+    TRY(grievances_count_late(s->bank, s->db, s->now, &late));
+    if (late == 0) return prove_by_action(s, action, out);
     out->is_broken = true;
-    (void)snprintf(out->result, sizeof out->result, "%zu 件投诉已超过办理期限", late.n);
+    (void)snprintf(out->result, sizeof out->result, "%zu 件未办结的投诉超过了承诺的期限", late);
     return GZ_OK;
 }
 

@@ -61,8 +61,8 @@ static enum gz_err count_month(const struct bank *bank, struct db *db, const str
     *out = json_pack("{ss sI sI so* so* so* so* sI sI}", "month", m->name, "records",
                      (json_int_t)fixed.records, "within_minute", (json_int_t)fixed.within_minute,
                      "grievances", figure_about(f.complainants, f.grievances), "answered",
-                     figure_about(f.complainants, f.answered), "answered_in_time",
-                     figure_about(f.complainants, f.answered_in_time), "paid_fen", paid,
+                     figure_about(f.persons_answered, f.answered), "answered_in_time",
+                     figure_about(f.persons_answered, f.answered_in_time), "paid_fen", paid,
                      "stopped_s", (json_int_t)f.stopped_s, "incidents", (json_int_t)f.incidents);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -13,7 +13,7 @@ struct figure_count {
     const struct bank        *bank;
     struct db                *db;
     int64_t                   from_s, to_s;
-    json_t                   *complainants, *paid;
+    json_t                   *complainants, *answered, *paid;
     struct buf               *changes;
     struct procedure_figures *out;
 };
@@ -37,18 +37,31 @@ static enum gz_err collect_stop_changes(const struct procedure_file *f, struct b
     return GZ_OK;
 }
 
+/* An answer counts when it is given. By the day of receipt, a late one would come after its
+ * month's report and appear in none. */
+static void count_grievance(const struct figure_count *c, const struct procedure_file *f)
+{
+    for (size_t i = 0; i < json_array_size(f->events); i++) {
+        const struct procedure_event e = procedure_file_event(f, i);
+        if (!is_counted_time(c, e.by.at.s)) continue;
+        if (e.kind == GRIEVANCE_RECEIVE) {
+            c->out->grievances++;
+            json_object_set_new(c->complainants, f->row.person, json_true());
+        } else if (e.kind == GRIEVANCE_ANSWER) {
+            c->out->answered++;
+            c->out->answered_in_time += !f->machine.grievance.is_late;
+            json_object_set_new(c->answered, f->row.person, json_true());
+        }
+    }
+}
+
 static enum gz_err count_case_figures(void *ctx, const struct procedure_row *row)
 {
     struct figure_count                             *c = ctx;
     DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
     const struct procedure                          *p = &f.machine;
     TRY(procedure_file_read(c->bank, c->db, &f));
-    if (p->kind == PROCEDURE_GRIEVANCE && is_counted_time(c, procedure_file_event(&f, 0).by.at.s)) {
-        c->out->grievances++;
-        c->out->answered += p->grievance.last_day != 0;
-        c->out->answered_in_time += p->grievance.last_day != 0 && !p->grievance.is_late;
-        json_object_set_new(c->complainants, row->person, json_true());
-    }
+    if (p->kind == PROCEDURE_GRIEVANCE) count_grievance(c, &f);
     if (p->kind == PROCEDURE_COMPENSATION && p->state == COMPENSATION_PAID &&
         is_counted_time(c, p->last.s)) {
         c->out->paid_fen += p->compensation.amount_fen;
@@ -86,13 +99,42 @@ enum gz_err procedure_figures_count(const struct bank *bank, struct db *db, stru
                                     struct time to, struct procedure_figures *out)
 {
     DEFER(json_unref) json_t  *complainants = json_object(), *paid = json_object();
+    DEFER(json_unref) json_t  *answered = json_object();
     DEFER(buf_fini) struct buf changes = {0};
-    struct figure_count        c = {bank, db, from.s, to.s, complainants, paid, &changes, out};
+    struct figure_count c = {bank, db, from.s, to.s, complainants, answered, paid, &changes, out};
     *out = (struct procedure_figures){0};
     for (enum procedure_kind kind = 0; kind < PROCEDURE_KINDS; kind++)
         TRY(procedure_rows_each(db, kind, from.s, count_case_figures, &c));
     out->complainants = (int64_t)json_object_size(complainants);
+    out->persons_answered = (int64_t)json_object_size(answered);
     out->persons_paid = (int64_t)json_object_size(paid);
     out->stopped_s = sum_stopped_seconds(&c);
+    return GZ_OK;
+}
+
+struct late_count {
+    const struct bank *bank;
+    struct db         *db;
+    int64_t            today;
+    size_t             n;
+};
+
+static enum gz_err count_late_grievance(void *ctx, const struct procedure_row *row)
+{
+    struct late_count                               *c = ctx;
+    DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
+    TRY(procedure_file_read(c->bank, c->db, &f));
+    c->n += grievance_is_late(&f.machine, c->today) ||
+            (f.machine.state == GRIEVANCE_REVIEW && procedure_due(&f.machine) < c->today);
+    return GZ_OK;
+}
+
+enum gz_err grievances_count_late(const struct bank *bank, struct db *db, struct time now,
+                                  size_t *out)
+{
+    struct late_count c = {bank, db, procedure_day_of(now.s), 0};
+    TRY(procedure_rows_each(db, PROCEDURE_GRIEVANCE, PROCEDURE_NOT_ENDED, count_late_grievance,
+                            &c));
+    *out = c.n;
     return GZ_OK;
 }
