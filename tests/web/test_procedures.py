@@ -143,6 +143,10 @@ def check_letter(w):
     says("nor may that person act",
          w.command("chief", "grievance", "assign", number, "to=protection"), "回避")
     handler.ask(f"{path}/events", {"act": "assign", "to": "protection"})
+    handler.ask(f"{path}/events", {"act": "pause", "why": "appraisal"})
+    check("a paused complaint still marks its loan, within the sub-branch's reach",
+          [[one["key"] for one in w[name].ask("business")["open_grievances"]]
+           for name in ("officer", "far")] == [[number], []])
     answer = {"act": "answer", "outcome": "upheld", "way": "phone", "loss": "是", "reason": "属实"}
     says("a loss needs its sum", handler.send(f"{path}/events", answer), "损失金额")
     handler.ask(f"{path}/events", answer | {"amount": "50"})
@@ -190,7 +194,8 @@ def check_exit(w, letter):
     check("intake stays closed", "已终止" in str(answer) and not count(answer, "accepted"), answer)
     answer = w.desk.ask("yu", "draft", w.unsued)
     check("the stop spares a loan whose limitation period is about to end",
-          "drafts" in answer[1] and "new_business_stopped" not in str(answer), answer)
+          w["officer"].ask("business")["new_business"] == "stopped"
+          and "drafts" in answer[1] and "new_business_stopped" not in str(answer), answer)
 
 
 def check_timer(w):
@@ -216,6 +221,7 @@ def check_timer(w):
     check("only that customer reads the warning, and nothing else of the incident", [
         [one["says"] for one in phone.ask("exit")["warnings"]] for phone in (w.customer, w.other)
     ] == [["您的电话号码可能泄露"], []])
+    check("the other's first screen points to no warning", "has_warning" not in w.other.ask("home"))
     w.browse("warned")
     check("until that is done", "尚未告知" not in str(w["operator"].ask(path)))
 
@@ -225,7 +231,7 @@ def main():
     with Consortium() as chain:
         w = World(chain)
         suit = w.desk.ask("yu", "draft", w.sued)[1]["drafts"][0]["reference"]
-        w.browse("before")
+        w.browse("before", SUIT=suit)
         approved = w.desk.ask("feng", "approve", suit, "--confirm")
         check("a complaint does not hold up its loan's suit", approved[0] == 0, approved)
         check_access(w)

@@ -177,16 +177,32 @@ static enum gz_err list_work_due(void *ctx, const struct work_due *due)
     return json_array_append_new(l->list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+/* A paused or answered complaint has no deadline for staff, and is open all the same. */
+static enum gz_err list_open_grievance(void *ctx, const struct procedure_row *row)
+{
+    const struct due_listing *l = ctx;
+    struct matter             loan;
+    const enum gz_err e = row->matter_id == 0 ? GZ_MISSING : procedure_user_admit(l->u, row);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(matter_get_id(l->u->db, row->matter_id, &loan));
+    json_t *one = json_pack("{ss ss}", "key", row->number, "loan", loan.handle);
+    return json_array_append_new(l->list, one) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 static enum gz_err get_business(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct procedure_site *site = ctx;
-    DEFER(json_unref) json_t    *list = json_array();
+    DEFER(json_unref) json_t    *list = json_array(), *grievances = json_array();
     DB_SESSION(db, site->bank->pool);
     struct procedure_user u = {site->bank, db, &call->who, call->permit};
     u.permit.act = ACT_PROCESS_READ;
-    if (account_may(&call->who, ACT_PROCESS_READ))
+    if (account_may(&call->who, ACT_PROCESS_READ)) {
         TRY(work_due_each(db, list_work_due, &(struct due_listing){&u, list}));
+        TRY(procedure_rows_each(db, PROCEDURE_GRIEVANCE, PROCEDURE_NOT_ENDED, list_open_grievance,
+                                &(struct due_listing){&u, grievances}));
+    }
     TRY(business_state_json(db, answer));
+    if (json_object_set(*answer, "open_grievances", grievances) != 0) return GZ_MEMORY;
     return json_object_set(*answer, "due", list) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -11,6 +11,7 @@
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
+#include "store/people/customer_message.h"
 #include "store/people/exit_customer.h"
 #include "store/people/procedure_row.h"
 
@@ -163,6 +164,14 @@ static enum gz_err add_exit_notice(struct db *db, const uint8_t *person, json_t 
     return json_object_set_new(home, "has_exit_notice", json_true()) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+/* The bank's app may not have shown the message, or there may be no webhook at all. */
+static enum gz_err add_warning(struct db *db, const uint8_t *person, json_t *home)
+{
+    const enum gz_err e = customer_message_find(db, person, MESSAGE_INCIDENT);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return json_object_set_new(home, "has_warning", json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, json_t **answer)
 {
     DEFER(json_unref) json_t *suits = json_array();
@@ -181,5 +190,7 @@ enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, j
     *answer = json_pack("{s:O, s:O, s:I, s:b, s:o}", "suits", suits, "loans", loans, "unread",
                         (json_int_t)h.unread, "is_behind", is_behind, "court_news",
                         phone_court_news_json(&h.news));
-    return *answer == NULL ? GZ_MEMORY : add_exit_notice(s->db, person, *answer);
+    if (*answer == NULL) return GZ_MEMORY;
+    TRY(add_warning(s->db, person, *answer));
+    return add_exit_notice(s->db, person, *answer);
 }

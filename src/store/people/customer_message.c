@@ -97,6 +97,18 @@ enum gz_err customer_message_next(struct db *db, struct time now, struct custome
     return column_text(&q, 7, out->once, sizeof out->once);
 }
 
+enum gz_err customer_message_find(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                  enum customer_message_kind kind)
+{
+    static const char sql[] =
+        "SELECT 1 FROM customer_message WHERE person = ? AND kind = ? LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
+    bind_i64(&q, kind);
+    return statement_row(&q);
+}
+
 enum gz_err customer_message_tried(struct db *db, int64_t id, int64_t again_s)
 {
     static const char sql[] =

@@ -46,6 +46,9 @@ enum gz_err customer_message_put(struct db *db, const struct customer_message *m
 
 /* GZ_MISSING: no message is due. */
 enum gz_err customer_message_next(struct db *db, struct time now, struct customer_message *out);
+/* GZ_MISSING: no message of this kind, sent or not, is kept for the person. */
+enum gz_err customer_message_find(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
+                                  enum customer_message_kind kind);
 /* Counts an attempt. With again_s 0 there is no further one. */
 enum gz_err customer_message_tried(struct db *db, int64_t id, int64_t again_s);
 /* Deletes the messages that are older than 30 days, in its own transaction. */

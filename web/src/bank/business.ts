@@ -4,7 +4,7 @@ import { CURRENT_CAPTIONS } from '../common/client'
 import { session } from '../common/session'
 
 type Business = components['schemas']['Business']
-/** Whether new business is stopped, and the deadlines of the worklists. */
+/** Whether new business is stopped, the deadlines of the worklists, and the open complaints. */
 export const business = shallowRef<Business>()
 
 /** Asking does not keep the session alive. After a failure the last answer stays. */

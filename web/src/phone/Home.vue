@@ -102,6 +102,11 @@ const signOut = async () => {
       >
     </section>
 
+    <section v-if="home.has_warning" class="card">
+      <RouterLink class="link" to="/exit"
+        ><span><b>请看银行的安全提示</b><i class="small">和您的个人信息有关</i></span></RouterLink
+      >
+    </section>
     <section v-if="home.has_exit_notice" class="card">
       <RouterLink class="link" to="/exit"
         ><span

@@ -75,7 +75,9 @@ const savePackage = async () => {
       <h2>其他投诉渠道</h2>
       <a v-for="one in data.channels" :key="one.phone" class="link" :href="`tel:${one.phone}`"
         ><span
-          >{{ one.name }} {{ one.phone }}<i class="small">{{ one.says }}</i></span
+          >{{ one.name }} <span class="phone">{{ one.phone }}</span><i class="small">{{
+            one.says
+          }}</i></span
         ></a
       >
     </section>
@@ -96,6 +98,9 @@ const savePackage = async () => {
 .case h2 {
   padding: 0;
   font-size: var(--title);
+}
+.phone {
+  display: inline-block;
 }
 .link i {
   display: block;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { BANK, checkPage, openBrowser, openPage, signIn, signInPhone } from '../world.js'
 
-const { CUSTOMER, CUSTOMER_PASSWORD, PASSWORD, PROOF } = process.env
+const { CUSTOMER, CUSTOMER_PASSWORD, PASSWORD, PROOF, SUIT } = process.env
 const browser = await openBrowser()
 const pages = {}
 const see = (page, text) => page.getByText(text).first().waitFor()
@@ -61,6 +61,7 @@ const DAYS = {
     await see(phone, '10月13日以前由银行答复投诉')
     await see(phone, '另有一件事，提交投诉')
     await checkPage(phone, 'phone-grievance-sent')
+    await see(await as('officer', `/suits/${SUIT}`), '有未办结的投诉')
     await as('customer', '/phone/compensations')
     await submit(phone, '申请补偿', { 损失金额: '1,200', 损失经过: '系统故障导致多付罚息' })
     await see(phone, '待认定')
@@ -143,7 +144,9 @@ const DAYS = {
   },
 
   async warned() {
-    await see(await as('customer', '/phone/exit'), '您的电话号码可能泄露')
+    const phone = await as('customer', '/phone')
+    await phone.getByRole('link', { name: '请看银行的安全提示' }).click()
+    await see(phone, '您的电话号码可能泄露')
     await checkPage(pages.customer, 'phone-warning')
   },
 

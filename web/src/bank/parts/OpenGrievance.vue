@@ -1,12 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { workDue } from '../business'
+import { business } from '../business'
 
-/** Says that a complaint about this loan waits for the bank. It does not stop the suit. */
+/** Says that a complaint about this loan is not closed. It does not stop the suit. */
 const props = defineProps<{ loan?: string }>()
-const open = computed(() =>
-  workDue('all').find(({ list, loan }) => list === 'grievances' && loan && loan === props.loan),
-)
+const open = computed(() => business.value?.open_grievances.find(({ loan }) => loan === props.loan))
 </script>
 
 <template>
