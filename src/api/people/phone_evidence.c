@@ -16,9 +16,10 @@ bool phone_is_of_another(const struct phone_suit *p, const json_t *item)
                        about = json_member_bytes(item, "about");
     if (!bytes_eq(kind, BYTES_LIT("identity")) && !bytes_eq(kind, BYTES_LIT("check"))) return false;
     if (p->me.id_number.n == 0) return true; /* he only acts for a firm */
+    if (about.n == 0) return json_array_size(json_object_get(p->served.suit, "defendants")) > 1;
     for (size_t i = 0; i < COUNT_OF(own); i++)
         if (bytes_eq(about, loan_fact(&p->facts, p->me.party, own[i]))) return false;
-    return about.n > 0;
+    return true;
 }
 
 /* The court's word, where its status has one. Else the bank's own, which may warn a defendant but

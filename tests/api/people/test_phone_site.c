@@ -2,6 +2,7 @@
  * of the staff; nor the reverse. */
 #include "api/people/phone_site.h"
 
+#include "api/people/phone_operations.h"
 #include "api/person_request.h"
 #include "app/bank_fixture.h"
 #include "app/people/log_in.h"
@@ -105,6 +106,17 @@ static void staff_and_borrowers_are_apart(void **state)
     assert_err(w->people.get(w->people.ctx, who.id, &who), GZ_MISSING);
 }
 
+static void an_unnamed_identity_check_opens_only_for_a_sole_defendant(void **state)
+{
+    DEFER(json_unref) json_t *item = json_pack("{ss}", "kind", "check");
+    DEFER(json_unref) json_t *suit = json_pack("{s[{}]}", "defendants");
+    const struct phone_suit   p = {.served.suit = suit, .me.id_number = BYTES_LIT(NUMBER)};
+    (void)state;
+    assert_false(phone_is_of_another(&p, item));
+    json_array_append_new(json_object_get(suit, "defendants"), json_object());
+    assert_true(phone_is_of_another(&p, item));
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -112,6 +124,7 @@ int main(void)
         TEST(his_number_and_password_let_him_in),
         TEST(guessing_is_slow),
         TEST(staff_and_borrowers_are_apart),
+        cmocka_unit_test(an_unnamed_identity_check_opens_only_for_a_sole_defendant),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }
