@@ -110,6 +110,10 @@ def get(client, path):
     return body
 
 
+def closed_to(visitor):
+    return {one["name"] for one in get(visitor, "suit")["served"]["evidence"] if one["is_private"]}
+
+
 def keep_in_march(s):
     for due, _ in s.note.schedule:
         if due < MARCH:
@@ -172,6 +176,10 @@ def sue_in_october(s):
     for person in (s.officer, s.reviewer):
         person.sign_in()
     owner, path = s.phone(SHOP), f"loans/{s.id}"
+    s.officer.ask(f"suits/{s.id}/events", {
+        "act": "attach", "form": "evidence", "kind": "营业执照或身份证", "called": "照片",
+        "about": s.loan.guarantor.name, "proves": f"{s.loan.guarantor.name}是谁",
+        "on": str(OCTOBER)}, "file/1")
     [draft] = s.officer.ask("drafts", {"loans": [s.id]})["drafts"]
     assert draft["outcome"] == "drafted", draft
     s.suit, s.case = f"suits/{draft['reference']}", f"cases/ccb.sd/{draft['reference']}"
@@ -209,6 +217,8 @@ def hand_in(s):
     number = s.loan.party.enterprise.credit_code
     owner.start_session(case_number=s.case_number, number=number, code=code)
     s.kept = until(lambda: get(owner, "kept")["kept"], lambda kept: len(kept) == 3)
+    check("he opens his own identity papers, but not the guarantor's, whatever they are called",
+          closed_to(owner) >= {"照片"} and "经营者身份证件" not in closed_to(owner), closed_to(owner))
     check("the judge sees nothing of what is only kept",
           "收据" not in json.dumps(s.judge.ask(f"{s.case}/contest"), ensure_ascii=False))
     status, said = owner.submit("hand_in", kept=s.kept[1]["id"], name="收据", text="还过钱")
@@ -255,6 +265,9 @@ def serve_guarantor_ahead(s):
     visitor = Visitor(s.party.port)
     visitor.start_session(case_number=s.case_number, number=s.numbers[GUARANTOR],
                           code=s.code(GUARANTOR))
+    closed = closed_to(visitor)
+    check("he opens that photograph, but not the owner's card or identity check",
+          "照片" not in closed and closed >= {"经营者身份证件", "签约身份核验记录"}, closed)
     kept = s.kept[0]["id"]
     check("at the court, too, the owner's files are not the guarantor's",
           get(visitor, "kept")["kept"] == [] and visitor.get(f"kept/{kept}/certificate")[0] == 404
@@ -275,9 +288,22 @@ def settle_and_judge(s):
     check("and of his last day to appeal", until(lambda: "appeal.due" in told()))
 
 
+def complain_and_ask(s):
+    owner, handler = s.phone(SHOP), Staff(s.world.port, s.world.bank, "protection", "protection")
+    handler.sign_in()
+    for path, body in (("grievances", {"act": "receive", "reason": "现金没有入账"}),
+                       ("compensations", {"act": "claim", "loss": "50", "reason": "多收了罚息"}),
+                       (f"loans/{s.id}/consents", {"act": "ask", "what": "explain", "text": "用途"})):
+        assert owner.call("POST", path, body)[0] == 200
+    [request] = [one for group in handler.ask("consents")["groups"] for one in group["items"]]
+    handler.ask(f"consents/{request['key']}/events", {"outcome": "done", "ground": "用于贷后管理"})
+    check("he is told about his complaint, his claim and the answer to his request", until(
+        lambda: {"grievance.changed", "compensation.changed", "request.answered"} <= set(told())))
+
+
 with Consortium() as consortium:
     story = Story(consortium)
     for scene in (keep_in_march, fall_behind_in_may, sue_in_october, hand_in, remind_later,
-                  serve_guarantor_ahead, settle_and_judge):
+                  serve_guarantor_ahead, settle_and_judge, complain_and_ask):
         scene(story)
 check.finish()

@@ -5,6 +5,7 @@ import { isFromApp, ticketRefusal } from './ticket'
 
 const number = ref('')
 const password = ref('')
+const isShown = ref(false)
 const why = ref('')
 const isBusy = ref(false)
 
@@ -54,11 +55,15 @@ const signIn = async () => {
       >密码<input
         v-model="password"
         name="password"
-        type="password"
+        :type="isShown ? 'text' : 'password'"
         autocomplete="off"
+        autocapitalize="none"
+        autocorrect="off"
+        spellcheck="false"
         maxlength="128"
         required
     /></label>
+    <label class="tick"><input v-model="isShown" type="checkbox" />显示我输入的字</label>
     <p v-if="why" class="why" role="alert">{{ why }}</p>
     <button type="submit" class="button" :disabled="isBusy">
       {{ isBusy ? '正在登录' : '登录' }}
@@ -93,6 +98,16 @@ input {
   border-radius: 6px;
   color: var(--ink);
   font: 400 var(--body) var(--sans);
+}
+.tick {
+  display: flex;
+  align-items: center;
+  gap: 12px;
+  min-height: var(--target);
+}
+.tick input {
+  width: 1.5rem;
+  height: 1.5rem;
 }
 .why {
   padding: 10px 12px;

@@ -104,7 +104,7 @@ const print = () => window.print()
         </template>
         <template v-if="suit.guarantee?.months && isOpen">
           <dt>担保期限</dt>
-          <dd>银行说，到还款日以后 {{ suit.guarantee.months }} 个月</dd>
+          <dd>银行说，借款到期以后 {{ suit.guarantee.months }} 个月</dd>
         </template>
         <template v-if="suit.standing.earlier">
           <dt>以前的案件</dt>
@@ -218,12 +218,13 @@ const print = () => window.print()
         :is="e.is_private ? 'div' : 'RouterLink'"
         v-for="(e, i) in suit.evidence"
         :key="e.number"
-        class="link"
+        class="link item"
         :class="{ later: !withAll && i >= SHOWN && !e.fixing?.is_late, annex: isRoutineAnnex(e) }"
         :to="e.is_private ? undefined : `/suits/${reference}/evidence/${e.number}`"
       >
         <span
-          >{{ nameOf(e) }}<i v-if="aboutOf(e)" class="small">{{ aboutOf(e) }}</i></span
+          >{{ nameOf(e) }}<i v-if="aboutOf(e)" class="small">{{ aboutOf(e) }}</i
+          ><i v-if="e.is_private && e.fixing?.is_late" class="small no-print">请到法院查看</i></span
         >
         <EvidenceMark :item="e" :checked="resultOf(reference, e.number)" />
       </component>
@@ -305,8 +306,29 @@ dt {
   border-top: 1px solid var(--line);
   background: var(--sunk);
 }
-/* Paper has room for all main items. */
 @media screen {
+  /* Side by side, large type leaves a name or a case number only a few characters a line. */
+  .elder dl {
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0;
+  }
+  .elder dd + dt {
+    margin-top: 8px;
+  }
+  .item {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    row-gap: 0;
+  }
+  .item > .mark {
+    grid-area: 2 / 1;
+    line-height: inherit;
+    white-space: normal;
+  }
+  .item::after {
+    grid-area: 1 / 2 / 3;
+  }
+  /* Paper has room for all main items. */
   .later {
     display: none;
   }

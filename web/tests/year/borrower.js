@@ -9,6 +9,8 @@ import { BANK, FOLDER, closeBrowser, openBrowser, openPage, signInPhone } from '
 const story = JSON.parse(process.env.STORY)
 const SLIP = `${FOLDER}/slip.jpg`
 const FIRST_SCREEN_MAX = 120 * 1024
+/** One wait covers the verification of all his records. */
+const CHECK_ALL_MS = 120_000
 const fenIn = (text) => text.match(/[\d,]+\.\d\d/g).map((sum) => Number(sum.replace(/\D/g, '')))
 const total = (numbers) => numbers.reduce((sum, n) => sum + n)
 const look = async (phone, name) => {
@@ -86,6 +88,7 @@ const october = async (phone) => {
   assert.equal(daily * penalty.match(/(\d+)\s天是/)[1], product, penalty)
   assert.equal(product + earlier, sum, penalty)
   assert.equal(fenIn(await phone.innerText('#owed .all'))[0], owed, 'one sum on both pages')
+  await look(phone, 'suit')
 
   await tap(phone, '到法院的页面答复和交证据')
   await phone.getByLabel('身份证号码').fill(story.shop)
@@ -106,7 +109,11 @@ test(story.scene, async (t) => {
   const browser = await openBrowser()
   t.after(() => closeBrowser(browser))
   const phone = await openPage(browser, `${BANK}/phone`, 360)
+  phone.setDefaultTimeout(CHECK_ALL_MS)
   await tap(phone, '大字')
+  await phone.getByLabel('显示我输入的字').check()
+  assert.equal(await phone.getAttribute('[name=password]', 'type'), 'text')
+  await look(phone, 'sign-in')
   await signInPhone(phone, story.number, story.password)
   await phone.locator('#first').waitFor()
   await { march, october }[story.scene](phone)
