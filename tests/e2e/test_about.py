@@ -122,7 +122,8 @@ def check_answers(port, complaints, check):
           (running["answered_in_time"], running["answered"]) == (4, 5), running)
     row = next(row for row in handler.ask("GET", "compliance")[1]["promises"]
                if row["key"] == "grievances")
-    check("never says 「已落实」: of complaints, after a late answer", row["state"] == "broken", row)
+    check("never says 「已落实」: of complaints, after a late answer",
+          row["state"] == "broken", row)
 
 
 def check_finished_month(chain, port, check):

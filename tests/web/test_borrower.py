@@ -218,7 +218,7 @@ def hand_in(s):
     owner.start_session(case_number=s.case_number, number=number, code=code)
     s.kept = until(lambda: get(owner, "kept")["kept"], lambda kept: len(kept) == 3)
     check("he opens his own identity papers, but not the guarantor's, whatever they are called",
-          closed_to(owner) >= {"照片"} and "经营者身份证件" not in closed_to(owner), closed_to(owner))
+          closed_to(owner) >= {"照片"} and "经营者身份证件" not in closed_to(owner))
     check("the judge sees nothing of what is only kept",
           "收据" not in json.dumps(s.judge.ask(f"{s.case}/contest"), ensure_ascii=False))
     status, said = owner.submit("hand_in", kept=s.kept[1]["id"], name="收据", text="还过钱")
@@ -293,7 +293,8 @@ def complain_and_ask(s):
     handler.sign_in()
     for path, body in (("grievances", {"act": "receive", "reason": "现金没有入账"}),
                        ("compensations", {"act": "claim", "loss": "50", "reason": "多收了罚息"}),
-                       (f"loans/{s.id}/consents", {"act": "ask", "what": "explain", "text": "用途"})):
+                       (f"loans/{s.id}/consents",
+                        {"act": "ask", "what": "explain", "text": "用途"})):
         assert owner.call("POST", path, body)[0] == 200
     [request] = [one for group in handler.ask("consents")["groups"] for one in group["items"]]
     handler.ask(f"consents/{request['key']}/events", {"outcome": "done", "ground": "用于贷后管理"})
