@@ -12,7 +12,7 @@ from suit_year_checks import unequal
 from suit_year_loan import yuan
 
 COUNTS = ["suits", "unpriced", "supplemented", "decided"]
-SUMS = ["claimed", "tried", "awarded", "recovered", "owed", "fees", "costs"]
+SUMS = ["claimed", "tried", "awarded", "recovered", "priced_recovered", "owed", "fees", "costs"]
 STAGES = {"accept_days": ("filed", "accepted"), "trial_days": ("accepted", "decided"),
           "force_days": ("decided", "effective"), "collect_days": ("effective", "settled")}
 PERIOD = {"from": "2000-01-01"}
@@ -32,7 +32,8 @@ def figures_of(loan, suit, today):
     days, is_last = days_of(loan, suit), suit is loan.suit
     figures = {"suits": 1, "claimed": suit.claim.total, "fees": suit.fee * suit.is_fee_paid,
                "supplemented": "supplement_due" in days, "decided": "decided" in days,
-               "recovered": loan.came_in * is_last, "awarded": suit.awarded,
+               "recovered": loan.came_in * is_last, "priced_recovered": loan.came_in * is_last,
+               "awarded": suit.awarded,
                "tried": suit.awarded and suit.claim.total,
                "owed": is_last and loan.debt and loan.debt.total(today)}
     return ({name: value for name, value in figures.items() if value}

@@ -71,6 +71,7 @@ void suit_figures_set_claim(struct suit_figures *f, struct money claimed)
 {
     f->values[SUIT_FIGURE_UNPRICED] = FIGURE_ABSENT;
     f->values[SUIT_FIGURE_CLAIMED] = money_fen(claimed);
+    f->values[SUIT_FIGURE_PRICED_RECOVERED] = f->values[SUIT_FIGURE_RECOVERED];
     if (f->values[SUIT_FIGURE_AWARDED] != FIGURE_ABSENT)
         f->values[SUIT_FIGURE_TRIED] = money_fen(claimed);
 }

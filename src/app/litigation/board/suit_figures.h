@@ -16,6 +16,7 @@ enum figure_unit { FIGURE_IN_SUITS, FIGURE_IN_FEN, FIGURE_IN_DAYS };
     X(TRIED, "tried", FEN)                                                                         \
     X(AWARDED, "awarded", FEN)                                                                     \
     X(RECOVERED, "recovered", FEN)                                                                 \
+    X(PRICED_RECOVERED, "priced_recovered", FEN)                                                   \
     X(OWED, "owed", FEN)                                                                           \
     X(FEES, "fees", FEN)                                                                           \
     X(COSTS, "costs", FEN)                                                                         \

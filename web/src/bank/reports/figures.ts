@@ -25,7 +25,7 @@ export const RESULTS: Measure[] = [
   { name: '裁判金额（元）', figure: 'awarded', type: 'money' },
   { name: '支持率（%）', figure: 'awarded', of: 'tried' },
   { name: '收回（元）', figure: 'recovered', type: 'money' },
-  { name: '收回率（%）', figure: 'recovered', of: 'claimed' },
+  { name: '收回率（%）', figure: 'priced_recovered', of: 'claimed' },
   { name: '胜诉未收（元）', figure: 'owed', type: 'money' },
 ]
 export const EFFORTS: Measure[] = [
