@@ -100,6 +100,23 @@ def check_payments(office):
     office.sheet(due=3, sent=0)
 
 
+def check_raised_fee(office):
+    """After an amendment the court asks for more than the entered payment has covered."""
+    reference, court = office.references[0], office.desk.court
+    court.move(reference, "accepted",
+               fee={**court.statuses[reference]["fee"], "amount": "3710.50", "due_by": day(5)})
+    sheet = until(office.sheet, lambda sheet: len(sheet["due"] + sheet["sent"]) == 4)
+    raised = [row for row in sheet["due"] if row["suit"]["reference"] == reference]
+    check("the rest of a raised fee is due, not on its way",
+          [row["amount"] for row in raised] == ["500.00"], sheet["sent"])
+    check("and the report has only what was paid",
+          office.chief.ask("reports")["total"]["fees"] == "3421.00")
+    office.treasurer.ask("fees/payments", batch(raised, voucher="记-0044"))
+    office.sheet(due=3, sent=1)
+    office.credit(reference, "3710.50")
+    office.sheet(due=3, sent=0)
+
+
 def check_suit_on_paper(office):
     """It was filed at the counter and withdrawn long ago, and its fee has not come back."""
     route = f"suits/{office.references[3]}/days"
@@ -126,15 +143,19 @@ def check_totals(office):
     claimed = sum(Decimal(row["total"]) for row in office.officer.ask("suits")["suits"]
                   if row["reference"] in office.references)
     check("drafts do not count, and fees count as far as they are paid",
-          (total["suits"], total["claimed"], total["fees"]) == (4, str(claimed), "3421.00"), total)
+          (total["suits"], total["claimed"], total["fees"]) == (4, str(claimed), "3921.00"), total)
     check("a repayment counts for the newer suit alone",
           office.chief.ask(f"reports?to={day(-2)}")["total"] == earlier, earlier)
+    check("money from a suit without a known claim stays out of the rate",
+          (earlier["recovered"], earlier["priced_recovered"], total["priced_recovered"])
+          == ("5000.00", "0.00", "20000.00"), (earlier, total))
 
 
 def main():
     with Consortium() as chain:
         office = Office(chain)
-        for step in check_refusals, check_payments, check_suit_on_paper, check_totals:
+        for step in (check_refusals, check_payments, check_raised_fee, check_suit_on_paper,
+                     check_totals):
             step(office)
         if not os.environ.get("API_ONLY"):
             node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()

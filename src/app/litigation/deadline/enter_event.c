@@ -74,6 +74,7 @@ static enum gz_err record_step(struct event_entering *x, struct recorded_step st
         json_object_set_new(
             fields, "party.name",
             entered_party_words(x->loan->history, json_member_str(x->entry, "party")));
+    json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
     /* Whoever reads a loan's records is not shown their files. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
     step.x = x;
@@ -191,6 +192,16 @@ static enum gz_err check_counted(const struct event_entering *x, const struct lo
     return refuse_event(x, e, "登记该条后将无法计算期限：请核对各项内容");
 }
 
+/* A payment notes the fee that it covers, and a correction keeps that sum (entered_events.c). */
+static void note_asked_fee(const struct loan_history *history, const json_t *old, json_t *entry)
+{
+    const struct known_sum fee = loan_history_suit(history, json_member_str(entry, "suit"))->fee;
+    if (!event_is_among(entry, "fee_paid") || money_fen(fee.sum) == 0) return;
+    if (json_equal(json_object_get(old, "suit"), json_object_get(entry, "suit")))
+        json_object_set(entry, "fee_asked", json_object_get(old, "fee_asked"));
+    else json_object_set_new(entry, "fee_asked", json_money(fee.sum));
+}
+
 enum gz_err enter_event(struct event_entering *x)
 {
     DEFER(json_unref) json_t *typed = json_deep_copy(x->said);
@@ -213,6 +224,7 @@ enum gz_err enter_event(struct event_entering *x)
     TRY(check_proof(x, form, old));
     TRY(check_counted(x, history));
     json_object_set(x->entry, "about", json_object_get(old, "record"));
+    note_asked_fee(history, old, x->entry);
     return record_step(x, (struct recorded_step){.action = old == NULL ? "suit_event_entered"
                                                                        : "suit_event_corrected",
                                                  .title = form->title});

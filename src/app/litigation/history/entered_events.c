@@ -17,10 +17,13 @@
 
 static json_t *entry_of_record(const struct voucher_record *r)
 {
-    static const char *const others[][2] = {
-        {"event", "event"}, {"reason", "reason"}, {"about", "about"}, {"by", "collected_by"}};
-    json_t     *entry = json_pack("{s:s}", "state", "counts");
-    struct time at;
+    static const char *const others[][2] = {{"event", "event"},
+                                            {"reason", "reason"},
+                                            {"about", "about"},
+                                            {"by", "collected_by"},
+                                            {"fee_asked", "fee_asked"}};
+    json_t                  *entry = json_pack("{s:s}", "state", "counts");
+    struct time              at;
     for (const struct entered_member *m = entered_members; m < entered_members + entered_members_n;
          m++)
         json_member_set(entry, m->key, voucher_recorded(r, bytes_str(m->field)));
@@ -141,6 +144,16 @@ static void note_suit(const json_t *entry, struct loan_history *history)
     if (number.n > 0) suit->case_number = pool_text(&history->pool, number);
 }
 
+/* An entered payment covers the fee that the court asked for at that time. Once the court asks for
+ * more, as after an amendment, the fee is only partly paid and its deadline is open again. */
+static bool is_outgrown_payment(const json_t *recorded, const struct loan_history *history)
+{
+    const struct history_suit *suit = loan_history_suit(history, json_member_str(recorded, "suit"));
+    struct money               covered;
+    return money_decode(json_member_bytes(recorded, "fee_asked"), &covered) == GZ_OK &&
+           money_cmp(covered, suit->fee.sum) < 0;
+}
+
 static enum gz_err join_entry(const json_t *recorded, struct loan_history *history)
 {
     DEFER(wiped_buf_fini) struct buf why = {0};
@@ -168,6 +181,7 @@ enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
     json_array_foreach(entries, i, entry) {
         const bool waits = json_member_is(entry, "state", "waits");
         if (!waits && !json_member_is(entry, "state", "counts")) continue;
+        if (is_outgrown_payment(entry, history)) continue;
         if (entered_status(entry) == NULL) TRY(join_entry(entry, history));
         else if (waits) TRY(date_decode(json_member_bytes(entry, "on"), &history->unreviewed_on));
     }
