@@ -59,6 +59,13 @@ static struct bytes type_begin(const struct original_type *t)
     return (struct bytes){(const uint8_t *)t->begin, t->begin_n};
 }
 
+const char *original_suffix(struct bytes content)
+{
+    for (size_t i = 0; i < COUNT_OF(types); i++)
+        if (bytes_starts(content, type_begin(&types[i]))) return types[i].suffix;
+    return "";
+}
+
 /* NULL: the content is not what the suffix says. */
 static const struct original_type *find_type(struct bytes name, struct bytes content)
 {

@@ -18,6 +18,8 @@ struct original {
 bool        original_has_type(struct bytes name);
 /* By that ending: "application/pdf", static. NULL: it is none of them. */
 const char *original_media_type(struct bytes name);
+/* By the bytes that it begins with: ".pdf", static. "": it is none of them. */
+const char *original_suffix(struct bytes content);
 /* What an original is called whose name came from a browser, where no name may become a path: its
  * SM3 in hexadecimal digits. */
 enum { ORIGINAL_SENT_SIZE = 2 * HASH_SIZE + 1 };

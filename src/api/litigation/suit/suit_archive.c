@@ -15,6 +15,7 @@
 #include "document/spreadsheet.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "intake/original.h"
 
 enum { ARCHIVED_NAME_MAX = 150 }; /* bytes; file systems take 255 */
 
@@ -51,13 +52,6 @@ static void suit_archive_fini(struct suit_archive *a)
 
 /* --- one file --------------------------------------------------------------------------------- */
 
-static const char *ending_of_content(struct bytes content)
-{
-    if (bytes_starts(content, BYTES_LIT("%PDF-"))) return ".pdf";
-    if (bytes_starts(content, BYTES_LIT("\x89PNG"))) return ".png";
-    return bytes_starts(content, BYTES_LIT("\xff\xd8\xff")) ? ".jpg" : "";
-}
-
 /* Staff and courts choose names, which must neither leave the folder nor offend Windows. */
 static enum gz_err add_safe_name(struct buf *path, struct bytes name)
 {
@@ -85,7 +79,7 @@ static enum gz_err archive_file(struct suit_archive *a, struct archive_entry e, 
     f += a->n++;
     *f = (struct archived_file){.content = *content, .sm3 = sm3};
     *content = (struct buf){0};
-    const char *ending = e.ending != NULL ? e.ending : ending_of_content(buf_bytes(&f->content));
+    const char *ending = e.ending != NULL ? e.ending : original_suffix(buf_bytes(&f->content));
     TRY(buf_addf(&f->path, "%s/%03zu_", e.folder, a->n));
     TRY(add_safe_name(&f->path, e.name));
     if (!paper_ends(buf_bytes(&f->path), ending)) TRY(buf_add_str(&f->path, ending));
