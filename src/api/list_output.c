@@ -21,6 +21,12 @@ enum gz_err export_stamp_add(const struct page_call *call, struct buf *out)
                     call->who.name, at, strchr(at, 'T') + 1, call->request->id);
 }
 
+size_t list_rows_wanted(const struct page_call *call, size_t usual)
+{
+    const char *rows = http_query(call->request, "rows");
+    return rows != NULL && strcmp(rows, "all") == 0 ? INT32_MAX : usual;
+}
+
 static enum gz_err explain_list_error(enum gz_err e, struct buf *why)
 {
     if (e == GZ_MALFORMED) TRY(buf_add_str(why, LIST_MALFORMED));
@@ -62,6 +68,7 @@ struct list_file {
     struct buf          stamp, line;
     struct spreadsheet *sheet; /* NULL until the first line has come */
     size_t              columns_n, rows_left;
+    bool                awaits_total;
 };
 
 static enum gz_err read_column_type(const json_t *column, enum spreadsheet_type *type)
@@ -85,17 +92,23 @@ static enum gz_err take_list_head(struct list_file *f, const json_t *list)
         TRY(read_column_type(json_array_get(columns, i), &head.columns[i].type));
     }
     f->columns_n = head.columns_n;
+    f->awaits_total = json_is_true(json_object_get(list, "has_total"));
     return spreadsheet_begin(&head, &f->sheet);
 }
 
 static enum gz_err take_list_row(struct list_file *f, const json_t *row)
 {
     struct bytes cells[SPREADSHEET_COLUMNS_MAX];
-    if (f->rows_left == 0 || json_array_size(row) != f->columns_n) return GZ_MALFORMED;
+    if (f->rows_left == 0 && !f->awaits_total) return GZ_MALFORMED;
+    if (json_array_size(row) != f->columns_n) return GZ_MALFORMED;
     for (size_t i = 0; i < f->columns_n; i++) {
         const char *text = json_string_value(json_array_get(row, i));
         if (text == NULL) return GZ_MALFORMED;
         cells[i] = bytes_str(text);
+    }
+    if (f->rows_left == 0) {
+        f->awaits_total = false;
+        return spreadsheet_add_total(f->sheet, cells);
     }
     f->rows_left--;
     return spreadsheet_add_row(f->sheet, cells);
@@ -126,7 +139,8 @@ static enum gz_err take_list_piece(void *state, struct bytes piece, struct buf *
 static enum gz_err send_list_file(void *state, struct http_reply *reply, struct buf *why)
 {
     struct list_file *f = state;
-    const bool        is_whole = f->sheet != NULL && f->rows_left == 0 && f->line.n == 0;
+    const bool        is_whole =
+        f->sheet != NULL && f->rows_left == 0 && !f->awaits_total && f->line.n == 0;
     TRY(explain_list_error(is_whole ? spreadsheet_end(f->sheet, &reply->body) : GZ_MALFORMED, why));
     reply->content_type = SPREADSHEET_MEDIA_TYPE;
     reply->status = 200;

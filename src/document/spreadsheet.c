@@ -1,6 +1,7 @@
 #include "document/spreadsheet.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -27,6 +28,7 @@ struct spreadsheet {
     lxw_worksheet        *sheet;
     lxw_format           *formats[SPREADSHEET_TYPES];
     lxw_row_t             row; /* the last one written */
+    bool                  has_total;
     lxw_col_t             columns_n;
     enum spreadsheet_type types[SPREADSHEET_COLUMNS_MAX];
     unsigned              widths[SPREADSHEET_COLUMNS_MAX];
@@ -48,12 +50,21 @@ static bool is_exact_decimal(const char *text)
            digits[whole + (fraction > 0) + fraction] == 0;
 }
 
+/* Excel reads _x0041_ as the character with that number. */
+static bool starts_excel_escape(struct bytes text)
+{
+    return text.n >= strlen("_x0041_") && bytes_starts(text, BYTES_LIT("_x")) && text.p[6] == '_' &&
+           isxdigit(text.p[2]) && isxdigit(text.p[3]) && isxdigit(text.p[4]) && isxdigit(text.p[5]);
+}
+
 /* Copies the text into s->cell as a C string, and widens its column. */
 static enum gz_err prepare_cell(struct spreadsheet *s, lxw_col_t column, struct bytes text)
 {
     unsigned width = COLUMN_MARGIN;
     s->cell.n = 0;
     for (size_t at = 0; at < text.n;) {
+        if (starts_excel_escape(bytes_slice(text, at, text.n)))
+            TRY(buf_add_str(&s->cell, "_x005F"));
         const uint32_t rune = text_next_rune(text, &at);
         if (width < COLUMN_WIDTH_MAX) width += rune < 0x80 ? 1 : 2;
         TRY(office_add_rune(&s->cell, rune));
@@ -135,15 +146,34 @@ enum gz_err spreadsheet_begin(const struct spreadsheet_head *head, struct spread
     return write_captions(s, head);
 }
 
-enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells)
+static enum gz_err write_cells(struct spreadsheet *s, lxw_row_t row, const struct bytes *cells)
 {
-    if (s->row == NAMES_ROW + SPREADSHEET_ROWS_MAX) return GZ_LIMIT;
-    s->row++;
+    s->row = row;
     for (lxw_col_t i = 0; i < s->columns_n; i++) {
         TRY(prepare_cell(s, i, cells[i]));
         TRY(check_xlsx(write_prepared_cell(s, i)));
     }
     return GZ_OK;
+}
+
+enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells)
+{
+    if (s->row == NAMES_ROW + SPREADSHEET_ROWS_MAX) return GZ_LIMIT;
+    return write_cells(s, s->row + 1, cells);
+}
+
+/* The library takes a range only while no later row has been written. */
+static enum gz_err add_row_filter(const struct spreadsheet *s)
+{
+    return check_xlsx(worksheet_autofilter(s->sheet, NAMES_ROW, 0, s->row, s->columns_n - 1));
+}
+
+/* Excel extends a filter over every row that touches it, so an empty row comes first. */
+enum gz_err spreadsheet_add_total(struct spreadsheet *s, const struct bytes *cells)
+{
+    TRY(add_row_filter(s));
+    s->has_total = true;
+    return write_cells(s, s->row + 2, cells);
 }
 
 static enum gz_err lay_out_sheet(const struct spreadsheet *s)
@@ -155,8 +185,7 @@ static enum gz_err lay_out_sheet(const struct spreadsheet *s)
     worksheet_set_landscape(s->sheet);
     worksheet_fit_to_pages(s->sheet, 1, 0);
     TRY(check_xlsx(worksheet_repeat_rows(s->sheet, 0, NAMES_ROW)));
-    TRY(check_xlsx(worksheet_set_footer(s->sheet, "&C第 &P 页，共 &N 页")));
-    return check_xlsx(worksheet_autofilter(s->sheet, NAMES_ROW, 0, s->row, s->columns_n - 1));
+    return check_xlsx(worksheet_set_footer(s->sheet, "&C第 &P 页，共 &N 页"));
 }
 
 /* The library ignores failed writes, and copies the rows once more when it closes the workbook. */
@@ -171,6 +200,7 @@ static enum gz_err check_temporary_space(FILE *rows)
 enum gz_err spreadsheet_end(struct spreadsheet *s, struct buf *out)
 {
     lxw_workbook *book = s->book;
+    if (!s->has_total) TRY(add_row_filter(s));
     TRY(lay_out_sheet(s));
     TRY(check_temporary_space(s->sheet->optimize_tmpfile));
     s->book = NULL;

@@ -28,6 +28,8 @@ struct spreadsheet;
 enum gz_err spreadsheet_begin(const struct spreadsheet_head *head, struct spreadsheet **out);
 /* Takes one cell for each column. GZ_LIMIT: too many rows, or a text too long for Excel. */
 enum gz_err spreadsheet_add_row(struct spreadsheet *s, const struct bytes *cells);
+/* Takes the row of sums, after all others. It stands apart, so sorting and filtering leave it. */
+enum gz_err spreadsheet_add_total(struct spreadsheet *s, const struct bytes *cells);
 /* Appends the file, once. GZ_IO: the temporary folder is full. */
 enum gz_err spreadsheet_end(struct spreadsheet *s, struct buf *out);
 void        spreadsheet_free(struct spreadsheet **s); /* for DEFER */

@@ -70,6 +70,13 @@ class Files(unittest.TestCase):
             tuple(ROWS[2]), ("𠮷<&>  \n@乙", None, "2026-02-30", "1e5")])
         self.assertNotIn("f", [cell.data_type for row in sheet for cell in row])
 
+    def test_the_total_stands_outside_the_filter(self):
+        body = list_body(["text", "money"], [["甲", "1.50"], ["合计", "1.50"]], count=1,
+                         has_total=True)
+        sheet = sheet_of(save_list(self.yu, body).body)
+        self.assertEqual(list(sheet.values)[3:], [("甲", 1.5), (None, None), ("合计", 1.5)])
+        self.assertEqual(sheet.auto_filter.ref, "A3:B4")
+
     def test_the_stamp_leads_to_the_line_in_the_audit_log(self):
         rows = [[f"第{n}行" * 9] for n in range(3000)]  # arrive in several pieces
         _, (saved,), _, *cells = sheet_of(save_list(self.yu, list_body(["text"], rows)).body).values
@@ -86,7 +93,8 @@ class Files(unittest.TestCase):
         for body in (b"", b"\xff\n", list_body(TYPES, ROWS)[:-1], list_body([], []),
                      list_body(TYPES, ROWS, count=5), list_body(TYPES, ROWS, count=3),
                      list_body(TYPES, [["a"]]), list_body(["text"], [[1]]),
-                     list_body(["formula"], []), list_body(["text"] * 65, [])):
+                     list_body(["formula"], []), list_body(["text"] * 65, []),
+                     list_body(TYPES, ROWS, has_total=True)):
             self.assertIn("不完整", save_list(self.yu, body).body["detail"])
         for body in list_body(["text"], [["a" * 40000]]), list_body(TYPES, [], count=10**6 + 1):
             self.assertIn("缩小筛选范围", save_list(self.yu, body).body["detail"])
@@ -146,6 +154,10 @@ class LibreOffice(unittest.TestCase):
         self.assertGreater(len(pages), 1)
         for page in pages:
             self.assertIn(re.sub(r"\s", "", sheet_of(saved)["A2"].value), page)
+
+    def test_calc_reads_no_escape_in_a_text(self):
+        saved = save_list(staff("yu"), list_body(["text"], [["HT_x000A_x005F_1"]])).body
+        self.assertIn("HT_x000A_x005F_1", self.printed_pages("escape.xlsx", saved)[0])
 
     def test_writer_opens_the_complaint(self):
         saved = staff("yu").must(f"suits/{SUIT}/papers/complaint.docx")

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "api/court/court_desk_route.h"
+#include "api/list_output.h"
 #include "api/page_form.h"
 #include "api/paper_limit.h"
 #include "api/released_captions.h"
@@ -39,13 +40,6 @@ static struct court_desk desk_of(const struct court_desk_site *s, struct db *db,
 
 /* --- lists ------------------------------------------------------------------------------------ */
 
-/* A page asks for all rows when it saves or prints its list. */
-static size_t rows_wanted(const struct page_call *call, size_t usual)
-{
-    const char *rows = http_query(call->request, "rows");
-    return rows != NULL && strcmp(rows, "all") == 0 ? INT32_MAX : usual;
-}
-
 static enum gz_err get_counts(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site *s = ctx;
@@ -70,7 +64,7 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
     const char             *view = http_query(call->request, "view");
     struct desk_search      search = {.view = VIEWS,
                                       .text = bytes_str(sought_text(call)),
-                                      .rows_max = rows_wanted(call, DESK_LISTED_MAX)};
+                                      .rows_max = list_rows_wanted(call, DESK_LISTED_MAX)};
     (void)answer;
     if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK) {
         TRY(buf_add_str(&call->why, "不支持该状态"));
@@ -88,7 +82,7 @@ static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **ans
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
     json_t                 *list = NULL;
-    TRY(desk_transfers(&d, sought_text(call), &list));
+    TRY(desk_transfers(&d, sought_text(call), list_rows_wanted(call, DESK_TRANSFERS_MAX), &list));
     *answer = json_pack("{s:o}", "transfers", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
@@ -168,7 +162,7 @@ static enum gz_err get_cases(void *ctx, struct page_call *call, json_t **answer)
     struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
-    return case_list(&d, rows_wanted(call, CASE_LIST_GROUP_MAX), answer);
+    return case_list(&d, list_rows_wanted(call, CASE_LIST_GROUP_MAX), answer);
 }
 
 static enum gz_err get_case(void *ctx, struct page_call *call, json_t **answer)
@@ -249,7 +243,7 @@ static enum gz_err get_forwards(void *ctx, struct page_call *call, json_t **answ
     struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
-    return defendants_forward_list(&d, rows_wanted(call, CASE_LIST_GROUP_MAX), answer);
+    return defendants_forward_list(&d, list_rows_wanted(call, CASE_LIST_GROUP_MAX), answer);
 }
 
 static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **answer)
@@ -361,7 +355,8 @@ static enum gz_err get_late(void *ctx, struct page_call *call, json_t **answer)
     const char              *skip = http_query(call->request, "skip");
     const struct late_choice choice = {http_query(call->request, "kind"),
                                        http_query(call->request, "row"),
-                                       skip == NULL ? 0 : (size_t)number_or_zero(bytes_str(skip))};
+                                       skip == NULL ? 0 : (size_t)number_or_zero(bytes_str(skip)),
+                                       list_rows_wanted(call, LATE_LIST_MAX)};
     return late_page(&d, &choice, answer, &call->why);
 }
 

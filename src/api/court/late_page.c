@@ -11,8 +11,6 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
-enum { LATE_LIST_MAX = 50 };
-
 static const char *const watch_kinds[WATCH_KINDS] = {[WATCH_OPEN] = "open",
                                                      [WATCH_LATE] = "late",
                                                      [WATCH_UNSERVED] = "unserved",
@@ -216,7 +214,7 @@ enum gz_err late_page(const struct court_desk *d, const struct late_choice *choi
     struct watched_suit *chosen = (void *)c.chosen.p;
     const size_t         n = c.chosen.n / sizeof *chosen;
     if (n > 0) qsort(chosen, n, sizeof *chosen, compare_watched_suits);
-    for (size_t i = choice->skip; i < n && i < choice->skip + LATE_LIST_MAX; i++)
+    for (size_t i = choice->skip; i < n && i - choice->skip < choice->rows_max; i++)
         TRY(list_watched_suit(&c, &chosen[i], list));
     *out = json_pack("{s:s, s:O, s:o*, s:s, s:I, s:O}", "tier", json_member_str(c.own, "tier"),
                      "rows", rows, "next_due",

@@ -119,7 +119,11 @@ static enum gz_err add_export_mark(const struct audit_page *page, const struct p
 static enum gz_err export_log(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(buf_fini) struct buf csv = {0};
-    struct found_lines         found = {.max = LOG_EXPORT_LINES, .csv = &csv};
+    DEFER(json_unref) json_t  *views = json_array();
+    const char                *form = http_query(call->request, "form");
+    const bool                 wants_lines = form != NULL && strcmp(form, "lines") == 0;
+    struct found_lines         found = {
+                .max = LOG_EXPORT_LINES, .views = views, .csv = wants_lines ? NULL : &csv};
     TRY(add_export_mark(ctx, call, &csv));
     TRY(audit_csv_add_header(&csv));
     TRY(search_log(ctx, call, &found));
@@ -127,7 +131,9 @@ static enum gz_err export_log(void *ctx, struct page_call *call, json_t **answer
         TRY(buf_addf(&call->why, "单次至多导出 %d 条：请按日期或操作分次导出", LOG_EXPORT_LINES));
         return GZ_LIMIT;
     }
-    *answer = json_pack("{sI ss%}", "count", (json_int_t)found.n, "csv", csv.p, csv.n);
+    *answer = wants_lines
+                  ? json_pack("{sI sO}", "count", (json_int_t)found.n, "lines", views)
+                  : json_pack("{sI ss%}", "count", (json_int_t)found.n, "csv", csv.p, csv.n);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

@@ -16,7 +16,7 @@ enum {
     FRONT_LEAST = 2, /* characters with which a name begins */
     FRONT_MOST = 4,
     CANDIDATES_MAX = 4000, /* of all sub-branches */
-    OPENED_MAX = 4 * FIND_LOANS_MAX,
+    OPENED_FOR_ONE = 4,    /* loans that are read, at most, for each that may be listed */
 };
 
 /* In the order in which it is told in what a loan was found. */
@@ -258,7 +258,7 @@ static enum gz_err find_in_loan(const struct loan_facts *f, struct bytes sought,
 
 struct candidates {
     size_t  n, opened_n, found_n;
-    int64_t ids[CANDIDATES_MAX], opened[OPENED_MAX];
+    int64_t ids[CANDIDATES_MAX], opened[CANDIDATES_MAX];
 };
 
 /* A contract number is found also while the index is behind. */
@@ -313,12 +313,12 @@ enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has
     for (size_t i = 0; i < c.n; i++) {
         DEFER(loan_facts_fini) struct loan_facts f = {0};
         DEFER(wiped_buf_fini) struct buf         in = {0};
-        if (c.opened_n == OPENED_MAX) return GZ_OK;
+        if (c.opened_n / OPENED_FOR_ONE == s->loans_max) return GZ_OK;
         const enum gz_err e = open_candidate(s, c.ids[i], &c, &f);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         struct loan_match match = {0};
         TRY(find_in_loan(&f, sought, &in, &match));
-        if (in.n > 0 && c.found_n++ == FIND_LOANS_MAX) return GZ_OK;
+        if (in.n > 0 && c.found_n++ == s->loans_max) return GZ_OK;
         if (in.n > 0) TRY(s->found(s->ctx, &f, &match));
     }
     *has_more = c.n == CANDIDATES_MAX;

@@ -11,7 +11,7 @@
 
 enum {
     FIND_TEXT_MAX = 300, /* bytes */
-    FIND_LOANS_MAX = 50,
+    FIND_LOANS_MAX = 50, /* that a page shows */
 };
 
 /* Appends the text as it is compared. */
@@ -30,8 +30,9 @@ struct loan_search {
     void                *ctx;
     /* f: its contracts, parties and drawdowns. */
     enum gz_err (*found)(void *ctx, const struct loan_facts *f, const struct loan_match *match);
+    size_t loans_max;
 };
-/* At most FIND_LOANS_MAX, the newest first, those with the whole text before others. *has_more:
+/* At most s->loans_max, the newest first, those with the whole text before others. *has_more:
  * there may be further ones. GZ_MALFORMED, with *why: the text is too short to tell anything. */
 enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has_more,
                        struct buf *why);

@@ -20,7 +20,7 @@ static void expect_found(struct installed_bank *b, const char *unit, const char 
 {
     struct permit p = {.act = ACT_LOAN_FIND, .role = ROLE_OFFICER, .house = BYTES_LIT("分行")};
     DEFER(buf_fini) struct buf found = {0}, why = {0};
-    const struct loan_search   s = {&b->f.bank, b->f.db, &p, &found, note_found};
+    const struct loan_search   s = {&b->f.bank, b->f.db, &p, &found, note_found, FIND_LOANS_MAX};
     bool                       has_more = true;
     (void)snprintf(p.unit, sizeof p.unit, "%s", unit);
     assert_ok(loans_find(&s, bytes_str(text), &has_more, &why));
@@ -86,7 +86,7 @@ static void the_newest_of_many_are_found_and_the_oldest_too(void **state)
     struct installed_bank *b = *state;
     const struct permit    p = {.act = ACT_LOAN_FIND, .role = ROLE_OFFICER, .unit = "青棠支行"};
     DEFER(buf_fini) struct buf found = {0}, why = {0};
-    const struct loan_search   s = {&b->f.bank, b->f.db, &p, &found, note_found};
+    const struct loan_search   s = {&b->f.bank, b->f.db, &p, &found, note_found, FIND_LOANS_MAX};
     bool                       has_more = false;
     for (int i = 1; i <= LOAN_INDEX_PART + 4; i++) {
         char number[24];

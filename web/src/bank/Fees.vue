@@ -18,7 +18,6 @@ import {
   describeFees,
   detailOf,
   sheetColumns,
-  sheetRows,
   totalOf,
   type Fee,
   type FeeList,
@@ -70,6 +69,7 @@ const unconfirmed = computed(() => feesOf('sent').filter((fee) => fee.is_late).l
 
 const canEnter = computed(() => may('fee.pay') && list.value !== 'sent')
 const chosen = computed(() => fees.value.filter((fee) => ticked.has(keyOf(fee))))
+const sheet = computed(() => (chosen.value.length ? chosen.value : fees.value))
 const areTicked = (some: Fee[]) => some.every((fee) => ticked.has(keyOf(fee)))
 const toggle = (some: Fee[]) => {
   const change = areTicked(some) ? 'delete' : 'add'
@@ -135,7 +135,9 @@ const enter = async (_: Act, { on, voucher }: Values) => {
       <ListOutput
         v-if="fees.length"
         :name="`诉讼费${words.name}清单`"
-        :rows="sheetRows(list, chosen.length ? chosen : fees)"
+        :rows="sheet"
+        :total="{ amount: totalOf(sheet) }"
+        :signatures="list === 'due' ? ['经办', '复核', '财务', '付款日'] : undefined"
         :columns="sheetColumns(list)"
         :filter="chosen.length ? `已选 ${describeFees(chosen)}` : describeFees(fees)"
       />
@@ -210,7 +212,12 @@ const enter = async (_: Act, { on, voucher }: Values) => {
             <template v-else>{{ fee.suit.borrower }}</template>
           </td>
           <td class="right num">{{ fee.amount ? yuan(fee.amount) : '见法院文书' }}</td>
-          <td class="num code">{{ detailOf(fee) || '见缴费通知' }}</td>
+          <td v-if="fee.payment_code" class="num code">
+            <span v-for="(digits, i) in fee.payment_code.match(/.{1,4}/g)" :key="i">{{
+              digits
+            }}</span>
+          </td>
+          <td v-else>{{ detailOf(fee) || '见缴费通知' }}</td>
           <td class="nowrap">
             <Mark :tone="fee.is_late ? 'bad' : list === 'due' ? 'warn' : 'info'" plain>{{
               fee.is_late ? words.late : words.state
@@ -231,5 +238,9 @@ input {
 }
 .code {
   user-select: all;
+}
+/* The gaps are no blanks, so a copied code has none. */
+.code span + span {
+  margin-left: 0.35em;
 }
 </style>

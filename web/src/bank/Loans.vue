@@ -19,10 +19,12 @@ const router = useRouter()
 const soughtNow = () => (history.state as { sought?: string } | null)?.sought ?? ''
 const text = ref(soughtNow())
 const cursor = ref(0)
+const ask = (text: string, rows?: 'all') =>
+  taken(bank.POST('/api/loans/find', { params: { query: { rows } }, body: { text } }))
 const { data, error, reload } = useLoad(async () => {
   const asked = soughtNow()
   if (!asked) return undefined
-  return { asked, ...(await taken(bank.POST('/api/loans/find', { body: { text: asked } }))) }
+  return { asked, ...(await ask(asked)) }
 })
 onUnmounted(
   router.afterEach(({ path }) => {
@@ -67,6 +69,17 @@ const COLUMNS: Column<(typeof loans.value)[number]>[] = [
   ['状态', (loan) => loanState(loan).word],
   ['支行', (loan) => loan.sub_branch],
 ]
+const SUIT_COLUMNS: Column<NonNullable<typeof data.value>['suits'][number]>[] = [
+  ['借款人', (suit) => suit.borrower],
+  ['案号', (suit) => suit.case_number],
+  ['案件编号', (suit) => suit.reference],
+]
+const fetchLoans = async () => {
+  const all = await ask(found.value!.asked, 'all')
+  if (all.has_more) throw new Error('匹配的贷款过多，无法全部列出：请补全查询条件。')
+  return all.loans
+}
+const fetchSuits = async () => (await ask(found.value!.asked, 'all')).suits
 </script>
 
 <template>
@@ -133,11 +146,11 @@ const COLUMNS: Column<(typeof loans.value)[number]>[] = [
       </table>
       <ListOutput
         name="贷款查询结果"
-        :rows="loans"
+        :rows="fetchLoans"
         :columns="COLUMNS"
         class="in-panel"
         small
-        :filter="found.has_more ? '仅最新的记录' : ''"
+        :filter="found.is_behind ? '尚不完整' : ''"
       />
     </section>
     <p v-if="found?.has_more" class="note">仅列出最新的记录。请补全查询条件，或改用号码查询。</p>
@@ -160,6 +173,13 @@ const COLUMNS: Column<(typeof loans.value)[number]>[] = [
           </tr>
         </tbody>
       </table>
+      <ListOutput
+        name="案件查询结果"
+        :rows="fetchSuits"
+        :columns="SUIT_COLUMNS"
+        class="in-panel"
+        small
+      />
     </section>
     <section v-else-if="found && !loans.length" class="panel">
       <Blank

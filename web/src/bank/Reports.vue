@@ -47,10 +47,11 @@ const period = computed(
   () => report.value && `${longDate(report.value.from)}至${longDate(report.value.to)}`,
 )
 const title = computed(() => {
-  const { suits, recovered = '0.00', claimed } = report.value?.total ?? {}
-  const share = percent(recovered, claimed)
+  const { suits, recovered = '0.00', priced_recovered, claimed } = report.value?.total ?? {}
+  const share = percent(priced_recovered, claimed)
   if (!suits) return '诉讼报表'
-  return `已收回 ${yuan(recovered)} 元${share === undefined ? '' : `，占起诉金额的 ${share}%`}`
+  const words = priced_recovered === recovered ? '占起诉金额的' : '收回率'
+  return `已收回 ${yuan(recovered)} 元${share === undefined ? '' : `，${words} ${share}%`}`
 })
 const acts = computed<Act[]>(() => [
   {
@@ -94,7 +95,7 @@ const columns = computed<Column<Line>[]>(() => [
     <template v-if="report">
       {{ period }}起诉 {{ report.total.suits }} 件，{{ yuan(report.total.claimed!) }} 元。
       <RouterLink v-if="report.total.unpriced" :to="suitsBehind(report, 'unpriced')"
-        >{{ report.total.unpriced }} 件未计起诉金额</RouterLink
+        >{{ report.total.unpriced }} 件无起诉金额，不计入收回率</RouterLink
       >
       <span v-if="report.left" class="soon">数据正在更新，请稍后刷新。</span>
     </template>
@@ -103,7 +104,8 @@ const columns = computed<Column<Line>[]>(() => [
       <ListOutput
         v-if="report?.total.suits"
         name="诉讼报表"
-        :rows="[...linesOf(report, axis), { key: '', name: '合计', figures: report.total }]"
+        :rows="linesOf(report, axis)"
+        :total="{ key: '', name: '', figures: report.total }"
         :columns="columns"
         :filter="period"
       />

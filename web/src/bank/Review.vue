@@ -29,16 +29,17 @@ const route = useRoute()
 const router = useRouter()
 const today = useToday()
 const queue = useFollowed('/api/reviews', () => bank.GET('/api/reviews'))
-const moved = useLoad(
-  () => taken(bank.GET('/api/motions', { params: { query: { state: 'review' } } })),
-  60,
-)
+const askMotions = (rows?: 'all') =>
+  taken(bank.GET('/api/motions', { params: { query: { state: 'review', rows } } }))
+const moved = useLoad(() => askMotions(), 60)
 watch(sentTimes, () => Promise.all([queue.reload(), moved.reload(), today.reload()]))
 
 /** A last day that is further off says less than the sum. */
 const NEAR_DAYS = 30
 const itemOf = (draft: Waiting) => ({
   key: draft.reference,
+  number: draft.reference,
+  amount: draft.total,
   title: draft.borrower ?? draft.reference,
   due:
     draft.due && daysBetween(session.value!.today, draft.due) <= NEAR_DAYS ? draft.due : undefined,
@@ -51,44 +52,59 @@ const groupOf = (name: string, { rows, n }: Schemas['ReviewGroup'] = { rows: [],
   const items = rows.filter((draft) => !isDecided(draft)).map(itemOf)
   return { name, items, n: n - rows.length + items.length }
 }
-const close = computed(() => groupOf('重点复核', queue.data.value?.close))
-const usual = computed(() => groupOf('与模板一致', queue.data.value?.usual))
-const asked = useLoad(() => taken(bank.GET('/api/waivers')), 60)
-const waivers = computed(() =>
-  (may('suit.confirm') ? (asked.data.value?.waivers ?? []) : []).map((waiver) => ({
+const [CLOSE, USUAL] = ['重点复核', '与模板一致']
+const close = computed(() => groupOf(CLOSE, queue.data.value?.close))
+const usual = computed(() => groupOf(USUAL, queue.data.value?.usual))
+const askWaivers = (rows?: 'all') =>
+  taken(bank.GET('/api/waivers', { params: { query: { rows } } }))
+const asked = useLoad(() => askWaivers(), 60)
+const waiversOf = (list: Waiver[] = []) =>
+  (may('suit.confirm') ? list : []).map((waiver) => ({
     key: waiver.entry.record,
     title: waiver.borrower,
     due: waiver.row?.last,
     state: waiver.entry.title,
     waiver,
-  })),
-)
-const motions = computed(() =>
-  (moved.data.value?.motions ?? [])
+  }))
+const motionsOf = (list: Motion[] = []) =>
+  list
     .filter((motion) => motion.acts.some((act) => act.key === 'return') && !isMotionDecided(motion))
     .map((motion) => ({
       key: motion.reference,
+      number: motion.reference,
       title: motion.borrower,
       when: motion.amount && `${yuan(motion.amount)} 元`,
+      amount: motion.amount,
       state: motion.title,
       motion,
-    })),
-)
-const groups = computed(
-  (): Group<Item & { draft?: Waiting; waiver?: Waiver; motion?: Motion }>[] => [
+    }))
+const waivers = computed(() => waiversOf(asked.data.value?.waivers))
+const motions = computed(() => motionsOf(moved.data.value?.motions))
+const groupsOf = (
+  drafts: typeof queue.data.value,
+  motionList: typeof moved.data.value,
+  waiverList: typeof asked.data.value,
+): Group<Item & { draft?: Waiting; waiver?: Waiver; motion?: Motion }>[] => {
+  const all = waiversOf(waiverList?.waivers)
+  return [
     {
-      name: moved.data.value?.has_more ? '申请（仅列出最早的部分）' : '申请',
-      items: motions.value,
+      name: motionList?.has_more ? '申请（仅列出最早的部分）' : '申请',
+      items: motionsOf(motionList?.motions),
     },
-    close.value,
-    { name: '转让、核销', items: waivers.value.filter(({ waiver }) => waiver.is_status) },
+    groupOf(CLOSE, drafts?.close),
+    { name: '转让、核销', items: all.filter(({ waiver }) => waiver.is_status) },
     {
-      name: asked.data.value?.has_more ? '放弃办理（仅列出最早的部分）' : '放弃办理',
-      items: waivers.value.filter(({ waiver }) => !waiver.is_status),
+      name: waiverList?.has_more ? '放弃办理（仅列出最早的部分）' : '放弃办理',
+      items: all.filter(({ waiver }) => !waiver.is_status),
     },
-    usual.value,
-  ],
-)
+    groupOf(USUAL, drafts?.usual),
+  ]
+}
+const groups = computed(() => groupsOf(queue.data.value, moved.data.value, asked.data.value))
+const fetchAll = async () => {
+  const drafts = await taken(bank.GET('/api/reviews', { params: { query: { rows: 'all' } } }))
+  return groupsOf(drafts, await askMotions('all'), await askWaivers('all'))
+}
 const items = computed(() => groups.value.flatMap((group) => group.items))
 const waiting = computed(
   () => close.value.n + usual.value.n + waivers.value.length + motions.value.length,
@@ -214,7 +230,13 @@ const confirming = computed(() =>
   >
     <Blank kind="loading" />
   </section>
-  <Worklist v-else-if="items.length" v-model="at" :groups="groups" label="待复核">
+  <Worklist
+    v-else-if="items.length"
+    v-model="at"
+    :groups="groups"
+    :fetch-all="fetchAll"
+    label="待复核"
+  >
     <template #below>
       <div v-if="batch.length" class="together">
         <Acts :acts="[together]" small :run="passAll" />

@@ -169,6 +169,10 @@ const COLUMNS: Column<(typeof suits.value)[number]>[] = [
   ['扫描件位置', (suit) => sheetsOf(suit)],
   ['结果', (suit) => (isGood(suit) ? '已盖章' : doubtsOf(suit).length ? '待核对' : '待盖章')],
 ]
+const fetchAll = async () => {
+  if (!data.value?.more) return suits.value
+  return (await taken(bank.GET('/api/seals', { params: { query: { rows: 'all' } } }))).suits
+}
 </script>
 
 <template>
@@ -282,14 +286,7 @@ const COLUMNS: Column<(typeof suits.value)[number]>[] = [
           </tr>
         </tbody>
       </table>
-      <ListOutput
-        name="盖章清单"
-        :rows="suits"
-        :columns="COLUMNS"
-        class="in-panel"
-        small
-        :filter="data?.more ? `另有 ${data.more} 件未列出` : ''"
-      />
+      <ListOutput name="盖章清单" :rows="fetchAll" :columns="COLUMNS" class="in-panel" small />
     </section>
   </template>
 </template>

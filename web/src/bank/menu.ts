@@ -50,8 +50,8 @@ const SECTIONS: { name: string; tabs: EntryName[] }[] = [
 /** Each role has at most seven entries, in groups, and lands on the first. Other pages that it may
  * open are linked from 待办事项 or from the loan that they concern. */
 const MENUS: Record<string, EntryName[][]> = {
-  officer: [['today'], ['loans', 'intake'], ['suits', 'filings'], ['robots', 'settings']],
-  reviewer: [['review', 'today'], ['loans'], ['suits', 'filings'], ['exports', 'settings']],
+  officer: [['today'], ['loans', 'intake'], ['suits', 'filings', 'fees'], ['robots']],
+  reviewer: [['review', 'today'], ['loans'], ['suits', 'filings'], ['reports', 'exports']],
   chief: [
     ['reports', 'today'],
     ['loans', 'suits'],

@@ -5,9 +5,11 @@ import Head from '../bank/parts/Head.vue'
 import '../bank/parts/parts.css'
 import Blank from './Blank.vue'
 import DayField from './DayField.vue'
+import ListOutput from './ListOutput.vue'
 import Mark from './Mark.vue'
 import { makeClient, saveFile, taken } from './client'
 import { longTime } from './format'
+import type { Column } from './list-output'
 import { useLoad } from './load'
 
 /** The auditor's page. Bank and court serve the same endpoints. */
@@ -54,10 +56,29 @@ const compare = () =>
 const save = () =>
   run(async () => {
     const { csv, count } = await taken(api.POST('/api/log/file', { body: applied }))
-    saveFile(new Blob([csv], { type: 'text/csv' }), '操作日志.csv')
+    saveFile(new Blob([csv!], { type: 'text/csv' }), '操作日志.csv')
     done.value = `已导出 ${count} 条。`
   })
 void search()
+
+const COLUMNS: Column<components['schemas']['LogLine']>[] = [
+  ['序号', (line) => line.n, 'number'],
+  ['日期', (line) => line.at, 'date'],
+  ['时间', (line) => line.at.slice(11, 19)],
+  ['操作人', (line) => line.person || line.by],
+  ['角色', (line) => line.role_label],
+  ['机构', (line) => line.unit],
+  ['操作', (line) => line.act_label],
+  ['对象', (line) => line.thing],
+  ['条数', (line) => line.count, 'number'],
+  ['理由', (line) => line.reason],
+  ['结果', (line) => (line.is_intact ? line.result_label : '本条校验不符')],
+]
+/** Like the CSV file, this needs a reason and a code. */
+const fetchAll = async () => {
+  const params = { query: { form: 'lines' as const } }
+  return (await taken(api.POST('/api/log/file', { params, body: applied }))).lines!
+}
 </script>
 
 <template>
@@ -73,6 +94,7 @@ void search()
     <template #do>
       <el-button :disabled="isBusy" @click="compare">立即比对</el-button>
       <el-button :disabled="isBusy || !lines?.length" @click="save">导出查询结果</el-button>
+      <ListOutput v-if="lines?.length" name="操作日志" :rows="fetchAll" :columns="COLUMNS" />
     </template>
   </Head>
   <p v-if="error || stateError" class="above urgent" role="alert">{{ error || stateError }}</p>

@@ -10,6 +10,10 @@ const props = defineProps<{
   /** A page that holds only a part of its list gives a function that fetches all of it. */
   rows: Row[] | (() => Promise<Row[]>)
   columns: Column<Row>[]
+  /** The sums, whose first column reads 合计. */
+  total?: Row
+  /** The printout ends with room for these signatures. */
+  signatures?: string[]
   filter?: string
   small?: boolean
 }>()
@@ -23,8 +27,8 @@ const run = async (output: (table: Table) => Promise<void>) => {
   running.value = output
   refusal.value = ''
   try {
-    const { name, filter, columns, rows } = props
-    await output(tableOf(name, filter, columns, Array.isArray(rows) ? rows : await rows()))
+    const { name, filter, columns, rows, total } = props
+    await output(tableOf(name, filter, columns, Array.isArray(rows) ? rows : await rows(), total))
   } catch (refused) {
     refusal.value = (refused as Error).message
   }
@@ -75,9 +79,18 @@ const cellText = (type: string, text = '') =>
           </tr>
         </thead>
         <tbody>
-          <tr v-for="(row, i) in printed.rows" :key="i">
+          <tr
+            v-for="(row, i) in printed.total ? [...printed.rows, printed.total] : printed.rows"
+            :key="i"
+            :class="{ total: row === printed.total }"
+          >
             <td v-for="({ type }, k) in printed.columns" :key="k" :data-type="type">
               {{ cellText(type, row[k]) }}
+            </td>
+          </tr>
+          <tr v-if="signatures" class="signatures">
+            <td :colspan="printed.columns.length" data-type="text">
+              <span v-for="signer in signatures" :key="signer">{{ signer }}：</span>
             </td>
           </tr>
         </tbody>
@@ -143,6 +156,18 @@ const cellText = (type: string, text = '') =>
   .printed-list tbody td:not([data-type='text']) {
     text-align: right;
     white-space: nowrap;
+  }
+  .printed-list .total {
+    font-weight: 600;
+  }
+  .printed-list .signatures td {
+    padding-top: 16mm;
+    border: 0;
+    font-size: 10.5pt;
+  }
+  .printed-list .signatures span {
+    display: inline-block;
+    width: 55mm;
   }
 }
 </style>

@@ -13,23 +13,28 @@ export interface Table {
   title: string
   columns: { name: string; type: ColumnType }[]
   rows: string[][]
+  /** The row of sums. It is not counted, and Excel neither sorts nor filters it. */
+  total?: string[]
 }
+
+const cellsOf = <Row>(columns: Column<Row>[], row: Row): string[] =>
+  columns.map(([, value, type]) => {
+    const text = String(value(row) ?? '')
+    return type === 'date' ? text.replace(/T\d\d:.*/, '') : text
+  })
 
 export const tableOf = <Row>(
   name: string,
   filter: string | undefined,
   columns: Column<Row>[],
   rows: Row[],
+  total?: Row,
 ): Table => ({
   name,
   title: `${name}（${filter ? `${filter}，` : ''}共 ${rows.length} 行）`,
   columns: columns.map(([name, , type = 'text']) => ({ name, type })),
-  rows: rows.map((row) =>
-    columns.map(([, value, type]) => {
-      const text = String(value(row) ?? '')
-      return type === 'date' ? text.replace(/T\d\d:.*/, '') : text
-    }),
-  ),
+  rows: rows.map((row) => cellsOf(columns, row)),
+  total: total && ['合计', ...cellsOf(columns.slice(1), total)],
 })
 
 /** Joins the conditions that are set, for a list's title. */
@@ -44,8 +49,9 @@ export const fetchPages = async <Row>(after: (last?: Row) => Promise<Row[]>): Pr
   return rows
 }
 
-export const saveTable = ({ rows, ...head }: Table): Promise<void> => {
-  const lines = [{ ...head, count: rows.length }, ...rows].map(
+export const saveTable = ({ rows, total, ...head }: Table): Promise<void> => {
+  const first = { ...head, count: rows.length, has_total: !!total }
+  const lines = [first, ...rows, ...(total ? [total] : [])].map(
     (line) => JSON.stringify(line) + '\n',
   )
   const body = new Blob([lines.join('')], { type: 'application/x-ndjson' })

@@ -7,6 +7,8 @@ import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import { monthDay, yuan } from '../common/format'
 import { useKeys } from '../common/keys'
+import type { Column } from '../common/list-output'
+import ListOutput from '../common/ListOutput.vue'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
 import { court } from './client'
@@ -91,6 +93,14 @@ useKeys({
   a: () => cardOfKey('A')?.action?.run(),
   Escape: () => router.push('/'),
 })
+
+const columnsOf = (batch: Batch): Column<Filing>[] => [
+  ['被告', (filing) => filing.defendants.join('、')],
+  ['编号', (filing) => filing.reference],
+  ['标的额（元）', (filing) => filing.amount, 'money'],
+  ['审查期限', dueOf, 'date'],
+  ['抽查', (filing) => (batch.samples.includes(filing) ? '抽中' : '')],
+]
 </script>
 
 <template>
@@ -148,6 +158,15 @@ useKeys({
         </tr>
       </tbody>
     </table>
+    <ListOutput
+      v-if="batch"
+      name="批量登记"
+      :rows="[...batch.samples, ...batch.rest]"
+      :columns="columnsOf(batch)"
+      :filter="title"
+      class="in-panel"
+      small
+    />
   </section>
 </template>
 

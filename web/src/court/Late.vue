@@ -4,6 +4,8 @@ import type { components } from '../api/court'
 import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import { daysBetween, monthDay } from '../common/format'
+import type { Column } from '../common/list-output'
+import ListOutput from '../common/ListOutput.vue'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
 import { session } from '../common/session'
@@ -60,6 +62,30 @@ const heading = computed(() => {
     return `${countOf(rows.value, ...OVERDUE)} 件已超期，其中${most.name} ${overdue(most)} 件`
   return `暂无超期案件${due ? `，审查期最早于${monthDay(due)}届满` : ''}`
 })
+
+type Line = (typeof lines.value)[number]
+const unit = computed(() => UNITS[data.value?.tier ?? ''] ?? '法院')
+const countColumns = computed((): Column<Line>[] => [
+  [unit.value, (line) => line.row],
+  ...(Object.keys(NAMES) as Kind[]).map((kind): Column<Line> => [
+    NAMES[kind],
+    (line) => countOf(line.some, kind),
+    'number',
+  ]),
+])
+const dayName = computed(() => ([...OVERDUE, 'open'].includes(data.value!.kind) ? '期限' : '日期'))
+const listColumns = computed((): Column<components['schemas']['Late']['list'][number]>[] => [
+  [dayName.value, (one) => one.on, 'date'],
+  ['被告', (one) => one.defendants.join('、')],
+  ['案号或编号', (one) => one.case_number ?? one.reference],
+  ['法院', (one) => one.court],
+  ['经办人', (one) => one.person],
+  ['情况', (one) => one.why],
+])
+const fetchAll = async () => {
+  const query = { kind: data.value!.kind, row: data.value!.row, rows: 'all' as const }
+  return (await taken(court.GET('/api/late', { params: { query } }))).list
+}
 </script>
 
 <template>
@@ -68,13 +94,21 @@ const heading = computed(() => {
   >
   <Blank v-if="!data && isLoading" kind="loading" />
   <template v-if="data">
+    <ListOutput
+      name="审限统计"
+      :rows="lines.slice(0, -1)"
+      :total="lines[lines.length - 1]"
+      :columns="countColumns"
+      filter="前四项为当前，其余为近 30 日"
+      class="beside-title"
+    />
     <h1>{{ heading }}</h1>
     <p class="soft">点击数字查看明细。超期不影响诉讼时效，首次提交日已记录。</p>
     <div class="panel counts" tabindex="0" role="region" aria-label="统计">
       <table class="grid">
         <thead>
           <tr>
-            <th scope="col" rowspan="2">{{ UNITS[data.tier] ?? '法院' }}</th>
+            <th scope="col" rowspan="2">{{ unit }}</th>
             <th scope="colgroup" colspan="4" class="span">当前</th>
             <th scope="colgroup" colspan="5" class="span">近 30 日</th>
           </tr>
@@ -103,13 +137,22 @@ const heading = computed(() => {
       </table>
     </div>
 
+    <ListOutput
+      v-if="data.total"
+      :name="`${NAMES[data.kind]}明细`"
+      :rows="fetchAll"
+      :columns="listColumns"
+      :filter="data.row"
+      class="beside-title"
+      small
+    />
     <h2 aria-live="polite">
       {{ data.row && `${data.row}：` }}{{ NAMES[data.kind] }} {{ data.total }} 件
     </h2>
     <table v-if="data.list.length" class="panel grid" aria-label="明细">
       <thead>
         <tr>
-          <th scope="col">{{ [...OVERDUE, 'open'].includes(data.kind) ? '期限' : '日期' }}</th>
+          <th scope="col">{{ dayName }}</th>
           <th scope="col">被告和编号</th>
           <th scope="col">法院和经办人</th>
           <th scope="col">情况</th>

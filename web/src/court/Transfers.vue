@@ -14,9 +14,14 @@ import { nameOf } from './queue'
  * of its own, and beneath what a search has found. */
 const props = defineProps<{ sought?: string }>()
 const found = defineModel<number>('found')
-const { data, error, reload } = useLoad(() =>
-  taken(court.POST('/api/transfers/find', { body: { q: props.sought ?? '' } })),
-)
+const ask = (rows?: 'all') =>
+  taken(
+    court.POST('/api/transfers/find', {
+      params: { query: { rows } },
+      body: { q: props.sought ?? '' },
+    }),
+  )
+const { data, error, reload } = useLoad(() => ask())
 watch([() => props.sought, sentTimes], reload)
 watch(data, (now) => (found.value = now?.transfers.length ?? 0))
 
@@ -28,6 +33,7 @@ const COLUMNS: Column<NonNullable<typeof data.value>['transfers'][number]>[] = [
   ['经办人', (one) => one.person],
   ['理由', (one) => one.text],
 ]
+const fetchAll = async () => (await ask('all')).transfers
 </script>
 
 <template>
@@ -35,13 +41,12 @@ const COLUMNS: Column<NonNullable<typeof data.value>['transfers'][number]>[] = [
     <ListOutput
       v-if="data?.transfers.length"
       name="移送记录"
-      :rows="data.transfers"
+      :rows="fetchAll"
       :columns="COLUMNS"
       class="beside-title"
-      filter="最近移出"
     />
     <h1>移送记录</h1>
-    <p class="soft">本院最近移出的 200 件。更早的记录请使用上方的查找。</p>
+    <p class="soft">本院最近移出的 200 件。更早的记录请使用上方的查找，导出和打印含全部记录。</p>
   </div>
   <Blank v-if="error" kind="error" title="移送记录加载失败" :says="error"
     ><el-button @click="reload">重试</el-button></Blank

@@ -1,6 +1,7 @@
 // A clerk's morning by keyboard alone. tests/web/test_court_day.py has filed the suits.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { savedRows } from '../lists.js'
 import * as world from '../world.js'
 
 const { COURT, checkPage, heldActs } = world
@@ -27,6 +28,9 @@ test('fifty suits are accepted after their sample, with a dozen keys', async () 
   await page.getByText(`抽查 ${SAMPLE} 件，已登记 0 件`).waitFor()
   await checkPage(page, 'court-batch')
   const drawn = await page.locator('tbody').first().locator('td:nth-child(2)').allInnerTexts()
+  const saved = await savedRows(page)
+  assert.deepEqual([saved.length, saved.filter((row) => row['抽查']).length], [SUITS, SAMPLE])
+  await page.evaluate(() => document.activeElement.blur())
   await press('Enter', '审查抽中的申请')
   for (const reference of drawn) {
     await page.getByText(`编号 ${reference}`, { exact: true }).waitFor()

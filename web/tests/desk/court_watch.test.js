@@ -1,5 +1,7 @@
 // The supervisor's page, weeks after the morning of court_day.test.js.
+import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { savedRows } from '../lists.js'
 import { COURT, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 
 const browser = await openBrowser()
@@ -13,6 +15,8 @@ test('the supervisor sees where suits are late, and a number opens its list', as
   await page.getByRole('button', { name: '下一页' }).click()
   await page.getByRole('button', { name: '下一页', disabled: true }).waitFor()
   await checkPage(page, 'court-overdue')
+  assert.equal((await savedRows(page)).at(-1)['立案超期'], 65)
+  assert.equal((await savedRows(page, 1)).length, 65, 'both pages of the list are saved')
   await page.getByRole('button', { name: '合计，退回或不予受理 1 件' }).press('Enter')
   await list.getByText('逾期未补正：请补交清晰').waitFor()
   await checkPage(page, 'court-late')

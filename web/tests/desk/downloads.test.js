@@ -1,8 +1,9 @@
 // Saving and printing lists. tests/web/test_downloads.py has filed one suit.
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
+import { readFileSync, readdirSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { bankCase, clerkOf } from '../cases.js'
+import { download, printedPages, savedRows } from '../lists.js'
 import {
   BANK,
   COURT,
@@ -14,24 +15,7 @@ import {
   signIn,
 } from '../world.js'
 
-const OUTPUT = process.env.SHOTS ?? FOLDER
-const READ_SHEET = `import json, sys, openpyxl
-print(json.dumps(list(openpyxl.load_workbook(sys.argv[1]).active.values), default=str))`
 let browser, yu, listed
-
-const download = async (page, label) => {
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByText(label).click()])
-  const path = `${OUTPUT}/${file.suggestedFilename()}`
-  await file.saveAs(path)
-  return path
-}
-const savedRows = async (page) => {
-  const path = await download(page, '导出 Excel')
-  const [, , names, ...rows] = JSON.parse(
-    execFileSync('/usr/bin/python3', ['-c', READ_SHEET, path]),
-  )
-  return rows.map((row) => Object.fromEntries(names.map((name, i) => [name, row[i]])))
-}
 
 before(async () => {
   browser = await openBrowser()
@@ -63,15 +47,7 @@ test('a list longer than the window is saved and printed in full, as filtered', 
     wanted.map((loan) => [loan.borrower, +loan.total]),
   )
 
-  await yu.evaluate(() => void (window.print = () => (window.hasPrinted = true)))
-  await yu.getByText('打印清单').click()
-  await yu.waitForFunction(() => window.hasPrinted)
-  const input = await yu.pdf({ preferCSSPageSize: true, path: `${OUTPUT}/printed.pdf` })
-  const pages = execFileSync('pdftotext', ['-raw', '-', '-'], { input, encoding: 'utf8' })
-    .normalize('NFKC')
-    .replace(/[ \n]/g, '')
-    .split('\f')
-    .slice(0, -1)
+  const pages = await printedPages(yu, 'printed')
   assert.deepEqual(
     pages.join().match(/=.商行\d+号/g),
     wanted.map((loan) => loan.borrower),
@@ -97,15 +73,133 @@ test('the other lists have the same buttons', async () => {
   }
 })
 
+/** The server cuts these lists after 50 rows or more. Here its answer to rows=all is made longer. */
+const LONG = 230
+const lengthen = (page, path, change) =>
+  page.route(
+    (url) => url.pathname === path,
+    async (route) => {
+      const json = await (await route.fetch()).json()
+      const n = route.request().url().includes('rows=all') ? LONG : 1
+      change(json, (row) => Array(n).fill(row))
+      await route.fulfill({ json })
+    },
+  )
+
+test('a list that the server cuts is saved in full', async () => {
+  const { contract_no } = bankCase('yu', 'list').loans.findLast((loan) => loan.stops === 0)
+  const { reference } = bankCase('yu', 'draft', contract_no).drafts[0]
+  const feng = await openPage(browser, `${BANK}/review`)
+  await lengthen(feng, '/api/reviews', ({ close }, copies) => {
+    close.rows = close.rows.flatMap(copies)
+  })
+  await signIn(feng, 'feng')
+  const drafts = await savedRows(feng)
+  assert.equal(drafts.length, LONG)
+  assert.equal(drafts[0]['编号'], reference)
+  assert.equal(typeof drafts[0]['金额（元）'], 'number')
+
+  bankCase('feng', 'approve', reference, '--confirm')
+  await lengthen(yu, '/api/seals', (json, copies) => {
+    json.suits = json.suits.flatMap(copies)
+    json.more = LONG - json.suits.length
+  })
+  await yu.goto(`${BANK}/seals`)
+  assert.equal((await savedRows(yu)).length, LONG)
+
+  await lengthen(yu, '/api/loans/find', (json, copies) => {
+    json.loans = json.loans.flatMap(copies)
+  })
+  await yu.goto(`${BANK}/loans`)
+  await yu.getByRole('main').getByRole('textbox').fill(contract_no)
+  await yu.keyboard.press('Enter')
+  assert.equal((await savedRows(yu)).length, LONG)
+
+  const texts = {
+    name: 'a.png',
+    label: '借据',
+    source: '影像平台',
+    why: '',
+    record: '',
+    person: '',
+  }
+  const paper = {
+    ...texts,
+    id: 1,
+    contract_no,
+    kind: 'receipt',
+    state: 'open',
+    confidence: 50,
+    doubts: 1,
+    at: '2026-03-05T09:00:00+08:00',
+  }
+  await lengthen(yu, '/api/recognitions', (json, copies) => {
+    json.recognitions = copies(paper)
+  })
+  await yu.goto(`${BANK}/robots/recognitions`)
+  assert.equal((await savedRows(yu)).length, LONG)
+})
+
+test('the defects of a refused file are saved beyond the rows that the page shows', async () => {
+  const path = readdirSync(`${FOLDER}/overdue`, { recursive: true }).find((name) =>
+    /repayment_/.test(name),
+  )
+  const [names, line] = readFileSync(`${FOLDER}/overdue/${path}`, 'latin1').split('\n')
+  const wrong = Array.from(
+    { length: LONG },
+    (_, i) => `X${i}${line.replace(/\d{4}-\d\d-\d\d/, '2026-02-30')}\n`,
+  )
+  const buffer = Buffer.from([`${names}\n`, ...wrong].join(''), 'latin1')
+  await yu.goto(`${BANK}/intake`)
+  await yu.setInputFiles('[data-test=files]', {
+    name: 'repayment_1.txt',
+    mimeType: 'text/plain',
+    buffer,
+  })
+  await yu.getByRole('heading', { name: '未接收的行' }).waitFor()
+  assert.equal(new Set((await savedRows(yu)).map((row) => row['行'])).size, LONG)
+})
+
+test('unmatched records are saved also from behind a page that has none', async () => {
+  const texts = { id: '1', kind: '还款', source: '核心', file: '', says: '无此合同', remedy: '' }
+  const stray = {
+    ...texts,
+    event_number: '007',
+    received_at: '2026-03-05T09:00:00+08:00',
+    is_due: true,
+    code: 'no_contract',
+    contract_no: 'HT-1',
+    note_no: null,
+    likely: null,
+  }
+  const pages = [[stray], [], [stray, { ...stray, is_due: false }]]
+  await yu.route('**/api/intake/strays*', (route) => {
+    const at = Number(new URL(route.request().url()).searchParams.get('after'))
+    return route.fulfill({ json: { strays: pages[at], next: at < 2 ? at + 1 : null } })
+  })
+  await yu.goto(`${BANK}/intake`)
+  await yu.getByText('1 条记录未匹配到贷款').waitFor()
+  assert.deepEqual(
+    (await savedRows(yu)).map((row) => row['事件编号']),
+    ['007', '007'],
+  )
+})
+
+test('the officer has the fees in the menu', async () => {
+  await yu.getByRole('navigation', { name: '主菜单' }).getByText('诉讼费用').click()
+  await yu.getByText('暂无待缴费的案件').waitFor()
+})
+
 test('a suit offers its archive and its complaint for Word', async () => {
   await yu.goto(`${BANK}/suits/${listed.suits[0].reference}`)
   await yu.getByRole('tab', { name: /文书/ }).click()
-  assert.match(await download(yu, '下载全部材料'), /案件材料-.*\.zip$/)
-  assert.match(await download(yu, '下载 Word 版'), /起诉状-.*\.docx$/)
+  const nameOf = async (label) => (await download(yu, yu.getByText(label))).suggestedFilename()
+  assert.match(await nameOf('下载全部材料'), /案件材料-.*\.zip$/)
+  assert.match(await nameOf('下载 Word 版'), /起诉状-.*\.docx$/)
   await checkPage(yu, 'suit-downloads')
 })
 
-test('a clerk saves the inbox', async () => {
+test('a clerk saves the inbox and all transfers', async () => {
   const { court } = bankCase('yu', 'status', listed.suits[0].reference).suits[0].filings[0].status
   clerkOf(court, 'list')
   const clerk = await openPage(browser, COURT)
@@ -115,4 +209,17 @@ test('a clerk saves the inbox', async () => {
     listed.suits.map((suit) => [suit.reference, +suit.total]),
   )
   await checkPage(clerk, 'inbox-output')
+
+  const transfer = {
+    organisation: 'a',
+    reference: 'S1',
+    defendants: ['甲'],
+    to: '乙法院',
+    at: '2026-03-05T09:00:00+08:00',
+  }
+  await lengthen(clerk, '/api/transfers/find', (json, copies) => {
+    json.transfers = copies(transfer)
+  })
+  await clerk.goto(`${COURT}/transfers`)
+  assert.equal((await savedRows(clerk)).length, LONG)
 })

@@ -1,5 +1,6 @@
 // The browser's part of tests/web/test_reports.py.
 import assert from 'node:assert/strict'
+import { printedPages, savedRows } from '../lists.js'
 import { BANK, checkPage, openBrowser, openPage, signIn } from '../world.js'
 
 const browser = await openBrowser()
@@ -27,7 +28,13 @@ const enterAll = async (page, action, count) => {
 
 try {
   const chief = await land('chief')
-  await heading(chief, /已收回 [\d,.]+ 元，占起诉金额的 \d+%/)
+  // The suit on paper has no claim, so its 5,000 yuan do not count in the rate.
+  await heading(chief, '已收回 25,000.00 元，收回率 1%')
+  const total = (await savedRows(chief)).at(-1)
+  assert.deepEqual(
+    [total['起诉月份'], total['收回（元）'], total['收回率（%）']],
+    ['合计', 25000, 1],
+  )
   await checkWidths(chief, 'reports')
   await chief.locator('figure a rect.claimed').last().click()
   await heading(chief, /案件明细：\d 件/)
@@ -51,11 +58,13 @@ try {
   const treasurer = await land('treasurer')
   await heading(treasurer, '待缴费 3 笔，15,421.00 元')
   await checkWidths(treasurer, 'fees')
-  await treasurer.evaluate(() => (window.print = () => undefined))
-  await press(treasurer, '打印清单')
+  assert.deepEqual(
+    (await savedRows(treasurer)).map((row) => row['诉讼费（元）']),
+    [4000, 5210.5, 6210.5, null, 15421],
+  )
   assert.match(
-    await treasurer.locator('.printed-list tbody').textContent(),
-    /00370000260000001231.*合计\s*15,421.00.*财务：/s,
+    (await printedPages(treasurer, 'fees-paper'))[0],
+    /共3行.*00370000260000001231.*合计15,421.00经办:复核:财务:付款日:/,
   )
   await enterAll(treasurer, '登记缴费', 3)
   await press(treasurer, '已付待到账 3')

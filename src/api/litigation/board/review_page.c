@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/list_output.h"
 #include "api/litigation/board/board_pages.h"
 #include "api/litigation/board/case_board.h"
 #include "api/litigation/suit/suit_now.h"
@@ -27,6 +28,7 @@ static struct reviewer reviewer_of(const struct suits_page *p, const struct page
 struct queue_question {
     struct reviewer by;
     struct date     today;
+    size_t          group_max;
 };
 
 static enum gz_err read_queue_version(void *ctx, struct hasher *version)
@@ -42,14 +44,16 @@ static enum gz_err read_queue_version(void *ctx, struct hasher *version)
 static enum gz_err build_queue(void *ctx, struct buf *out)
 {
     const struct queue_question *x = ctx;
-    return review_queue_list(&x->by, x->today, out);
+    return review_queue_list(&x->by, x->today, x->group_max, out);
 }
 
 static enum gz_err get_queue(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct suits_page         *p = ctx;
-    struct queue_question      x = {reviewer_of(p, call), date_in_beijing(call->now)};
-    const struct kept_question q = {BYTES_LIT("reviews"), &call->permit, &x, read_queue_version,
+    struct suits_page    *p = ctx;
+    struct queue_question x = {reviewer_of(p, call), date_in_beijing(call->now),
+                               list_rows_wanted(call, REVIEW_LISTED_MAX)};
+    const char           *name = x.group_max == REVIEW_LISTED_MAX ? "reviews" : "reviews?rows=all";
+    const struct kept_question q = {bytes_str(name), &call->permit, &x, read_queue_version,
                                     build_queue};
     struct hash                digest;
     (void)answer;

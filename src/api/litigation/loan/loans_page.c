@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/list_output.h"
 #include "api/litigation/loan/loan_view.h"
 #include "api/litigation/record_acts.h"
 #include "app/audit_note.h"
@@ -22,6 +23,7 @@
 struct finding_loans {
     const struct litigation *l;
     struct date              today;
+    size_t                   rows_max; /* of each of the two lists */
     json_t                  *loans, *suits;
     struct buf               folded; /* what is sought */
 };
@@ -65,7 +67,7 @@ static enum gz_err add_found_suit(void *ctx, const struct kept_suit *s)
     static const char           member[] = "case_number\":\"";
     const struct finding_loans *x = ctx;
     if (s->brief == NULL || s->head.state == SUIT_DRAFTING ||
-        json_array_size(x->suits) == FIND_LOANS_MAX)
+        json_array_size(x->suits) == x->rows_max)
         return GZ_OK;
     const char *numbered = strstr(s->brief, member);
     if (!has_sought(x, s->reference) && !has_sought(x, numbered)) return GZ_OK;
@@ -94,8 +96,14 @@ static enum gz_err find_loans(void *ctx, struct page_call *call, json_t **answer
     bool                                      has_more = false, is_behind = false;
     TRY(litigation_take(p->site->pool, &l, &call->why));
     DEFER(finding_loans_fini)
-    struct finding_loans     x = {l, date_in_beijing(call->now), json_array(), json_array(), {0}};
-    const struct loan_search search = {l->bank, l->db, &call->permit, &x, add_found_loan};
+    struct finding_loans     x = {l,
+                                  date_in_beijing(call->now),
+                                  list_rows_wanted(call, FIND_LOANS_MAX),
+                                  json_array(),
+                                  json_array(),
+                                  {0}};
+    const struct loan_search search = {l->bank, l->db,          &call->permit,
+                                       &x,      add_found_loan, x.rows_max};
     TRY(loan_index_try_catch_up(l->bank, l->db, &is_behind));
     TRY(loans_find(&search, text, &has_more, &call->why));
     audit_note_count(json_array_size(x.loans));

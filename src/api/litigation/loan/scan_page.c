@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/list_output.h"
 #include "api/person_request.h"
 #include "app/litigation/board/listed_name.h"
 #include "app/litigation/brought/confirm_scan.h"
@@ -76,7 +77,7 @@ static enum gz_err list_paper(void *ctx, const struct scanned_paper *p)
     DEFER(json_unref) json_t *about = NULL;
     enum gz_err               e = admit_loan_of(v, p);
     if (e == GZ_MISSING) return GZ_OK;
-    if (e == GZ_OK && v->n++ >= SCAN_PAGE_ROWS) return GZ_OK;
+    if (e == GZ_OK && v->n++ >= list_rows_wanted(v->call, SCAN_PAGE_ROWS)) return GZ_OK;
     if (e == GZ_OK) e = open_scan(v->l, p, &about);
     if (e == GZ_ERASED) return GZ_OK; /* by order; so is the paper */
     TRY(e);
@@ -125,7 +126,7 @@ static enum gz_err list_scans(void *ctx, struct page_call *call, json_t **answer
     TRY(litigation_take(page->site->pool, &l, &call->why));
     struct scan_view open = {l, call, list, 0};
     struct scan_view unread = {l, call, waiting, 0};
-    TRY(scanned_paper_list(l->db, SCANNED_OPEN, MANY, list_paper, &open));
+    TRY(scanned_paper_list(l->db, SCANNED_OPEN, list_rows_wanted(call, MANY), list_paper, &open));
     TRY(scanned_paper_list(l->db, SCANNED_WAITING, MANY, list_paper, &unread));
     const char   *contract_no = http_query(call->request, "contract_no");
     const int64_t since_ms = time_to_ms(call->now) - (int64_t)SCAN_PAGE_DAYS * DAY_MS;
@@ -133,7 +134,8 @@ static enum gz_err list_scans(void *ctx, struct page_call *call, json_t **answer
     struct scan_view done = {l, call, list, json_array_size(list)};
     TRY(contract_no != NULL
             ? list_of_loan(&done, contract_no)
-            : scanned_paper_list_done(l->db, since_ms, SCAN_PAGE_ROWS, list_paper, &done));
+            : scanned_paper_list_done(l->db, since_ms, list_rows_wanted(call, SCAN_PAGE_ROWS),
+                                      list_paper, &done));
     *answer = json_pack("{s:I, s:I, s:o, s:O}", "open", (json_int_t)open.n, "reading",
                         (json_int_t)unread.n, "halt", halt_json(&page->halt), "recognitions", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/list_output.h"
 #include "api/litigation/progress/deadline_view.h"
 #include "api/litigation/progress/next_decision.h"
 #include "api/litigation/record_acts.h"
@@ -131,7 +132,8 @@ static enum gz_err get_waivers(void *ctx, struct page_call *call, json_t **answe
     size_t                                    at = 0;
     TRY(litigation_take(p->site->pool, &l, &call->why));
     TRY(waiver_list_waiting(l->db, &waiting));
-    for (; at < waiting.n && json_array_size(list) < WAIVERS_LISTED_MAX; at += sizeof w) {
+    const size_t rows_max = list_rows_wanted(call, WAIVERS_LISTED_MAX);
+    for (; at < waiting.n && json_array_size(list) < rows_max; at += sizeof w) {
         memcpy(&w, waiting.p + at, sizeof w);
         TRY(add_waiver(l, call, &w, list));
     }

@@ -6,6 +6,7 @@
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/report/enter_fee.h"
 #include "base/beijing.h"
+#include "core/json.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -17,25 +18,53 @@ static bool has_open_fee(const void *ctx, const struct suit_figures *f)
     return f->fee.pay_by.year != 0 || f->fee.sent_on.year != 0 || f->fee.refund_by.year != 0;
 }
 
-static enum gz_err add_payment_row(const struct reported_suit *s, struct date today, json_t *sheet)
+struct fee_row {
+    struct date on;
+    bool        is_late;
+    int64_t     amount;        /* negative: unknown */
+    const char *member, *text; /* what else its list tells */
+};
+/* The rows of each list, as JSON without the brackets. */
+struct fee_sheet {
+    struct buf due, sent, refunds;
+};
+
+static void fee_sheet_fini(struct fee_sheet *sheet)
+{
+    buf_fini(&sheet->due);
+    buf_fini(&sheet->sent);
+    buf_fini(&sheet->refunds);
+}
+
+static enum gz_err add_fee_row(const struct reported_suit *s, struct fee_row row, struct buf *list)
+{
+    TRY(buf_add_all(list, list->n == 0 ? "" : ",", "{\"suit\":"));
+    TRY(reported_suit_add_json(s, list));
+    if (row.amount >= 0)
+        TRY(buf_add_all(list, ",\"amount\":\"", report_yuan(row.amount).text, "\""));
+    TRY(buf_add_all(list, ",\"on\":\"", day_text(row.on).text,
+                    "\",\"is_late\":", row.is_late ? "true" : "false", ",\"", row.member, "\":"));
+    TRY(json_add_string(bytes_str(row.text), list));
+    return buf_add_byte(list, '}');
+}
+
+static enum gz_err add_payment_row(const struct reported_suit *s, struct date today,
+                                   struct fee_sheet *sheet)
 {
     const struct fee_standing *fee = &s->figures.fee;
     const bool                 is_due = fee->pay_by.year != 0;
     const struct date          on = is_due ? fee->pay_by : fee->sent_on;
     if (on.year == 0) return GZ_OK;
-    json_t *row =
-        json_pack("{s:o, s:o, s:b, s:o*, s:s}", "suit", reported_suit_json(s), "on", json_day(on),
-                  "is_late", day_number(today) > day_number(on) + (is_due ? 0 : FEE_CREDIT_DAYS),
-                  "amount", fee->open == 0 ? NULL : report_sum_json(fee->open), "payment_code",
-                  fee->open == 0 ? "" : s->payment_code);
-    return json_array_append_new(json_object_get(sheet, is_due ? "due" : "sent"), row) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    const bool is_late = day_number(today) > day_number(on) + (is_due ? 0 : FEE_CREDIT_DAYS);
+    const struct fee_row row = {on, is_late, fee->open == 0 ? -1 : fee->open, "payment_code",
+                                fee->open == 0 ? "" : s->payment_code};
+    return add_fee_row(s, row, is_due ? &sheet->due : &sheet->sent);
 }
 
 /* A refund's deadline is known before the decision takes effect, but nothing is due until then. The
  * bank bears the fee of a lost suit, so only the ruling tells whether a part comes back. */
-static enum gz_err add_refund_row(const struct reported_suit *s, struct date today, json_t *sheet)
+static enum gz_err add_refund_row(const struct reported_suit *s, struct date today,
+                                  struct fee_sheet *sheet)
 {
     static const char *const   causes[] = {"judgment", "settlement", "withdrawal", "dismissal"};
     const struct fee_standing *fee = &s->figures.fee;
@@ -44,11 +73,23 @@ static enum gz_err add_refund_row(const struct reported_suit *s, struct date tod
                                ? -1
                                : fee_expected_refund(fee, s->figures.values[SUIT_FIGURE_CLAIMED]);
     if (amount == 0) return GZ_OK;
-    json_t *row = json_pack("{s:o, s:o, s:b, s:o*, s:s}", "suit", reported_suit_json(s), "on",
-                            json_day(fee->refund_by), "is_late",
-                            day_number(today) > day_number(fee->refund_by), "amount",
-                            report_sum_json(amount), "cause", causes[fee->cause]);
-    return json_array_append_new(json_object_get(sheet, "refunds"), row) == 0 ? GZ_OK : GZ_MEMORY;
+    const bool           is_late = day_number(today) > day_number(fee->refund_by);
+    const struct fee_row row = {fee->refund_by, is_late, amount, "cause", causes[fee->cause]};
+    return add_fee_row(s, row, &sheet->refunds);
+}
+
+static enum gz_err reply_fee_sheet(const struct fee_sheet *sheet, struct http_reply *reply)
+{
+    TRY(buf_add_str(&reply->body, "{\"due\":["));
+    TRY(buf_add(&reply->body, buf_bytes(&sheet->due)));
+    TRY(buf_add_str(&reply->body, "],\"sent\":["));
+    TRY(buf_add(&reply->body, buf_bytes(&sheet->sent)));
+    TRY(buf_add_str(&reply->body, "],\"refunds\":["));
+    TRY(buf_add(&reply->body, buf_bytes(&sheet->refunds)));
+    TRY(buf_add_str(&reply->body, "]}"));
+    reply->content_type = "application/json";
+    reply->status = 200;
+    return GZ_OK;
 }
 
 static enum gz_err get_fees(void *ctx, struct page_call *call, json_t **answer)
@@ -56,17 +97,17 @@ static enum gz_err get_fees(void *ctx, struct page_call *call, json_t **answer)
     const struct suits_page                         *p = ctx;
     const struct date                                today = date_in_beijing(call->now);
     DEFER(reported_suits_fini) struct reported_suits suits = {0};
-    DEFER(json_unref) json_t *sheet = json_pack("{s:[], s:[], s:[]}", "due", "sent", "refunds");
+    DEFER(fee_sheet_fini) struct fee_sheet           sheet = {0};
+    (void)answer;
     TRY(suits_page_check(p, call));
     TRY(reported_suits_read(
         &(struct report_source){p->board, p->days, &call->permit, today, has_open_fee, NULL},
         &suits));
     for (size_t i = 0; i < suits.n; i++) {
-        TRY(add_payment_row(suits.all[i], today, sheet));
-        TRY(add_refund_row(suits.all[i], today, sheet));
+        TRY(add_payment_row(suits.all[i], today, &sheet));
+        TRY(add_refund_row(suits.all[i], today, &sheet));
     }
-    *answer = json_incref(sheet);
-    return sheet == NULL ? GZ_MEMORY : GZ_OK;
+    return reply_fee_sheet(&sheet, call->reply);
 }
 
 /* The money has moved whatever became of the other suits, so one refusal stops no other entry. */

@@ -1,14 +1,29 @@
 #include "api/litigation/report/report_json.h"
 
-json_t *reported_suit_json(const struct reported_suit *s)
+#include <stdio.h>
+
+#include "core/json.h"
+
+enum gz_err reported_suit_add_json(const struct reported_suit *s, struct buf *out)
 {
-    return json_pack("{s:s, s:s, s:b, s:s, s:s, s:s, s:s, s:s}", "reference", s->reference, "loan",
-                     s->loan, "is_entered", s->is_entered, "borrower", s->borrower, "contract_no",
-                     s->contract_no, "case_number", s->case_number, "court",
-                     s->groups[REPORT_COURT].name, "sub_branch", s->groups[REPORT_BRANCH].name);
+    const char *const texts[][2] = {{"reference", s->reference},
+                                    {"loan", s->loan},
+                                    {"borrower", s->borrower},
+                                    {"contract_no", s->contract_no},
+                                    {"case_number", s->case_number},
+                                    {"court", s->groups[REPORT_COURT].name},
+                                    {"sub_branch", s->groups[REPORT_BRANCH].name}};
+    TRY(buf_add_all(out, "{\"is_entered\":", s->is_entered ? "true" : "false"));
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
+        TRY(buf_add_all(out, ",\"", texts[i][0], "\":"));
+        TRY(json_add_string(bytes_str(texts[i][1]), out));
+    }
+    return buf_add_byte(out, '}');
 }
 
-json_t *report_sum_json(int64_t sum)
+struct yuan_text report_yuan(int64_t fen)
 {
-    return sum < 0 ? NULL : json_sprintf("%lld.%02d", (long long)(sum / 100), (int)(sum % 100));
+    struct yuan_text t;
+    (void)snprintf(t.text, sizeof t.text, "%lld.%02d", (long long)(fen / 100), (int)(fen % 100));
+    return t;
 }

@@ -1,8 +1,11 @@
-/* The JSON that the reports and the sheet of fees share. Each function returns a new reference. */
+/* The JSON that the reports and the sheet of fees share. */
 #pragma once
 #include "app/litigation/report/reported_suits.h"
 
-/* ReportedSuit of data/api/pages/bank/reports.json. */
-json_t *reported_suit_json(const struct reported_suit *s);
-/* Yuan as a decimal string; NULL for a negative sum, which is unknown. */
-json_t *report_sum_json(int64_t sum);
+/* Appends a ReportedSuit of data/api/pages/bank/reports.json. It is written as text, because
+ * thousands of jansson objects take longer than finding the suits. */
+enum gz_err reported_suit_add_json(const struct reported_suit *s, struct buf *out);
+/* Yuan as a decimal string. fen is not negative. */
+struct yuan_text {
+    char text[24];
+} report_yuan(int64_t fen);

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "api/list_output.h"
 #include "api/litigation/report/report_json.h"
 #include "api/litigation/suits_page.h"
 #include "app/audit_note.h"
@@ -65,8 +66,9 @@ static json_t *report_figures_json(const int64_t *values)
     DEFER(json_unref) json_t *all = json_object();
     for (size_t i = 0; i < SUIT_FIGURES_N; i++) {
         if (values[i] == FIGURE_ABSENT) continue;
-        json_t *value = figure_shapes[i].unit == FIGURE_IN_FEN ? report_sum_json(values[i])
-                                                               : json_integer(values[i]);
+        json_t *value = figure_shapes[i].unit == FIGURE_IN_FEN
+                            ? json_string(report_yuan(values[i]).text)
+                            : json_integer(values[i]);
         if (json_object_set_new(all, figure_shapes[i].name, value) != 0) return NULL;
     }
     return json_incref(all);
@@ -136,17 +138,25 @@ static enum gz_err keep_suits_of_figure(struct page_call *call, struct reported_
     return GZ_OK;
 }
 
+/* A new reference. */
+static json_t *reported_suit_json(const struct reported_suit *s)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    if (reported_suit_add_json(s, &text) != GZ_OK) return NULL;
+    return json_loadb((const char *)text.p, text.n, 0, NULL);
+}
+
 static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(reported_suits_fini) struct reported_suits suits = {0};
     DEFER(json_unref) json_t                        *rows = json_array();
-    const bool           wants_all = strcmp(report_query(call, "rows"), "all") == 0;
+    const size_t         rows_max = list_rows_wanted(call, REPORT_SUITS_SHOWN);
     struct report_period period;
     struct report_line   total;
     TRY(read_period_suits(ctx, call, &period, &suits));
     TRY(keep_suits_of_figure(call, &suits));
     TRY(report_total_of(&suits, &total));
-    for (size_t i = 0; i < suits.n && (wants_all || i < REPORT_SUITS_SHOWN); i++) {
+    for (size_t i = 0; i < suits.n && i < rows_max; i++) {
         const struct reported_suit *s = suits.all[i];
 
         json_t *row = json_pack(

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/list_output.h"
 #include "api/litigation/suit/motion_json.h"
 #include "api/litigation/record_acts.h"
 #include "api/litigation/seal_json.h"
@@ -117,7 +118,8 @@ static enum gz_err get_waiting_motions(void *ctx, struct page_call *call, json_t
     TRY(begin_motion_call(ctx, call, &c));
     TRY(motion_heads_waiting(c.l->db, &list));
     const size_t n = motion_heads_in(&list, &heads);
-    for (; i < n && json_array_size(motions) < MOTIONS_LISTED_MAX; i++)
+    const size_t rows_max = list_rows_wanted(call, MOTIONS_LISTED_MAX);
+    for (; i < n && json_array_size(motions) < rows_max; i++)
         if (state == NULL || strcmp(state, motion_state_name(heads[i].state)) == 0)
             TRY(add_waiting_motion(&c, &heads[i], motions));
     *answer = json_pack("{s:O, s:b, s:o}", "motions", motions, "has_more", i < n, "piles",

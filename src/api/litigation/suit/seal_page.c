@@ -1,5 +1,6 @@
 #include "api/litigation/suit/seal_page.h"
 
+#include "api/list_output.h"
 #include "api/litigation/seal_json.h"
 #include "api/page_form.h"
 #include "api/person_request.h"
@@ -114,29 +115,29 @@ static enum gz_err answer_seals(const struct seal_call *c, json_t *rows, int64_t
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-/* The board tells the newest first, and the oldest are kept. */
+/* ctx: a buffer of the suits' ids. */
 static enum gz_err note_waiting(void *ctx, const struct kept_suit *s)
 {
-    struct seal_call *c = ctx;
-    const bool        is_wanted = s->now.stage == CASE_SUPPLEMENT || s->now.stage == CASE_UNSENT;
+    const bool is_wanted = s->now.stage == CASE_SUPPLEMENT || s->now.stage == CASE_UNSENT;
     if (s->head.state != SUIT_APPROVED || !s->now.is_counted || s->is_changed) return GZ_OK;
     if (s->now.day.is_filed && !is_wanted) return GZ_OK;
-    c->more += c->n == PILE_SUITS_MAX;
-    c->n += c->n < PILE_SUITS_MAX;
-    memmove(c->suits + 1, c->suits, (c->n - 1) * sizeof *c->suits);
-    c->suits[0] = s->head.id;
-    return GZ_OK;
+    return buf_add(ctx, (struct bytes){(const uint8_t *)&s->head.id, sizeof s->head.id});
 }
 
+/* The board tells the newest first, and the oldest are listed. */
 static enum gz_err get_seals(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(seal_call_fini) struct seal_call c = {0};
     DEFER(json_unref) json_t              *rows = json_array();
+    DEFER(buf_fini) struct buf             waiting = {0};
     struct board_look                      look = {0};
     TRY(seal_call_begin(ctx, call, &c));
-    TRY(suit_board_each(c.page->suits->board, &call->permit, &look, note_waiting, &c));
-    for (size_t i = 0; i < c.n; i++) {
-        TRY(add_suit_row(&c, c.suits[i], rows));
+    TRY(suit_board_each(c.page->suits->board, &call->permit, &look, note_waiting, &waiting));
+    const int64_t *ids = (const void *)waiting.p;
+    const size_t   n = waiting.n / sizeof *ids, rows_max = list_rows_wanted(call, PILE_SUITS_MAX);
+    c.more = n > rows_max ? n - rows_max : 0;
+    for (size_t i = n; i-- > c.more;) {
+        TRY(add_suit_row(&c, ids[i], rows));
         const size_t last = json_array_size(rows) - 1;
         if (!json_is_true(json_object_get(json_array_get(rows, last), "waits")))
             json_array_remove(rows, last);

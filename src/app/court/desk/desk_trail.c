@@ -121,6 +121,7 @@ enum gz_err desk_trail_add(const struct court_desk *d, const struct filing_row *
 struct transfer_search {
     const struct court_desk *desk;
     const char              *sought;
+    size_t                   rows_max;
     json_t                  *list;
 };
 
@@ -151,7 +152,7 @@ static enum gz_err add_transfer(void *ctx, const struct filed_transfer *t)
     DEFER(court_filer_fini) struct court_filer filer = {0};
     DEFER(json_unref) json_t                  *names = json_array();
     bool                                       is_sought = false;
-    if (json_array_size(s->list) >= DESK_TRANSFERS_MAX) return GZ_OK;
+    if (json_array_size(s->list) >= s->rows_max) return GZ_OK;
     TRY(filing_row_get_id(s->desk->db, t->filed_id, &f));
     TRY(read_defendants(s, &f, names, &is_sought));
     if (!is_sought) return GZ_OK;
@@ -166,10 +167,11 @@ static enum gz_err add_transfer(void *ctx, const struct filed_transfer *t)
     return add_person(s->desk, &f, t->at_ms, row);
 }
 
-enum gz_err desk_transfers(const struct court_desk *d, const char *sought, json_t **out)
+enum gz_err desk_transfers(const struct court_desk *d, const char *sought, size_t rows_max,
+                           json_t **out)
 {
     DEFER(json_unref) json_t *list = json_array();
-    struct transfer_search    s = {d, sought, list};
+    struct transfer_search    s = {d, sought, rows_max, list};
     TRY(filed_transfer_list_from(d->db, permit_unit(&d->permit), add_transfer, &s));
     *out = json_incref(list);
     return GZ_OK;

@@ -13,4 +13,5 @@ enum { DESK_TRANSFERS_MAX = 200 }; /* of one list */
 enum gz_err desk_trail_add(const struct court_desk *d, const struct filing_row *f, json_t *docket);
 /* What this court has sent to others, the newest first; with sought in its number or in the name of
  * a defendant. [{"organisation", "reference", "defendants", "to", "at", "person", "text"}]. */
-enum gz_err desk_transfers(const struct court_desk *d, const char *sought, json_t **out);
+enum gz_err desk_transfers(const struct court_desk *d, const char *sought, size_t rows_max,
+                           json_t **out);

@@ -267,18 +267,19 @@ enum review_group { GROUP_CLOSE, GROUP_USUAL };
 
 /* One that he has opened from elsewhere is listed however far behind it stands. */
 static enum gz_err write_group(const struct review_look *x, const struct waiting_draft *sorted,
-                               enum review_group group, struct buf *out)
+                               enum review_group group, size_t max, struct buf *out)
 {
     size_t n = 0;
     TRY(buf_add_str(out, group == GROUP_CLOSE ? "\"close\":{\"rows\":[" : "\"usual\":{\"rows\":["));
     for (const struct waiting_draft *d = sorted; d < sorted + x->his->n; d++) {
         if ((d->marks == 0) != (group == GROUP_USUAL)) continue;
-        if (n++ < REVIEW_LISTED_MAX || d->is_opened) TRY(write_draft(d, buf_bytes(x->text), out));
+        if (n++ < max || d->is_opened) TRY(write_draft(d, buf_bytes(x->text), out));
     }
     return buf_addf(out, "],\"n\":%zu},", n);
 }
 
-enum gz_err review_queue_list(const struct reviewer *r, struct date today, struct buf *out)
+enum gz_err review_queue_list(const struct reviewer *r, struct date today, size_t group_max,
+                              struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf           text = {0};
     DEFER(review_look_fini) struct review_look x = review_look_begin(r, &text);
@@ -290,8 +291,8 @@ enum gz_err review_queue_list(const struct reviewer *r, struct date today, struc
     qsort(sorted, x.his->n, sizeof *sorted, by_last_day);
     while (due < x.his->n && sorted[due].ends <= date_to_days(today)) due++;
     enum gz_err e = buf_add_byte(out, '{');
-    if (e == GZ_OK) e = write_group(&x, sorted, GROUP_CLOSE, out);
-    if (e == GZ_OK) e = write_group(&x, sorted, GROUP_USUAL, out);
+    if (e == GZ_OK) e = write_group(&x, sorted, GROUP_CLOSE, group_max, out);
+    if (e == GZ_OK) e = write_group(&x, sorted, GROUP_USUAL, group_max, out);
     free(sorted);
     TRY(e);
     return buf_addf(out, "\"due\":%zu}", due);

@@ -50,7 +50,8 @@ struct reviewer {
     const struct permit  *permit;
 };
 /* Appends JSON: data/api/pages/bank/reviews.json, ReviewQueue. */
-enum gz_err review_queue_list(const struct reviewer *r, struct date today, struct buf *out);
+enum gz_err review_queue_list(const struct reviewer *r, struct date today, size_t group_max,
+                              struct buf *out);
 /* Notes that he is given the papers of this version. GZ_CONFLICT: it does not wait for him. */
 enum gz_err review_queue_open(const struct reviewer *r, const struct suit *s, struct buf *why);
 

@@ -346,7 +346,7 @@ static void add_drafts(struct board_fixture *x, int from, int to)
 static json_t *queue_of(const struct reviewer *r)
 {
     DEFER(buf_fini) struct buf out = {0};
-    assert_ok(review_queue_list(r, (struct date){2026, 12, 22}, &out));
+    assert_ok(review_queue_list(r, (struct date){2026, 12, 22}, REVIEW_LISTED_MAX, &out));
     json_t *queue = json_loadb((const char *)out.p, out.n, 0, NULL);
     assert_non_null(queue);
     return queue;

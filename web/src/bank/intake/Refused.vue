@@ -3,6 +3,8 @@ import { computed, ref, shallowRef } from 'vue'
 import Blank from '../../common/Blank.vue'
 import { taken } from '../../common/client'
 import { longDate } from '../../common/format'
+import { describeFilter, type Column } from '../../common/list-output'
+import ListOutput from '../../common/ListOutput.vue'
 import { useLoad } from '../../common/load'
 import Mark from '../../common/Mark.vue'
 import { bank } from '../client'
@@ -40,6 +42,22 @@ const hidden = computed(() => (data.value?.columns.length ?? 0) - columns.value.
 /** Amounts stand at the right. */
 const isAmount = (at: number) => rows.value.some((r) => /^-?[\d,]+\.\d+$/.test(r.cells[at] ?? ''))
 const rest = computed(() => kept.value - rows.value.length)
+
+type Finding = { line: number; column?: string | null; what: string; fix: string }
+const FINDING_COLUMNS: Column<Finding>[] = [
+  ['行', (one) => one.line, 'number'],
+  ['列', (one) => one.column],
+  ['问题', (one) => one.what],
+  ['处理办法', (one) => one.fix],
+]
+const fetchFindings = async (): Promise<Finding[]> => {
+  const all: typeof rows.value = []
+  for (let page = await ask(0); page.rows.length; page = await ask(all.length))
+    all.push(...page.rows)
+  return all.flatMap(({ line, defects }) =>
+    defects.map((d) => ({ line, column: d.column, ...partsOf(d) })),
+  )
+}
 </script>
 
 <template>
@@ -108,6 +126,17 @@ const rest = computed(() => kept.value - rows.value.length)
         这些行加密保存，{{ longDate(batch.kept_until) }}删除。
       </template>
     </p>
+    <ListOutput
+      v-if="rows.length"
+      :name="noticed ? '待核对的行' : '未接收的行'"
+      :rows="fetchFindings"
+      :columns="FINDING_COLUMNS"
+      :filter="
+        describeFilter(batch.name, !noticed && kept < notTaken(batch) && `仅保留前 ${kept} 行`)
+      "
+      class="in-panel"
+      small
+    />
   </section>
 </template>
 

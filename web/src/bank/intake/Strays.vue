@@ -2,6 +2,8 @@
 import { computed, ref, shallowRef } from 'vue'
 import Blank from '../../common/Blank.vue'
 import { taken } from '../../common/client'
+import type { Column } from '../../common/list-output'
+import ListOutput from '../../common/ListOutput.vue'
 import { useLoad } from '../../common/load'
 import Mark from '../../common/Mark.vue'
 import { bank } from '../client'
@@ -39,6 +41,28 @@ const mend = (form: EntryForm, stray: Stray) => {
 const noteDone = (words: string) => {
   said.value = words
   mended.value.push(inHand)
+}
+
+const COLUMNS: Column<Stray>[] = [
+  ['记录', (s) => s.kind],
+  ['合同号', (s) => s.contract_no],
+  ['借据号', (s) => s.note_no],
+  ['问题', (s) => s.says],
+  ['接收日期', (s) => s.received_at, 'date'],
+  ['来源', (s) => s.source],
+  ['文件', (s) => s.file],
+  ['事件编号', (s) => s.event_number],
+]
+/** A page may be empty although more follow, because it leaves out other sub-branches. */
+const fetchAll = async () => {
+  const strays: Stray[] = []
+  let after: number | undefined
+  do {
+    const page = await ask(after)
+    strays.push(...page.strays)
+    after = page.next ?? undefined
+  } while (after)
+  return strays.filter((s) => wantsAll.value || s.is_due)
 }
 </script>
 
@@ -88,6 +112,14 @@ const noteDone = (words: string) => {
     <p v-if="next" class="foot">
       <el-button link type="primary" @click="showFurther">查看更多</el-button>
     </p>
+    <ListOutput
+      v-if="rows.length"
+      name="未匹配记录"
+      :rows="fetchAll"
+      :columns="COLUMNS"
+      class="in-panel"
+      small
+    />
     <Entry ref="entry" @done="noteDone" />
   </section>
 </template>

@@ -1,23 +1,33 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import Blank from '../../common/Blank.vue'
+import ListOutput from '../../common/ListOutput.vue'
 import { sentTimes } from '../../common/acts'
 import { taken } from '../../common/client'
+import type { Column } from '../../common/list-output'
 import { useLoad } from '../../common/load'
 import { bank } from '../client'
 import Piles from '../seals/Piles.vue'
 import MotionCard from './MotionCard.vue'
-import { FOLLOW_S } from './motions'
+import { FOLLOW_S, type Motion } from './motions'
 
 /** Approved motions of all suits that wait for their seal, or to be handed in with it. */
-const { data, error, reload, follow } = useLoad(() =>
-  taken(bank.GET('/api/motions', { params: { query: { state: 'approved' } } })),
-)
+const ask = (rows?: 'all') =>
+  taken(bank.GET('/api/motions', { params: { query: { state: 'approved', rows } } }))
+const { data, error, reload, follow } = useLoad(() => ask())
 const motions = computed(() => data.value?.motions ?? [])
 const count = defineModel<number>('count')
 watch(motions, (list) => (count.value = list.length))
 watch(sentTimes, reload)
 follow(FOLLOW_S, () => !!data.value?.piles.some((pile) => !pile.is_done))
+
+const COLUMNS: Column<Motion>[] = [
+  ['被告', (motion) => motion.borrower],
+  ['申请', (motion) => motion.title],
+  ['编号', (motion) => motion.reference],
+  ['金额（元）', (motion) => motion.amount, 'money'],
+]
+const fetchAll = async () => (await ask('all')).motions
 </script>
 
 <template>
@@ -39,6 +49,7 @@ follow(FOLLOW_S, () => !!data.value?.piles.some((pile) => !pile.is_done))
       named
       @done="reload"
     />
+    <ListOutput name="待盖章的申请" :rows="fetchAll" :columns="COLUMNS" class="in-panel" small />
   </section>
 </template>
 

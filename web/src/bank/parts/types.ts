@@ -28,6 +28,8 @@ export interface Item {
   /** Instead of a day: 已等 2 天. */
   when?: string
   who?: string
+  /** For Excel and printouts, where it takes the place of `when`. */
+  amount?: string
 }
 export interface Group<T extends Item = Item> {
   name: string

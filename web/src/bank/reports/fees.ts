@@ -50,17 +50,11 @@ export const describeFees = (fees: Fee[]): string => {
   return `${fees.length} 笔，${yuan(totalOf(fees))} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
 }
 
-/** On paper and in Excel a total follows the fees. Fees to be paid also get a line for signing. */
-type SheetRow = Partial<Fee> & { words?: string[] }
-export const sheetRows = (list: FeeList, fees: Fee[]): SheetRow[] => [
-  ...fees,
-  { words: ['合计'], amount: totalOf(fees) },
-  ...(list === 'due' ? [{ words: ['经办：', '复核：', '财务：'] }] : []),
-]
-export const sheetColumns = (list: FeeList): Column<SheetRow>[] => [
-  ['法院', (row) => row.suit?.court ?? row.words?.[0]],
-  ['案号', (row) => row.suit?.case_number ?? row.words?.[1]],
-  ['被告', (row) => row.suit?.borrower ?? row.words?.[2]],
+/** A total has only its amount. */
+export const sheetColumns = (list: FeeList): Column<Partial<Fee>>[] => [
+  ['法院', (row) => row.suit?.court],
+  ['案号', (row) => row.suit?.case_number],
+  ['被告', (row) => row.suit?.borrower],
   ['支行', (row) => row.suit?.sub_branch],
   [FEE_LISTS[list].sum, (row) => row.amount, 'money'],
   [FEE_LISTS[list].detail, detailOf],

@@ -22,11 +22,9 @@ const route = useRoute()
 const contract = computed(() => String(route.query.contract ?? '') || undefined)
 const sought = ref(contract.value ?? '')
 const seek = () => router.replace({ query: { contract: sought.value.trim() || undefined } })
-const { data, error, reload } = useLoad(
-  () =>
-    taken(bank.GET('/api/recognitions', { params: { query: { contract_no: contract.value } } })),
-  10,
-)
+const ask = (rows?: 'all') =>
+  taken(bank.GET('/api/recognitions', { params: { query: { contract_no: contract.value, rows } } }))
+const { data, error, reload } = useLoad(() => ask(), 10)
 watch([contract, sentTimes], reload)
 const papers = computed(() => data.value?.recognitions ?? [])
 const first = computed(() => papers.value.find((p) => p.state === 'open' && !isHeld(pageOf(p))))
@@ -65,6 +63,7 @@ const COLUMNS: Column<Paper>[] = [
   ['结果', (paper) => PAPER_STATES[paper.state].word],
   ['说明', (paper) => says(paper)],
 ]
+const fetchAll = async () => (await ask('all')).recognitions
 </script>
 
 <template>
@@ -140,11 +139,11 @@ const COLUMNS: Column<Paper>[] = [
     <ListOutput
       v-if="papers.length"
       name="识别材料"
-      :rows="papers"
+      :rows="fetchAll"
       :columns="COLUMNS"
       class="in-panel"
       small
-      :filter="contract || '本页所列'"
+      :filter="contract || '待确认和近期办结'"
     />
   </section>
 </template>
