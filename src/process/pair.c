@@ -32,13 +32,14 @@ struct heartbeat {
 };
 
 struct pair {
-    struct pg_lease *lease;
-    int64_t          lease_ms;
-    char             heartbeat_path[PATH_MAX];
-    bool             was_stopped;
-    int64_t          epoch; /* 0 while it is the standby */
-    struct worker   *renewing;
-    int64_t          away_since_ms, differs_since_ms;
+    struct lease_member self;
+    struct pg_lease    *lease;
+    int64_t             lease_ms;
+    char                heartbeat_path[PATH_MAX];
+    bool                was_stopped;
+    int64_t             epoch; /* 0 while it is the standby */
+    struct worker      *renewing;
+    int64_t             away_since_ms, differs_since_ms;
 };
 
 /* Returns zeros if the file cannot be read. */
@@ -107,9 +108,10 @@ static enum gz_err take_journal_state(const struct config *c)
 struct lease_wait {
     bool             has_joined, is_cut_off;
     int64_t          yield_until_ms;
-    int64_t          renewals, unchanged_since_ms;
+    int64_t          epoch, renewals, unchanged_since_ms;
     struct heartbeat beat;
     int              missed_beats; /* renewals in a row that left the heartbeat unchanged */
+    const char      *refusal;      /* why this machine cannot be the standby */
 };
 
 static enum gz_err join_pair(struct pair *p, struct lease_wait *w)
@@ -123,22 +125,33 @@ static enum gz_err join_pair(struct pair *p, struct lease_wait *w)
     return GZ_OK;
 }
 
-/* Sets p->epoch when it has taken the lease. GZ_MISMATCH: the folder is not the active one's. */
+/* Only their homes keep a command on the standby away from the active process's database and master
+ * keys. Two clones can have the same home, which holds just the beginning of the host's name. */
+static void note_renewal(const struct pair *p, const struct lease_state *s, struct lease_wait *w)
+{
+    const struct heartbeat beat = read_heartbeat(p);
+    w->missed_beats = memcmp(&beat, &w->beat, sizeof beat) == 0 ? w->missed_beats + 1 : 0;
+    if (w->missed_beats >= RENEWALS_PER_LEASE)
+        w->refusal = "本机的 shared_folder 不是主机正在使用的目录：请检查挂载";
+    if (s->epoch == w->epoch && s->renewals > w->renewals &&
+        strcmp(s->active.home, p->self.home) == 0)
+        w->refusal = "无法区分本机与主机：请修改主机名，两台机器主机名的前 24 个字符须不同";
+    w->beat = beat;
+    w->epoch = s->epoch;
+    w->renewals = s->renewals;
+}
+
+/* Sets p->epoch when it has taken the lease. */
 static enum gz_err poll_lease(struct pair *p, struct lease_wait *w)
 {
     struct lease_state state;
     if (!w->has_joined) TRY(join_pair(p, w));
     TRY(pg_lease_stand_by(p->lease, &state));
     const int64_t now_ms = clock_monotonic_ms();
-    if (w->is_cut_off) w->unchanged_since_ms = now_ms;
-    if (state.renewals != w->renewals) {
-        const struct heartbeat beat = read_heartbeat(p);
-        w->missed_beats = memcmp(&beat, &w->beat, sizeof beat) == 0 ? w->missed_beats + 1 : 0;
-        w->beat = beat;
-        w->renewals = state.renewals;
-        w->unchanged_since_ms = now_ms;
-    }
-    if (w->missed_beats >= RENEWALS_PER_LEASE) return GZ_MISMATCH;
+    const bool    is_renewed = state.renewals != w->renewals;
+    if (is_renewed) note_renewal(p, &state, w);
+    if (is_renewed || w->is_cut_off) w->unchanged_since_ms = now_ms;
+    if (w->refusal != NULL) return GZ_CONFLICT;
     const bool is_free = state.active.home[0] == 0;
     if (now_ms < (is_free ? w->yield_until_ms : w->unchanged_since_ms + p->lease_ms)) return GZ_OK;
     const enum gz_err e = pg_lease_take(p->lease, &state, &p->epoch);
@@ -151,9 +164,9 @@ static enum gz_err wait_as_standby(struct pair *p, struct buf *why)
          p->was_stopped = process_is_ended_within(POLL_S)) {
         const enum gz_err e = poll_lease(p, &w);
         if (p->epoch != 0) return GZ_OK;
-        if (e == GZ_MISMATCH) {
-            TRY(buf_add_str(why, "本机的 shared_folder 不是主机正在使用的目录：请检查挂载"));
-            return GZ_CONFLICT;
+        if (w.refusal != NULL) {
+            TRY(buf_add_str(why, w.refusal));
+            return e;
         }
         if (e != GZ_OK && e != GZ_BUSY && !w.has_joined) {
             TRY(buf_add_all(why, "请核对 database_url：", pg_lease_cause(p->lease)));
@@ -169,13 +182,12 @@ static enum gz_err wait_as_standby(struct pair *p, struct buf *why)
 static enum gz_err become_active(struct pair *p, const struct config *c, struct buf *why)
 {
     const struct db_server server = process_database_server(c), own = process_home_server(c);
-    struct lease_member    self = {0};
-    memcpy(self.home, own.home, sizeof self.home);
-    (void)snprintf(self.version, sizeof self.version, "%s", version_own()->number);
-    TRY(pair_digest_settings(c, self.settings));
+    memcpy(p->self.home, own.home, sizeof p->self.home);
+    (void)snprintf(p->self.version, sizeof p->self.version, "%s", version_own()->number);
+    TRY(pair_digest_settings(c, p->self.settings));
     p->lease_ms = config_integer(c, "lease_time");
     TRY(path_join(pair_state_folder(c), "heartbeat", p->heartbeat_path, sizeof p->heartbeat_path));
-    TRY(pg_lease_open(&server, &self, p->lease_ms, &p->lease, why));
+    TRY(pg_lease_open(&server, &p->self, p->lease_ms, &p->lease, why));
     TRY(wait_as_standby(p, why));
     log_line(LOG_INFO, "pair", "taking over epoch=%lld", (long long)p->epoch);
     process_fence_store(p->epoch);

@@ -102,6 +102,16 @@ def check_frozen(bank, server):
     a.stop()
 
 
+def check_clone(bank, server):
+    """No two folders of one disk have the same inode, so the lease is made to say so."""
+    a, active = bank.first.start(), server.sql("SELECT active FROM pair.lease", "bank")
+    until(lambda: server.sql("UPDATE pair.lease SET active = standby WHERE standby IS NOT NULL"
+                             " RETURNING 'cloned'", "bank"), lambda said: "cloned" in said)
+    check("a standby that cannot be told from the active machine gives up",
+          a.wait_exit() == 1 and "请修改主机名" in a.log(), a.log())
+    server.sql(f"UPDATE pair.lease SET active = '{active}'", "bank")
+
+
 def check_other_folder(bank):
     a = bank.first
     copy = shutil.copytree(bank.shared, bank.root / "copy")
@@ -175,6 +185,7 @@ def main():
             check_handover(bank, person, loan)
             check_fence(bank.first, server)
             check_frozen(bank, server)
+            check_clone(bank, server)
             check_other_folder(bank)
             check_platform(court)
             check_node(bank, cluster)
