@@ -112,6 +112,9 @@ def step_three(root, ids):
     folder = root / "court.sd"
     joined = run("init-node", "--join", root / "shared", "--rpc-port", 26000, "--folder", folder)
     check("joined", joined.returncode == 0, joined.stderr)
+    digest = json.loads((root / "shared/engine-genesis.json").read_text())["app_state"]
+    check("the member sees the digest that it has to compare",
+          f"H(genesis.json) = {digest}" in joined.stdout, joined.stdout)
     config = (folder / "engine/config/config.toml").read_text()
     others = [f"{ids[n]}@10.1.0.{n}:26656" for n in (0, 2, 3)]
     check("the engine knows the three others", all(o in config for o in others) and

@@ -171,6 +171,7 @@ static enum gz_err check_keys(const struct options *o, const json_t *member)
     char                                               path[PATH_SIZE];
     TRY(path_join(o->join, "genesis.json", path, sizeof path));
     TRY(process_read_genesis(path, &g));
+    printf("H(genesis.json) = %s\n", g.hash); /* each member compares its own copy */
     const bool is_founder = process_is_founder(&g.genesis, text_of(member, "organisation"));
     if (!is_founder)
         printf("创世文件中没有本机构：须由各成员表决接纳 (guzheng gov propose admit)\n");
