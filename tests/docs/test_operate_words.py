@@ -1,11 +1,11 @@
 #!/usr/bin/python3
 """What the manuals in docs/ops name exists: commands and their flags, settings, units, pages and
-their headings. e2e/test_operate.py, a campaign, plays the pages themselves."""
+their headings. The campaigns e2e/operate and e2e/production play the pages themselves."""
 import functools
 import re
 
 from support.consortium import ROOT, Checks, run
-from support.manual import read_manual, read_pages
+from support.manual import PRODUCTION, WITNESSED, read_manual, read_pages
 
 CALL = re.compile(r"(?:^|[;&(] ?|do\s)guzheng ((?:[a-z][a-z-]*(?: |$))+)([^;&|>)\n]*)", re.M)
 FLAG = re.compile(r"(?<!\S)--[a-z-]+")
@@ -42,7 +42,7 @@ def lines_in_blocks(text, language):
 
 def is_refused(pages):
     try:
-        read_manual(pages)
+        read_manual(pages, WITNESSED)
     except ValueError:
         return True
     return False
@@ -59,7 +59,7 @@ def is_there(link, linking):
 def main():
     check, pages = Checks(), read_pages(FOLDER)
     text = "".join(pages.values())
-    played = "\n".join(step.command for step in read_manual(pages))
+    played = "\n".join(step.command for step in read_manual(pages, WITNESSED + PRODUCTION))
     commands = f"{played}\n{lines_in_blocks(text, 'sh')}{lines_in_blocks(text, 'shell-session')}"
     check("a step that the campaign would leave out is refused",
           is_refused({**pages, "new": "## New\n```console\nbank$ guzheng status\n```\n"}))

@@ -7,14 +7,7 @@ TRANSCRIPT=FILE keeps all that was printed.
 Two things differ from a real installation. The clocks are judged by the peers, since this kernel
 may not be synchronised. The second machine's disk is a folder that outlives the bank's host.
 The core system here cannot sign, so init-bank also gets --push, as the page says for that case."""
-import http.client
-import itertools
-import json
-import os
-import re
 import shutil
-import ssl
-import subprocess
 import sys
 import tempfile
 import threading
@@ -23,24 +16,17 @@ from pathlib import Path
 
 from support import debian_hosts
 from support.consortium import PROGRAM, ROOT, SKIPPED, Checks
-from support.fixtures import write_overdue
-from support.manual import read_manual, read_pages
-from support.new_consortium import BANK, CASE_KEY, fill_in
+from support.manual import WITNESSED, read_manual, read_pages
+from support.manual_reader import (HOME, PASSWORD, PATIENCE_S, PUSH_HOST, SITES, Core, Installer,
+                                   Reader, packaged_pages)
+from support.new_consortium import CASE_KEY
 from support.two_releases import Releases, output_of
 
 BUILD = Path(PROGRAM).resolve().parent
-NET, HOME = "10.1.0", "/var/lib/guzheng"
+NET = "10.1.0"
 ADDRESSES = {"bank": f"{NET}.2", "court": f"{NET}.3", "court2": f"{NET}.4", "court3": f"{NET}.5"}
 COURTS = {"court": "court.sd", "court2": "court.yt", "court3": "court.qt"}
 GROUPS = {"all": list(ADDRESSES), "courts": list(COURTS)}
-SITES = {"suits.bank.example": "bank", "push.bank.example": "bank", "calls.bank.example": "bank",
-         "filing.court.example": "court", "desk.court.example": "court"}
-PUSH_HOST = {"Host": "push.bank.example"}
-PASSWORD = "a password that is long enough"
-# These only look, so a person asks again until the process has come that far.
-ASKED_AGAIN = re.compile(r"guzheng (status|alarm list|case status|court (list|show)|check-config"
-                         r"|(court )?backup check|version)|curl|cat /|journalctl")
-PATIENCE_S = 180
 PUSHERS, PUSHED_BEFORE_LOSS = 4, 3000
 RESTORE_MINUTES_MAX = 15
 CHAT = """import http.server, os
@@ -56,116 +42,20 @@ if os.fork() == 0:
 """
 
 
-class Core:
-    """The core system: it pushes repayments through the bank's gateway, and keeps the answers."""
-
-    def __init__(self, tls):
-        self.context = ssl.create_default_context(cafile=tls / "bank-root.crt")
-        self.context.load_cert_chain(tls / "core.crt", tls / "core.key")
-        self.numbers, self.acknowledged = itertools.count(1), {}
-
-    def connect(self):
-        link = http.client.HTTPConnection(ADDRESSES["bank"], 443, timeout=30)
-        link.connect()
-        link.sock = self.context.wrap_socket(link.sock, server_hostname="push.bank.example")
-        return link
-
-    @staticmethod
-    def ask(link, path, item=None):
-        link.request("POST" if item else "GET", path, item and json.dumps(item),
-                     {"Content-Type": "application/json", **PUSH_HOST})
-        answer = link.getresponse()
-        body = answer.read()
-        return json.loads(body) if answer.status < 300 else {"refused": (answer.status, body)}
-
-    def push(self, link, number):
-        answer = self.ask(link, "/v1/evidence", {
-            "event_number": f"P{number}", "source": "core", "kind": "loan.repayment",
-            "matter": "HT-1", "fields": {
-                "contract_no": "HT-1", "note_no": "JJ-1", "principal": f"{number}.00",
-                "occurred_at": "2026-03-05T09:30:00+08:00", "interest": "1.00", "penalty": "0.00",
-                "balance": "9000.00"}})
-        assert "refused" not in answer, answer
-        self.acknowledged[number] = answer
-
-    def push_some(self, count):
-        link, numbers = self.connect(), list(itertools.islice(self.numbers, count))
-        for number in numbers:
-            self.push(link, number)
-        return numbers
-
-    def push_until_cut(self):
-        try:
-            link = self.connect()
-            for number in self.numbers:
-                if number % 500 == 0 or link.sock is None:
-                    link = self.connect()
-                self.push(link, number)
-        except (OSError, http.client.HTTPException):
-            return
-
-    def missing(self):
-        """Those that are not there as they were acknowledged, and cosigned."""
-        lost = []
-        for at, (number, told) in enumerate(self.acknowledged.items()):
-            if at % 500 == 0:  # nginx ends a connection after 1,000 requests
-                link = self.connect()
-            found = self.ask(link, f"/v1/evidence/{told['id']}")
-            if (found.get("fingerprint"), found.get("state")) != (told["fingerprint"], "published"):
-                lost.append((number, found))
-        return lost
-
-
-class Person:
+class Person(Installer):
     """What the page asks for in words."""
 
     def __init__(self, network, releases, work):
-        self.network, self.releases, self.work = network, releases, work
-        self.hosts, self.tls, self.loans = {}, work / "tls", work / "loans"
-        self.values = {"fingerprint": releases.fingerprint}
-        for folder in self.tls, *(work / f"far-{name}" for name in ADDRESSES):
-            folder.mkdir()
-        write_overdue(self.loans)
-        self.get_certificates()
+        super().__init__(releases, work, GROUPS)
+        self.network = network
         for name in ADDRESSES:
+            (work / f"far-{name}").mkdir()
             self.get_machine(name)
 
     def get_machine(self, name):
-        far = self.work / f"far-{name}" if name in SITES.values() else None
+        far = {"/mnt/guzheng-journal": self.work / f"far-{name}"} if name in SITES.values() else {}
         self.hosts[name] = self.network.add(name, ADDRESSES[name], far)
         self.carry(self.releases.first, name, "/opt/guzheng-release", "root")
-
-    def carry(self, source, name, place, owner="guzheng"):
-        host = self.hosts[name]
-        host.path(place).parent.mkdir(parents=True, exist_ok=True)
-        if source.is_dir():
-            shutil.copytree(source, host.path(place), dirs_exist_ok=True, copy_function=shutil.copy)
-        else:
-            shutil.copy(source, host.path(place))
-        assert host.run(f"chown -R {owner}: {place}").returncode == 0
-
-    def home(self, name, file):
-        return self.hosts[name].path(f"{HOME}/{file}")
-
-    def get_certificates(self):
-        issuers = {"bank-root": ["suits.bank.example", "push.bank.example", "calls.bank.example"],
-                   "filers": [BANK], "callers": [],
-                   "court-roots": ["filing.court.example", "desk.court.example"],
-                   "push-callers": ["core"]}
-        for root, names in issuers.items():
-            for name in root, *names:
-                issued = [] if name == root else ["-CA", f"{root}.crt", "-CAkey", f"{root}.key",
-                                                  "-addext", f"subjectAltName=DNS:{name}"]
-                output_of("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
-                          "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}", "-keyout",
-                          f"{name}.key", "-out", f"{name}.crt", *issued, cwd=self.tls,
-                          stderr=subprocess.DEVNULL)
-
-    def put_certificates(self, name):
-        own = [site for site, host in SITES.items() if host == name] + [BANK] * (name == "bank")
-        roots = ["callers", "push-callers", "court-roots"] if name == "bank" else ["filers"]
-        for file in [f"{n}.crt" for n in own + roots] + [f"{n}.key" for n in own]:
-            self.carry(self.tls / file, name, f"/etc/guzheng/tls/{file}", "root")
 
     def start_case_system(self):
         """The sandbox stands for the courts' own, on the court's loopback."""
@@ -193,24 +83,11 @@ class Person:
             if name in SITES.values():
                 self.put_certificates(name)
 
-    def bring_samples(self):
-        """The page's two samples are the first two exports of repayments, whatever the day."""
-        found = sorted(self.loans.glob("*/repayment_*.txt"))
-        for source, day in zip(found, ["20260621", "20260721"], strict=False):
-            self.carry(source, "bank", f"{HOME}/samples/repayment_{day}_18.txt")
-
-    def fill_in_files(self):
+    def take_examples(self):
         """The mapping of repayments stays the one that init-mapping drafted."""
         for example in self.home("bank", "bank/example-mappings").glob("*.yaml"):
             if example.name != "demo-repayment.yaml":
                 self.carry(example, "bank", f"{HOME}/bank/mappings/{example.name}")
-        facts = json.loads((self.loans / "suit-facts.json").read_text())
-        form = json.loads(self.home("bank", "bank/suits.json").read_text())
-        form["branches"][0]["sub_branch"] = ""
-        settings = {name: fill_in(form[name], facts[name]) for name in ("branches", "texts")}
-        self.home("bank", "bank/suits.json").write_text(
-            json.dumps({**settings, "matters": facts["matters"]}))
-        self.values["contract"] = facts["matters"][0]["contract_no"]
 
     def take_keys(self):
         for name, host in self.hosts.items():
@@ -227,50 +104,6 @@ class Person:
         self.carry(self.work / "chat.py", "bank", "/opt/chat.py", "root")
         self.hosts["bank"].run("python3 /opt/chat.py >/var/log/chat.log 2>&1 </dev/null")
 
-    def bring_loans(self):
-        """The newest repayments come as a daily file, all else as the past."""
-        daily = sorted(self.loans.glob("*/repayment_*.txt"))[-1]
-        self.carry(daily, "bank", f"/tmp/{daily.name}", "core")
-        self.values["file"] = daily.name
-        daily.unlink()
-        self.carry(self.loans, "bank", f"{HOME}/past")
-
-
-class Reader:
-    """Types the page's steps in order."""
-
-    def __init__(self, person, steps, check):
-        self.person, self.steps, self.check = person, steps, check
-        self.installing = [step for step in steps if step.section == "安装软件"]
-
-    def go_on(self, until=None):
-        """Up to the step that has these words, or to the section of this name; else to the end."""
-        while self.steps and not (until and (until == self.steps[0].section
-                                             or until in self.steps[0].command)):
-            self.play(self.steps.pop(0))
-        assert until is None or self.steps, f"the page has no step with {until}"
-
-    def play(self, step, names=None):
-        for name in names or GROUPS.get(step.hosts, [step.hosts]):
-            host, command = self.person.hosts[name], step.filled(self.person.values)
-            command = command.replace(" --calls ", " --push https://push.bank.example --calls ")
-            end = time.monotonic() + (PATIENCE_S if ASKED_AGAIN.match(command) else 0)
-            while True:
-                done = host.run(command, step.user, PASSWORD + "\n")
-                values = step.match(done.stdout, self.person.values)
-                is_well = values is not None and done.returncode == step.status
-                if is_well or time.monotonic() > end:
-                    break
-                time.sleep(1)
-            told = f"{name} {step.user}: {command}\n{done.stdout}[{done.returncode}]\n"
-            with open(os.environ.get("TRANSCRIPT", os.devnull), "a") as transcript:
-                transcript.write(told)
-            self.check(f"{step.section}, {name}: {command.splitlines()[0][:60]}", is_well,
-                       f"\n{told}The page promises {step.status} and {step.prints}")
-            if done.returncode != step.status:
-                sys.exit(host.run("journalctl -u 'guzheng-*' -n 30 -o cat").stdout)
-            self.person.values = values or self.person.values
-
 
 def reach_case_number(reader, person):
     person.start_case_system()
@@ -283,7 +116,8 @@ def reach_case_number(reader, person):
     reader.go_on("init-mapping")
     person.bring_samples()
     reader.go_on("启动服务")
-    person.fill_in_files()
+    person.take_examples()
+    person.fill_in_suits()
     reader.go_on("rm -r /dev/shm/keys")
     person.take_keys()
     reader.go_on("past/")
@@ -375,15 +209,12 @@ def change_keys_and_versions(reader, person, core, check):
 
 def play_manual(network, releases, work):
     check, person = Checks(), Person(network, releases, work)
-    folder = "usr/share/doc/guzheng/ops"
-    subprocess.run(f"dpkg-deb --fsys-tarfile {releases.package} | tar -C {work} -x ./{folder}",
-                   shell=True, check=True)
-    pages = read_pages(work / folder)
-    steps = read_manual(pages)
-    reader, core, begun = Reader(person, steps, check), Core(person.tls), time.monotonic()
+    pages = packaged_pages(releases, work)
+    reader = Reader(person, read_manual(pages, WITNESSED), check)
+    core, begun = Core(person.tls, ADDRESSES["bank"]), time.monotonic()
     reader.go_on("初始化")
     check("the pages are the installed ones",
-          read_pages(person.hosts["bank"].path(folder)) == pages)
+          read_pages(person.hosts["bank"].path("/usr/share/doc/guzheng/ops")) == pages)
     reach_case_number(reader, person)
     print(f"     from empty hosts to the case number: {time.monotonic() - begun:.0f} s")
     reader.go_on("try-message")

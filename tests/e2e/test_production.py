@@ -1,266 +1,338 @@
 #!/usr/bin/python3
-"""The layout of docs/ops/production.md on eleven hosts in network namespaces. Under a light load,
-the active machines, the database's primary and each validator are taken away in turn. To save
-processor time, the bank and the platform share one Patroni cluster and fail together."""
+"""The production form, installed from the package by docs/ops/production.md and the pages that it
+links. Under a light load it is upgraded, and then the active machines, the active processes, the
+databases' primaries and each validator are taken away in turn. The bank and the platform suffer
+each fault together. The script prints how long pages and intake were away; that means something
+only on an idle machine.
+
+These things differ from a real installation. The clocks are judged by the peers, the shared
+storage is a folder of this machine, and no backup is configured. The core system cannot sign, so
+init-bank also gets --push. The package has no test clock, so the loan to destroy is made two days
+older in the database."""
+import contextlib
 import http.client
 import json
-import shutil
-import signal
+import re
+import ssl
 import subprocess
 import sys
+import tempfile
+import threading
 import time
-from contextlib import ExitStack
-from types import SimpleNamespace
+import urllib.request
+from pathlib import Path
 
-from support import hosts
-from support.cluster import Cluster, need_engine
-from support.consortium import SKIPPED, Checks, free_ports, run
-from support.court_client import BASE, COURT, PDF, Filer, ndjson, signed, suit
-from support.court_desk import CaseSystem, Desk, behave
-from support.database_hosts import DatabaseHosts
-from support.evidence_client import Api, repayment, wait_published
-from support.local_socket import read_status
-from support.object_stores import Moto, set_rows
-from support.outage_load import Callers, check_filed, check_pushed
-from support.pairs import DoomedLoan, Pair, push
-from support.played_loan import CourtStaff, Staff
+from support import debian_hosts
+from support.consortium import PROGRAM, ROOT, SKIPPED, Checks, free_ports
+from support.evidence_client import contract, repayment
+from support.fixtures import write_portfolio
+from support.manual import PRODUCTION, read_manual
+from support.manual_reader import HOME, PASSWORD, Core, Reader, packaged_pages
+from support.new_consortium import BANK
+from support.object_stores import Moto
+from support.outage_load import Callers
+from support.production_site import (ADDRESSES, APPS, NAMES, NET, NODES, PAGES, ROLES,
+                                     SERVER_PACKAGES, Site, install)
+from support.two_releases import Releases
 from support.waiting import until
 
-FIRST_VALIDATOR, FIRST_MACHINE, HOSTS = 3, 7, 11
-LOOPBACK, BALANCER = "127.0.0.1", f"{hosts.NET}.254"
-TAKEOVER_S, WITH_DATABASE_S = 30, 60
-BALANCING = """proxy_connect_timeout 1s; proxy_read_timeout 4s;
-    proxy_next_upstream error timeout http_502 non_idempotent;"""
+BUILD = Path(PROGRAM).resolve().parent
+PAUSE_S, TWO_DAYS_MS = 0.5, 2 * 24 * 3600 * 1000
+STAFF = {"bank": ("wang", "bank-root.crt"), "court": ("zhong", "court-roots.crt")}
+AWAY = {502, 503, 504}
+COUNT_REPAYMENTS = "SELECT count(*) FROM business.record WHERE kind = 'loan.repayment'"
 check = Checks()
 
 
-def set_link(host, state):
-    hosts.call("ip", "link", "set", f"host{host}", state)
+def or_away(send):
+    """For Callers: a broken connection counts as 503."""
+    def sending(number):
+        try:
+            return send(number)
+        except (OSError, http.client.HTTPException):
+            return 503, None
+    return sending
 
 
-def ask(port, method, path, body, headers):
-    """(status, JSON of a success). A gateway that finds no process counts as 503."""
-    connection = http.client.HTTPConnection(LOOPBACK, port, timeout=60)
-    connection.request(method, path, body, headers)
-    with connection.getresponse() as answer:
-        status = 503 if answer.status in (502, 504) else answer.status
-        return status, json.load(answer) if status < 300 else {}
+class Browser:
+    """Somebody who signs in once, through the balancer."""
+
+    def __init__(self, site, role):
+        user, root = STAFF[role]
+        self.context = ssl.create_default_context(cafile=site.tls / root)
+        self.name, self.headers = PAGES[role], {"Content-Type": "application/json"}
+        answer = self.ask("POST", json.dumps({"user": user, "password": PASSWORD}))
+        self.headers["Cookie"] = answer.headers["Set-Cookie"].split(";")[0]
+
+    def ask(self, method, body=None):
+        with contextlib.closing(http.client.HTTPConnection(NAMES[self.name], 443, 60)) as link:
+            link.connect()
+            link.sock = self.context.wrap_socket(link.sock, server_hostname=self.name)
+            link.request(method, "/api/session", body, {"Host": self.name, **self.headers})
+            return link.getresponse()
+
+    def look(self, _):
+        status = self.ask("GET").status
+        return status, status == 200
 
 
-class Site:
-    def __init__(self, stack):
-        self.stack, enter = stack, stack.enter_context
-        self.network = network = enter(hosts.Hosts(HOSTS))
-        self.servers, self.store = enter(DatabaseHosts(network)), enter(Moto())
-        self.cluster = Cluster(hosts=SimpleNamespace(
-            addresses=network.addresses[FIRST_VALIDATOR:FIRST_MACHINE],
-            inside=lambda n: network.inside(FIRST_VALIDATOR + n)))
-        self.pairs = self.bank, self.court = [
-            Pair(role, self.cluster, self.store.rows | self.create_database(role))
-            for role in ("bank", "court")]
-        self.loan, self.api_port = DoomedLoan(self.bank), self.bank.first.api_port
-        enter(self.cluster)
-        self.set_up_court()
-        for pair in self.pairs:
-            enter(pair).add_standby(pair.first.api_port)
-        self.connect_machines()
-        self.loan.record_earlier(self.cluster)
-        for pair in self.pairs:
-            pair.first.start().wait_active()
-            pair.machines[1].start()
-        bank, court = self.bank.first, self.court.first
-        self.desk = Desk(self.platform)
-        self.people = [Staff(bank.pages_port, bank.config, "ren", "operator"),
-                       CourtStaff(court.pages_port, court.config, "li", "clerk", COURT)]
-        for person in self.people:
-            person.sign_in()
-        until(lambda: self.filer().put(PDF)[0] < 300)
+class CaseSystem:
+    """The sandbox's. It accepts a suit twice if it is sent twice, and never answers a new one."""
 
-    def create_database(self, name):
-        script = (self.servers.made / "database.sql").read_text()
-        self.servers.sql(self.servers.wait_whole()[0], script.replace(" guzheng", f" {name}"))
-        text = self.servers.settings.replace("guzheng@", f"{name}@").replace("guzheng?", f"{name}?")
-        return dict(line.split(": ") for line in text.splitlines() if not line.startswith("#"))
+    def __init__(self, work):
+        self.port, folder = free_ports(1), work / "portfolio"
+        write_portfolio(folder, 1, "--originals", "none")
+        (folder / "behaviour.json").write_text(json.dumps({
+            "settings": {"court_step_s": 0},
+            "faults": [{"do": "drop_answer", "system": "cases", "at": "POST", "skip": 1}]}))
+        with open(work / "cases.log", "wb") as log:
+            self.process = subprocess.Popen(
+                [sys.executable, ROOT / "sandbox/run.py", "--port", str(self.port), "--layout", "2",
+                 "--data", folder, "--behaviour", folder / "behaviour.json"],
+                stdout=log, stderr=log)
 
-    def set_up_court(self):
-        court = self.court.first
-        set_rows(court.config, base_url=BASE)
-        (court.folder / "platform.yaml").symlink_to("config.yaml")
-        self.platform = SimpleNamespace(base_port=free_ports(7), folder=self.cluster.folder,
-                                        place=court.folder, children={})
-        self.cases = CaseSystem(self.platform, 2)
-        self.stack.callback(self.platform.children["cases"].kill)
-        behave(self.platform, court_step_s=0)
-
-    def start_gateway(self, name, inside, routes):
-        """routes: (address, port, the addresses that it forwards to at the same port)"""
-        folder, text = self.cluster.folder, ""
-        for address, port, targets in routes:
-            servers = "".join(f"server {target}:{port} fail_timeout=2s;" for target in targets)
-            text += f"""upstream to{port} {{ {servers} }}
-                server {{ listen {address}:{port}; {BALANCING if len(targets) > 1 else ""}
-                    location / {{ proxy_pass http://to{port}; }} }}"""
-        config = folder / f"{name}.conf"
-        config.write_text(f"""daemon off; master_process off; pid {folder}/{name}.pid; events {{}}
-            error_log {folder}/gateways.log;
-            http {{ access_log off; proxy_http_version 1.1; proxy_set_header Host $http_host;
-                client_body_temp_path {folder}; proxy_max_temp_file_size 0; {text} }}""")
-        self.stack.callback(subprocess.Popen([*inside, "nginx", "-e", "stderr", "-c", config]).kill)
-        until((folder / f"{name}.pid").exists)
-
-    def connect_machines(self):
-        services, addresses = [self.store.port, self.cases.port], self.network.addresses
-        balanced = [(BALANCER, port, [LOOPBACK]) for port in services]
-        for n, pair in enumerate(self.pairs):
-            ports = [pair.first.api_port, pair.first.pages_port]
-            for host, machine in enumerate(pair.machines, FIRST_MACHINE + 2 * n):
-                machine.host, machine.inside = host, self.network.inside(host)
-                self.start_gateway(f"gateway{host}", machine.inside,
-                                   [(addresses[host], port, [LOOPBACK]) for port in ports]
-                                   + [(LOOPBACK, port, [BALANCER]) for port in services])
-            balanced += [(LOOPBACK, port, [addresses[m.host] for m in pair.machines])
-                         for port in ports]
-        self.start_gateway("balancer", [], balanced)
-
-    def status(self):
-        return read_status(self.bank.active().socket)
-
-    def filer(self):
-        return Filer(self.court.first.api_port, self.court.filer_key)
-
-    def push(self, number):
-        status, body = ask(self.api_port, "POST", "/v1/evidence",
-                           json.dumps(repayment(number, f"HT-{number}")),
-                           {"Content-Type": "application/json"})
-        return status, body.get("id")
-
-    def file(self, number):
-        request = "POST", "/v1/filings", ndjson(suit(number))
-        status, body = ask(self.court.first.api_port, *request,
-                           signed(self.court.filer_key, *request, "application/x-ndjson"))
-        return status, body.get("results", [{}])[0].get("status", {}).get("receipt")
+    def numbers(self):
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.port}/_truth") as answer:
+            return [case["number"] for case in json.load(answer)["cases"] if case["ref"]]
 
 
-def page_reader(person):
-    return lambda _: ask(person.port, "GET", "/api/session", None, person.headers)
+class Suits:
+    """At each fault one suit is on its way to the court, and one to the case system."""
+
+    def __init__(self, site):
+        self.site, self.accepted, self.filed = site, [site.values["reference"]], []
+        said = site.run("bank", "guzheng case draft --all --user yu").stdout
+        self.approved = re.findall(r"已起草  (\S+)", said)
+        assert len(self.approved) > 5, said
+        for reference in self.approved:
+            site.must_run("bank", f"guzheng case approve {reference} --confirm --user feng")
+        self.filed.append(self.approved.pop())
+        self.finish_filing()
+
+    def repeat(self, role, command):
+        until(lambda: self.site.run(self.site.active(role), command),
+              lambda done: done.returncode == 0)
+
+    def accept(self):
+        while self.filed:
+            self.accepted.append(self.filed.pop())
+            self.repeat("court", f"guzheng court accept {self.accepted[-1]} --user zhong")
+
+    def begin_filing(self, bank):
+        """Returns when its first document has reached the court."""
+        if not self.approved:
+            return
+        self.filed.append(self.approved.pop())
+        log = self.site.hosts[bank].path("/var/log/nginx/guzheng-bank.log")
+        before = log.read_text().count(" PUT ")
+        officer = threading.Thread(target=self.site.run, daemon=True,
+                                   args=[bank, f"guzheng case file {self.filed[-1]} --user yu"])
+        officer.start()
+        until(lambda: log.read_text().count(" PUT ") > before or not officer.is_alive())
+
+    def finish_filing(self):
+        """The officer cannot know how far it came, and files it again."""
+        for reference in self.filed:
+            until(lambda r=reference: self.site.run(
+                self.site.active("bank"), f"guzheng case file {r} --user yu;"
+                f" echo {PASSWORD} | guzheng case status {r} --user yu").stdout,
+                lambda said: "法院已收件" in said)
+
+    def check_once(self, cases):
+        self.accept()
+        site, bank = self.site, self.site.active("bank")
+        numbers = [until(lambda r=r: re.search(
+            r"（\d+）\S+民初\d+号", site.run(bank, f"guzheng case status {r} --user yu").stdout))[0]
+            for r in self.accepted]
+        held = site.sql("court", "SELECT count(*) FROM business.filed")
+        check(f"the platform has each of the {len(numbers)} suits once", int(held) == len(numbers),
+              held)
+        check("and so has the case system", sorted(cases.numbers()) == sorted(numbers),
+              (cases.numbers(), numbers))
 
 
 class Campaign:
     def __init__(self, site):
-        self.site, self.accepted = site, []
-        self.load = {"intake": Callers(site.push, 1, 0.5), "filing": Callers(site.file, 1, 1),
-                     "bank pages": Callers(page_reader(site.people[0]), 1, 0.5),
-                     "court pages": Callers(page_reader(site.people[1]), 1, 0.5)}
+        self.site, self.suits = site, Suits(site)
+        self.core = Core(site.tls, NAMES["push.bank.example"])
+        self.repayments_before = int(site.sql("bank", COUNT_REPAYMENTS))
+        self.doomed, self.spared = (self.record(contract(name, matter=name, fields={
+            **contract(name)["fields"], "contract_no": name})) for name in ("HT-1", "HT-2"))
+        sends = {"intake": lambda number: self.push(repayment(number, f"HT-{number}")),
+                 **{f"{role} pages": Browser(site, role).look for role in ROLES}}
+        self.load = {name: Callers(or_away(send), 1, PAUSE_S) for name, send in sends.items()}
 
-    def begin_fault(self):
-        """A suit is on its way to the case system. Returns the active machines."""
+    def ask(self, path, item=None):
+        with contextlib.closing(self.core.connect()) as link:
+            answer = self.core.ask(link, path, item)
+        return (answer["refused"][0], None) if "refused" in answer else (200, answer)
+
+    def push(self, item):
+        return self.ask("/v1/evidence", item)
+
+    def record(self, item):
+        """Returns its ID once it is cosigned."""
+        identity = until(lambda: or_away(self.push)(item)[1])["id"]
+        until(lambda: or_away(self.ask)(f"/v1/evidence/{identity}")[1],
+              lambda found: found and found["state"] == "published")
+        return identity
+
+    def destroy_loan(self):
+        """While the standby waits."""
+        site, bank = self.site, self.site.active("bank")
+        which = f"WHERE uuid = '{self.doomed}'"
+        handle = site.sql("bank", "SELECT handle FROM business.matter WHERE id ="
+                          f" (SELECT matter_id FROM business.record {which})")
+        (site.work / "order.json").write_text(json.dumps({
+            "type": "guzheng/destroy-order/v1", "organisation": BANK, "matter": handle,
+            "reason": "保存期限届满", "ground": "个人信息保护法第四十七条",
+            "retention_until": "2026-01-01", "no_legal_hold": True, "no_open_grievance": True},
+            ensure_ascii=False) + "\n")
+        site.carry(site.work / "order.json", bank, f"{HOME}/order.json")
+        for name in "op.a", "op.b":
+            site.must_run(bank, f"guzheng sign-order --suite gm --name {name} --key {name}.pem"
+                          " order.json")
+        shift = f"UPDATE business.record SET received_ms = received_ms %s {TWO_DAYS_MS} {which}"
+        site.sql("bank", shift % "-")
+        site.must_run(bank, "guzheng destroy-matter --config bank/config.yaml --order order.json")
+        site.sql("bank", shift % "+")
+
+    def check_destroyed(self):
+        bank = self.site.active("bank")
+        doomed, spared = (self.site.run(bank, f"guzheng certificate --all {record}")
+                          for record in (self.doomed, self.spared))
+        check(f"on {bank} the destroyed loan stays destroyed, and another can be read",
+              doomed.returncode != 0 and "销毁" in doomed.stdout and spared.returncode == 0,
+              (doomed, spared))
+
+    def prepare_fault(self):
+        """Returns the active machines and the primaries, once nothing is missing."""
         site = self.site
-        for pair in site.pairs:
-            pair.wait_ready()
-        self.load["filing"].go_on(0)
-        self.accepted.append(list(self.load["filing"].acknowledged)[-1])
-        site.platform.place = site.court.active().folder
-        assert isinstance(site.desk.act("clerk", "accept", self.accepted[-1]), dict)
+        self.suits.finish_filing()
+        primaries = [site.primary(role) for role in ROLES]
+        active = [site.active(role) for role in ROLES]
+        self.suits.accept()
+        self.suits.begin_filing(active[0])
         self.began = time.monotonic()
-        return [pair.active() for pair in site.pairs]
+        return active, primaries
 
-    def measure(self, fault, limit_s):
+    def report(self, fault):
         for callers in self.load.values():
             callers.go_on(1)
-        gaps = {name: callers.longest_gap_s(self.began) for name, callers in self.load.items()}
-        times = ", ".join(f"{name} {gap:.1f} s" for name, gap in gaps.items())
-        check(f"{fault}: {times}", max(gaps.values()) < limit_s, f"the limit is {limit_s} s")
+        print(f"away {fault}:", ", ".join(f"{name} {callers.longest_gap_s(self.began):.1f} s"
+                                          for name, callers in self.load.items()), flush=True)
 
-    def lose_hosts(self, fault, limit_s, *, machines, primary):
-        servers = self.site.servers
-        lost_servers = servers.wait_whole()[:1] if primary else []
-        active = self.begin_fault()
-        lost = active if machines else []
-        links = [*lost_servers, *(machine.host for machine in lost)]
-        for host in links:
-            set_link(host, "down")
-        for machine in lost:
-            machine.kill()
-        for server in lost_servers:
-            servers.kill(server)
-        self.measure(fault, limit_s)
-        if not machines:
-            check("which deposes nobody", all(machine.is_active() for machine in active))
-        for host in links:
-            set_link(host, "up")
-        for server in lost_servers:
-            servers.boot(server)
-        for machine in lost:
-            machine.start()
+    @contextlib.contextmanager
+    def without(self, names):
+        lost = [self.site.hosts[name] for name in names]
+        for host in lost:
+            host.unplug()
+        for host in lost:
+            host.power_off()
+        yield
+        for host in lost:
+            host.boot()
+
+    def upgrade(self, reader):
+        self.site.bring_release(self.site.releases.second, APPS)
+        reader.go_on("guzheng pair")
+        reader.play(reader.steps.pop(0))
+        self.prepare_fault()
+        reader.go_on("apt-get")
+        self.report("at the handover")
+        reader.go_on()
+
+    def lose_machines(self):
+        with self.without(self.prepare_fault()[0]):
+            self.report("without the active machines (target 30 s)")
 
     def freeze(self):
-        frozen = self.begin_fault()
-        for machine in frozen:
-            machine.process.send_signal(signal.SIGSTOP)
-        self.measure("the active processes freeze", TAKEOVER_S)
-        for machine in frozen:
-            machine.process.send_signal(signal.SIGCONT)
-            check(f"the {machine.role} wakes and exits",
-                  machine.wait_exit() == 1 and "has taken over" in machine.log(), machine.log())
-            machine.start()
+        site, frozen = self.site, dict(zip(self.prepare_fault()[0], ROLES, strict=True))
+        for name, role in frozen.items():
+            site.must_run(name, f"systemctl kill -s STOP guzheng-{role}", "root")
+        self.report("with the active processes frozen (target 30 s)")
+        for name, role in frozen.items():
+            site.must_run(name, f"systemctl kill -s CONT guzheng-{role}", "root")
+            check(f"{name} wakes, exits and returns as the standby", site.active(role) != name
+                  and "has taken over" in site.must_run(name, f"journalctl -u guzheng-{role}",
+                                                        "root"))
 
-    def hand_over(self):
-        old = self.begin_fault()
-        for machine in old:
-            machine.stop()
-            machine.start()
-        self.measure("handover", TAKEOVER_S)
-        check("the restarted processes stand by", not any(m.is_active() for m in old))
+    def lose_primaries(self):
+        active, primaries = self.prepare_fault()
+        with self.without(primaries):
+            self.report("without the primaries (target 60 s)")
+            check("which deposes nobody", [self.site.active(role) for role in ROLES] == active)
 
-    def lose_validator(self, validator):
-        began, name = time.monotonic(), validator.member.name
-        validator.kill()
-        wait_published(Api(self.site), push(self.site, repayment(name, "HT-2"))[1]["id"])
-        print(f"     without {name}, a record is fixed after {time.monotonic() - began:.1f} s")
-        height = max(status["height"] for v in self.site.cluster.all if (status := v.status()))
-        validator.start()
-        until(validator.status, lambda status: status and status["height"] >= height)
+    def lose_both(self):
+        active, primaries = self.prepare_fault()
+        with self.without(active + primaries):
+            self.report("without the active machines and the primaries (target 60 s)")
+
+    def lose_validator(self, name):
+        self.prepare_fault()
+        with self.without([name]):
+            self.record(repayment(name, f"HT-{name}"))
+            print(f"     a record is cosigned after {time.monotonic() - self.began:.1f} s")
+            self.report(f"without the validator of {NODES[name]}")
+        urls = " ".join(f"http://{ADDRESSES[node]}:19080" for node in NODES)
+        until(lambda: self.site.run(name, f"guzheng chain status {urls}"),
+              lambda done: done.returncode == 0)
 
     def check_outcome(self):
-        site, pushers = self.site, self.load["intake"]
-        check("nobody was signed out", all(
-            self.load[name].stop() and self.load[name].statuses <= {200, 503}
-            for name in ("bank pages", "court pages")))
-        check_pushed(check, site, pushers)
-        check_filed(check, site, self.load["filing"])
-        stored = site.servers.sql(site.servers.wait_whole()[0], "SELECT count(*) FROM"
-                                  " business.record WHERE kind = 'loan.repayment'", "bank")
-        check("no record is doubled",
-              int(stored) == len(pushers.acknowledged) + len(site.cluster.all), stored)
-        numbers = [until(lambda r=r: site.filer().get(f"/v1/filings/{r}")[2].get("case_number"))
-                   for r in self.accepted]
-        cases = [case["number"] for case in site.cases.truth() if case["ref"]]
-        check("each accepted suit is one case", sorted(cases) == sorted(numbers), cases)
-        done = run("reconcile", "--socket", site.bank.active().socket)
-        check("database, originals and chain agree", done.returncode == 0, done)
-        check("no node suspects a stolen key", not list(site.cluster.chain.glob("*/data/stopped")))
+        site = self.site
+        for name, callers in self.load.items():
+            check(f"{name}: no refusal, and nobody was signed out",
+                  callers.stop() and callers.statuses <= {200, *AWAY}, callers.statuses)
+        pushed = self.core.acknowledged = self.load["intake"].acknowledged
+        until(self.core.missing, lambda lost: not lost)
+        stored = int(site.sql("bank", COUNT_REPAYMENTS)) - self.repayments_before
+        check(f"all {len(pushed)} acknowledged records are cosigned, and none is doubled",
+              stored == len(pushed) + len(NODES), stored)
+        done = site.run(site.active("bank"), "guzheng reconcile")
+        check("database, originals and chain agree", done.returncode == 0, done.stdout)
+        check("no node suspects a stolen key",
+              not any(site.home(name, "node/data/stopped").exists() for name in NODES))
+
+
+def suffer_faults(reader, site, cases):
+    campaign = Campaign(site)
+    campaign.upgrade(reader)
+    campaign.destroy_loan()
+    campaign.lose_machines()
+    campaign.check_destroyed()
+    campaign.freeze()
+    campaign.lose_primaries()
+    campaign.lose_both()
+    for name in NODES:
+        campaign.lose_validator(name)
+    campaign.suits.finish_filing()
+    campaign.suits.check_once(cases)
+    campaign.check_destroyed()
+    campaign.check_outcome()
 
 
 def main():
-    if not all(map(shutil.which, ("patroni", "etcd", "nginx"))):
-        print("skipped: needs Patroni, etcd and nginx (tools/install-deps.sh campaigns)")
+    if reason := debian_hosts.why_not():
+        print("skipped:", reason)
         sys.exit(SKIPPED)
-    need_engine()  # nothing can be installed from inside the namespace
-    Moto.install()
-    hosts.enter()
-    with ExitStack() as stack:
-        site = Site(stack)
-        campaign = Campaign(site)
-        site.loan.destroy_on(site.bank.first)
-        campaign.lose_hosts("the active machines die", TAKEOVER_S, machines=True, primary=False)
-        check("the destroyed loan stays destroyed", site.loan.is_destroyed_on(site.bank.active()))
-        campaign.lose_hosts("the primary dies", WITH_DATABASE_S, machines=False, primary=True)
-        campaign.freeze()
-        campaign.hand_over()
-        campaign.lose_hosts("both die", WITH_DATABASE_S, machines=True, primary=True)
-        for validator in site.cluster.all:
-            campaign.lose_validator(validator)
-        campaign.check_outcome()
+    Moto.install()  # nothing can be installed from the hosts' network
+    with contextlib.ExitStack() as stack:
+        work = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="guzheng-production-")))
+        releases = Releases(BUILD, work)
+        if not (BUILD / "bin/cometbft").exists():
+            print("skipped: the package has no engine")
+            sys.exit(SKIPPED)
+        (BUILD / "servers").mkdir(exist_ok=True)
+        server_image = debian_hosts.make_image(BUILD / "servers", SERVER_PACKAGES)
+        image = debian_hosts.make_image(BUILD, releases.depends)
+        network = stack.enter_context(debian_hosts.Network(image, NET, NAMES))
+        store, cases = stack.enter_context(Moto()), CaseSystem(work)
+        stack.callback(cases.process.kill)
+        site = Site(network, server_image, releases, work)
+        stack.callback(site.open_gateway(store.port, cases.port).kill)
+        reader = Reader(site, read_manual(packaged_pages(releases, work), PRODUCTION), check)
+        install(reader, site, store)
+        suffer_faults(reader, site, cases)
     check.finish()
 
 

@@ -27,16 +27,47 @@ wait
 """
 
 
-class DatabaseHosts:
+class Patroni:
+    """Asks the running hosts of one cluster, counted from 0, for their roles."""
+
+    def __init__(self, addresses, root_certificate, running):
+        self.addresses, self.running = addresses, running
+        self.tls = ssl.create_default_context(cafile=root_certificate)
+
+    def ask_patroni(self, n, path):
+        """None: it says no, or nothing."""
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}),
+                                             urllib.request.HTTPSHandler(context=self.tls))
+        try:
+            with opener.open(f"https://{self.addresses[n]}:8008/{path}", timeout=3) as answer:
+                return json.load(answer)
+        except OSError:
+            return None
+
+    def roles(self):
+        for n in self.running:
+            followers = (self.ask_patroni(n, "primary") or {}).get("replication", [])
+            streaming = {f["sync_state"]: self.addresses.index(f["client_addr"])
+                         for f in followers if f["state"] == "streaming"}
+            if set(streaming) == {"sync", "async"} and self.ask_patroni(streaming["sync"], "sync"):
+                return n, streaming["sync"], streaming["async"]
+        return None
+
+    def wait_whole(self):
+        """(primary, synchronous standby, third), once both standbys follow."""
+        return until(self.roles, seconds=SETTLE_S)
+
+
+class DatabaseHosts(Patroni):
     def __init__(self, hosts):
-        self.hosts, self.addresses, self.running = hosts, hosts.addresses[:3], {}
+        self.hosts, addresses = hosts, hosts.addresses[:3]
         # Not in TMPDIR: that may be /dev/shm, which each host hides under its own.
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-standby-", dir="/tmp"))
         self.made = self.folder / "made"
         said = subprocess.check_output(
-            [ROOT / "deploy/postgres/make-hosts.sh", self.made, *self.addresses], text=True)
+            [ROOT / "deploy/postgres/make-hosts.sh", self.made, *addresses], text=True)
         self.settings = said.replace("/var/lib/guzheng/database", str(self.made))
-        self.tls = ssl.create_default_context(cafile=self.made / "root.pem")
+        super().__init__(addresses, self.made / "root.pem", {})
         for n in range(3):
             self.install(n)
 
@@ -96,26 +127,3 @@ class DatabaseHosts:
     def sql(self, n, text, database="postgres"):
         return self.run(n, "/usr/lib/postgresql/15/bin/psql", "-XqAt", "--set=ON_ERROR_STOP=1",
                         database, text=text)
-
-    def ask_patroni(self, n, path):
-        """None: it says no, or nothing."""
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}),
-                                             urllib.request.HTTPSHandler(context=self.tls))
-        try:
-            with opener.open(f"https://{self.addresses[n]}:8008/{path}", timeout=3) as answer:
-                return json.load(answer)
-        except OSError:
-            return None
-
-    def roles(self):
-        for n in self.running:
-            followers = (self.ask_patroni(n, "primary") or {}).get("replication", [])
-            streaming = {f["sync_state"]: self.addresses.index(f["client_addr"])
-                         for f in followers if f["state"] == "streaming"}
-            if set(streaming) == {"sync", "async"} and self.ask_patroni(streaming["sync"], "sync"):
-                return n, streaming["sync"], streaming["async"]
-        return None
-
-    def wait_whole(self):
-        """(primary, synchronous standby, third), once both standbys follow."""
-        return until(self.roles, seconds=SETTLE_S)

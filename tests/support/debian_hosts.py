@@ -6,6 +6,7 @@ because the hosts reach no mirror. Nothing of the product is in it."""
 import contextlib
 import ctypes
 import hashlib
+import itertools
 import os
 import shutil
 import subprocess
@@ -14,6 +15,7 @@ import time
 from pathlib import Path
 
 from support.hosts import call
+from support.waiting import until
 
 TOOLS = ["debootstrap", "ip", "nsenter", "setpriv", "unshare"]
 CLONE_NEWNET = 0x40000000
@@ -28,7 +30,9 @@ rm -f /etc/apt/sources.list /etc/resolv.conf /var/lib/apt/lists/*_*
 : >/etc/machine-id' "$2"
 """
 # The kernel's settings and devices are shared with this machine, so a host can change none.
-BOOT = """cd "$1" && root=$1/root
+# It boots when its standard input ends, because its services need their address.
+BOOT = """cat && exec </dev/null
+cd "$1" && root=$1/root
 mount -t overlay -o "lowerdir=$2,upperdir=$1/disk,workdir=$1/work" overlay "$root"
 cd "$root"
 mount -t proc proc proc && mount --bind -o ro proc/sys proc/sys
@@ -36,7 +40,8 @@ mount -t sysfs -o ro sysfs sys && mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t tmpfs -o mode=755 tmpfs dev && mount -t tmpfs -o mode=755 tmpfs run
 for name in null zero full random urandom tty; do cp -a /dev/$name dev/; done
 echo "$3" >etc/hostname && printf '%s' "$4" >etc/hosts
-[ -z "$5" ] || mount --mkdir --bind "$5" mnt/guzheng-journal
+shift 4
+while [ $# -gt 0 ]; do mount --mkdir --bind "$2" ".$1" && shift 2; done
 pivot_root . . && umount -l . && cd /
 exec setpriv --bounding-set -sys_time,-sys_module,-sys_rawio,-sys_boot,-syslog,-audit_control \\
     env -i container=test /lib/systemd/systemd --unit multi-user.target
@@ -87,26 +92,37 @@ def make_image(place, depends):
 
 
 class Host:
-    def __init__(self, network, name, address, far_disk):
-        self.name, self.folder = name, Path(tempfile.mkdtemp(dir=network.folder, prefix=name))
-        self.cgroup = network.cgroup / self.folder.name
-        for folder in self.cgroup, *(self.folder / part for part in ("disk", "work", "root")):
-            folder.mkdir()
+    def __init__(self, network, name, address, mounts, image):
+        self.network, self.name, self.address = network, name, address
+        self.mounts, self.image = mounts, image
+        self.folder = Path(tempfile.mkdtemp(dir=network.folder, prefix=name))
+        for part in "disk", "work", "root":
+            (self.folder / part).mkdir()
+        self.boot()
+
+    def boot(self):
+        self.cgroup = Path(tempfile.mkdtemp(dir=self.network.cgroup, prefix=self.name))
+        self.cgroup.chmod(0o755)
         self.keeper = subprocess.Popen(
             ["sh", "-c", 'echo $$ >"$0/cgroup.procs" && exec "$@"', self.cgroup, "unshare",
              "--mount", "--pid", "--net", "--uts", "--ipc", "--cgroup", "--fork", "--kill-child",
-             "sh", "-ec", BOOT, "-", self.folder, network.image, name, network.names,
-             far_disk or ""], stdin=subprocess.DEVNULL)
+             "sh", "-ec", BOOT, "-", self.folder, self.image, self.name, self.network.names,
+             *itertools.chain(*self.mounts.items())], stdin=subprocess.PIPE)
+        self.plug_in(self.keeper.pid)
+        self.keeper.stdin.close()
         self.pid = self.await_systemd()
         self.root = Path(f"/proc/{self.pid}/root")
-        self.link = f"host{self.pid}"
-        call("ip", "link", "add", self.link, "type", "veth", "peer", "name", "eth0", "netns",
-             self.pid)
-        call("ip", "link", "set", self.link, "master", "lan", "up")
-        for words in ("address", "add", f"{address}/24", "dev", "eth0"), ("link", "set", "eth0",
-                                                                          "up"):
-            call("nsenter", "--target", self.pid, "--net", "ip", *words)
         self.run("systemctl is-system-running --wait")
+
+    def plug_in(self, pid):
+        """Its hardware address is the same at each boot, as its neighbours expect."""
+        until(lambda: os.readlink(f"/proc/{pid}/ns/net") != os.readlink("/proc/self/ns/net"))
+        self.link, last = f"host{pid}", int(self.address.rpartition(".")[2])
+        call("ip", "link", "add", self.link, "type", "veth", "peer", "name", "eth0", "address",
+             f"02:00:00:00:00:{last:02x}", "netns", pid)
+        call("ip", "link", "set", self.link, "master", "lan", "up")
+        call("nsenter", "--target", pid, "--net", "ip", "-batch", "-",
+             text=f"address add {self.address}/24 dev eth0\nlink set eth0 up\n")
 
     def await_systemd(self):
         end = time.monotonic() + BOOT_S
@@ -135,13 +151,20 @@ class Host:
     def path(self, inside):
         return self.root / inside.lstrip("/")
 
-    def lose(self):
-        """Every process dies where it stands, and the disk is gone."""
+    def unplug(self):
+        """No connection hears of what happens afterwards."""
+        subprocess.run(["ip", "link", "delete", self.link], capture_output=True, check=False)
+
+    def power_off(self):
+        """Every process dies where it stands."""
         self.keeper.kill()
         self.keeper.wait()
-        while "populated 1" in (self.cgroup / "cgroup.events").read_text():
-            time.sleep(0.01)
-        subprocess.run(["ip", "link", "delete", self.link], capture_output=True, check=False)
+        until(lambda: "populated 0" in (self.cgroup / "cgroup.events").read_text())
+        self.unplug()
+
+    def lose(self):
+        """The disk is gone too."""
+        self.power_off()
         shutil.rmtree(self.folder)
 
 
@@ -173,7 +196,7 @@ class Network:
             os.rmdir(folder)
         shutil.rmtree(self.folder)
 
-    def add(self, name, address, far_disk=None):
-        """far_disk: a folder that stands for another machine's disk, at /mnt/guzheng-journal."""
-        self.hosts.append(Host(self, name, address, far_disk))
+    def add(self, name, address, mounts=None, image=None):
+        """mounts: for a place on the host, the folder that stands for another machine's disk."""
+        self.hosts.append(Host(self, name, address, mounts or {}, image or self.image))
         return self.hosts[-1]

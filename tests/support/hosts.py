@@ -48,9 +48,8 @@ def call(*words, text=None):
 
 
 class Hosts:
-    def __init__(self, count=COUNT):
-        """Packets can be dropped or delayed only with the usual count."""
-        self.addresses = [f"{NET}.{n + 1}" for n in range(count)]
+    def __init__(self):
+        self.addresses = [f"{NET}.{n + 1}" for n in range(COUNT)]
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-hosts-"))
         self.keepers = []
         self.delayer = None
@@ -58,9 +57,9 @@ class Hosts:
         call("ip", "link", "add", "lan", "type", "bridge")
         call("ip", "address", "add", f"{NET}.254/24", "dev", "lan")
         call("ip", "link", "set", "lan", "up")
-        for n in range(count):
+        for n in range(COUNT):
             self._add(n)
-        if count == COUNT and shutil.which("vde_switch") and shutil.which("wirefilter"):
+        if shutil.which("vde_switch") and shutil.which("wirefilter"):
             self._put_far(COUNT - 1)
 
     def _add(self, n):

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 
 PROMPT = re.compile(r"([a-z][a-z0-9]*)([#$]) (.+)")
 VALUE = re.compile(r"<([a-z][a-z0-9]*)>")
-# The sections that have steps, in the order in which an operator comes to them.
-READING_ORDER = [
+# The sections that have steps, in the order in which an operator of each form comes to them.
+WITNESSED = [
     ("install", ["安装软件", "初始化", "配置网关", "配置业务数据", "启动服务"]),
     ("backup-restore", ["配置备份"]),
     ("install", ["首日业务"]),
@@ -14,6 +14,17 @@ READING_ORDER = [
     ("backup-restore", ["恢复银行主机", "恢复法院主机"]),
     ("keys", ["更换主密钥", "更换签名密钥"]),
     ("upgrade", ["升级", "回退", "用升级前的备份回退"]),
+]
+PRODUCTION = [
+    ("install", ["安装软件"]),
+    ("chain", ["部署节点"]),
+    ("production", ["准备共享目录"]),
+    ("chain", ["部署银行进程和受理平台"]),
+    ("install", ["配置业务数据"]),
+    ("postgres", ["高可用"]),
+    ("production", ["部署主备", "负载均衡"]),
+    ("install", ["首日业务"]),
+    ("production", ["交接与升级"]),
 ]
 
 
@@ -72,14 +83,17 @@ def read_pages(folder):
     return {page.stem: page.read_text(encoding="utf-8") for page in sorted(folder.glob("*.md"))}
 
 
-def read_manual(pages):
-    """The steps of all pages in READING_ORDER. It refuses a step that this order leaves out, so a
-    new section cannot go untested."""
+def sections_of(order):
+    return [(name, section) for name, titles in order for section in titles]
+
+
+def read_manual(pages, order):
+    """The steps of the pages in this order. It refuses a step that both orders leave out, so a new
+    section cannot go untested."""
     sections = {}
     for name, text in pages.items():
         for step in read_steps(text):
             sections.setdefault((name, step.section), []).append(step)
-    order = [(name, section) for name, titles in READING_ORDER for section in titles]
-    if differing := set(sections) ^ set(order):
-        raise ValueError(f"the pages and READING_ORDER differ in {sorted(differing)}")
-    return [step for section in order for step in sections[section]]
+    if differing := set(sections) ^ set(sections_of(WITNESSED + PRODUCTION)):
+        raise ValueError(f"the pages and the reading orders differ in {sorted(differing)}")
+    return [step for section in sections_of(order) for step in sections[section]]

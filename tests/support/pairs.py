@@ -27,7 +27,6 @@ class Machine:
     def __init__(self, role, folder, port):
         self.role, self.folder, self.process = role, folder, None
         self.config, self.socket = folder / "config.yaml", folder / f"{role}.sock"
-        self.inside = []  # the words that run a command on its host
         self.log_path, self.log_start = folder.parent.with_suffix(".log"), 0
         self.api_port, self.pages_port = port, port + 1
         ports = {"listen_port": 0, "api_port": port} if role == "bank" else {"listen_port": port}
@@ -38,7 +37,7 @@ class Machine:
         with open(self.log_path, "ab") as log:
             self.log_start = log.tell()
             self.process = subprocess.Popen(
-                [*self.inside, PROGRAM, self.role, "--config", self.config],
+                [PROGRAM, self.role, "--config", self.config],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 env=os.environ | (environment or {}))
         return self.wait_for("standing by")
@@ -89,8 +88,8 @@ class Pair:
         must_run(f"init-{role}", "--node", self.node.folder, "--clock-check", "peers", *options)
         self.first = Machine(role, folder, port)
         self.machines = [self.first]
-        rows = {name: f"{self.shared}{rest}" for name, rest in
-                re.findall(r"^   (\w+): /mnt/guzheng-shared/bank(.*)", MANUAL, re.MULTILINE)}
+        rows = {name: f"{self.shared}{rest}".replace("<role>", role) for name, rest in
+                re.findall(r"> (\w+): /mnt/guzheng-shared/<role>(.*)", MANUAL)}
         (self.shared / "node/sent").mkdir(parents=True)
         for key in folder.glob("*master.key"):
             shutil.move(key, self.shared)
