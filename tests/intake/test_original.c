@@ -38,6 +38,11 @@ static void takes(const char *cell, const char *name, const char *media_type)
     assert_true(bytes_eq(o.name, bytes_str(name)));
     assert_string_equal(o.media_type, media_type);
     assert_true(content.n > 0);
+    if (content.n == 1) return; /* read_one has left a large file on the disk */
+    DEFER(buf_fini) struct buf renamed = {0};
+    assert_ok(buf_add_all(&renamed, "a", original_suffix(buf_bytes(&content))));
+    assert_non_null(original_media_type(buf_bytes(&renamed)));
+    assert_string_equal(original_media_type(buf_bytes(&renamed)), media_type);
 }
 
 static void refuses(const char *cell, enum cell_defect want)

@@ -96,6 +96,10 @@ static void the_newest_of_many_are_found_and_the_oldest_too(void **state)
     catch_up(b);
     assert_ok(loans_find(&s, BYTES_LIT("林晓岚"), &has_more, &why));
     assert_true(has_more && bytes_starts(buf_bytes(&found), BYTES_LIT("HT-7260:")));
+    struct loan_search whole = s;
+    whole.loans_max = INT32_MAX;
+    assert_ok(loans_find(&whole, BYTES_LIT("林晓岚"), &has_more, &why));
+    assert_true(!has_more && memmem(found.p, found.n, "HT-7001:", strlen("HT-7001:")) != NULL);
     expect_found(b, "分行", "7001", "HT-7001:合同号 HT-7001;");
     assert_err(loans_find(&s, BYTES_LIT("林 -"), &has_more, &why), GZ_MALFORMED);
 }

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
+import { savedRows } from '../lists.js'
 import { until } from '../wait.js'
 import { callsOf, press } from './calls.js'
 
@@ -26,6 +27,9 @@ test('the auditor lands on the log, searches by contract number and exports', as
   assert.match(await page.locator('main tbody tr').innerText(), /于雅静[^]*成功/)
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, '导出查询结果')])
   assert.match(readFileSync(await file.path(), 'utf8'), /^\uFEFF"导出人：费思远[^]*于雅静/)
+  // The auditor's own search and export have become newer lines about this loan.
+  const oldest = (await savedRows(page)).at(-1)
+  assert.deepEqual([oldest['操作人'], oldest['对象']], ['于雅静', loan.id])
   await press(page, '立即比对')
   await page.getByText('比对完成').waitFor()
 })

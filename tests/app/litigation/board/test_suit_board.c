@@ -343,13 +343,18 @@ static void add_drafts(struct board_fixture *x, int from, int to)
     assert_ok(db_commit(x->f.db));
 }
 
-static json_t *queue_of(const struct reviewer *r)
+static json_t *queue_up_to(const struct reviewer *r, size_t group_max)
 {
     DEFER(buf_fini) struct buf out = {0};
-    assert_ok(review_queue_list(r, (struct date){2026, 12, 22}, REVIEW_LISTED_MAX, &out));
+    assert_ok(review_queue_list(r, (struct date){2026, 12, 22}, group_max, &out));
     json_t *queue = json_loadb((const char *)out.p, out.n, 0, NULL);
     assert_non_null(queue);
     return queue;
+}
+
+static json_t *queue_of(const struct reviewer *r)
+{
+    return queue_up_to(r, REVIEW_LISTED_MAX);
 }
 
 static json_t *rows_of(const json_t *queue, const char *group)
@@ -484,6 +489,8 @@ static void five_thousand_drafts_are_drawn_by_chance_and_at_once(void **state)
     assert_false(json_equal(his, hers));
     assert_int_equal(json_integer_value(json_object_get(json_object_get(his, "close"), "n")), 502);
     assert_int_equal(json_array_size(rows_of(his, "usual")), REVIEW_LISTED_MAX);
+    DEFER(json_unref) json_t *whole = queue_up_to(&r, INT32_MAX);
+    assert_int_equal(json_array_size(rows_of(whole, "usual")), MANY / 2 - 502);
     review_queue_free(&r.queue);
     board_tear_down(&x);
 }
