@@ -230,8 +230,7 @@ enum gz_err db_read_many(struct db *db, size_t n, db_bulk_step foresee, db_bulk_
                          void *ctx)
 {
     struct db *connection = NULL;
-    assert(!db->in_transaction);
-    if (!db_is_on_server(db) || n < 2) return read_each(n, read, ctx);
+    if (!db_is_on_server(db) || db->in_transaction || n < 2) return read_each(n, read, ctx);
     TRY(db_borrow(db, &connection));
     /* The single statements connect again after a cut, and tell which row cannot be read. */
     enum gz_err e = fetch_answers(connection->link, n, foresee, ctx);

@@ -18,7 +18,7 @@ enum gz_err db_write_many(struct db *db, size_t n, db_bulk_step write, void *ctx
  * its tables, though not a trigger's. No statement of db is open meanwhile. */
 enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx);
 
-/* Outside a transaction: db_read_ahead with foresee, then read for each i below n until one fails.
- * Both only read, and read may get answers that are as old as this call. */
+/* Calls read for each i below n until one fails. Outside a transaction it first reads ahead with
+ * foresee, so read may get answers that are as old as this call. Both only read. */
 enum gz_err db_read_many(struct db *db, size_t n, db_bulk_step foresee, db_bulk_step read,
                          void *ctx);

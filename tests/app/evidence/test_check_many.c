@@ -53,6 +53,15 @@ static void a_server_gets_fewer_calls_than_there_are_records(void **state)
     if (tests_on_server()) assert_in_range(server_count_calls(f->db) - before, 1, ROWS);
 }
 
+/* As `database move` does it. */
+static void the_check_also_runs_within_a_transaction(void **state)
+{
+    struct bank_fixture *f = *state;
+    assert_ok(db_begin(f->db));
+    expect_findings(f, "");
+    assert_ok(db_commit(f->db));
+}
+
 static void damage_at_the_edges_of_a_group_is_named(void **state)
 {
     struct bank_fixture *f = *state;
@@ -65,6 +74,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_server_gets_fewer_calls_than_there_are_records),
+        cmocka_unit_test(the_check_also_runs_within_a_transaction),
         cmocka_unit_test(damage_at_the_edges_of_a_group_is_named),
     };
     return cmocka_run_group_tests(tests, set_up, tear_down);
