@@ -58,7 +58,8 @@ static enum gz_err read_today_version(void *ctx, struct hasher *version)
 static enum gz_err build_today(void *ctx, struct named_accounts *named, struct buf *out)
 {
     const struct today_question *x = ctx;
-    const struct account         nobody = {.id = INT64_MAX, .role = x->call->who.role};
+    struct account               nobody = x->call->who;
+    nobody.id = INT64_MAX; /* the same role, and no duty of his own */
     DEFER(duty_list_fini)
     struct duty_list          l = {.who = named == NULL ? NULL : &nobody, .named = named};
     DEFER(json_unref) json_t *answer = NULL;
