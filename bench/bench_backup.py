@@ -98,7 +98,7 @@ def measure(chain: Any) -> None:
     row("backup check", check_ms)
     row("restore", restore_ms, untar_ms)
     row("  then until a record is cosigned", time_ms(lambda: record_again(chain, at / "new")), 0,
-        "15 min in all")
+        "all within 15 min")
     head("µs of a push during a backup", "without")
     for name, percent in [("median", 50), ("99 %", 99)]:
         during, without = (statistics.quantiles(took, n=100)[percent - 1] for took in (busy, quiet))

@@ -43,7 +43,7 @@ def main():
         spent = time.monotonic() - begin
     head(f"a member off for {OFF_S} s, {RECORDS} records/s")
     row("blocks that it missed", state["height"] - before)
-    row("ms until it is level again", spent * 1000, bar="30000 after 600 s")
+    row("ms until it is level again", spent * 1000, bar="at most 30000")
 
 
 if __name__ == "__main__":

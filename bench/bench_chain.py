@@ -175,8 +175,8 @@ def main():
     head("four validators here", "CometBFT")
     row(f"records/s, {IN_FLIGHT} submissions of {ITEMS} in flight", rate, peer, "60,000")
     for name, values, bars in (("durable", durable, ("", "")),
-                               ("published", published, (300, 1000)),
-                               ("published, one down", with_one_down, ("", 2000))):
+                               ("published", published, ("at most 300", "at most 1000")),
+                               ("published, one down", with_one_down, ("", "at most 2000"))):
         row(f"ms until {name}, 10,000/s: median", statistics.median(values), bar=bars[0])
         row("the same, 99 %", percentile(values, 0.99), bar=bars[1])
 

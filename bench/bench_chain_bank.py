@@ -55,8 +55,8 @@ def main():
         accepted, published = at_once(bank, cluster)
         bank.stop()
     head("a bank on the chain")
-    row("ms from intake to quorum, 1,000/s: median", p50, bar="300")
-    row("the same, 99 %", p99, bar="1000")
+    row("ms from intake to quorum, 1,000/s: median", p50, bar="at most 300")
+    row("the same, 99 %", p99, bar="at most 1000")
     row(f"rows/s accepted, {ROWS} at once", accepted)
     row("rows/s accepted and published", published)
 

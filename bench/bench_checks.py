@@ -50,7 +50,7 @@ def main() -> None:
         on_server = time_checks(server)
     head(f"ms on PostgreSQL, {RECORDS:,} records", "SQLite")
     for name, ms in time_checks(None).items():
-        row(name, on_server[name], ms, "at most 3")
+        row(name, on_server[name], ms, "at most 3 x")
 
 
 if __name__ == "__main__":

@@ -222,7 +222,7 @@ static void bench_sm2_sign(struct signature_case *c)
     must(BN_bn2binpad(number, d, sizeof d) == sizeof d);
     must(sm2_secret_init(&signing_key, &base_table, d, c->key) == GZ_OK);
     BN_free(number);
-    print_row("SM2 sign", sm2_sign_ours, sm2_sign_theirs, c, "25000: 12 x OpenSSL");
+    print_row("SM2 sign", sm2_sign_ours, sm2_sign_theirs, c, "12 x OpenSSL");
     print_row("SM2 sign, 64 at once", sm2_sign_many_ours, sm2_sign_many_theirs, c, "");
 }
 
@@ -255,9 +255,9 @@ static void bench_sm2(void)
         must(sm2_table_init(&key_tables[i % KNOWN_KEYS], known[i].key) == GZ_OK);
     }
     sm2_table_init_base(&base_table);
-    print_row("SM2 verify, a new key", sm2_ours, sm2_theirs, &known[0], "12000: 6 x OpenSSL");
+    print_row("SM2 verify, a new key", sm2_ours, sm2_theirs, &known[0], "6 x OpenSSL");
     print_row("SM2 verify, known keys", sm2_known_ours, sm2_theirs, &known[0],
-              "50000: 25 x OpenSSL");
+              "25 x OpenSSL");
     print_row("SM2 verify, 256 of known keys at once", sm2_many_ours, sm2_many_theirs, &known[0],
               "");
     print_row("SM2, a table made", sm2_table_ours, sm2_theirs, &known[0], "");

@@ -65,7 +65,7 @@ static void start_again(struct log_fixture *f)
     fixture_open(f);
     const int64_t ms = (clock_us(CLOCK_MONOTONIC) - start) / 1000;
     must(chain_size(log_service_chain(f->log)) == large);
-    row("ms to start at", (uint64_t)ms, "2000");
+    row("ms to start at", (uint64_t)ms, "at most 2000");
 }
 
 int main(int argc, char **argv)
@@ -88,7 +88,7 @@ int main(int argc, char **argv)
     start_again(&f);
     table_row("proofs/s after the start", fixture_measure_proofs(log_service_chain(f.log), large),
               0, "100000");
-    table_row("anonymous memory after them, MB", anonymous_mb(), 0, "100");
+    table_row("anonymous memory after them, MB", anonymous_mb(), 0, "at most 100");
     fixture_close(&f);
     return 0;
 }

@@ -110,7 +110,7 @@ def measure_intake(server: Postgres) -> None:
                 rates[name].append(work(chain))
                 settle(chain)
     for name, both in rates.items():
-        row(name, statistics.median(both[::2]), statistics.median(both[1::2]), "0.4")
+        row(name, statistics.median(both[::2]), statistics.median(both[1::2]), "0.4 x")
 
 
 def time_look_ups(chain: Consortium, files: int) -> dict[str, float]:

@@ -140,10 +140,10 @@ def real_layouts(folder: Path) -> None:
         score = field_score.Score(pages, field_score.read_pages(GUZHENG, pages))
         head(f"{family} family of layouts, {len(pages)} pages")
         row(f"right of {score.fields} fields, %", f"{score.percent:.1f}", bar="97")
-        row("wrong without a mark", score.counts[field_score.UNMARKED], bar="0")
+        row("wrong without a mark", score.counts[field_score.UNMARKED], bar="at most 0")
         row("missing without a word", score.counts[field_score.DROPPED])
         row("right, and marked all the same", score.counts[field_score.ASKED])
-        row("ms of a core for a page", 1000 * (spent() - begin) / len(pages), bar="1200")
+        row("ms of a core for a page", 1000 * (spent() - begin) / len(pages), bar="at most 1200")
 
 
 def main() -> None:
@@ -166,7 +166,7 @@ def main() -> None:
             head("values that stand whole in the text, %", peer)
             for look, (a, b) in values_in(papers, answer[0]).items():
                 row(look, 100 * whole[look][0] / b, 100 * a / b)
-            row("ms of a core for a page", 1000 * seconds, 1000 * answer[1], "1200")
+            row("ms of a core for a page", 1000 * seconds, 1000 * answer[1], "at most 1200")
         print(f"{unknown} values have a character that no network knows, and are not counted")
         real_layouts(folder)
 

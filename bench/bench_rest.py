@@ -66,8 +66,8 @@ def main():
             sys.exit("not all are published")
         chain.stop_all()
     head(f"a bank with {RECORDS:,} records")
-    row("start until it answers, ms", spent * 1000, bar="2,000 at 10 M")
-    row("anonymous memory at rest, MB", memory, bar="100 at 10 M")
+    row("start until it answers, ms", spent * 1000, bar="at most 2,000 at 10 M")
+    row("anonymous memory at rest, MB", memory, bar="at most 100 at 10 M")
 
 
 main()

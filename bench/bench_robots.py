@@ -113,7 +113,7 @@ def compare(folder: Path, site: str, contract: str) -> None:
                               contract))
     (wall, cpu, own, browser), (wall2, cpu2, own2, browser2) = min(ours), min(theirs)
     row("loans an hour from the ledger, one browser", 3600 * LOANS / wall, 3600 * LOANS / wall2,
-        "as many as the peer")
+        "0.9 x")
     row("processor, ms a loan", 1000 * cpu / LOANS, 1000 * cpu2 / LOANS)
     row("memory of the program, MB", own, own2)
     row("memory of browser and driver, MB", browser, browser2)

@@ -45,8 +45,8 @@ def main() -> None:
                 port = calls.port if signing else chain.api_port
                 rates[way].append(measure(port, f"R{number}-", body, *signing))
     head(f"signed pushes/s, {CONNECTIONS} connections", "unsigned")
-    row("SM2", median(rates["gm"]), median(rates["local"]), "0.80")
-    row("Ed25519", median(rates["intl"]), median(rates["local"]), "0.80")
+    row("SM2", median(rates["gm"]), median(rates["local"]), "0.80 x")
+    row("Ed25519", median(rates["intl"]), median(rates["local"]), "0.80 x")
 
 
 if __name__ == "__main__":

@@ -11,9 +11,9 @@ from table import head, row
 ROOT = Path(__file__).resolve().parent.parent
 ROWS = [("guzheng.wasm read and compiled", "load", ""),
         ("gm: a certificate verified", "gm", ""),
-        ("gm: with an original of 20 MB", "gm_file", "1000"),
+        ("gm: with an original of 20 MB", "gm_file", "at most 1000"),
         ("intl: a certificate verified", "intl", ""),
-        ("intl: with an original of 20 MB", "intl_file", "1000")]
+        ("intl: with an original of 20 MB", "intl_file", "at most 1000")]
 
 
 def main():
@@ -34,7 +34,7 @@ def main():
     head("WebAssembly in Node, ms")
     for words, key, bar in ROWS:
         row(words, f"{said[key]:.1f}", bar=bar)
-    row("size of the module, bytes", size, bar="65536")
+    row("size of the module, bytes", size, bar="at most 65536")
 
 
 main()

@@ -1,9 +1,11 @@
 #!/usr/bin/python3
 """The lines of a table as bench.h prints them: ours beside the peer, their ratio and the bar.
-Run as a program it makes one table of many."""
+Run as a program it makes one table of many, and ends with the targets that were missed."""
 import os
 import re
 import sys
+
+from targets import Verdicts
 
 LINE = "| {:<44} | {:>10} | {:>10} | {:>7} | {:<24} |"
 SM2_THEN = 2000  # signatures that OpenSSL verified a second where the bars of one core were set
@@ -39,17 +41,19 @@ def begin(names, is_first):
 
 def join():
     """Names before a line of dashes begin a table; what is no line of one comes after all."""
-    held, said, has_begun = "", [], False
+    held, said, has_begun, verdicts = "", [], False, Verdicts()
 
     def put(line):
         if line.startswith("|"):
             print(line, flush=True)
+            verdicts.add(line)
         elif line:
             said.append(line)
     for line in iter(sys.stdin.readline, ""):
         line = line.rstrip("\n")
         if re.fullmatch(r"\|[-: |]+\|", line):
             begin(held, not has_begun)
+            verdicts.table = held.split("|")[1].strip()
             held, has_begun = "", True
             continue
         put(held)
@@ -57,6 +61,7 @@ def join():
     put(held)
     if said:
         print("\n" + "\n".join(said))
+    verdicts.show()
 
 
 if __name__ == "__main__":
