@@ -181,6 +181,19 @@ def show_page_costs(chain: Any, staff: dict[str, Any]) -> None:
         row(f"{user}, {path}, processor ms", f"{(processor_ms() - before) / REPEATS:.0f}")
 
 
+def measure(chain: Any, port: int, filings: int, clerks: int) -> None:
+    staff = {name: Pages(port, name) for name in ("clerk", *SUPERVISORS)}
+    waits: dict[str, list[float]] = defaultdict(list)
+    with ThreadPoolExecutor(clerks + 1) as pool:
+        batch = pool.submit(accept_batch, port, waits)
+        list(pool.map(lambda n: work(staff, n, filings, waits), range(clerks)))
+        batch.result()
+    for name, times in sorted(waits.items()):
+        row(f"{name}, ms: median, worst", f"{sorted(times)[len(times) // 2]:.0f}, "
+            f"{max(times):.0f}", 0, "at most 300")
+    show_page_costs(chain, staff)
+
+
 def main() -> None:
     schemas.Api.is_checking = False
     filings = int(sys.argv[1]) if len(sys.argv) > 1 else FILINGS
@@ -197,16 +210,7 @@ def main() -> None:
         hand_in(chain, filer, filings)
         clerk = Pages(chain.base_port + 7, "clerk")
         row("suits accepted and numbered a second", register(clerk, filings - waiting))
-        staff = {name: Pages(clerk.port, name) for name in ("clerk", *SUPERVISORS)}
-        waits: dict[str, list[float]] = defaultdict(list)
-        with ThreadPoolExecutor(clerks + 1) as pool:
-            batch = pool.submit(accept_batch, clerk.port, waits)
-            list(pool.map(lambda n: work(staff, n, filings, waits), range(clerks)))
-            batch.result()
-        for name, times in sorted(waits.items()):
-            row(f"{name}, ms: median, worst", f"{sorted(times)[len(times) // 2]:.0f}, "
-                f"{max(times):.0f}", 0, "300 at worst")
-        show_page_costs(chain, staff)
+        measure(chain, clerk.port, filings, clerks)
 
 
 if __name__ == "__main__":

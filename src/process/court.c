@@ -45,6 +45,7 @@
 #include "process/process_clock.h"
 #include "process/process_journal.h"
 #include "process/process_store.h"
+#include "store/court/desk_row.h"
 #include "store/court/upload.h"
 
 enum { FOLDER_MODE = 0700, DESK_THREADS = 4, URL_SIZE = PROCESS_URL_MAX + 80 };
@@ -79,6 +80,7 @@ struct platform {
     struct witness_clock_check *clock;
     struct bank                 records;
     struct kept_texts          *kept;
+    struct desk_index          *index;
     struct court                court;
     _Atomic int                 batches;
     struct bank_alarms          alarms;
@@ -121,6 +123,7 @@ static void platform_fini(struct platform *p)
     alarm_watch_close(&p->alarms.watch);
     wal_job_close(&p->wal);
     kept_texts_free(&p->kept);
+    desk_index_free(&p->index);
     witness_clock_close(&p->clock);
     member_watch_close(&p->members);
     log_service_close(&p->log);
@@ -255,6 +258,7 @@ static enum gz_err open_court(struct platform *p)
     TRY(member_watch_open(p->log, g->origin, &p->members));
     TRY(process_open_clock(p->config, g->policy, &p->clock));
     TRY(kept_texts_new(&p->kept));
+    TRY(desk_index_new(&p->index));
     p->records = (struct bank){.suite = g->suite,
                                .organisation = bytes_str(config_text(p->config, "organisation")),
                                .origin = g->origin,
@@ -276,6 +280,7 @@ static enum gz_err open_court(struct platform *p)
                               .folder = p->parts,
                               .batches = &p->batches,
                               .kept = p->kept,
+                              .index = p->index,
                               .recalculate = disclosed_claim_make,
                               .seal_secret = p->seal_secret,
                               .seal_key = p->seal_key,

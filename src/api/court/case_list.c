@@ -1,9 +1,8 @@
 #include "api/court/case_list.h"
 
-#include <stdlib.h>
-
 #include "app/court/desk/listed_suit.h"
 #include "app/court/desk/listed_work.h"
+#include "app/court/desk/shortlist.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -16,13 +15,12 @@ struct gathering {
     bool               is_judge;
     char               today[DATE_TEXT_SIZE];
     json_int_t         hearings_today;
-    struct buf         rows[CASE_GROUPS]; /* of each row its order and its JSON, both with a NUL */
-    size_t             rows_n[CASE_GROUPS];
+    struct shortlist   rows[CASE_GROUPS];
 };
 static void gathering_fini(struct gathering *g)
 {
     suit_lister_fini(&g->lister);
-    for (size_t i = 0; i < CASE_GROUPS; i++) wiped_buf_fini(&g->rows[i]);
+    for (size_t i = 0; i < CASE_GROUPS; i++) shortlist_fini(&g->rows[i]);
 }
 
 static enum case_group group_of_step(const struct listed_step *step)
@@ -37,13 +35,9 @@ static enum gz_err add_listed(struct gathering *g, enum case_group group,
 {
     if (g->is_judge && step->judge[0] != 0 && strcmp(step->judge, g->lister.desk.who.person) != 0)
         return GZ_OK;
-    g->rows_n[group]++;
     g->hearings_today +=
         group == CASES_HEARING && bytes_starts(bytes_str(step->order), bytes_str(g->today));
-    TRY(buf_add_str(&g->rows[group], step->order));
-    TRY(buf_add_byte(&g->rows[group], 0));
-    TRY(buf_add_str(&g->rows[group], step->json));
-    return buf_add_byte(&g->rows[group], 0);
+    return shortlist_add(&g->rows[group], bytes_str(step->order), bytes_str(step->json));
 }
 
 /* What another has to decide is somebody else's, and is said only where nothing else is. */
@@ -82,42 +76,20 @@ static enum gz_err gather_party_work(struct gathering *g)
     return GZ_OK;
 }
 
-static int compare_rows(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
-static const char *following_text(const char *text)
-{
-    return text + strlen(text) + 1;
-}
-
-static json_t *case_list_group(const char *rows, size_t n, size_t max)
-{
-    const char **sorted = calloc(n + 1, sizeof *sorted);
-    if (sorted == NULL) return NULL;
-    json_t *shown = json_array();
-    for (size_t i = 0; i < n; i++, rows = following_text(following_text(rows))) sorted[i] = rows;
-    qsort(sorted, n, sizeof *sorted, compare_rows);
-    for (size_t i = 0; i < n && i < max; i++)
-        (void)json_array_append_new(shown, json_loads(following_text(sorted[i]), 0, NULL));
-    free(sorted);
-    return json_pack("{s:I, s:o}", "total", (json_int_t)n, "rows", shown);
-}
-
 enum gz_err case_list(const struct court_desk *d, size_t group_max, json_t **out)
 {
     DEFER(gathering_fini) struct gathering g = {.lister.desk = *d};
     const struct bytes                     court = permit_unit(&d->permit);
     const struct court_states              all = {COURT_RECEIVED, COURT_DEEMED_WITHDRAWN};
+    for (size_t i = 0; i < CASE_GROUPS; i++) g.rows[i].max = group_max;
     g.is_judge = account_may(&d->who, ACT_DESK_RULE);
     (void)date_encode(date_in_beijing(d->now), g.today);
     TRY(suit_lister_begin(&g.lister, court));
-    TRY(desk_row_each(d->db, court, all, gather_case, &g));
+    TRY(desk_index_each(d->court->index, d->db, court, all, gather_case, &g));
     if (g.is_judge) TRY(gather_party_work(&g));
     DEFER(json_unref) json_t *answer = json_pack("{s:I}", "today", g.hearings_today);
     for (size_t i = 0; i < CASE_GROUPS; i++) {
-        json_t *group = case_list_group((const char *)g.rows[i].p, g.rows_n[i], group_max);
+        json_t *group = shortlist_json(&g.rows[i]);
         if (json_object_set_new(answer, groups[i], group) != 0) return GZ_MEMORY;
     }
     *out = json_incref(answer);

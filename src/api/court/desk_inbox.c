@@ -8,7 +8,6 @@
 #include "app/court/filing/told_entries.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
-#include "store/court/notice_due.h"
 #include "store/court/told_entry.h"
 
 static const struct {
@@ -111,6 +110,13 @@ static enum gz_err count_one(void *ctx, const struct desk_row *r)
     return GZ_OK;
 }
 
+static enum gz_err count_owed_notice(void *ctx, const struct desk_row *r)
+{
+    struct counting *c = ctx;
+    c->n[VIEW_NOTICE] += r->owes_notice;
+    return GZ_OK;
+}
+
 static enum gz_err count_told(void *ctx, const struct filing_row *f)
 {
     struct counting *c = ctx;
@@ -131,15 +137,15 @@ enum gz_err desk_counts(const struct court_desk *d, json_t **out)
 {
     struct counting    c = {.desk = d, .today = date_to_days(date_in_beijing(d->now))};
     const struct bytes code = permit_unit(&d->permit);
-    uint64_t           notices = 0;
-    TRY(desk_row_each(d->db, code, waiting, count_one, &c));
+    TRY(desk_index_each(d->court->index, d->db, code, waiting, count_one, &c));
     TRY(told_entry_filings(d->db, code, count_told, &c));
     TRY(filing_row_referred(d->db, code, count_referred, &c));
-    TRY(notice_due_count(d->db, code, &notices));
-    *out = json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "decide", (json_int_t)c.n[VIEW_DECIDE],
-                     "today", (json_int_t)c.due, "supplement", (json_int_t)c.n[VIEW_SUPPLEMENT],
-                     "approved", (json_int_t)c.n[VIEW_APPROVED], "told", (json_int_t)c.n[VIEW_TOLD],
-                     "notice", (json_int_t)notices, "ruling", (json_int_t)c.n[VIEW_RULING]);
+    TRY(desk_index_each(d->court->index, d->db, code, registered, count_owed_notice, &c));
+    *out =
+        json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "decide", (json_int_t)c.n[VIEW_DECIDE],
+                  "today", (json_int_t)c.due, "supplement", (json_int_t)c.n[VIEW_SUPPLEMENT],
+                  "approved", (json_int_t)c.n[VIEW_APPROVED], "told", (json_int_t)c.n[VIEW_TOLD],
+                  "notice", (json_int_t)c.n[VIEW_NOTICE], "ruling", (json_int_t)c.n[VIEW_RULING]);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -226,6 +232,7 @@ enum gz_err desk_inbox(const struct court_desk *d, const struct desk_search *s, 
     TRY(folded_number_add(s->text, &l.folded));
     TRY(suit_lister_begin(&l.lister, court));
     TRY(s->view == VIEW_TOLD ? told_entry_filings(d->db, court, note_told, &l)
-                             : desk_row_each(d->db, court, states_of_view(s->view), note_one, &l));
+                             : desk_index_each(d->court->index, d->db, court,
+                                               states_of_view(s->view), note_one, &l));
     return write_found(&l, out);
 }

@@ -14,6 +14,7 @@ struct voucher;
 typedef enum gz_err (*claim_recalculator)(const struct voucher *records, struct date cutoff,
                                           json_t *costs, json_t **answer);
 
+struct desk_index;
 struct kept_texts;
 struct court {
     const struct bank        *records; /* organisation, keys, vaults, mirror: its records' side */
@@ -22,6 +23,7 @@ struct court {
     const char               *folder;    /* of files that are still coming */
     _Atomic int              *batches;   /* whose lines are committed and not all synced yet */
     struct kept_texts        *kept;      /* for the desks' lists */
+    struct desk_index        *index;     /* likewise */
     claim_recalculator        recalculate;
     const struct unwrap_key  *seal_secret; /* opens kept evidence; NULL: there is none */
     struct key                seal_key;    /* its public half */

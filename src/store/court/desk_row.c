@@ -1,16 +1,20 @@
 #include "store/court/desk_row.h"
 
+#include <stdlib.h>
+
+#include "host/turn.h"
+#include "store/court/filing_row.h"
 #include "store/db/statement.h"
 
 /* States 1 and 2 wait, 3 and 4 are registered. The last condition is its index's, word for word. */
 #define SELECT_ROWS                                                                                \
     "SELECT id, place, state, accept_by, about_id IS NOT NULL,"                                    \
-    " CASE WHEN state <= 2 THEN id IN (SELECT filed_id FROM case_link) END,"                       \
-    " CASE WHEN state IN (3, 4) THEN id IN (SELECT filed_id FROM notice_due) END,"                 \
+    " CASE WHEN state <= 2 THEN EXISTS (SELECT 1 FROM case_link WHERE filed_id = f.id) END,"       \
+    " CASE WHEN state IN (3, 4) THEN EXISTS (SELECT 1 FROM notice_due WHERE filed_id = f.id) END," \
     " EXISTS (SELECT 1 FROM filed r INDEXED BY filed_about"                                        \
     "  WHERE r.about_id = f.id AND r.state = 1),"                                                  \
     " id IN (SELECT id FROM filed INDEXED BY filed_referred"                                       \
-    "  WHERE instr(status, '\"result\":\"referred\"') > 0) FROM filed f"
+    "  WHERE instr(status, '\"result\":\"referred\"') > 0), court FROM filed f"
 
 static struct desk_row read_desk_row(const struct statement *q)
 {
@@ -35,20 +39,89 @@ enum gz_err desk_row_get(struct db *db, int64_t id, struct desk_row *out)
     return GZ_OK;
 }
 
-enum gz_err desk_row_each(struct db *db, struct bytes court, struct court_states states,
-                          desk_row_visitor visit, void *ctx)
+/* --- the index -------------------------------------------------------------------------------- */
+
+struct indexed_row {
+    struct desk_row row;
+    char            court[FILING_COURT_MAX + 1];
+};
+struct desk_index {
+    pthread_mutex_t turn;  /* so that an older reading never replaces a newer one */
+    uint64_t        place; /* all changes up to this one are in rows */
+    struct buf      rows;  /* struct indexed_row, by ID */
+};
+
+enum gz_err desk_index_new(struct desk_index **out)
 {
-    static const char sql[] =
-        SELECT_ROWS " INDEXED BY filed_listed WHERE court = ? AND state BETWEEN ? AND ?";
+    *out = calloc(1, sizeof **out);
+    if (*out == NULL) return GZ_MEMORY;
+    (void)pthread_mutex_init(&(*out)->turn, NULL);
+    return GZ_OK;
+}
+
+void desk_index_free(struct desk_index **index)
+{
+    if (*index == NULL) return;
+    (void)pthread_mutex_destroy(&(*index)->turn);
+    buf_fini(&(*index)->rows);
+    free(*index);
+    *index = NULL;
+}
+
+static enum gz_err put_indexed_row(struct buf *rows, const struct indexed_row *one)
+{
+    static const struct indexed_row unused;
+    const size_t                    at = (size_t)one->row.id * sizeof *one;
+    while (rows->n <= at) TRY(buf_add(rows, (struct bytes){(const void *)&unused, sizeof unused}));
+    memcpy(rows->p + at, one, sizeof *one);
+    return GZ_OK;
+}
+
+enum gz_err desk_index_update(struct desk_index *index, struct db *db)
+{
+    static const char sql[] = SELECT_ROWS " WHERE id IN (SELECT id FROM filed WHERE place > ?1"
+                                          " UNION ALL SELECT about_id FROM filed WHERE place > ?1)";
+    uint64_t          last;
+    TRY(filing_row_last_place(db, &last));
+    TURN_TAKE(index->turn);
+    if (last <= index->place) return GZ_OK;
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
-    bind_text(&q, court);
-    bind_i64(&q, states.first);
-    bind_i64(&q, states.last);
+    bind_u64(&q, index->place);
     for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
         TRY(e);
-        const struct desk_row r = read_desk_row(&q);
-        TRY(visit(ctx, &r));
+        struct indexed_row one = {.row = read_desk_row(&q)};
+        TRY(column_text(&q, 9, one.court, sizeof one.court));
+        TRY(put_indexed_row(&index->rows, &one));
     }
+    index->place = last;
+    return GZ_OK;
+}
+
+enum { ROWS_COPIED_AT_ONCE = 256 };
+
+/* Copies the next matching rows from *id on, so that no visitor runs under the lock. */
+static size_t copy_matching_rows(struct desk_index *index, struct bytes court,
+                                 struct court_states states, size_t *id, struct desk_row *out)
+{
+    TURN_TAKE(index->turn);
+    const struct indexed_row *rows = (const void *)index->rows.p;
+    size_t                    n = 0;
+    for (; *id < index->rows.n / sizeof *rows && n < ROWS_COPIED_AT_ONCE; ++*id) {
+        const struct indexed_row *one = &rows[*id];
+        if (one->row.state >= states.first && one->row.state <= states.last &&
+            bytes_eq(court, bytes_str(one->court)))
+            out[n++] = one->row;
+    }
+    return n;
+}
+
+enum gz_err desk_index_each(struct desk_index *index, struct db *db, struct bytes court,
+                            struct court_states states, desk_row_visitor visit, void *ctx)
+{
+    struct desk_row rows[ROWS_COPIED_AT_ONCE];
+    TRY(desk_index_update(index, db));
+    for (size_t id = 0, n; (n = copy_matching_rows(index, court, states, &id, rows)) > 0;)
+        for (size_t i = 0; i < n; i++) TRY(visit(ctx, &rows[i]));
     return GZ_OK;
 }

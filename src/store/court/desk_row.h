@@ -1,5 +1,6 @@
-/* What a court's lists choose and order filings by. It comes from indexes alone, so that 20,000 are
- * gone through without reading a line or a status. */
+/* What a court's lists choose and order filings by. An index in memory holds these rows, and each
+ * use reads only the filings whose place has moved. Whoever changes one of these facts must
+ * therefore call filing_row_set, for the filing or its request, in the same transaction. */
 #pragma once
 #include "litigation/court_state.h"
 #include "store/db/db.h"
@@ -22,6 +23,12 @@ typedef enum gz_err (*desk_row_visitor)(void *ctx, const struct desk_row *r);
 struct court_states {
     enum court_state first, last;
 };
-/* Those of a court in these states, in no order. */
-enum gz_err desk_row_each(struct db *db, struct bytes court, struct court_states states,
-                          desk_row_visitor visit, void *ctx);
+
+struct desk_index;
+enum gz_err desk_index_new(struct desk_index **out);
+void        desk_index_free(struct desk_index **index); /* for DEFER */
+/* Any thread may call these two, but never within a transaction that has written. */
+enum gz_err desk_index_update(struct desk_index *index, struct db *db);
+/* Updates the index and visits a court's filings in these states, in the order of their IDs. */
+enum gz_err desk_index_each(struct desk_index *index, struct db *db, struct bytes court,
+                            struct court_states states, desk_row_visitor visit, void *ctx);

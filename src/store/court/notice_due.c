@@ -30,16 +30,3 @@ enum gz_err notice_due_has(struct db *db, int64_t filed_id, bool *out)
     *out = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
-
-/* A suit that has ended otherwise needs none any more: its state is 3 accepted or 4 concluded. */
-enum gz_err notice_due_count(struct db *db, struct bytes court, uint64_t *out)
-{
-    static const char sql[] = "SELECT count(*) FROM notice_due n JOIN filed f ON f.id = n.filed_id"
-                              " WHERE f.court = ? AND f.state IN (3, 4)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, court);
-    TRY(statement_row(&q));
-    *out = column_u64(&q, 0);
-    return GZ_OK;
-}

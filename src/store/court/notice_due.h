@@ -7,5 +7,3 @@
 enum gz_err notice_due_set(struct db *db, int64_t filed_id); /* in a transaction, as the next */
 enum gz_err notice_due_end(struct db *db, int64_t filed_id);
 enum gz_err notice_due_has(struct db *db, int64_t filed_id, bool *out);
-/* How many of this court's. */
-enum gz_err notice_due_count(struct db *db, struct bytes court, uint64_t *out);

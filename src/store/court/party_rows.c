@@ -75,21 +75,20 @@ enum gz_err party_state_changes(struct db *db, int64_t filed_id, int64_t *out)
     return GZ_OK;
 }
 
-enum gz_err party_suit_list(struct db *db, struct bytes court, party_suit_visitor visit, void *ctx)
+enum gz_err party_changes_list(struct db *db, struct bytes court, struct buf *out)
 {
     static const char sql[] =
-        "SELECT f.id, f.place,"
-        " (SELECT coalesce(sum(p.changes), 0) FROM party_state p WHERE p.filed_id = f.id)"
-        " FROM filed f INDEXED BY filed_listed"
-        " WHERE f.court = ? AND f.state = ? AND f.about_id IS NULL";
+        "SELECT p.filed_id, p.changes FROM filed f INDEXED BY filed_listed CROSS JOIN party_state p"
+        " WHERE f.court = ? AND f.state = ? AND f.about_id IS NULL AND p.filed_id = f.id"
+        " ORDER BY f.id, p.place";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_text(&q, court);
     bind_i64(&q, COURT_ACCEPTED);
     for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
         TRY(e);
-        TRY(visit(ctx, &(struct party_suit_row){column_i64(&q, 0), column_u64(&q, 1),
-                                                column_i64(&q, 2)}));
+        const struct party_changes one = {column_i64(&q, 0), column_i64(&q, 1)};
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     return GZ_OK;
 }

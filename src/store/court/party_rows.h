@@ -20,14 +20,12 @@ enum gz_err party_state_set(struct db *db, struct party_key key, const struct de
 enum gz_err party_state_extend_proof(struct db *db, struct party_key key, struct date until);
 /* A number that grows with every event of the suit's defendants and agents. 0: there was none. */
 enum gz_err party_state_changes(struct db *db, int64_t filed_id, int64_t *out);
-struct party_suit_row {
-    int64_t  id;
-    uint64_t place;   /* as in desk_row.h */
-    int64_t  changes; /* as party_state_changes */
+struct party_changes {
+    int64_t filed_id, changes;
 };
-typedef enum gz_err (*party_suit_visitor)(void *ctx, const struct party_suit_row *row);
-/* A court's accepted suits, in no order. It reads no line or status. */
-enum gz_err party_suit_list(struct db *db, struct bytes court, party_suit_visitor visit, void *ctx);
+/* Appends a struct party_changes for each defendant who has any in a court's accepted suits, in the
+ * order of the suits' IDs. It reads no line or status. */
+enum gz_err party_changes_list(struct db *db, struct bytes court, struct buf *out);
 
 struct party_paper_row {
     struct party_paper paper; /* its SM3 is the upload's, and is_sent follows from sent_ms */

@@ -113,16 +113,51 @@ static void an_old_filing_is_listed_at_its_court_alone(void **state)
     const struct court_states waiting = {COURT_RECEIVED, COURT_SUPPLEMENT_DUE};
     const struct court_states later = {COURT_ACCEPTED, COURT_DEEMED_WITHDRAWN};
     struct desk_row           r = {0};
-    assert_ok(desk_row_each(db, BYTES_LIT("鲁9903"), waiting, keep_desk_row, &r));
-    assert_ok(desk_row_each(db, BYTES_LIT("鲁9902"), later, keep_desk_row, &r));
+
+    DEFER(desk_index_free) struct desk_index *index = NULL;
+    assert_ok(desk_index_new(&index));
+    assert_ok(desk_index_each(index, db, BYTES_LIT("鲁9903"), waiting, keep_desk_row, &r));
+    assert_ok(desk_index_each(index, db, BYTES_LIT("鲁9902"), later, keep_desk_row, &r));
     assert_int_equal(r.id, 0);
-    assert_ok(desk_row_each(db, BYTES_LIT("鲁9902"), waiting, keep_desk_row, &r));
+    assert_ok(desk_index_each(index, db, BYTES_LIT("鲁9902"), waiting, keep_desk_row, &r));
     assert_true(r.id == 1 && r.place == 7 && !r.is_approved && !r.is_request && !r.was_referred);
     assert_ok(db_begin(db));
     assert_ok(case_link_set(db, &(struct case_link){.filed_id = 1}));
     assert_ok(db_commit(db));
     assert_ok(desk_row_get(db, 1, &r));
     assert_true(r.is_approved);
+}
+
+static struct desk_row registered_at(struct desk_index *index, const char *court)
+{
+    const struct court_states accepted = {COURT_ACCEPTED, COURT_ACCEPTED};
+    struct desk_row           r = {0};
+    assert_ok(desk_index_each(index, db, bytes_str(court), accepted, keep_desk_row, &r));
+    return r;
+}
+
+static void move_filing(int64_t id, const char *court, enum court_state to)
+{
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    assert_ok(db_begin(db));
+    assert_ok(filing_row_get_id(db, id, &f));
+    (void)snprintf(f.court, sizeof f.court, "%s", court);
+    f.state = to;
+    assert_ok(filing_row_set(db, &f));
+    assert_ok(db_commit(db));
+}
+
+static void the_index_follows_a_request_and_a_transfer(void **state)
+{
+    (void)state;
+    DEFER(desk_index_free) struct desk_index *index = NULL;
+    assert_ok(desk_index_new(&index));
+    assert_true(registered_at(index, "鲁9904").has_request);
+    move_filing(3, "鲁9904", COURT_REFUSED);
+    assert_false(registered_at(index, "鲁9904").has_request);
+    move_filing(2, "鲁9903", COURT_ACCEPTED);
+    assert_int_equal(registered_at(index, "鲁9904").id, 0);
+    assert_int_equal(registered_at(index, "鲁9903").id, 2);
 }
 
 static void a_file_is_of_the_filings_that_name_it(void **state)
@@ -263,6 +298,7 @@ int main(void)
     const struct CMUnitTest tests[] = {OLD_TEST(filings_are_as_they_were),
                                        OLD_TEST(a_place_is_never_given_twice),
                                        OLD_TEST(an_old_filing_is_listed_at_its_court_alone),
+                                       OLD_TEST(the_index_follows_a_request_and_a_transfer),
                                        OLD_TEST(a_file_is_of_the_filings_that_name_it),
                                        OLD_TEST(a_held_status_goes_with_its_upload),
                                        OLD_TEST(a_told_step_is_asked_about_once),

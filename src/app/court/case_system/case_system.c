@@ -96,8 +96,11 @@ static enum gz_err note_link(struct db *db, struct case_link *l)
 /* Nobody has told its clerk of a case that it may be: he decides once more. */
 static enum gz_err take_back_approval(const struct court *c, struct db *db, int64_t filed_id)
 {
+    DEFER(filing_row_fini) struct filing_row f = {0};
     DB_BEGIN(db);
     TRY(case_link_end(db, filed_id));
+    TRY(filing_row_get_id(db, filed_id, &f));
+    TRY(filing_row_set(db, &f)); /* Its new place tells the lists (desk_row.h). */
     TRY(db_commit(db));
     log_line(LOG_WARNING, "court", "an approved suit may have a case already: its clerk is asked");
     c->changed(c->ctx);

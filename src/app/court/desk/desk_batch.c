@@ -75,7 +75,7 @@ static enum gz_err find_waiting_suits(struct waiting_suits *w)
     const struct court_states received = {COURT_RECEIVED, COURT_RECEIVED};
     TRY(suit_lister_begin(&w->lister, court));
     TRY(told_entry_filings(d->db, court, note_held_suit, &w->held_ids));
-    return desk_row_each(d->db, court, received, note_waiting_suit, w);
+    return desk_index_each(d->court->index, d->db, court, received, note_waiting_suit, w);
 }
 
 static enum gz_err read_list_row(struct waiting_suits *w, const struct desk_row *r, json_t **out)

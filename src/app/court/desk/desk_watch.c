@@ -107,7 +107,7 @@ enum gz_err desk_watch_court(const struct court_desk *d, struct bytes court,
 {
     struct court_watch        w = begin_court_watch(d, court, visit, ctx);
     const struct court_states all = {COURT_RECEIVED, COURT_DEEMED_WITHDRAWN};
-    TRY(desk_row_each(d->db, court, all, watch_suit, &w));
+    TRY(desk_index_each(d->court->index, d->db, court, all, watch_suit, &w));
     return listed_work_overdue(d, court, watch_overdue_work, &w);
 }
 

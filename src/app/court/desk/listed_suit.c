@@ -334,6 +334,7 @@ enum gz_err listed_suits_prepare(const struct court *c, struct db *db, uint64_t 
 {
     DEFER(suit_lister_fini)
     struct suit_lister l = {.desk = {.court = c, .db = db, .now = clock_now()}};
+    TRY(desk_index_update(c->index, db));
     for (size_t i = 0; i < PREPARED_AT_ONCE; i++) {
         uint64_t next = *place;
         int64_t  id = 0;

@@ -1,7 +1,8 @@
 #include "app/court/desk/listed_work.h"
 
-#include <stdlib.h>
+#include <endian.h>
 
+#include "app/court/desk/shortlist.h"
 #include "app/court/kept_texts.h"
 #include "app/court/party/party_work.h"
 #include "base/wiped_buf.h"
@@ -17,7 +18,13 @@ struct work_tag {
     enum work_list list;
     int64_t        due_day; /* INT64_MAX: none */
     int64_t        suit_id;
-    size_t         at, size; /* of the JSON; `at` is set once a list has copied it */
+    size_t         size; /* of the JSON */
+};
+
+struct party_suit_row {
+    int64_t  id;
+    uint64_t place;   /* as in desk_row.h */
+    int64_t  changes; /* as party_state_changes */
 };
 
 /* --- the rows of one suit --------------------------------------------------------------------- */
@@ -129,19 +136,46 @@ enum gz_err listed_work_prepare(const struct court_desk *d, const struct desk_ro
 
 /* --- a court's list --------------------------------------------------------------------------- */
 
+typedef enum gz_err (*party_suit_visitor)(void *ctx, const struct party_suit_row *row);
+
+/* Joins the suits with their defendants' changes. Both come in the order of the suits' IDs. */
+struct suit_join {
+    const struct party_changes *changes;
+    size_t                      at, n;
+    party_suit_visitor          visit;
+    void                       *ctx;
+};
+
+static enum gz_err join_party_changes(void *ctx, const struct desk_row *r)
+{
+    struct suit_join     *j = ctx;
+    struct party_suit_row suit = {.id = r->id, .place = r->place};
+    for (; j->at < j->n && j->changes[j->at].filed_id <= r->id; j->at++)
+        if (j->changes[j->at].filed_id == r->id) suit.changes += j->changes[j->at].changes;
+    return r->is_request ? GZ_OK : j->visit(j->ctx, &suit);
+}
+
+static enum gz_err visit_accepted_suits(const struct court_desk *d, struct bytes court,
+                                        party_suit_visitor visit, void *ctx)
+{
+    DEFER(buf_fini) struct buf changes = {0};
+    const struct court_states  accepted = {COURT_ACCEPTED, COURT_ACCEPTED};
+    TRY(party_changes_list(d->db, court, &changes));
+    struct suit_join j = {(const void *)changes.p, 0, changes.n / sizeof *j.changes, visit, ctx};
+    return desk_index_each(d->court->index, d->db, court, accepted, join_party_changes, &j);
+}
+
 struct work_gathering {
     const struct court_desk *desk;
     enum work_list           list;
-    struct buf               kept;  /* of each suit in turn */
-    struct buf               tags;  /* an array of struct work_tag */
-    struct buf               texts; /* their JSON */
+    struct buf               kept; /* of each suit in turn */
+    struct shortlist         rows;
 };
 
 static void work_gathering_fini(struct work_gathering *g)
 {
     wiped_buf_fini(&g->kept);
-    buf_fini(&g->tags);
-    wiped_buf_fini(&g->texts);
+    shortlist_fini(&g->rows);
 }
 
 static enum gz_err gather_suit_work(void *ctx, const struct party_suit_row *r)
@@ -153,35 +187,19 @@ static enum gz_err gather_suit_work(void *ctx, const struct party_suit_row *r)
     for (size_t at = 0; at < g->kept.n; at += sizeof tag + tag.size) {
         memcpy(&tag, g->kept.p + at, sizeof tag);
         if (tag.list != g->list) continue;
-        tag.at = g->texts.n;
-        TRY(buf_add(&g->texts, (struct bytes){g->kept.p + at + sizeof tag, tag.size}));
-        TRY(buf_add(&g->tags, (struct bytes){(const uint8_t *)&tag, sizeof tag}));
+        const uint64_t order = htobe64((uint64_t)tag.due_day);
+        TRY(shortlist_add(&g->rows, (struct bytes){(const uint8_t *)&order, sizeof order},
+                          (struct bytes){g->kept.p + at + sizeof tag, tag.size}));
     }
     return GZ_OK;
-}
-
-static int compare_work_tags(const void *a, const void *b)
-{
-    const struct work_tag *x = a, *y = b;
-    if (x->due_day != y->due_day) return x->due_day < y->due_day ? -1 : 1;
-    if (x->suit_id != y->suit_id) return x->suit_id < y->suit_id ? -1 : 1;
-    return (x->at > y->at) - (x->at < y->at);
 }
 
 enum gz_err listed_work_read(const struct court_desk *d, enum work_list list, size_t max,
                              json_t **out)
 {
-    DEFER(work_gathering_fini) struct work_gathering g = {.desk = d, .list = list};
-    DEFER(json_unref) json_t                        *rows = json_array();
-    TRY(party_suit_list(d->db, permit_unit(&d->permit), gather_suit_work, &g));
-    struct work_tag *tags = (void *)g.tags.p;
-    const size_t     n = g.tags.n / sizeof *tags;
-    if (n > 0) qsort(tags, n, sizeof *tags, compare_work_tags);
-    for (size_t i = 0; i < n && i < max; i++) {
-        json_t *row = json_loadb((const char *)g.texts.p + tags[i].at, tags[i].size, 0, NULL);
-        if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
-    }
-    *out = json_pack("{s:I, s:O}", "total", (json_int_t)n, "rows", rows);
+    DEFER(work_gathering_fini) struct work_gathering g = {.desk = d, .list = list, .rows.max = max};
+    TRY(visit_accepted_suits(d, permit_unit(&d->permit), gather_suit_work, &g));
+    *out = shortlist_json(&g.rows);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -209,5 +227,6 @@ static enum gz_err visit_if_overdue(void *ctx, const struct party_suit_row *r)
 enum gz_err listed_work_overdue(const struct court_desk *d, struct bytes court,
                                 overdue_work_visitor visit, void *ctx)
 {
-    return party_suit_list(d->db, court, visit_if_overdue, &(struct overdue_search){d, visit, ctx});
+    return visit_accepted_suits(d, court, visit_if_overdue,
+                                &(struct overdue_search){d, visit, ctx});
 }

@@ -11,6 +11,7 @@ app_sources += files(
   'findings.c',
   'listed_suit.c',
   'listed_work.c',
+  'shortlist.c',
   'shown_requests.c',
   'suit_terms.c',
 )

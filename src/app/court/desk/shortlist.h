@@ -1,0 +1,18 @@
+/* The first rows of a long list. Rows arrive in any order, and at most twice as many as are wanted
+ * are held at a time. They contain names, so they are wiped. */
+#pragma once
+#include <jansson.h>
+
+#include "base/buf.h"
+
+/* The caller sets only max, to at least 1. */
+struct shortlist {
+    size_t     max, total;
+    struct buf rows; /* pointers */
+};
+void shortlist_fini(struct shortlist *l); /* for DEFER */
+
+/* Rows are sorted by the bytes of `order`, and equal ones stay in the order of their arrival. */
+enum gz_err shortlist_add(struct shortlist *l, struct bytes order, struct bytes json);
+/* Returns a new {"total", "rows"}, or NULL without memory. */
+json_t     *shortlist_json(struct shortlist *l);
