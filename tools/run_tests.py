@@ -125,6 +125,7 @@ def main() -> int:
     for old in logs.glob("testlog*"):
         old.unlink()
     keep_files_in_memory()
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # Each script would compile its helpers again.
     good = [run_tests(build, together, TESTS_PER_PROCESSOR * len(os.sched_getaffinity(0))),
             run_tests(build, alone, 1)]
     results = [read_result(line) for log in sorted(logs.glob("testlog-*.json"))

@@ -27,7 +27,7 @@ def python():
     if not (OUT / "ready").exists():
         made = run("python3", "-m", "venv", OUT)
         if made.returncode == 0:
-            made = run(program, "-m", "pip", "install", "-q", PACKAGE)
+            made = run(program, "-m", "pip", "install", "-q", "--no-compile", PACKAGE)
         if made.returncode != 0:
             print(f"skipped: {PACKAGE} is not to be had: {made.stderr[-300:]}")
             sys.exit(SKIPPED)

@@ -22,7 +22,8 @@ def install():
     try:
         subprocess.run([sys.executable, "-m", "venv", VENV], check=True, capture_output=True,
                        timeout=INSTALL_S)
-        subprocess.run([VENV / "bin/pip", "install", "-q", f"schemathesis=={VERSION}"], check=True,
+        subprocess.run([VENV / "bin/pip", "install", "-q", "--no-compile",
+                        f"schemathesis=={VERSION}"], check=True,
                        capture_output=True, timeout=INSTALL_S)
     except (OSError, subprocess.SubprocessError) as e:
         print(f"skipped: schemathesis {VERSION} cannot be installed ({type(e).__name__})")
