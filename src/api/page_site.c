@@ -9,6 +9,7 @@
 #include "api/released_captions.h"
 #include "api/safeguard_gate.h"
 #include "app/audit_note.h"
+#include "app/loan/opened_rows.h"
 #include "app/outage.h"
 #include "app/people/export_approval.h"
 #include "app/people/reveal_limit.h"
@@ -333,6 +334,7 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
     TRY(admit_role(s, found->route, &call));
     if (!is_open && found->route->act == ACT_SESSION)
         return write_session(s, &call.who, &session, call.now, reply);
+    KEEP_OPENED_ROWS;
     const enum gz_err e = run_handler(s, found->route, &call);
     buf_fini(&call.why);
     return e;

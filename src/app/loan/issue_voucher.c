@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/loan/opened_rows.h"
 #include "app/record/correction_target.h"
 #include "app/record/loan_number.h"
 #include "app/record/record_parts.h"
@@ -41,7 +42,7 @@ struct issuing {
 struct row {
     struct record_parts parts;
     struct buf          memory, texts; /* texts: what the values point into */
-    struct issued_row   row;
+    struct opened_row   opened;
     struct issued_value values[VOUCHER_FIELDS_MAX];
     size_t              from[VOUCHER_FIELDS_MAX], to[VOUCHER_FIELDS_MAX]; /* in texts */
 
@@ -69,12 +70,18 @@ static enum gz_err refuse(struct issuing *x, enum gz_err e, const char *why)
 
 /* Loan notes are told apart by their whole number as it is compared, also where it is shown masked.
  */
-static enum gz_err note_number(struct issuing *x, struct bytes plain, uint64_t *out)
+static enum gz_err digest_note(struct bytes plain, struct opened_row *out)
 {
     DEFER(wiped_buf_fini) struct buf folded = {0};
     TRY(folded_number_add(plain, &folded));
-    const struct hash h = hash_of(SUITE_GM, buf_bytes(&folded));
-    size_t            i = 0;
+    out->has_note = true;
+    out->note = hash_of(SUITE_GM, buf_bytes(&folded));
+    return GZ_OK;
+}
+
+static enum gz_err note_number(struct issuing *x, struct hash h, uint64_t *out)
+{
+    size_t i = 0;
     while (i < x->notes_n && !hash_eq(x->notes[i], h)) i++;
     if (i == VOUCHER_NOTES_MAX)
         return x->q->is_unlimited ? GZ_OK : refuse(x, GZ_LIMIT, too_many_notes);
@@ -88,7 +95,7 @@ static enum gz_err note_number(struct issuing *x, struct bytes plain, uint64_t *
 static enum gz_err write_as_corrected(const struct row *r, struct arena *arena, struct bytes *json)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0};
-    const struct time                then = {.s = r->row.found->record->received_ms / 1000};
+    const struct time                then = {.s = r->opened.row.found->record->received_ms / 1000};
     struct field_value               made;
     TRY(plain_text_add(*json, &plain));
     if (plain.n == 0 || r->target.field->type == FIELD_FILE) return GZ_OK;
@@ -102,7 +109,7 @@ static enum gz_err add_value(struct issuing *x, const struct kind *kind, struct 
 {
     DEFER(wiped_buf_fini) struct buf plain = {0};
     const struct kind_field         *own = kind_field_named(kind, d.name), *field = own;
-    struct issued_row               *row = &r->row;
+    struct issued_row               *row = &r->opened.row;
     if (bytes_starts(d.name, BYTES_LIT("file/"))) return GZ_OK;
     if (row->values_n == VOUCHER_FIELDS_MAX) return refuse(x, GZ_LIMIT, "一条记录的字段过多");
     if (r->target.field != NULL && bytes_eq(d.name, BYTES_LIT("value"))) {
@@ -111,7 +118,7 @@ static enum gz_err add_value(struct issuing *x, const struct kind *kind, struct 
     }
     TRY(plain_text_add(d.value, &plain));
     if (bytes_eq(field == NULL ? d.name : field->name, BYTES_LIT("note_no")))
-        TRY(note_number(x, buf_bytes(&plain), &row->note));
+        TRY(digest_note(buf_bytes(&plain), &r->opened));
     r->from[row->values_n] = r->texts.n;
     /* Only a complaint's handlers read it, and not everybody who reaches its loan. */
     const bool is_masked = x->q->masked || strcmp(row->found->record->kind, "operation.step") == 0;
@@ -158,7 +165,6 @@ static enum gz_err open_parts(struct issuing *x, const struct record *whole, str
     TRY(buf_reserve(&memory, ENTRY_MEMORY));
     struct arena arena = {.p = memory.p, .cap = ENTRY_MEMORY};
     if (entry_decode(buf_bytes(&whole->entry), &arena, &e, &why) != GZ_OK) return GZ_CORRUPT;
-    TRY(open_keys(x, whole->matter_id));
     TRY(record_parts_unseal(x->db, whole, x->keys, &r->parts));
     for (size_t i = 0; i < SIDES; i++)
         if (r->parts.state[i] != GZ_OK)
@@ -169,12 +175,12 @@ static enum gz_err open_parts(struct issuing *x, const struct record *whole, str
 static enum gz_err find_corrected(struct issuing *x, const struct record *head, struct row *r)
 {
     struct correction_target *t = &r->target;
-    r->row.corrects = bytes_str(r->row.found->corrects);
-    if (r->row.corrects.n == 0 || strcmp(head->kind, CORRECTION_KIND) != 0) return GZ_OK;
+    r->opened.row.corrects = bytes_str(r->opened.row.found->corrects);
+    if (r->opened.row.corrects.n == 0 || strcmp(head->kind, CORRECTION_KIND) != 0) return GZ_OK;
     TRY(correction_target_of(x->bank, x->db, head->id, t));
-    r->row.corrects = bytes_str(t->record.uuid);
-    r->row.corrected_name = t->field == NULL ? buf_bytes(&t->called) : t->field->name;
-    r->row.corrected_label = t->field == NULL ? buf_bytes(&t->called) : t->field->label;
+    r->opened.row.corrects = bytes_str(t->record.uuid);
+    r->opened.row.corrected_name = t->field == NULL ? buf_bytes(&t->called) : t->field->name;
+    r->opened.row.corrected_label = t->field == NULL ? buf_bytes(&t->called) : t->field->label;
     return GZ_OK;
 }
 
@@ -191,11 +197,28 @@ static enum gz_err open_row(struct issuing *x, const struct record *head, struct
     struct arena arena = {.p = r->memory.p, .cap = room};
     for (size_t i = 0; i < SIDES; i++)
         TRY(add_part(x, kind, buf_bytes(&r->parts.plain[i]), &arena, r));
-    for (size_t i = 0; i < r->row.values_n; i++)
+    for (size_t i = 0; i < r->opened.row.values_n; i++)
         r->values[i].text = bytes_slice(buf_bytes(&r->texts), r->from[i], r->to[i]);
-    r->row.kind_label = kind == NULL ? (struct bytes){NULL, 0} : kind->label;
-    r->row.values = r->values;
+    r->opened.row.kind_label = kind == NULL ? (struct bytes){NULL, 0} : kind->label;
+    r->opened.row.values = r->values;
     return GZ_OK;
+}
+
+/* *made owns *out unless that was kept. A loan may have been destroyed since then. */
+static enum gz_err find_or_open_row(struct issuing *x, const struct found_record *f,
+                                    struct row **made, const struct opened_row **out)
+{
+    TRY(open_keys(x, f->record->matter_id));
+    const bool may_keep = !x->q->masked && x->keys->state[SIDE_IDENTITY] == GZ_OK &&
+                          x->keys->state[SIDE_BUSINESS] == GZ_OK;
+    *out = may_keep ? opened_row_find(f->record->fingerprint) : NULL;
+    if (*out != NULL) return GZ_OK;
+    *made = calloc(1, sizeof **made);
+    if (*made == NULL) return GZ_MEMORY;
+    (*made)->opened.row.found = f;
+    *out = &(*made)->opened;
+    TRY(open_row(x, f->record, *made));
+    return may_keep ? opened_row_keep(x->out->loan_id, f->record->fingerprint, *out) : GZ_OK;
 }
 
 static bool is_wanted(const struct voucher_query *q, const char *kind)
@@ -222,17 +245,18 @@ static enum gz_err take(void *ctx, const struct found_record *f)
         x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size);
     x->out->unpublished += is_unpublished;
     if (is_unpublished && !x->q->with_unpublished) return GZ_OK;
-    r = calloc(1, sizeof *r);
-    if (r == NULL) return GZ_MEMORY;
-    r->row.found = f;
-    r->row.seq = x->seq;
-    r->row.is_unpublished = is_unpublished;
-    const enum gz_err e = open_row(x, f->record, r);
+    const struct opened_row *opened = NULL;
+    const enum gz_err        e = find_or_open_row(x, f, &r, &opened);
     if (e == GZ_ERASED) return refuse(x, e, "该笔贷款的内容已依法销毁，无法再生成");
     if (e == GZ_CORRUPT)
         return refuse(x, e, "一条记录无法读取或与其哈希值不符：请运维人员对账，定位该记录");
     TRY(e);
-    return x->visit(x->ctx, &r->row);
+    struct issued_row row = opened->row;
+    row.found = f;
+    row.seq = x->seq;
+    row.is_unpublished = is_unpublished;
+    if (opened->has_note) TRY(note_number(x, opened->note, &row.note));
+    return x->visit(x->ctx, &row);
 }
 
 /* A seq from before the loan's matters were joined counts within the matter that is named. */

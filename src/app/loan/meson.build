@@ -13,6 +13,7 @@ app_sources += files(
   'loan_stranger.c',
   'loan_records.c',
   'my_loan.c',
+  'opened_rows.c',
   'own_records.c',
   'party_kind.c',
   'repayment_split.c',

@@ -182,6 +182,15 @@ void today_set_progress(const struct today_progress *p, json_t *answer)
     json_object_set_new(answer, "unseen", json_integer((json_int_t)p->unseen));
 }
 
+json_t *today_take_progress_members(json_t *answer)
+{
+    json_t *taken = json_pack("{s:O, s:O}", "jobs", json_object_get(answer, "jobs"), "since",
+                              json_object_get(answer, "since"));
+    (void)json_object_del(answer, "jobs");
+    (void)json_object_del(answer, "since");
+    return taken;
+}
+
 int64_t today_news_since_s(struct date today)
 {
     return beijing_midnight(today).s - DAY_S;

@@ -23,5 +23,7 @@ struct today_progress {
     size_t                unseen; /* loans that are still to be screened */
 };
 void    today_set_progress(const struct today_progress *p, json_t *answer);
+/* Moves the members that today_set_progress changes into a new object. NULL without memory. */
+json_t *today_take_progress_members(json_t *answer);
 /* Yesterday 0:00 in Beijing, from which the page counts what has happened. */
 int64_t today_news_since_s(struct date today);

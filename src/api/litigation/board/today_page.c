@@ -55,6 +55,28 @@ static enum gz_err read_today_version(void *ctx, struct hasher *version)
     return GZ_OK;
 }
 
+/* A kept answer is two JSON objects with a NUL between them. The first has the members that
+ * today_set_progress changes, so that a poll need not parse the second, which is large. */
+static enum gz_err write_kept_parts(json_t *answer, struct buf *out)
+{
+    DEFER(json_unref) json_t *moving = today_take_progress_members(answer);
+    TRY(json_add_text(moving, out));
+    TRY(buf_add_byte(out, 0));
+    return json_add_text(answer, out);
+}
+
+static enum gz_err join_kept_parts(struct bytes kept, const struct today_progress *progress,
+                                   struct http_reply *reply)
+{
+    const size_t              n = bytes_find(kept, 0);
+    DEFER(json_unref) json_t *moving = json_loadb((const char *)kept.p, n, JSON_ALLOW_NUL, NULL);
+    if (moving == NULL) return GZ_MEMORY;
+    today_set_progress(progress, moving);
+    TRY(page_write_json(reply, 200, moving));
+    reply->body.p[reply->body.n - 1] = ',';
+    return buf_add(&reply->body, bytes_slice(kept, n + 1 + strlen("{"), kept.n));
+}
+
 static enum gz_err build_today(void *ctx, struct named_accounts *named, struct buf *out)
 {
     const struct today_question *x = ctx;
@@ -65,7 +87,7 @@ static enum gz_err build_today(void *ctx, struct named_accounts *named, struct b
     DEFER(json_unref) json_t *answer = NULL;
     TRY(read_duties(x->page, x->db, x->call, &l));
     TRY(today_json(&x->from, &l, &answer));
-    return json_add_text(answer, out);
+    return write_kept_parts(answer, out);
 }
 
 /* Appends the answer without its progress. */
@@ -111,11 +133,9 @@ static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
     TRY(shared_figures_get(&p->figures, db, today_news_since_s(date_in_beijing(call->now)),
                            call->now, &progress.records));
     const struct hash mark = mark_of_today(digest, &progress);
-    if (board_shows_mark(call, mark)) return board_answer_if_new(call, mark);
-    *answer = json_loadb((const char *)text.p, text.n, JSON_ALLOW_NUL, NULL);
-    if (*answer == NULL) return GZ_MEMORY;
-    today_set_progress(&progress, *answer);
-    TRY(page_write_json(call->reply, 200, *answer));
+    (void)answer;
+    if (!board_shows_mark(call, mark))
+        TRY(join_kept_parts(buf_bytes(&text), &progress, call->reply));
     return board_answer_if_new(call, mark);
 }
 

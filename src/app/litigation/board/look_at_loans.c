@@ -9,6 +9,7 @@
 #include "app/litigation/history/history_json.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/join_matters.h"
+#include "app/loan/opened_rows.h"
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -324,6 +325,7 @@ static enum gz_err look_at_lot(const struct litigation *l, struct look_lot *lot)
     for (; lot->done < lot->n && (lot->done == 0 || clock_monotonic_ms() < until_ms); lot->done++) {
         const struct loan_look *look = &lot->looks[lot->done];
         const bool              with_suits = !lot->defers_suits || !look->is_for_change;
+        KEEP_OPENED_ROWS;
         TRY(look_at_loan(l, look->loan_id, with_suits, &lot->results[lot->done]));
     }
     return store_lot(l->db, lot);

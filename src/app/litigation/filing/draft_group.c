@@ -4,6 +4,7 @@
 
 #include "app/audit_note.h"
 #include "app/litigation/litigation_pool.h"
+#include "app/loan/opened_rows.h"
 #include "host/host.h"
 
 struct draft_group {
@@ -43,6 +44,7 @@ static void prepare_draft(void *ctx, size_t hand, size_t piece)
     struct group_loan   *g = &x->list[piece];
     struct draft_request r = *x->request;
     r.loan = buf_bytes(&g->name);
+    KEEP_OPENED_ROWS;
     if (goes_on(x, g))
         note_outcome(x, g, suit_draft_prepare(x->hands[hand], &r, clock_now(), &g->draft, &g->why));
 }
