@@ -37,6 +37,7 @@ struct desk_order {
     bool          is_same_person; /* a changed identity number only mends a typing error */
     const json_t *said;           /* of docket: see docket_by_hand.h */
     bool can_give_reason; /* of docket: the caller's form has the field for an unusual decision */
+    bool names_nobody;    /* the program wrote the text, so it needs no masking */
 };
 
 /* Appends the text to why and returns e. */

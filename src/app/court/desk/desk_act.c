@@ -409,7 +409,7 @@ static enum gz_err mask_remark(struct doing *d)
 {
     DEFER(json_unref) json_t                *line = NULL;
     DEFER(filing_row_fini) struct filing_row suit = {0};
-    if (d->entry.text == NULL) return GZ_OK;
+    if (d->entry.text == NULL || d->order->names_nobody) return GZ_OK;
     if (d->f->about_id != 0) TRY(filing_row_get_id(d->desk->db, d->f->about_id, &suit));
     const struct filing_row *named = suit.id != 0 ? &suit : d->f;
     TRY(supplemented_line(d->desk, named, &line));

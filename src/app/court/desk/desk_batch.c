@@ -86,16 +86,12 @@ static enum gz_err read_list_row(struct waiting_suits *w, const struct desk_row 
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-/* Only a person can tell whether a supplement is what was asked for. */
-static bool is_clean_suit(const struct waiting_suits *w, const struct desk_row *r,
-                          const json_t *row)
+static enum gz_err read_summary(struct waiting_suits *w, const struct desk_row *r,
+                                struct suit_summary *out)
 {
-    const json_int_t evidence = json_integer_value(json_object_get(row, "evidence"));
-    return !r->has_request && !id_set_has(&w->held_ids, r->id) &&
-           !json_member_is(row, "kind", "supplement") &&
-           json_is_true(json_object_get(row, "is_compared")) &&
-           json_array_size(json_object_get(row, "hints")) == 0 && evidence > 0 &&
-           json_integer_value(json_object_get(row, "verified")) == evidence;
+    TRY(listed_suit_summary(&w->lister, r, out));
+    if (r->has_request || id_set_has(&w->held_ids, r->id)) out->is_clean = false;
+    return GZ_OK;
 }
 
 static int compare_review_deadlines(const void *a, const void *b)
@@ -105,7 +101,8 @@ static int compare_review_deadlines(const void *a, const void *b)
     return (x->id > y->id) - (x->id < y->id);
 }
 
-typedef void (*clean_suit_visitor)(void *ctx, const struct desk_row *r, const json_t *row);
+typedef enum gz_err (*clean_suit_visitor)(void *ctx, const struct desk_row *r,
+                                          const struct suit_summary *s);
 
 /* Visits the clean suits that were never drawn, the most urgent first. */
 static enum gz_err visit_clean_suits(struct waiting_suits *w, clean_suit_visitor visit, void *ctx)
@@ -114,9 +111,9 @@ static enum gz_err visit_clean_suits(struct waiting_suits *w, clean_suit_visitor
     const size_t     n = w->undrawn.n / sizeof *suits;
     if (n > 0) qsort(suits, n, sizeof *suits, compare_review_deadlines);
     for (size_t i = 0; i < n && i < SUITS_CONSIDERED_MAX; i++) {
-        DEFER(json_unref) json_t *row = NULL;
-        TRY(read_list_row(w, &suits[i], &row));
-        if (is_clean_suit(w, &suits[i], row)) visit(ctx, &suits[i], row);
+        struct suit_summary s;
+        TRY(read_summary(w, &suits[i], &s));
+        if (s.is_clean) TRY(visit(ctx, &suits[i], &s));
     }
     return GZ_OK;
 }
@@ -130,17 +127,16 @@ struct batch_draw {
     struct money        largest_claim;
 };
 
-static void add_to_draw(void *ctx, const struct desk_row *r, const json_t *row)
+static enum gz_err add_to_draw(void *ctx, const struct desk_row *r, const struct suit_summary *s)
 {
     struct batch_draw *draw = ctx;
-    struct money       claim;
-    if (draw->n == BATCH_MEMBERS_MAX || !json_member_is(row, "organisation", draw->filer)) return;
-    if (money_decode(bytes_str(json_member_str(row, "amount")), &claim) == GZ_OK &&
-        money_cmp(claim, draw->largest_claim) > 0) {
-        draw->largest_claim = claim;
+    if (draw->n == BATCH_MEMBERS_MAX || strcmp(s->filer, draw->filer) != 0) return GZ_OK;
+    if (money_cmp(s->claim, draw->largest_claim) > 0) {
+        draw->largest_claim = s->claim;
         draw->largest = draw->n;
     }
     draw->members[draw->n++] = (struct batch_member){.filed_id = r->id, .place = r->place};
+    return GZ_OK;
 }
 
 static void choose_batch_sample(struct batch_draw *draw)
@@ -221,11 +217,12 @@ static enum gz_err load_batch_member(struct waiting_suits *w, const struct batch
         b->samples_n++;
         b->passed_n += result == SAMPLE_PASSED;
         if (result != SAMPLE_WAITING) return GZ_OK;
-    } else if (r.place != m->place) {
-        return GZ_OK;
+    } else {
+        struct suit_summary s = {0};
+        if (r.place == m->place) TRY(read_summary(w, &r, &s));
+        if (!s.is_clean) return GZ_OK;
     }
     TRY(read_list_row(w, &r, &row));
-    if (!m->is_sample && !is_clean_suit(w, &r, row)) return GZ_OK;
     return json_array_append(m->is_sample ? b->samples : b->rest, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -261,6 +258,7 @@ static enum gz_err accept_batch_row(struct court_desk *d, const struct drawn_bat
         .act = "accept",
         .reference = buf_bytes(&name),
         .text = bytes_str(remark),
+        .names_nobody = true,
         .version = (uint64_t)json_integer_value(json_object_get(row, "version"))};
     audit_note_thing(json_member_bytes(row, "reference"));
     const enum gz_err e = desk_act_store(d, &order, &f, &why);
@@ -303,16 +301,22 @@ enum gz_err desk_batch_accept(struct court_desk *d, int64_t batch, const json_t 
 
 /* --- the list --------------------------------------------------------------------------------- */
 
-static void count_for_filer(void *by_filer, const struct desk_row *r, const json_t *row)
+struct filer_counts {
+    struct waiting_suits *waiting;
+    json_t               *by_filer;
+};
+
+static enum gz_err count_for_filer(void *ctx, const struct desk_row *r,
+                                   const struct suit_summary *s)
 {
-    const char *filer = json_member_str(row, "organisation");
-    json_t     *count = json_object_get(json_object_get(by_filer, filer), "count");
-    (void)r;
-    if (count != NULL) (void)json_integer_set(count, json_integer_value(count) + 1);
-    else
-        (void)json_object_set_new(
-            by_filer, filer,
-            json_pack("{s:s, s:O, s:i}", "organisation", filer, "first", row, "count", 1));
+    const struct filer_counts *c = ctx;
+    json_t *count = json_object_get(json_object_get(c->by_filer, s->filer), "count"), *row = NULL;
+    if (count != NULL)
+        return json_integer_set(count, json_integer_value(count) + 1) == 0 ? GZ_OK : GZ_MEMORY;
+    TRY(read_list_row(c->waiting, r, &row));
+    json_t *first =
+        json_pack("{s:s, s:o, s:i}", "organisation", s->filer, "first", row, "count", 1);
+    return json_object_set_new(c->by_filer, s->filer, first) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 enum gz_err desk_batches_list(const struct court_desk *d, json_t **out)
@@ -323,7 +327,7 @@ enum gz_err desk_batches_list(const struct court_desk *d, json_t **out)
     const char                                    *name;
     json_t                                        *one;
     TRY(find_waiting_suits(&w));
-    TRY(visit_clean_suits(&w, count_for_filer, by_filer));
+    TRY(visit_clean_suits(&w, count_for_filer, &(struct filer_counts){&w, by_filer}));
     json_object_foreach(by_filer, name, one)
         if (json_integer_value(json_object_get(one, "count")) >= BATCH_MEMBERS_MIN &&
             json_array_append(filers, one) != 0)

@@ -181,6 +181,23 @@ static json_t *entry_of(const struct suit_lister *l, const struct unsealed_suit 
                                                        : court_state_label(f->state));
 }
 
+/* Only a person can tell whether a supplement is what was asked for. */
+static struct suit_summary summary_of(const struct suit_lister *l, const struct review_input *in,
+                                      const json_t *points)
+{
+    const json_t       *evidence = json_object_get(in->status, "evidence");
+    const size_t        n = json_array_size(evidence);
+    struct suit_summary s = {.is_clean = in->compared != NULL && !was_supplemented(in->status) &&
+                                         n > 0 && count_matching(evidence) == n};
+    for (size_t i = 0; i < json_array_size(points); i++)
+        if (review_point_asks(json_array_get(points, i))) s.is_clean = false;
+    memcpy(s.filer, l->filer.name, sizeof s.filer);
+    if (money_decode(bytes_str(filed_text(in->line, "amount")), &s.claim) != GZ_OK)
+        s.claim = (struct money){0};
+    return s;
+}
+
+/* Writes its summary, and then its row. */
 static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit *s, struct buf *out)
 {
     const struct court_desk  *d = &l->desk;
@@ -204,6 +221,8 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
     DEFER(json_unref) json_t *entry = entry_of(l, s, points);
     if (json_object_set_new(entry, "is_compared", json_boolean(compared != NULL)) != 0)
         return GZ_MEMORY;
+    const struct suit_summary summary = summary_of(l, &in, points);
+    TRY(buf_add(out, (struct bytes){(const uint8_t *)&summary, sizeof summary}));
     return json_add_text(entry, out);
 }
 
@@ -232,7 +251,17 @@ enum gz_err listed_suit_write(struct suit_lister *l, const struct desk_row *r, c
     DEFER(unsealed_suit_fini) struct unsealed_suit s = {0};
     TRY(read_entry(l, r, &s));
     TRY(buf_add_all(out, "{\"view\":\"", view, "\","));
-    return buf_add(out, bytes_slice(buf_bytes(&l->text), 1, l->text.n));
+    return buf_add(out,
+                   bytes_slice(buf_bytes(&l->text), sizeof(struct suit_summary) + 1, l->text.n));
+}
+
+enum gz_err listed_suit_summary(struct suit_lister *l, const struct desk_row *r,
+                                struct suit_summary *out)
+{
+    DEFER(unsealed_suit_fini) struct unsealed_suit s = {0};
+    TRY(read_entry(l, r, &s));
+    memcpy(out, l->text.p, sizeof *out);
+    return GZ_OK;
 }
 
 /* --- what comes next in it -------------------------------------------------------------------- */

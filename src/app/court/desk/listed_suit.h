@@ -4,6 +4,7 @@
 #pragma once
 #include "app/court/court_desk.h"
 #include "app/court/filer_key.h"
+#include "base/money.h"
 #include "store/court/desk_row.h"
 
 /* What the suits of one list share. Only desk is set by the caller. */
@@ -25,6 +26,14 @@ enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, str
 /* Appends its row, a JSON object (FiledSuit of data/api/pages/court/) that names this view. */
 enum gz_err listed_suit_write(struct suit_lister *l, const struct desk_row *r, const char *view,
                               struct buf *out);
+/* What a batch is drawn by. It is kept with the row, so that no row is parsed for it. */
+struct suit_summary {
+    char         filer[FILER_NAME_MAX + 1];
+    struct money claim;
+    bool         is_clean; /* compared without a hint, all evidence verified, never supplemented */
+};
+enum gz_err listed_suit_summary(struct suit_lister *l, const struct desk_row *r,
+                                struct suit_summary *out);
 /* Is it registered, or does a request about it wait? */
 bool        listed_suit_is_case(const struct desk_row *r);
 /* A case's next step (case_next.h), kept so that a list parses only the rows that it shows. */
