@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
 import Components from 'unplugin-vue-components/vite'
 import { ElementPlusResolver } from 'unplugin-vue-components/resolvers'
-import { defineConfig } from 'vite'
+import { defineConfig, type Plugin } from 'vite'
 import { helpPages } from './tools/help-pages.ts'
 import { offlineWorker } from './tools/offline-worker.ts'
 import { programWords } from './tools/program-words.ts'
@@ -12,6 +12,19 @@ const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 // verify-core is built from the same C as the program; tools/build-pages.sh says where it lies.
 const verifyCore = process.env.VERIFY_CORE ?? here('../build/verify-core')
 const target = ['chrome78', 'safari13.1', 'firefox115']
+
+/** With this first line, Chromium compiles the script on another thread while it downloads. */
+const compileHint = (): Plugin => ({
+  name: 'compile-hint',
+  generateBundle: {
+    order: 'post',
+    handler(_, bundle) {
+      for (const chunk of Object.values(bundle))
+        if (chunk.type === 'chunk' && chunk.isEntry)
+          chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`
+    },
+  },
+})
 
 const deskPlugins = () => [
   offlineWorker('open'),
@@ -33,7 +46,7 @@ export default defineConfig(({ mode }) => {
     plugins: [
       programWords(),
       vue({ features: { optionsAPI: !isForPhones } }),
-      isForPhones ? [] : deskPlugins(),
+      isForPhones ? compileHint() : deskPlugins(),
     ],
     resolve: { alias: { 'verify-core': verifyCore } },
     build: {

@@ -5,8 +5,9 @@
 //
 // With PARTY=URL CASE=案号 NUMBER=身份证号码 it measures the court's page for that served defendant.
 // CPU=2 slows it less; RUNS=9 is the number of first visits, of which the median counts.
+import { openPlainBrowser } from '../tests/browser.js'
 import { identify } from '../tests/party.js'
-import { openBrowser, openPage, passwordOf } from '../tests/world.js'
+import { openPage, passwordOf } from '../tests/world.js'
 import { readFileSync } from 'node:fs'
 
 const { BANK, FOLDER, PARTY, CASE, NUMBER, CPU = '4', RUNS = '9' } = process.env
@@ -69,7 +70,7 @@ const measure = async (browser, name, cookies, selector) => {
   console.log(`${name}: ${s(times[times.length >> 1])} s (${s(times[0])} to ${s(times.at(-1))})`)
 }
 
-const browser = await openBrowser()
+const browser = await openPlainBrowser()
 if (PARTY) {
   await measure(browser, 'entry', [], 'input[name=case_number]')
   await measure(browser, 'my case', await enterCourt(browser), '.facts')

@@ -2,10 +2,11 @@
 import { chromium } from 'playwright-core'
 import { watchAnswers } from './answers.js'
 
-export const openBrowser = async () =>
-  watchAnswers(
-    await chromium.launch({
-      executablePath: '/usr/bin/chromium-headless-shell',
-      args: ['--no-sandbox', '--lang=zh-CN'],
-    }),
-  )
+/** A benchmark takes this one, so that it does not measure the checking of answers. */
+export const openPlainBrowser = () =>
+  chromium.launch({
+    executablePath: '/usr/bin/chromium-headless-shell',
+    args: ['--no-sandbox', '--lang=zh-CN'],
+  })
+
+export const openBrowser = async () => watchAnswers(await openPlainBrowser())

@@ -90,5 +90,5 @@ export const axisOf = (
 ): { from: string; to: string } => {
   const days = list.flatMap((e) => [e?.happened, e?.fixed, e?.basis?.since])
   const known = [today, ...days.filter((day) => day !== undefined)].sort()
-  return { from: known[0]!, to: known.at(-1)! }
+  return { from: known[0]!, to: known[known.length - 1]! }
 }

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { taken } from '../common/client'
 import { dayOf, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import Mark, { type Tone } from '../common/Mark.vue'
 import { session } from '../common/session'
 import { phone } from './client'
+import { getHome } from './home-answer'
 import NoNews from './NoNews.vue'
 import Stage from './Stage.vue'
 import State from './State.vue'
 import { BANK_PHONE, type MyLoan } from './words'
 
-const { data: home, error, reload } = useLoad(() => taken(phone.GET('/phone/api/home')))
+const { data: home, error, reload } = useLoad(getHome)
 const today = computed(() => session.value?.today ?? '')
 
 /** A service may have happened of which this page does not know. */

@@ -1,4 +1,4 @@
-import '../common/older'
+import '../common/older/basic'
 import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
@@ -7,6 +7,7 @@ import { askToSignIn, signedIn, type Session } from '../common/session'
 import App from './App.vue'
 import { phone } from './client'
 import Home from './Home.vue'
+import { askHomeEarly } from './home-answer'
 import { privacyRoutes } from './privacy/routes'
 import { setSize, isLarge } from './size'
 import { presentTicket, ticketRefusal } from './ticket'
@@ -76,6 +77,9 @@ setSize(isLarge.value)
 void presentTicket().then(() => {
   // Whoever is not signed in meets the sign-in here: the call waits for it.
   if (ticketRefusal.value) void askToSignIn()
-  else void phone.GET('/phone/api/session').then(({ data }) => data && signedIn(data as Session))
+  else {
+    void phone.GET('/phone/api/session').then(({ data }) => data && signedIn(data as Session))
+    askHomeEarly()
+  }
   createApp(App).use(router).mount('#app')
 })

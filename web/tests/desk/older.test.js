@@ -7,7 +7,8 @@ import { contractPapers } from '../cases.js'
 import { lackingIn, scriptsOf } from '../lacking.js'
 import { BANK, COURT, FOLDER, closeBrowser, openBrowser } from '../world.js'
 
-const SUBSTITUTED = ['.at', '.replaceAll', '.stream', 'DecompressionStream']
+const SUBSTITUTED = ['.stream', 'DecompressionStream']
+const CORE_JS = ['.at', '.replaceAll']
 /** Libraries ask whether these are there, or have something of their own by that name. */
 const HARMLESS =
   `.toReversed .toSorted .toSpliced BigInt64Array BigUint64Array Float16Array MathMLElement
@@ -26,9 +27,9 @@ test('no script uses what the oldest browser of its page lacks', async () => {
   const desks = { chrome: 83, firefox: 115 }
   for (const [address, versions, known] of [
     [`${BANK}/phone`, phones, []],
-    [`${BANK}/verify`, phones, []],
-    [`${BANK}/`, desks, ['0n']],
-    [`${COURT}/`, desks, ['0n']],
+    [`${BANK}/verify`, phones, CORE_JS],
+    [`${BANK}/`, desks, [...CORE_JS, '0n']],
+    [`${COURT}/`, desks, [...CORE_JS, '0n']],
   ]) {
     const scripts = await scriptsOf(address)
     // The phone loads the sealing module only where it has BigInt, which iOS has since 14.
@@ -42,7 +43,7 @@ test('no script uses what the oldest browser of its page lacks', async () => {
         (name) => !SEALING.includes(name),
       ),
     ]
-    assert.ok(lacking.includes('.at'), `${address}: its scripts were read`)
+    assert.ok(lacking.includes('.toSorted'), `${address}: its scripts were read`)
     const allowed = [...SUBSTITUTED, ...HARMLESS, ...known]
     assert.deepEqual(
       lacking.filter((name) => !allowed.includes(name)),

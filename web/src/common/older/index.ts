@@ -3,24 +3,4 @@ import 'core-js/modules/es.array.at.js'
 import 'core-js/modules/es.string.at-alternative.js'
 import 'core-js/modules/es.string.replace-all.js'
 import 'core-js/modules/es.typed-array.at.js'
-
-Blob.prototype.arrayBuffer ??= function (this: Blob) {
-  return new Response(this).arrayBuffer()
-}
-Blob.prototype.text ??= function (this: Blob) {
-  return new Response(this).text()
-}
-Blob.prototype.stream ??= function (this: Blob) {
-  return new Response(this).body!
-}
-
-/** No `@supports` tells it, since grids had the same property earlier. */
-const hasFlexGap = (): boolean => {
-  const box = document.body.appendChild(document.createElement('div'))
-  Object.assign(box.style, { display: 'flex', flexDirection: 'column', rowGap: '1px' })
-  box.append(document.createElement('div'), document.createElement('div'))
-  const has = box.scrollHeight === 1
-  box.remove()
-  return has
-}
-if (!hasFlexGap()) void import('./gaps').then(({ keepGaps }) => keepGaps())
+import './basic'
