@@ -82,9 +82,10 @@ enum gz_err desk_index_update(struct desk_index *index, struct db *db)
     static const char sql[] = SELECT_ROWS " WHERE id IN (SELECT id FROM filed WHERE place > ?1"
                                           " UNION ALL SELECT about_id FROM filed WHERE place > ?1)";
     uint64_t          last;
-    TRY(filing_row_last_place(db, &last));
     TURN_TAKE(index->turn);
-    if (last <= index->place) return GZ_OK;
+    TRY(filing_row_last_place(db, &last));
+    if (last < index->place) index->place = index->rows.n = 0; /* The database was set back. */
+    if (last == index->place) return GZ_OK;
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_u64(&q, index->place);

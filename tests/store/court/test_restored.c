@@ -160,6 +160,19 @@ static void the_index_follows_a_request_and_a_transfer(void **state)
     assert_int_equal(registered_at(index, "鲁9903").id, 2);
 }
 
+/* A PostgreSQL database can be set back under a running process, which then goes on reading. */
+static void the_index_follows_a_database_that_is_set_back(void **state)
+{
+    (void)state;
+    DEFER(desk_index_free) struct desk_index *index = NULL;
+    assert_ok(desk_index_new(&index));
+    move_filing(2, "鲁9903", COURT_ACCEPTED);
+    assert_int_equal(registered_at(index, "鲁9903").id, 2);
+    run_sql(db->c, "UPDATE filed SET court = '鲁9904', place = 5 WHERE id = 2");
+    assert_int_equal(registered_at(index, "鲁9903").id, 0);
+    assert_int_equal(registered_at(index, "鲁9904").id, 2);
+}
+
 static void a_file_is_of_the_filings_that_name_it(void **state)
 {
     (void)state;
@@ -299,6 +312,7 @@ int main(void)
                                        OLD_TEST(a_place_is_never_given_twice),
                                        OLD_TEST(an_old_filing_is_listed_at_its_court_alone),
                                        OLD_TEST(the_index_follows_a_request_and_a_transfer),
+                                       OLD_TEST(the_index_follows_a_database_that_is_set_back),
                                        OLD_TEST(a_file_is_of_the_filings_that_name_it),
                                        OLD_TEST(a_held_status_goes_with_its_upload),
                                        OLD_TEST(a_told_step_is_asked_about_once),
