@@ -14,7 +14,7 @@ def is_met(figure: str, ratio: str, target: str) -> bool | None:
     bound = BOUND.match(target)
     if bound is None or (bound["ratio"] and ratio == "-"):
         return None
-    value = float(ratio if bound["ratio"] else figure.split()[-1])
+    value = float(ratio if bound["ratio"] else figure.rpartition(" ")[2])
     limit = float(bound["limit"].replace(",", ""))
     return value <= limit if bound["upper"] else value >= limit
 
