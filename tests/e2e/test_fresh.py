@@ -82,7 +82,9 @@ class Portfolio(EmptyBranch):
             case = self.page(f"filings/{loan.reference}")
             task = next((t for t in case["tasks"] if t["task"] == "changed"), None)
             return {**case, **task} if task and set(since or []) <= set(task["since"]) else None
-        return until(look) if since else look()
+        if since:
+            until(look)  # This answer may have read the case just before the task was stored.
+        return look()
 
 
 def check_list(desk, check):
