@@ -175,12 +175,13 @@ static bool wait_to_write(struct log_service *s)
     return goes_on;
 }
 
-/* Repeats a commit that the disk has refused until it succeeds, then enters the state `next`. */
-static void await_disk(struct log_service *s, enum log_state next)
+/* Repeats a commit that the disk has refused until it succeeds, then enters the state `next`.
+ * Returns false if there is no such commit, or if the service ends first. */
+static bool await_disk(struct log_service *s, enum log_state next)
 {
-    if (log_service_is_mirror(s) || !chain_is_unwritten(s->chain)) return;
+    if (log_service_is_mirror(s) || !chain_is_unwritten(s->chain)) return false;
     do {
-        if (!wait_to_write(s)) return;
+        if (!wait_to_write(s)) return false;
     } while (commit_again(s) != GZ_OK);
     log_note_taken(s, chain_size(s->chain));
     alarm_clear(ALARM_LOG_STOPPED, "");
@@ -188,6 +189,17 @@ static void await_disk(struct log_service *s, enum log_state next)
     pthread_mutex_lock(&s->lock);
     s->state = s->must_ask ? LOG_ASKING : next;
     pthread_mutex_unlock(&s->lock);
+    return true;
+}
+
+/* Callers append on their own threads, so the log may have failed before this one sees it run. */
+static void serve_while_running(struct log_service *s)
+{
+    do {
+        if (s->publisher != NULL && has_state(s, LOG_RUNNING))
+            publisher_committed(s->publisher, chain_size(s->chain));
+        log_queue_serve(s);
+    } while (await_disk(s, LOG_RUNNING));
 }
 
 static void *run(void *ctx)
@@ -202,14 +214,11 @@ static void *run(void *ctx)
         if (r == LOG_START_CONTRADICTED) set_state(s, LOG_CONTRADICTED);
         if (r == LOG_START_FAILED) {
             set_state(s, LOG_FAILED);
-            await_disk(s, LOG_ASKING);
+            (void)await_disk(s, LOG_ASKING);
         }
-        if (r == LOG_START_MAY_APPEND) await_owner(s);
-        while (has_state(s, LOG_RUNNING)) {
-            if (s->publisher != NULL) publisher_committed(s->publisher, chain_size(s->chain));
-            log_queue_serve(s);
-            await_disk(s, LOG_RUNNING);
-        }
+        if (r != LOG_START_MAY_APPEND) continue;
+        await_owner(s);
+        serve_while_running(s);
     }
     return NULL;
 }

@@ -1,6 +1,7 @@
 /* Full and read-only disks under the log and under a witness: a clear error, everything before it
  * intact, and it goes on when it is opened again. */
 #include <errno.h>
+#include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -144,6 +145,39 @@ static void the_log_goes_on_by_itself_when_there_is_room(void **state)
     check_served(4);
     net_close_log(&net);
     check_files();
+}
+
+/* The log's thread shares the caller's processor and does not preempt it. So the caller's append
+ * fails before that thread has seen that the log runs. */
+static void the_log_goes_on_after_a_failure_that_its_thread_slept_through(void **state)
+{
+    (void)state;
+    DEFER(buf_fini) struct buf why = {0}, wire = {0};
+    const struct sched_param   plain = {0};
+    cpu_set_t                  all, one = {0};
+    struct log_answer          answer;
+    const char                *folder = net_path(&net, "log");
+    const struct log_options   o = {.folder = folder,
+                                    .genesis = buf_bytes(&net.genesis),
+                                    .signer = net.log_key,
+                                    .bank_folder = folder};
+    for (size_t i = 0; i < NET_WITNESSES; i++) net_put_cosigner(&net, i);
+    net_submission(net.bank, 1, COUNT, 0, &wire);
+    assert_int_equal(sched_getaffinity(0, sizeof all, &all), 0);
+    CPU_SET(sched_getcpu(), &one);
+    assert_int_equal(sched_setaffinity(0, sizeof one, &one), 0);
+    assert_int_equal(sched_setscheduler(0, SCHED_BATCH, &plain), 0);
+    assert_ok(log_service_open(&o, &net.log, &why));
+    assert_int_equal(sched_setscheduler(0, SCHED_OTHER, &plain), 0);
+    NET_UNTIL(net_log_status(&net).state == LOG_HELD);
+
+    file_fault_set(FILE_FAULT_WRITE, 0, ENOSPC);
+    log_service_go_on(net.log);
+    assert_int_equal(log_service_submit(net.log, buf_bytes(&wire), &answer), GZ_IO);
+    assert_int_equal(sched_setaffinity(0, sizeof all, &all), 0);
+    file_fault_set(FILE_FAULT_NONE, 0, 0);
+    net_until_running(&net);
+    net_until_published(&net, COUNT);
 }
 
 static void a_conflict_on_a_full_disk_is_still_a_conflict(void **state)
@@ -316,6 +350,7 @@ int main(void)
         CASE(any_call_of_the_log_finds_the_disk_full),
         CASE(any_sync_of_the_log_fails),
         CASE(the_log_goes_on_by_itself_when_there_is_room),
+        CASE(the_log_goes_on_after_a_failure_that_its_thread_slept_through),
         CASE(a_conflict_on_a_full_disk_is_still_a_conflict),
         CASE(a_log_on_a_read_only_disk_says_where),
         CASE(a_witness_on_a_read_only_disk_says_where),
