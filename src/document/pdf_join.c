@@ -116,11 +116,13 @@ static enum gz_err add_pages(qpdf_data target, qpdf_data source, int from, int u
     return GZ_OK;
 }
 
-static enum gz_err write_pdf(qpdf_data q, struct buf *out)
+/* To compress, qpdf also unpacks and packs again each stream whose filter is written as an array. */
+static enum gz_err write_pdf(qpdf_data q, enum qpdf_stream_data_e streams, struct buf *out)
 {
     if ((qpdf_init_write_memory(q) & QPDF_ERRORS) != 0) return GZ_MEMORY;
     qpdf_set_static_ID(q, QPDF_TRUE); /* the same papers give the same bytes */
     qpdf_set_object_stream_mode(q, qpdf_o_generate);
+    qpdf_set_stream_data_mode(q, streams);
     if ((qpdf_write(q) & QPDF_ERRORS) != 0) return GZ_MALFORMED;
     return buf_add(out, (struct bytes){qpdf_get_buffer(q), qpdf_get_buffer_length(q)});
 }
@@ -137,7 +139,7 @@ static enum gz_err invert_inks(struct bytes pdf, struct buf *out)
     const qpdf_oh picture = qpdf_oh_get_key(q, pictures, qpdf_oh_dict_next_key(q));
     qpdf_oh_replace_key(q, qpdf_oh_get_dict(q, picture), "/Decode",
                         qpdf_oh_parse(q, "[1 0 1 0 1 0 1 0]"));
-    return write_pdf(q, out);
+    return write_pdf(q, qpdf_s_preserve, out);
 }
 
 enum gz_err pdf_of_picture(struct bytes picture, struct buf *out)
@@ -191,7 +193,7 @@ enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out)
         const int pages = sources[i] == NULL ? -1 : qpdf_get_num_pages(sources[i]);
         e = pages <= 0 ? GZ_MALFORMED : add_pages(target, sources[i], 0, pages);
     }
-    if (e == GZ_OK) e = write_pdf(target, out);
+    if (e == GZ_OK) e = write_pdf(target, qpdf_s_preserve, out);
     for (size_t i = 0; sources != NULL && i < n; i++) cleanup_pdf(&sources[i]);
     free(sources);
     return e;
@@ -240,7 +242,7 @@ static enum gz_err split_pages(const struct splitting *s, int from, int until)
     DEFER(cleanup_pdf) qpdf_data target = open_pdf((struct bytes){0});
     if (target == NULL) return GZ_MEMORY;
     TRY(add_pages(target, s->source, from, until));
-    TRY(write_pdf(target, &part));
+    TRY(write_pdf(target, qpdf_s_compress, &part));
     if (part.n <= s->max) return s->visit(s->ctx, buf_bytes(&part));
     if (until - from == 1) return GZ_LIMIT;
     const int middle = from + (until - from) / 2;

@@ -12,8 +12,8 @@ enum gz_err pdf_of_picture(struct bytes picture, struct buf *out);
 /* The JPEG of a whole sheet as a PDF of one A4 page, upright or across, which it fills. */
 enum gz_err pdf_of_sheet(struct bytes jpeg, struct buf *out);
 
-/* Appends one PDF with the pages of all. GZ_MALFORMED: one cannot be read, or only with a password.
- */
+/* Appends one PDF with the pages of all, whose streams are copied as they are. GZ_MALFORMED: one
+ * cannot be read, or only with a password. */
 enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out);
 
 /* Files that are to be joined. */
@@ -28,5 +28,6 @@ enum gz_err pdf_stack_add(struct pdf_stack *s, struct buf **pdf);
 enum gz_err pdf_stack_join(const struct pdf_stack *s, struct buf *out);
 
 typedef enum gz_err (*pdf_part_visitor)(void *ctx, struct bytes pdf);
-/* In parts of at most max bytes, in the order of the pages. GZ_LIMIT: one page alone is larger. */
+/* In parts of at most max bytes, in the order of the pages. A PDF that is larger is compressed
+ * first. GZ_LIMIT: one page alone is larger. */
 enum gz_err pdf_split(struct bytes pdf, size_t max, pdf_part_visitor visit, void *ctx);

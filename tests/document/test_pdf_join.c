@@ -78,6 +78,32 @@ static void pictures_are_shown_as_their_heads_say(void)
     }
 }
 
+/* One page whose content is not compressed. qpdf rebuilds the missing cross-reference table. */
+static void write_plain_pdf(struct bytes content, struct buf *out)
+{
+    assert_ok(buf_addf(out,
+                       "%%PDF-1.4\n1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj\n"
+                       "2 0 obj <</Type/Pages/Count 1/Kids[3 0 R]>> endobj\n"
+                       "3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 9 9]/Contents 4 0 R>> "
+                       "endobj\n4 0 obj <</Length %zu>>\nstream\n",
+                       content.n));
+    assert_ok(buf_add(out, content));
+    assert_ok(buf_add_str(out, "\nendstream\nendobj\ntrailer <</Root 1 0 R>>\n%%EOF\n"));
+}
+
+static void streams_are_compressed_only_to_meet_a_limit(void)
+{
+    DEFER(buf_fini) struct buf content = {0}, pdf = {0}, joined = {0};
+    struct parts               parts = {0};
+    for (int i = 0; i < 2000; i++) assert_ok(buf_add_str(&content, "0 0 m 9 9 l S\n"));
+    write_plain_pdf(buf_bytes(&content), &pdf);
+    const struct bytes both[] = {buf_bytes(&pdf), buf_bytes(&pdf)};
+    assert_ok(pdf_join(both, COUNT_OF(both), &joined));
+    assert(memmem(joined.p, joined.n, content.p, content.n) != NULL);
+    assert_ok(pdf_split(buf_bytes(&joined), content.n / 2, count_part, &parts));
+    assert(parts.n == 1 && parts.pages == 2);
+}
+
 int main(void)
 {
     struct buf   pages[PAGES] = {0}, whole = {0}, none = {0};
@@ -111,6 +137,7 @@ int main(void)
            GZ_LIMIT);
 
     pictures_are_shown_as_their_heads_say();
+    streams_are_compressed_only_to_meet_a_limit();
 
     for (size_t i = 0; i < PAGES; i++) buf_fini(&pages[i]);
     buf_fini(&whole);
