@@ -279,14 +279,6 @@ enum gz_err http_get(struct http_client *c, const char *url, unsigned timeout_ms
     return http_client_send(c, &r, out);
 }
 
-enum gz_err http_get_file(struct http_client *c, const char *url, unsigned timeout_ms, int fd,
-                          struct http_answer *out)
-{
-    const struct http_client_request r = {
-        .method = "GET", .url = url, .timeout_ms = timeout_ms, .has_file = true, .file = fd};
-    return http_client_send(c, &r, out);
-}
-
 enum gz_err http_post(struct http_client *c, const char *url, const char *content_type,
                       struct bytes body, unsigned timeout_ms, size_t body_max,
                       struct http_answer *out)

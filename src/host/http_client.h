@@ -23,10 +23,6 @@ void        http_client_free(struct http_client **c);
  * Never follows a redirect; http only. content_type and body NULL/empty for GET. */
 enum gz_err http_get(struct http_client *c, const char *url, unsigned timeout_ms, size_t body_max,
                      struct http_answer *out);
-/* The same with the body of a 2xx answer written into the open file fd, whatever its size; that of
- * another one is in out. */
-enum gz_err http_get_file(struct http_client *c, const char *url, unsigned timeout_ms, int fd,
-                          struct http_answer *out);
 enum gz_err http_post(struct http_client *c, const char *url, const char *content_type,
                       struct bytes body, unsigned timeout_ms, size_t body_max,
                       struct http_answer *out);

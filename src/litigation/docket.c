@@ -44,11 +44,6 @@ enum docket_result docket_result_of(const char *name)
     return RESULT_UNKNOWN;
 }
 
-const char *docket_result_name(enum docket_result result)
-{
-    return result_words[result].name;
-}
-
 const char *docket_result_label(enum docket_result result)
 {
     return result_words[result].label;

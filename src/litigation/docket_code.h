@@ -101,5 +101,4 @@ enum docket_code   docket_code_of(const char *name);
 const char        *docket_code_name(enum docket_code code);
 const char        *docket_code_label(enum docket_code code);
 enum docket_result docket_result_of(const char *name);
-const char        *docket_result_name(enum docket_result result);
 const char        *docket_result_label(enum docket_result result);

@@ -43,10 +43,3 @@ const char *rate_encode(int64_t rate, char out[RATE_TEXT_SIZE])
     }
     return put_digits((uint64_t)rate / per_cent, 1, at);
 }
-
-enum gz_err fen_to_money(fen a, struct money *out)
-{
-    if (a < 0 || a > INT64_MAX) return GZ_LIMIT;
-    *out = money_of_fen((int64_t)a);
-    return GZ_OK;
-}

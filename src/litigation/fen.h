@@ -23,5 +23,3 @@ exact       exact_round(exact a, exact b);
 const char *fen_encode(fen a, char out[FEN_TEXT_SIZE]);
 /* A rate in 10⁻¹² as per cent, exact, without trailing zeros: "6.525". In out, as above. */
 const char *rate_encode(int64_t rate, char out[RATE_TEXT_SIZE]);
-/* For who prints it otherwise. GZ_LIMIT: below zero or more than struct money holds. */
-enum gz_err fen_to_money(fen a, struct money *out);

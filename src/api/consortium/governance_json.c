@@ -23,11 +23,6 @@ static const char *const events[] = {[GOV_EV_PROPOSED] = "proposed",
                                      [GOV_EV_VOIDED] = "voided",
                                      [GOV_EV_BELOW_MINIMUM] = "below_minimum"};
 
-const char *governance_act_word(enum gov_act_kind kind)
-{
-    return acts[kind];
-}
-
 bool governance_act_of(const char *word, enum gov_act_kind *out)
 {
     for (size_t i = GOV_ADMIT; i < COUNT_OF(acts); i++)

@@ -5,7 +5,6 @@
 #include "consortium/block_governance.h"
 
 /* "admit" "suspend" "reinstate" "remove" "rotate-key" "close-policy" "freeze" "unfreeze". */
-const char *governance_act_word(enum gov_act_kind kind);
 bool        governance_act_of(const char *word, enum gov_act_kind *out);
 /* "submit" "validate" "witness" "supervise". 0: none of them. */
 uint32_t    governance_role_of(const char *word);

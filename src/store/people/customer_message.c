@@ -4,15 +4,13 @@
 #include <string.h>
 
 #include "store/db/statement.h"
-#include "store/loan_matters.h"
 
 enum { SENT_FOR_S = 7 * 86400, KEPT_FOR_S = 30 * 86400 };
 
 #define INSERT_MESSAGE                                                                             \
     "INSERT OR IGNORE INTO customer_message (kind, link, once, made_s, next_s, until_s, person)"
-#define FOR_PEOPLE(where)                                                                          \
-    " SELECT ?1, ?2, ?3, ?4, ?4, ?5, p.person FROM (SELECT DISTINCT person FROM person_loan" where \
-    ") p"
+#define FOR_EVERYBODY                                                                              \
+    " SELECT ?1, ?2, ?3, ?4, ?4, ?5, p.person FROM (SELECT DISTINCT person FROM person_loan) p"
 
 static struct customer_message make_message(enum customer_message_kind kind, const char *link,
                                             const char *once, struct time now)
@@ -52,27 +50,12 @@ enum gz_err customer_message_add(struct db *db, const uint8_t person[PERSON_HASH
     return customer_message_put(db, &m);
 }
 
-enum gz_err customer_message_add_for_loan(struct db *db, int64_t matter_id,
-                                          enum customer_message_kind kind, const char *link,
-                                          const char *once, struct time now)
-{
-    static const char  sql[] =
-        INSERT_MESSAGE FOR_PEOPLE(" WHERE matter_id = " LOAN_OF("?6") " AND role IN (?7, ?8)");
-    const struct customer_message         m = make_message(kind, link, once, now);
-    DEFER(statement_end) struct statement q = {0};
-    TRY(begin_insert(db, sql, &m, &q));
-    bind_i64(&q, matter_id);
-    bind_i64(&q, PERSON_BORROWER);
-    bind_i64(&q, PERSON_OWNER);
-    return statement_run(&q, NULL);
-}
-
 enum gz_err customer_message_add_for_all(struct db *db, enum customer_message_kind kind,
                                          const char *link, const char *once, struct time now)
 {
     const struct customer_message         m = make_message(kind, link, once, now);
     DEFER(statement_end) struct statement q = {0};
-    TRY(begin_insert(db, INSERT_MESSAGE FOR_PEOPLE(""), &m, &q));
+    TRY(begin_insert(db, INSERT_MESSAGE FOR_EVERYBODY, &m, &q));
     return statement_run(&q, NULL);
 }
 

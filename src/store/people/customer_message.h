@@ -36,10 +36,6 @@ struct customer_message {
 enum gz_err customer_message_add(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                  enum customer_message_kind kind, const char *link,
                                  const char *once, struct time now);
-/* Tells the borrowers of a loan, but not its guarantors. */
-enum gz_err customer_message_add_for_loan(struct db *db, int64_t matter_id,
-                                          enum customer_message_kind kind, const char *link,
-                                          const char *once, struct time now);
 enum gz_err customer_message_add_for_all(struct db *db, enum customer_message_kind kind,
                                          const char *link, const char *once, struct time now);
 enum gz_err customer_message_put(struct db *db, const struct customer_message *m);

@@ -20,9 +20,3 @@ export const left = (today: string, due: string): string => {
   const n = daysBetween(today, due)
   return n < 0 ? `已过 ${-n} 天` : n === 0 ? '今天' : n === 1 ? '明天' : `还有 ${n} 天`
 }
-export const lag = (minutes: number): string =>
-  minutes < 60
-    ? `${minutes} 分钟内`
-    : minutes < 1440
-      ? `${Math.round(minutes / 60)} 小时后`
-      : `${Math.round(minutes / 1440)} 天后`

@@ -68,14 +68,6 @@ enum gz_err suit_paper_rows(struct opened_suit *s, enum paper_kind kind, struct 
     return paper_make(kind, &form, &s->facts, &s->arena, out, &fault);
 }
 
-enum gz_err suit_paper_pdf(struct opened_suit *s, enum paper_kind kind, struct fonts *fonts,
-                           struct buf *out)
-{
-    struct paper p;
-    TRY(suit_paper_rows(s, kind, &p));
-    return paper_pdf(fonts, &p, out);
-}
-
 enum gz_err suit_withdrawal_pdf(struct opened_suit *s, const struct motion_facts *w,
                                 struct fonts *fonts, struct buf *out)
 {

@@ -17,12 +17,9 @@ const struct suit_facts *suit_facts_of(const struct opened_suit *s);
 /* Judged when it is asked first. */
 enum gz_err              suit_defects_of(struct opened_suit *s, const struct suit_defects **out);
 
-/* The rows of one paper; they live as long as s. Errors as below. */
+/* The rows of one paper; they live as long as s. GZ_MALFORMED: a member of the suit is missing or
+ * not in its form, or the form of the complaint is unknown. */
 enum gz_err suit_paper_rows(struct opened_suit *s, enum paper_kind kind, struct paper *out);
-/* One paper. GZ_MALFORMED: a member of the suit is missing or not in its form, or the form of the
- * complaint is unknown. */
-enum gz_err suit_paper_pdf(struct opened_suit *s, enum paper_kind kind, struct fonts *fonts,
-                           struct buf *out);
 /* The request to withdraw it, to be printed and sealed. Errors as above. */
 enum gz_err suit_withdrawal_pdf(struct opened_suit *s, const struct motion_facts *w,
                                 struct fonts *fonts, struct buf *out);
