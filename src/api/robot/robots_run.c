@@ -62,7 +62,7 @@ static json_t *says_json(const struct flow *f, const json_t *step)
     const struct bytes own = argument_of(f, step);
     DEFER(buf_fini) struct buf plain = {0};
     const bool                 is_bare = what[0] == 0 || strcmp(verb, "如果") == 0;
-    const bool                 is_technical = memmem(own.p, own.n, "css=", 4) != NULL;
+    const bool                 is_technical = own.n > 0 && memmem(own.p, own.n, "css=", 4) != NULL;
     if (is_bare && (is_technical || (own.n == 0 && what[0] != 0))) return json_string("检查页面");
     if (!is_bare || own.n == 0) return json_sprintf("%s %s", verb, what);
     if (add_plain(own, &plain) != GZ_OK) return NULL;
