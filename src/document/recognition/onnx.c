@@ -150,7 +150,8 @@ static enum gz_err onnx_load(struct onnx *o, const char *path, struct buf *why)
 {
     const struct onnx_base *(*base)(void) = NULL;
     TRY(onnx_check_silent(path, why));
-    o->library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    /* The runtime does not free its global tables, so each unloading would leak them. */
+    o->library = dlopen(path, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
     if (o->library == NULL) {
         (void)buf_addf(why, "图像识别的运行库无法打开：%s", dlerror());
         return GZ_IO;
