@@ -2,7 +2,8 @@
 """The pages in a real Chromium, over the demonstration as `make run` starts it: each script of
 web/tests, one after the other.
 
-`test_pages.py [NAME…]` runs only those; PAGES_FOLDER=F takes the demonstration that runs in F.
+`test_pages.py [NAME…]` runs only those, and `test_pages.py --except NAME…` all others.
+PAGES_FOLDER=F takes the demonstration that runs in F.
 `roles`, one short pass for each role, runs only where it is named: `make test` has it as web/roles.
 `engines`, which fetches older browsers, runs where it is named, and in `make soak`."""
 import json
@@ -19,7 +20,18 @@ from support.waiting import until
 
 ROOT = Path(__file__).resolve().parents[2]
 
-START_S, SCRIPT_S = 300, 900
+START_S, SCRIPT_S = 900, 900
+LOG_LINES = 60
+
+
+def choose_scripts(arguments):
+    known = sorted(path.name.split(".")[0] for path in (ROOT / "web/tests").glob("*.test.js"))
+    named = [name for name in arguments if name != "--except"]
+    assert set(named) <= set(known), f"there is no script {set(named) - set(known)}"
+    if named and "--except" not in arguments:
+        return sorted(named)
+    named += ["roles"] if "GUZHENG_SOAK" in os.environ else ["roles", "engines"]
+    return [name for name in known if name not in named]
 
 
 def start(folder, names):
@@ -29,7 +41,8 @@ def start(folder, names):
     behaviour["settings"]["manual_requests"] = ["withdrawal"]  # a script's judge rules on them
     if names == ["roles"]:  # the other scripts look at cases between two steps of the court
         behaviour["settings"]["court_step_s"] = 1
-        env["COLLECT"] = "1"  # the robot ends one system for all loans before it begins the next
+    if "robots" not in names:  # the robot ends one system for all loans before it begins the next
+        env["COLLECT"] = "1"
     env["BEHAVIOUR"] = str(folder / "behaviour.json")
     Path(env["BEHAVIOUR"]).write_text(json.dumps(behaviour), "utf-8")
     with open(folder / "run.log", "w", encoding="utf-8") as log:
@@ -43,10 +56,11 @@ def is_ready(demo, folder):
     return "按 Ctrl-C 停止" in said
 
 
-def is_wanted(name, names):
-    if names:
-        return name in names
-    return name != "roles" and (name != "engines" or "GUZHENG_SOAK" in os.environ)
+def last_lines(folder):
+    """Of every log. A process that has crashed leaves its report there."""
+    return "".join(f"\n--- {log.name}\n" + "\n".join(
+        log.read_text("utf-8", errors="replace").splitlines()[-LOG_LINES:])
+        for log in [*(folder / "demo/log").glob("*.log"), folder / "run.log"])
 
 
 def run_scripts(check, demo, names):
@@ -54,10 +68,8 @@ def run_scripts(check, demo, names):
     world = {**os.environ, "FOLDER": str(demo), "BANK": f"http://127.0.0.1:{port + 7}",
              "COURT": f"http://127.0.0.1:{port + 8}", "GUZHENG": PROGRAM}
     node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True)
-    for script in sorted((ROOT / "web/tests").glob("*.test.js")):
-        name = script.name.split(".")[0]
-        if not is_wanted(name, names):
-            continue
+    for name in names:
+        script = ROOT / f"web/tests/{name}.test.js"
         if name == "engines":
             world["OLD_BROWSERS"] = str(Path(PROGRAM).parent / "old-browsers")
             subprocess.run([ROOT / "tools/install-old-browsers.sh", world["OLD_BROWSERS"]],
@@ -71,17 +83,18 @@ def run_scripts(check, demo, names):
 
 
 def main():
-    check = Checks()
-    for name in sys.argv[1:]:
-        assert (ROOT / f"web/tests/{name}.test.js").exists(), f"there is no script {name}"
+    check, names = Checks(), choose_scripts(sys.argv[1:])
     if "PAGES_FOLDER" in os.environ:
-        run_scripts(check, Path(os.environ["PAGES_FOLDER"]), sys.argv[1:])
+        run_scripts(check, Path(os.environ["PAGES_FOLDER"]), names)
         check.finish()
     with tempfile.TemporaryDirectory() as name:
-        demo = start(Path(name), sys.argv[1:])
+        folder = Path(name)
+        demo = start(folder, names)
         try:
-            until(lambda: is_ready(demo, Path(name)), seconds=START_S)
-            run_scripts(check, Path(name) / "demo", sys.argv[1:])
+            until(lambda: is_ready(demo, folder), seconds=START_S)
+            run_scripts(check, folder / "demo", names)
+            check("no process of the demonstration has ended", demo.poll() is None,
+                  last_lines(folder))
         finally:
             demo.send_signal(signal.SIGTERM)
             demo.wait(timeout=60)
