@@ -13,6 +13,8 @@ import zipfile
 import zlib
 from pathlib import Path
 
+from support.sanitizer import is_sanitized
+
 PROGRAM, VECTORS = sys.argv[1], Path(sys.argv[2])
 PDF_NAME, CERT_NAME = "certificate.pdf", "certificate.gzcert"
 failed = 0
@@ -351,8 +353,7 @@ def zip_bomb(folder):
             block = bytes(1 << 24)
             for _ in range(129):
                 member.write(block)
-    # The address sanitizer wants more address space than any limit.
-    limit = "true" if b"__asan_init" in Path(PROGRAM).read_bytes() else "ulimit -v 1500000"
+    limit = "true" if is_sanitized() else "ulimit -v 1500000"
     out = run("sh", "-c", f"{limit}; exec '{PROGRAM}' verify --json --policy "
               f"'{VECTORS / 'gm.policy'}' '{path}'")
     said = json.loads(out.stdout)

@@ -22,7 +22,7 @@ def through_the_api(check, chain, original):
     status, said = post_item(chain, item, original)
     print(f"     by the push API: {time.monotonic() - began:.1f} s")
     check("the push API takes it", status == 201, (status, said))
-    check("in constant memory too", memory.more() < MORE_MEMORY, memory.more())
+    check("in constant memory too", memory.is_below(MORE_MEMORY), memory.more())
     check("it is the second blob", has_blobs(chain, 2), blobs(chain))
     status, said = post_item(chain, item, original)
     check("again it is known", status == 200, (status, said))
@@ -41,7 +41,7 @@ def in_a_batch(check, chain, original):
     status, results = post(chain, parts, "/v1/evidence/batches")
     check("a batch with large originals beside: each line its result", status == 200
           and [r["status"] for r in results] == [201, 201, 422, 201], (status, results))
-    check("a batch in constant memory", memory.more() < MORE_MEMORY, memory.more())
+    check("a batch in constant memory", memory.is_below(MORE_MEMORY), memory.more())
     check("each loan has its own copy", has_blobs(chain, 5), blobs(chain))
     status, results = post(chain, parts, "/v1/evidence/batches")
     check("the same batch again is known", [r["status"] for r in results] == [200, 200, 422, 200],
@@ -63,7 +63,7 @@ def main():
               and count(answer, "accepted") > 0, answer)
         print(f"     intake of {SIZE >> 20} MiB: {took:.1f} s, "
               f"memory {memory.before >> 20} MiB + {memory.more() >> 20} MiB")
-        check("in constant memory", memory.more() < MORE_MEMORY, memory.more())
+        check("in constant memory", memory.is_below(MORE_MEMORY), memory.more())
         again = chain.submit(folder)
         check("the same again adds nothing", count(again, "accepted") == 0, again)
         check("and leaves nothing", has_blobs(chain, 1), blobs(chain))
@@ -71,7 +71,7 @@ def main():
         memory, began = Memory(chain), time.monotonic()
         out = chain.certificates()
         print(f"     certificates with their originals: {time.monotonic() - began:.1f} s")
-        check("out again in constant memory", memory.more() < MORE_MEMORY, memory.more())
+        check("out again in constant memory", memory.is_below(MORE_MEMORY), memory.more())
         copies = [p for p in out.rglob("*.pdf") if p.stat().st_size == SIZE]
         check("the original is beside its certificate", len(copies) == 1, copies)
         check("and is the same", copies and digest(copies[0]) == digest(original))

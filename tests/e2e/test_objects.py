@@ -133,7 +133,7 @@ def large_original(bank):
     bank.gateway.meddle, memory = push_meanwhile, Memory(bank.chain)
     status, record = bank.push("L1", bank.large)
     check("others are recorded while a large one is sent", (status, meanwhile) == (201, [201]))
-    check("it goes in within constant memory", memory.more() < LARGE / 2, memory.more())
+    check("it goes in within constant memory", memory.is_below(LARGE / 2), memory.more())
     bank.gateway.mend()
     bank.chain.submit(bank.chain.folder / "batch-2")
     memory = Memory(bank.chain)
@@ -142,7 +142,7 @@ def large_original(bank):
     check("it comes out as it went in", bank.large.read_bytes() in
           [path.read_bytes() for path in (bank.chain.folder / "out").rglob("1-c.pdf")])
     # The certificates of all records take about 14 MiB by themselves.
-    check("without being held in memory", memory.more() < LARGE * 3 / 4, memory.more())
+    check("without being held in memory", memory.is_below(LARGE * 3 / 4), memory.more())
     return record["id"]
 
 

@@ -7,6 +7,7 @@ import time
 from pathlib import Path
 
 from support.canaries import CANARIES
+from support.sanitizer import is_sanitized
 from support.waiting import until
 
 SIZE = 2 << 30 if os.environ.get("GUZHENG_SOAK") else 64 << 20
@@ -60,6 +61,9 @@ class Memory:
 
     def more(self):
         return self.read("VmHWM") - self.read("RssFile") - self.before
+
+    def is_below(self, limit):
+        return is_sanitized() or self.more() < limit
 
 
 def contract(number, part="p", **changes):

@@ -20,6 +20,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from PIL import Image, ImageDraw, ImageFont
+from support.sanitizer import is_sanitized
 
 sys.path.insert(0, str(Path(__file__).parent))
 import scanned_pages
@@ -261,11 +262,12 @@ def passing_faults(folder, slow):
                                ("broken", "exit 1", "已损坏")):
         said = with_pdfinfo(folder, name, script, paper).communicate()[0]
         check(f"{name}: the reason is told", says in said, said)
-    large = folder / "large.png"
-    large.write_bytes(png(10900, 10000, colours=6))  # just below the limit: 436 MB once decoded
-    said = subprocess.run(["prlimit", "--data=400000000", GUZHENG, "recognise", large],
-                          capture_output=True, text=True, check=False).stderr
-    check("short memory is not called damage", "内存不足" in said, said)
+    if not is_sanitized():
+        large = folder / "large.png"
+        large.write_bytes(png(10900, 10000, colours=6))  # just below the limit: 436 MB once decoded
+        said = subprocess.run(["prlimit", "--data=400000000", GUZHENG, "recognise", large],
+                              capture_output=True, text=True, check=False).stderr
+        check("short memory is not called damage", "内存不足" in said, said)
     said = slow.communicate()[0]
     check("a PDF may wait for a busy machine", "借款合同" in said, said)
 
