@@ -464,7 +464,7 @@ test('receipt: a wrong one files nothing, until the court gives the true one', a
   await order({ reference: loan.reference, has_true_receipt: true })
   await atStage(loan.reference, 'review')
   const panel = await openCase(loan)
-  await panel.getByRole('link', { name: '收件回执' }).waitFor()
+  await panel.getByRole('link', { name: '收件回执', exact: true }).waitFor()
   await press(panel, '标记已办结')
   await settled(loan)
 })
