@@ -184,7 +184,8 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     audit_note_account(&who);
     TRY(set_cookie(s, cookie, reply));
     explicit_bzero(cookie, sizeof cookie);
-    return write_session(s, &who, &session, now, reply);
+    e = write_session(s, &who, &session, now, reply);
+    return outage_explains(e) ? refuse_in_outage(reply) : e;
 }
 
 static enum gz_err sign_out(const struct page_site *s, const struct http_request *r,
@@ -343,9 +344,10 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
 enum gz_err page_site_run(const struct page_site *s, const struct http_request *r,
                           struct multipart *files, struct http_reply *reply)
 {
-    const int64_t     begun_ms = clock_monotonic_ms();
-    struct routed     found = {0};
-    const enum gz_err e = run_call(s, r, files, &found, reply);
+    const int64_t begun_ms = clock_monotonic_ms();
+    struct routed found = {0};
+    enum gz_err   e = run_call(s, r, files, &found, reply);
+    if (outage_explains(e)) e = refuse_in_outage(reply); /* no handler has run */
     page_traffic_count(s->door, found.route, reply->status != 0 ? reply->status : err_status(e),
                        begun_ms);
     if (e == GZ_OK) return released_captions_reply(r, reply);

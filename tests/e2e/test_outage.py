@@ -64,6 +64,24 @@ def check_kill(chain, server, chat):
           len(lines) < 30 and sum("state=away" in line for line in lines) >= 2, lines)
 
 
+def check_cut_read(chain, server, table, words):
+    """Kills the server while a page's request waits in the query that has these words."""
+    def has_query(event, text):
+        return server.sql(f"SELECT 1 FROM pg_stat_activity WHERE wait_event = '{event}'"
+                          f" AND query LIKE '%{text}%'")
+
+    with ThreadPoolExecutor() as pool:
+        pool.submit(server.sql, f"BEGIN; LOCK business.{table}; SELECT pg_sleep(300)", "bank")
+        until(lambda: has_query("PgSleep", "pg_sleep"))
+        answer = pool.submit(chain.people[0].send, "session")
+        until(lambda: has_query("relation", words))
+        server.kill()
+    check(f"a page that was reading {table} is told to wait",
+          answer.result()[1].get("code") == "database_outage", answer.result())
+    server.start()
+    check("and is still signed in afterwards", until(chain.pages_answer))
+
+
 def cut(server, event, begin, when="true"):
     """Kills the server in the first such statement after begin(), and starts it again."""
     server.sql(f"""CREATE FUNCTION public.hang() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -220,6 +238,8 @@ def main():
             check_no_standby(chain, server)
         else:
             check_kill(chain, server, chat)
+            check_cut_read(chain, server, "session", "is_replaced")
+            check_cut_read(chain, server, "staff_event", "LIMIT 20")
         check("nothing else has complained", not chain.other_complaints(), chain.other_complaints())
         if has_cuts:
             check_start(chain, server)
