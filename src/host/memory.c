@@ -1,6 +1,8 @@
 #include "host/memory.h"
 
 #include <malloc.h>
+#include <string.h>
+#include <sys/mman.h>
 
 /* Bytes. Cairo copies a font of 2.3 MB twice for each PDF: in fresh pages that took an eighth of a
  * draft's time. */
@@ -17,4 +19,18 @@ void memory_keep_little(void)
 void memory_give_back(void)
 {
     (void)malloc_trim(0);
+}
+
+struct arena memory_map_arena(size_t size)
+{
+    void *p = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    return p == MAP_FAILED ? (struct arena){0} : (struct arena){.p = p, .cap = size};
+}
+
+void memory_unmap_arena(struct arena *a)
+{
+    if (a->p == NULL) return;
+    explicit_bzero(a->p, a->n);
+    (void)munmap(a->p, a->cap);
+    *a = (struct arena){0};
 }

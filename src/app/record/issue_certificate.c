@@ -303,8 +303,10 @@ static enum gz_err encode(const struct bank *bank, const struct record *r,
                                     .consistency = proof->list,
                                     .timestamps_n = stamp.n > 0,
                                     .timestamps = &stamp};
-    TRY(buf_reserve(&memory, CERTIFICATE_SIZE_MAX));
-    struct arena arena = {.p = memory.p, .cap = CERTIFICATE_SIZE_MAX};
+    /* It is decoded again: its lists, a copy of each text, and the entry in and out of base64. */
+    const size_t room = MEMORY_LEAST + 3 * (r->entry.n + s->plain.n + proof->text.n + stamp.n);
+    TRY(buf_reserve(&memory, room));
+    struct arena arena = {.p = memory.p, .cap = room};
     return certificate_encode(&c, &arena, out);
 }
 

@@ -10,6 +10,7 @@
 #include "document/paper_page.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/memory.h"
 #include "host/stream.h"
 #include "litigation/paper_make.h"
 #include "litigation/suit_check.h"
@@ -70,7 +71,7 @@ static void opened_suit_fini(struct opened_suit *s)
 {
     buf_fini(&s->text);
     buf_fini(&s->form);
-    free(s->arena.p);
+    memory_unmap_arena(&s->arena);
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -115,8 +116,7 @@ static int open_suit(struct opened_suit *s)
 {
     enum gz_err e = read_input(&s->text);
     if (e != GZ_OK) return say_failed(e);
-    s->arena.cap = suit_memory(s->text.n);
-    s->arena.p = malloc(s->arena.cap);
+    s->arena = memory_map_arena(suit_memory(s->text.n));
     s->defects.arena = &s->arena;
     e = s->arena.p == NULL ? GZ_MEMORY : suit_read(buf_bytes(&s->text), &s->defects, &s->facts);
     if (e == GZ_MALFORMED) return refuse_suit(why_no_json(buf_bytes(&s->text)));

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "host/host.h"
+#include "host/memory.h"
 #include "litigation/paper_make.h"
 
 enum { NUMBERED_MAX = 1000, MEMORY = 64 * 1024 * 1024 };
@@ -33,8 +34,7 @@ struct laying {
 };
 static void laying_fini(struct laying *l)
 {
-    if (l->arena.p != NULL) explicit_bzero(l->arena.p, l->arena.n);
-    free(l->arena.p);
+    memory_unmap_arena(&l->arena);
 }
 
 /* --- names ------------------------------------------------------------------------------------ */
@@ -384,7 +384,7 @@ static enum gz_err fill_complaint(struct laying *l, struct paper *out)
 
 enum gz_err filed_complaint_write(const struct filed_complaint *c, struct buf *out)
 {
-    DEFER(laying_fini) struct laying l = {.c = c, .arena = {.p = malloc(MEMORY), .cap = MEMORY}};
+    DEFER(laying_fini) struct laying l = {.c = c, .arena = memory_map_arena(MEMORY)};
     struct paper                     paper = {.kind = PAPER_FILED};
     TRY(log_fault(&l, fill_complaint(&l, &paper)));
     return paper_add_json(&paper, out);
@@ -420,7 +420,7 @@ static enum gz_err fill_other_form(struct laying *l, const struct filed_form *f,
 
 enum gz_err filed_form_fill(const struct filed_complaint *c, const struct filed_form *f)
 {
-    DEFER(laying_fini) struct laying l = {.c = c, .arena = {.p = malloc(MEMORY), .cap = MEMORY}};
+    DEFER(laying_fini) struct laying l = {.c = c, .arena = memory_map_arena(MEMORY)};
     struct paper complaint = {.kind = PAPER_FILED}, form = {.kind = PAPER_COMPLAINT};
     TRY(log_fault(&l, fill_complaint(&l, &complaint)));
     TRY(log_fault(&l, fill_other_form(&l, f, &form)));

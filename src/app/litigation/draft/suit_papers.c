@@ -3,9 +3,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #include "document/paper_page.h"
+#include "host/memory.h"
 #include "litigation/suit_read.h"
 
 struct opened_suit {
@@ -19,12 +19,8 @@ enum gz_err suit_open(struct bytes json, struct opened_suit **out)
 {
     DEFER(suit_close) struct opened_suit *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
-    s->arena.cap = suit_memory(json.n);
-    /* Most of these 32 MiB are never touched, but a checking allocator would fill them all. */
-    void *memory =
-        mmap(NULL, s->arena.cap, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    if (memory == MAP_FAILED) return GZ_MEMORY;
-    s->arena.p = memory;
+    s->arena = memory_map_arena(suit_memory(json.n));
+    if (s->arena.p == NULL) return GZ_MEMORY;
     s->defects.arena = &s->arena;
     TRY(suit_read(json, &s->defects, &s->facts));
     *out = s;
@@ -35,10 +31,7 @@ enum gz_err suit_open(struct bytes json, struct opened_suit **out)
 void suit_close(struct opened_suit **s)
 {
     if (*s == NULL) return;
-    if ((*s)->arena.p != NULL) {
-        explicit_bzero((*s)->arena.p, (*s)->arena.n);
-        (void)munmap((*s)->arena.p, (*s)->arena.cap);
-    }
+    memory_unmap_arena(&(*s)->arena);
     free(*s);
     *s = NULL;
 }
