@@ -116,7 +116,7 @@ static enum gz_err add_pages(qpdf_data target, qpdf_data source, int from, int u
     return GZ_OK;
 }
 
-/* To compress, qpdf also unpacks and packs again each stream whose filter is written as an array. */
+/* When it compresses, qpdf also packs again each stream whose filter is written as an array. */
 static enum gz_err write_pdf(qpdf_data q, enum qpdf_stream_data_e streams, struct buf *out)
 {
     if ((qpdf_init_write_memory(q) & QPDF_ERRORS) != 0) return GZ_MEMORY;
