@@ -11,7 +11,7 @@
 #include "ledger/checkpoint_rounds.h"
 #include "witness/witness_request.h"
 
-enum { TICK_MS_MIN = 5, KEEP_AGAIN_MS = 500 };
+enum { TICK_MS_MIN = 5, RETRY_MS = 500 };
 
 /* A checkpoint of ours with the cosignatures that have come so far. */
 struct sent {
@@ -33,8 +33,9 @@ struct publisher {
     pthread_mutex_t          lock;
     pthread_cond_t           jobs, due; /* for the carriers; for the timer */
     bool                     is_ending, is_news;
+    bool                     is_unsigned; /* the checkpoint in flight could not be signed */
     struct checkpoint_rounds machine;
-    int64_t                  wake_at_ms, keep_at_ms; /* INT64_MAX: no need */
+    int64_t                  wake_at_ms, retry_at_ms; /* INT64_MAX: no need */
     struct sent              sent[ROUND_RECENT];
     struct carrier           carriers[ROUND_WITNESSES_MAX];
     pthread_t                timer;
@@ -76,34 +77,43 @@ static void keep(struct publisher *p, struct sent *s)
                     "checkpoint not kept size=%llu: %s", (unsigned long long)s->size, err_name(e));
     s->is_unkept = e != GZ_OK;
     alarm_set_if(ALARM_PUBLISH_FAILS, "checkpoint", s->is_unkept);
-    if (s->is_unkept) p->keep_at_ms = clock_monotonic_ms() + KEEP_AGAIN_MS;
+    if (s->is_unkept) p->retry_at_ms = clock_monotonic_ms() + RETRY_MS;
     else p->is_news = true;
     pthread_cond_signal(&p->due);
 }
 
-static void keep_again(struct publisher *p)
+static void step(struct publisher *p, struct round_event e);
+
+static void sign_flight(struct publisher *p)
 {
-    p->keep_at_ms = INT64_MAX;
-    for (size_t i = 0; i < ROUND_RECENT; i++)
-        if (p->sent[i].is_unkept) keep(p, &p->sent[i]);
+    const uint64_t size = p->machine.flight_size;
+    const bool     was_unsigned = p->is_unsigned;
+    p->is_unsigned = sign(p, size) != GZ_OK;
+    if (!p->is_unsigned) {
+        alarm_clear(ALARM_LOG_STOPPED, "signing");
+        return step(p, (struct round_event){.kind = ROUND_EV_SIGNED});
+    }
+    if (!was_unsigned)
+        alarm_raise(ALARM_LOG_STOPPED, "signing", "publisher", "cannot sign size=%llu",
+                    (unsigned long long)size);
+    p->retry_at_ms = clock_monotonic_ms() + RETRY_MS;
+    pthread_cond_signal(&p->due);
 }
 
-static void step(struct publisher *p, struct round_event e);
+static void retry(struct publisher *p)
+{
+    p->retry_at_ms = INT64_MAX;
+    for (size_t i = 0; i < ROUND_RECENT; i++)
+        if (p->sent[i].is_unkept) keep(p, &p->sent[i]);
+    if (p->is_unsigned) sign_flight(p);
+}
 
 static void carry_out(struct publisher *p, const struct round_action *a)
 {
     struct carrier *c = &p->carriers[a->witness];
     struct sent    *s = find_sent(p, a->size);
     switch (a->kind) {
-    case ROUND_SIGN:
-        if (sign(p, a->size) != GZ_OK) {
-            alarm_raise(ALARM_LOG_STOPPED, "signing", "publisher", "cannot sign size=%llu",
-                        (unsigned long long)a->size);
-            return;
-        }
-        alarm_clear(ALARM_LOG_STOPPED, "signing");
-        step(p, (struct round_event){.kind = ROUND_EV_SIGNED});
-        return;
+    case ROUND_SIGN: sign_flight(p); return;
     case ROUND_SEND:
         c->has_job = true;
         c->size = a->size;
@@ -220,7 +230,7 @@ static void *run_carrier(void *ctx)
 
 static void wait_for_timer(struct publisher *p)
 {
-    const int64_t due = p->wake_at_ms < p->keep_at_ms ? p->wake_at_ms : p->keep_at_ms;
+    const int64_t due = p->wake_at_ms < p->retry_at_ms ? p->wake_at_ms : p->retry_at_ms;
     const int64_t soon = clock_monotonic_ms() + TICK_MS_MIN;
     const int64_t wake = due < soon ? soon : due;
     (void)cond_wait_until(&p->due, &p->lock, wake);
@@ -233,7 +243,7 @@ static void *run_timer(void *ctx)
     while (!p->is_ending) {
         if (clock_monotonic_ms() >= p->wake_at_ms)
             step(p, (struct round_event){.kind = ROUND_EV_TICK});
-        if (clock_monotonic_ms() >= p->keep_at_ms) keep_again(p);
+        if (clock_monotonic_ms() >= p->retry_at_ms) retry(p);
         if (p->is_news) tell(p);
         else wait_for_timer(p);
     }
@@ -279,7 +289,7 @@ enum gz_err publisher_open(const struct publisher_options *o, struct publisher *
     cond_init(&p->jobs);
     cond_init(&p->due);
     p->o = *o;
-    p->wake_at_ms = p->keep_at_ms = INT64_MAX;
+    p->wake_at_ms = p->retry_at_ms = INT64_MAX;
     const enum gz_err e = checkpoint_store_newest(o->store, &note, &newest);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     TRY(checkpoint_rounds_init(&p->machine, o->policy, newest.size));
