@@ -85,14 +85,16 @@ static enum gz_err read_filing_file(struct statement *q, int64_t filing_id, stru
 enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms, int64_t after_id,
                              struct filing_file *out)
 {
-    static const char sql[] = "SELECT id, content, size, record, sealed, uploaded_ms, row_sum"
-                              " FROM filing_file WHERE filing_id = ? AND uploaded_ms < ?"
-                              " AND id > ? ORDER BY id LIMIT 1";
+    /* The subquery reads the index alone. Without it, SQLite reads every file to sort them. */
+    static const char sql[] =
+        "SELECT id, content, size, record, sealed, uploaded_ms, row_sum FROM filing_file"
+        " WHERE id IN (SELECT id FROM filing_file WHERE filing_id = ? AND id > ?)"
+        " AND uploaded_ms < ? ORDER BY id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, filing_id);
-    bind_i64(&q, since_ms);
     bind_i64(&q, after_id);
+    bind_i64(&q, since_ms);
     return read_filing_file(&q, filing_id, out);
 }
 
