@@ -28,22 +28,26 @@ core_speed()
 {
     openssl speed -mr -seconds 1 sm2 2>/dev/null | sed -n 's/^+F7:.*:\([0-9]*\)\..*/\1/p'
 }
+# A benchmark that fails does not stop the others.
 measure() # each noun in turn
 {
-    local source noun
+    local source noun begun command failed=()
     for source in bench/bench_*.c bench/bench_*.py; do
-        noun=$(basename "${source%.*}")
-        [ $# -eq 0 ] || [[ " $* " == *" ${noun#bench_} "* ]] || continue
+        noun=$(basename "${source%.*}" | cut -d_ -f2-)
+        [ $# -eq 0 ] || [[ " $* " == *" $noun "* ]] || continue
         if [ "$source" = "${source%.py}" ]; then
-            make "bench/$noun"
-            BENCH_SM2=$(core_speed)
-            "$build/bench/$noun" "$data" </dev/null
+            make "bench/bench_$noun"
+            command=("$build/bench/bench_$noun" "$data")
         else
             make guzheng
-            BENCH_SM2=$(core_speed)
-            GUZHENG=$build/guzheng "$source" </dev/null
+            command=("$source")
         fi
+        BENCH_SM2=$(core_speed)
+        begun=$SECONDS
+        GUZHENG=$build/guzheng "${command[@]}" </dev/null || failed+=("$noun")
+        echo "The benchmark $noun took $((SECONDS - begun)) s."
     done
+    [ ${#failed[@]} -eq 0 ] || { echo "These benchmarks failed: ${failed[*]}"; return 1; }
 }
 
 export BENCH_SM2
