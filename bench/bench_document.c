@@ -81,7 +81,8 @@ int main(void)
     verify(buf_bytes(&wire), buf_bytes(&policy_text), &arena, &policy, &report);
     must_ok(fonts_open(NULL, &b.fonts, &why));
     b.page = (struct certificate_page){.gzcert = buf_bytes(&wire), .report = &report};
-    b.page.words = (struct certificate_words){BYTES_LIT("借款合同"), plain_label, true, 3600};
+    b.page.words = (struct certificate_words){
+        .kind = BYTES_LIT("借款合同"), .field = plain_label, .is_late = true, .late_after_s = 3600};
     table_head("certificate PDFs/s, one core");
     table_row("written, common characters", measure(&b, make), 0, "20");
     b.page.words.field = rare_label;
