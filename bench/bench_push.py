@@ -3,7 +3,8 @@
 same bytes into PostgreSQL (Debian's, as it is configured by default: fsync, synchronous commit) in
 the same run on the same disk, both over TCP on loopback. The bank's log and three courts run beside
 it on the same cores. PostgreSQL is left out, with a word, where it is not installed or cannot be
-run as another user."""
+run as another user. The two take turns, because the disk's speed drifts, and the table shows the
+median round of each."""
 import json
 import os
 import shutil
@@ -12,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from contextlib import ExitStack
 from pathlib import Path
 
 from support import schemas
@@ -23,6 +25,7 @@ from table import head, row
 BUILD = Path(os.environ["GUZHENG"]).parent
 CALLERS = (1, 64)
 REQUESTS = {1: 1000, 64: 12000}
+ROUNDS = 7
 BATCH_LINES = 10000
 NUMBER = "@" * 12
 START_S = 60
@@ -120,13 +123,12 @@ class Postgres:
         return int(float(said.split("tps = ")[1].split()[0])), spent
 
 
-def theirs(body):
+def start_postgres(stack: ExitStack) -> Postgres | None:
     try:
-        with Postgres() as postgres:
-            return {c: postgres.inserts(body, c) for c in CALLERS}
+        return stack.enter_context(Postgres())
     except (IndexError, LookupError, OSError, subprocess.SubprocessError) as e:
         print(f"PostgreSQL is left out: {type(e).__name__} {getattr(e, 'stderr', '')}\n")
-        return {c: (0, 0) for c in CALLERS}
+        return None
 
 
 def main():
@@ -134,17 +136,22 @@ def main():
     subprocess.run(["ninja", "-C", BUILD, "bench/push_client", "bench/receipt_server"], check=True,
                    capture_output=True)
     text = json.dumps(repayment(NUMBER), ensure_ascii=False)
-    rows = []
-    with Consortium() as chain:
+    rows, peer = [], {}
+    with Consortium() as chain, ExitStack() as stack:
+        postgres = start_postgres(stack)
         open_api(chain)
         body = chain.folder / "item.json"
         body.write_text(text)
         for callers in CALLERS:
-            rows.append((callers, *ours(chain, body, callers, f"P{callers}-")))
+            mine, theirs = [], []
+            for n in range(ROUNDS):
+                mine.append(ours(chain, body, callers, f"P{callers}-{n}-"))
+                theirs.append(postgres.inserts(text, callers) if postgres else (0, 0))
+            rows.append((callers, *sorted(mine)[ROUNDS // 2]))
+            peer[callers] = sorted(theirs)[ROUNDS // 2]
         in_batch = one_batch(chain)
         chain.stop_all()
         alone = receipts_alone(body, CALLERS[-1])
-    peer = theirs(text)
     head(f"records/s over HTTP, {len(text)} B each", "PostgreSQL")
     for callers, rate, half, most, spent in rows:
         row(f"{callers} callers: median {half:.1f} ms, 99 % {most:.1f} ms", rate, peer[callers][0],
