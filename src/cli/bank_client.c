@@ -44,16 +44,11 @@ struct bank_client {
     bool                has_signed_in;   /* the session is not the kept one */
 };
 
-static void answer_fini(struct http_answer *a)
-{
-    http_answer_fini(a);
-}
-
 /* --- patience --------------------------------------------------------------------------------- */
 
 static uint64_t ask_steps(struct patience *p)
 {
-    DEFER(answer_fini) struct http_answer a = {0};
+    DEFER(http_answer_fini) struct http_answer a = {0};
     if (http_get(p->http, "http://bank/control/progress", ASK_TIMEOUT_MS, URL_SIZE, &a) != GZ_OK)
         return p->steps;
     json_t        *said = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
@@ -130,7 +125,7 @@ enum gz_err bank_client_open(const char *socket, struct bank_client **out)
 
 bool bank_client_is_answered(const char *socket)
 {
-    DEFER(answer_fini) struct http_answer       a = {0};
+    DEFER(http_answer_fini) struct http_answer  a = {0};
     DEFER(http_client_free) struct http_client *http = NULL;
     return http_client_new_local(socket_of(socket), &http) == GZ_OK &&
            http_get(http, "http://bank/control/progress", ASK_TIMEOUT_MS, URL_SIZE, &a) == GZ_OK;
@@ -263,9 +258,9 @@ static enum gz_err send_json(struct bank_client *c, const char *path, const json
 enum gz_err bank_client_sign_in(struct bank_client *c, const char *user, struct bytes password,
                                 struct bytes *token)
 {
-    DEFER(answer_fini) struct http_answer a = {0};
-    DEFER(wiped_buf_fini) struct buf      code = {0}, unanswered = {0};
-    DEFER(json_unref) json_t             *request = json_object();
+    DEFER(http_answer_fini) struct http_answer a = {0};
+    DEFER(wiped_buf_fini) struct buf           code = {0}, unanswered = {0};
+    DEFER(json_unref) json_t                  *request = json_object();
     json_member_set(request, "user", bytes_str(user));
     json_member_set(request, "password", password);
     /* An account from before has no code. */
@@ -297,8 +292,8 @@ static enum gz_err call(struct bank_client *c, const char *path, const json_t *r
     return out->status / 100 == 2 ? GZ_OK : say_refusal(c, out);
 }
 
-static enum gz_err read_answer(const struct bank_client *c, const struct http_answer *a,
-                               json_t **answer)
+enum gz_err bank_client_read(const struct bank_client *c, const struct http_answer *a,
+                             json_t **answer)
 {
     json_t *got = json_loadb((const char *)a->body.p, a->body.n, JSON_REJECT_DUPLICATES, NULL);
     if (got == NULL) return say_failure(c, GZ_MALFORMED);
@@ -308,35 +303,39 @@ static enum gz_err read_answer(const struct bank_client *c, const struct http_an
 
 enum gz_err bank_client_ask(struct bank_client *c, const char *path, json_t **answer)
 {
-    DEFER(answer_fini) struct http_answer a = {0};
+    DEFER(http_answer_fini) struct http_answer a = {0};
     TRY(call(c, path, NULL, &a));
-    return read_answer(c, &a, answer);
+    return bank_client_read(c, &a, answer);
+}
+
+enum gz_err bank_client_post(struct bank_client *c, const char *path, const json_t *request,
+                             struct http_answer *out)
+{
+    if (request != NULL) return call(c, path, request, out);
+    fputs("guzheng: 输入的值不是 UTF-8 文本：请检查终端的编码 (not UTF-8)\n", stderr);
+    return GZ_MALFORMED;
 }
 
 enum gz_err bank_client_call(struct bank_client *c, const char *path, const json_t *request,
                              json_t **answer)
 {
-    DEFER(answer_fini) struct http_answer a = {0};
-    if (request == NULL) {
-        fputs("guzheng: 输入的值不是 UTF-8 文本：请检查终端的编码 (not UTF-8)\n", stderr);
-        return GZ_MALFORMED;
-    }
-    TRY(call(c, path, request, &a));
-    return read_answer(c, &a, answer);
+    DEFER(http_answer_fini) struct http_answer a = {0};
+    TRY(bank_client_post(c, path, request, &a));
+    return bank_client_read(c, &a, answer);
 }
 
 enum gz_err bank_client_get(struct bank_client *c, const char *path, struct buf *out)
 {
-    DEFER(answer_fini) struct http_answer a = {0};
+    DEFER(http_answer_fini) struct http_answer a = {0};
     TRY(call(c, path, NULL, &a));
     return buf_add(out, buf_bytes(&a.body));
 }
 
 enum gz_err bank_client_get_file(struct bank_client *c, const char *path, int fd)
 {
-    DEFER(answer_fini) struct http_answer a = {0};
-    const struct http_client_request      r = {"GET", .has_file = true, .file = fd};
-    const enum gz_err                     e = send_confirmed(c, path, r, &a);
+    DEFER(http_answer_fini) struct http_answer a = {0};
+    const struct http_client_request           r = {"GET", .has_file = true, .file = fd};
+    const enum gz_err                          e = send_confirmed(c, path, r, &a);
     if (e == GZ_LIMIT) return say_failure(c, e);
     if (e == GZ_BUSY) say_still(c);
     if (e == GZ_IO)

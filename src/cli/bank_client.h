@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/buf.h"
+#include "host/http_client.h"
 
 struct bank_client;
 
@@ -26,6 +27,11 @@ enum gz_err bank_client_ask(struct bank_client *c, const char *path, json_t **an
 /* POST, with the same results. request NULL is what json_pack makes of arguments that are no UTF-8:
  * GZ_MALFORMED, nothing is sent. */
 enum gz_err bank_client_call(struct bank_client *c, const char *path, const json_t *request,
+                             json_t **answer);
+/* The two halves of bank_client_call. One thread may read an answer while another posts. */
+enum gz_err bank_client_post(struct bank_client *c, const char *path, const json_t *request,
+                             struct http_answer *out);
+enum gz_err bank_client_read(const struct bank_client *c, const struct http_answer *a,
                              json_t **answer);
 /* Under `people: named`, calls carry the kept session (kept_session.h), or sign in with the `user`
  * and `password` of their request. This signs in at once, with a code from standard input. The

@@ -18,6 +18,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/side_by_side.h"
 #include "host/typed_json.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, CASE_ANSWERS_MAX = 4 * 1024 * 1024 };
@@ -260,33 +261,71 @@ static enum gz_err ask_all(const struct case_options *o, struct bank_client *ban
     return GZ_OK;
 }
 
-/* One call for many suits, so that the bank checks the password once and prints on all cores. */
-static enum gz_err show_group(const struct case_options *o, struct bank_client *bank,
-                              struct bytes password, char *const *names, size_t n)
+/* `show --into` asks for many suits in one call, so that the bank checks the password once and
+ * prints on all cores. It writes each group's files while the bank prints the next group. */
+struct shown_groups {
+    const struct case_options *o;
+    struct bank_client        *bank;
+    struct bytes               password;
+    struct shown_group {
+        size_t             from, n; /* of the names */
+        struct http_answer answer;
+        enum gz_err        error;
+    } asked, written;
+};
+
+static void shown_groups_fini(struct shown_groups *x)
 {
-    DEFER(json_unref) json_t *request = case_request(o, password, NULL), *answer = NULL;
+    http_answer_fini(&x->asked.answer);
+    http_answer_fini(&x->written.answer);
+}
+
+static enum gz_err ask_group(const struct shown_groups *x, struct shown_group *g)
+{
+    DEFER(json_unref) json_t *request = case_request(x->o, x->password, NULL);
     DEFER(json_unref) json_t *references = json_array();
-    bool                      stopped = false;
-    for (size_t i = 0; i < n; i++) (void)json_array_append_new(references, json_string(names[i]));
+    for (size_t i = g->from; i < g->from + g->n; i++)
+        (void)json_array_append_new(references, json_string(x->o->names[i]));
     /* Without a request, the client says that what was typed is no text. */
-    const bool is_text =
-        json_array_size(references) == n && json_object_set(request, "references", references) == 0;
-    TRY(bank_client_call(bank, "/control/cases", is_text ? request : NULL, &answer));
+    const bool is_text = json_array_size(references) == g->n &&
+                         json_object_set(request, "references", references) == 0;
+    return bank_client_post(x->bank, "/control/cases", is_text ? request : NULL, &g->answer);
+}
+
+static enum gz_err write_group(const struct shown_groups *x, const struct shown_group *g)
+{
+    DEFER(json_unref) json_t *answer = NULL;
+    bool                      stopped = false;
+    TRY(bank_client_read(x->bank, &g->answer, &answer));
     const json_t *suits = json_object_get(answer, "suits");
-    if (json_array_size(suits) != n) return GZ_MALFORMED;
-    TRY(case_files_write_each(suits, o->into));
-    for (size_t i = 0; i < n; i++) TRY(show_answer(o, json_array_get(suits, i), &stopped));
+    if (json_array_size(suits) != g->n) return GZ_MALFORMED;
+    TRY(case_files_write_each(suits, x->o->into));
+    for (size_t i = 0; i < g->n; i++) TRY(show_answer(x->o, json_array_get(suits, i), &stopped));
     return GZ_OK;
+}
+
+static void ask_or_write(void *ctx, size_t hand, size_t piece)
+{
+    struct shown_groups *x = ctx;
+    (void)hand;
+    if (piece == 0 && x->asked.n > 0) x->asked.error = ask_group(x, &x->asked);
+    if (piece == 1 && x->written.n > 0) x->written.error = write_group(x, &x->written);
 }
 
 static enum gz_err show_all(const struct case_options *o, struct bank_client *bank,
                             struct bytes password)
 {
-    for (size_t at = 0; at < (size_t)o->names_n; at += SHOWN_TOGETHER_MAX) {
-        const size_t left = (size_t)o->names_n - at;
-        TRY(show_group(o, bank, password, o->names + at,
-                       left < SHOWN_TOGETHER_MAX ? left : SHOWN_TOGETHER_MAX));
-    }
+    DEFER(shown_groups_fini) struct shown_groups x = {.o = o, .bank = bank, .password = password};
+    do {
+        const size_t from = x.asked.from + x.asked.n, left = (size_t)o->names_n - from;
+        http_answer_fini(&x.written.answer);
+        x.written = x.asked;
+        x.asked = (struct shown_group){.from = from,
+                                       .n = left < SHOWN_TOGETHER_MAX ? left : SHOWN_TOGETHER_MAX};
+        side_by_side_run(&(struct side_by_side){2, &x, ask_or_write, NULL}, 2);
+        TRY(x.written.error);
+        TRY(x.asked.error);
+    } while (x.asked.n > 0);
     return GZ_OK;
 }
 
