@@ -158,7 +158,9 @@ static enum gz_err check_card_term(const struct paper_values *p)
 {
     struct paper_value *a = value_named(p, "有效期起"), *b = value_named(p, "有效期止");
     struct date         from, to;
-    if (a == NULL || b == NULL || date_decode(buf_bytes(&a->text), &from) != GZ_OK ||
+    if (a == NULL || b == NULL) return GZ_OK;
+    if (b->is_strange) return paper_value_doubt(a, "只识别出一个日期，可能是截止日期，请对照图片");
+    if (date_decode(buf_bytes(&a->text), &from) != GZ_OK ||
         date_decode(buf_bytes(&b->text), &to) != GZ_OK)
         return GZ_OK;
     const int years = to.year - from.year;

@@ -277,6 +277,18 @@ static const struct line back_page[] = {{50, 60, 200, "居民身份证", 0},
                                         {50, 160, 80, "有效期限", 0},
                                         {160, 160, 300, "2020.01.02-2040.01.02", 0}};
 
+/* The first date that can be read is then the term's end. */
+static void a_term_with_one_unreadable_date_doubts_the_other(void **state)
+{
+    (void)state;
+    struct line lines[COUNT_OF(back_page)];
+    memcpy(lines, back_page, sizeof lines);
+    lines[4] = (struct line){160, 160, 300, "2020:01.02-2040.01.02", 0};
+    const struct page         pages[] = {PAGE(lines)};
+    DEFER(json_unref) json_t *p = read_pages(pages, 1, RECOGNITION_UNKNOWN);
+    expect(p, "有效期起", "2040-01-02", "只识别出一个日期");
+}
+
 /* Both have an address, and every field of both may be sure. */
 static void another_paper_in_the_file_is_set_apart(void **state)
 {
@@ -411,6 +423,7 @@ int main(void)
         cmocka_unit_test(a_payee_is_no_payer),
         cmocka_unit_test(another_paper_has_no_fields),
         cmocka_unit_test(what_only_looks_like_it_is_unknown),
+        cmocka_unit_test(a_term_with_one_unreadable_date_doubts_the_other),
         cmocka_unit_test(another_paper_in_the_file_is_set_apart),
         cmocka_unit_test(two_cards_are_two_papers),
         cmocka_unit_test(an_unknown_page_behind_a_card_is_named),
