@@ -83,7 +83,9 @@ def write_two_histories(check, chain):
     chain.stop("court-basic")
     fork.send(bank, fork.batches[2])
     fork.size = bank.until(lambda s: s["log"]["published_size"] == s["log"]["size"])["log"]["size"]
+    cosigned_by = int(time.time())
     certificates(bank.socket, fork.old)
+    until(lambda: int(time.time()) > cosigned_by)  # A court keeps only each second's last head.
     chain.stop("court-intermediate")
     for n in (3, 4):
         fork.send(bank, fork.batches[n])
