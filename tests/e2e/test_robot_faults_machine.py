@@ -62,11 +62,16 @@ def begin_run(world, step="点击"):
 def check_broken(about, robot, family, seconds):
     robot.end()
     left = left_of(robot, family)
-    check(
-        f"{about}: the run ends soon, and says so",
-        robot.status == 4 and robot.seconds < seconds and "浏览器" in robot.why,
-        (robot.status, robot.why, robot.seconds),
-    )
+    # A page that hangs while it is being left gets a new process, in which the robot begins again.
+    if robot.status == 0 and any("again from the last safe point" in line for line in robot.told):
+        expected = expected_ledger(robot.world.ledger, overdue(robot.world)[0]["no"])
+        check(f"{about}: the run begins again and is right", not compare(robot.values, expected))
+    else:
+        check(
+            f"{about}: the run ends soon, and says so",
+            robot.status == 4 and robot.seconds < seconds and "浏览器" in robot.why,
+            (robot.status, robot.why, robot.seconds),
+        )
     check(f"{about}: nothing of it is left running", family and not left, left)
 
 
