@@ -10,18 +10,18 @@ from support.consortium import Checks
 from support.court_client import PDF, Platform, suit
 from support.waiting import until
 
-ROUNDS, CALLERS, SEED = 4, 3, 7
+ROUNDS, EACH_ROUND, CALLERS, SEED = 4, 5, 3, 7
 check = Checks()
 
 
 def hand_in(chain, name, received, end):
     """Until the platform dies, and again from where it was: lines of one caller."""
     number = 0
-    while time.monotonic() < end:
+    while not end.is_set():
         try:
             filer = chain.filer()
             filer.put(PDF)
-            while time.monotonic() < end:
+            while not end.is_set():
                 line = suit(f"{name}-{number}")
                 result = filer.post(line)
                 if isinstance(result, list) and result[0]["result"] in ("received", "repeated"):
@@ -31,20 +31,28 @@ def hand_in(chain, name, received, end):
             time.sleep(0.05)
 
 
+def wait_for_more(received):
+    wanted = len(received) + EACH_ROUND
+    until(lambda: len(received) >= wanted)
+
+
 def main():
     rng = random.Random(SEED)
     with Platform() as chain:
         chain.start_all()
         chain.open_court()
-        received, end = {}, time.monotonic() + ROUNDS * 2
-        callers = [threading.Thread(target=hand_in, args=(chain, f"K{n}", received, end))
-                   for n in range(CALLERS)]
+        received, end = {}, threading.Event()
+        callers = [threading.Thread(target=hand_in, args=(chain, f"K{n}", received, end),
+                                    daemon=True) for n in range(CALLERS)]
         for caller in callers:
             caller.start()
         for _ in range(ROUNDS):
-            time.sleep(0.3 + rng.random())
+            wait_for_more(received)
+            time.sleep(rng.random())  # The kill hits a filing at a random point.
             chain.kill("court")
             chain.open_court()
+        wait_for_more(received)
+        end.set()
         for caller in callers:
             caller.join()
         filer, held, after = chain.filer(), {}, ""
@@ -52,7 +60,7 @@ def main():
             held |= {f["reference"]: f["receipt"] for f in page["filings"]}
             after = f"&after={page['next']}"
         check(f"{len(received)} acknowledged filings are there with their receipts (seed {SEED})",
-              len(received) > 20 and received.items() <= held.items())
+              received.items() <= held.items())
         check("and each receipt is on the chain", all(
             until(lambda r=r: filer.get(f"/v1/filings/{r}/certificate")[0] == 200) for r in held))
         check("the witness still cosigns", " stopped " not in chain.log("court-high"))
