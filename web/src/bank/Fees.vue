@@ -53,10 +53,10 @@ const fees = computed(() =>
   ),
 )
 const groups = computed(() =>
-  [...new Set(fees.value.map((fee) => fee.on))].map((on) => ({
-    on,
-    fees: fees.value.filter((fee) => fee.on === on),
-  })),
+  [...new Set(fees.value.map((fee) => fee.on))].map((on) => {
+    const ofDay = fees.value.filter((fee) => fee.on === on)
+    return { on, fees: ofDay, total: totalOf(ofDay) }
+  }),
 )
 const isUrgent = (fee: Fee) => fee.is_late || (list.value === 'due' && fee.on === today.value)
 const title = computed(() => {
@@ -191,7 +191,7 @@ const enter = async (_: Act, { on, voucher }: Values) => {
               >（{{ left(today, group.on) }}）</span
             >，{{ group.fees.length }} 笔
           </th>
-          <td class="right num">{{ yuan(totalOf(group.fees)) }}</td>
+          <td class="right num">{{ group.total && yuan(group.total) }}</td>
           <td colspan="2" />
         </tr>
         <tr v-for="fee in group.fees" :key="fee.suit.reference">

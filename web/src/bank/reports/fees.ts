@@ -43,11 +43,13 @@ export const FEE_LISTS = {
 }
 
 export const detailOf = (fee: Partial<Fee>) => (fee.cause ? CAUSES[fee.cause] : fee.payment_code)
-export const totalOf = (fees: Fee[]): string => sumOf(fees.map((fee) => fee.amount ?? '0.00'))
+export const totalOf = (fees: Fee[]): string | undefined =>
+  fees.some((fee) => fee.amount) ? sumOf(fees.map((fee) => fee.amount ?? '0.00')) : undefined
 export const describeFees = (fees: Fee[]): string => {
   const unknown = fees.filter((fee) => !fee.amount).length
-  if (unknown === fees.length) return `${fees.length} 笔`
-  return `${fees.length} 笔，${yuan(totalOf(fees))} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
+  const total = totalOf(fees)
+  if (!total) return `${fees.length} 笔`
+  return `${fees.length} 笔，${yuan(total)} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
 }
 
 /** A total has only its amount. */

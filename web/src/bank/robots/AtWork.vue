@@ -138,6 +138,9 @@ li {
 .about a {
   color: var(--ink);
 }
+.about b {
+  margin-right: 6px;
+}
 .doing {
   overflow: hidden;
   text-overflow: ellipsis;
