@@ -6,13 +6,14 @@ enum { COUNT = 3, REFUSALS = 2 };
 static struct net net;
 static atomic_int refusals_left;
 
-enum gz_err __real_signer_sign_note(struct signer *s, struct bytes text, struct buf *line);
-enum gz_err __wrap_signer_sign_note(struct signer *s, struct bytes text, struct buf *line);
+enum gz_err sign_really(struct signer *s, struct bytes text,
+                        struct buf *line) __asm__("__real_signer_sign_note");
+enum gz_err sign_or_refuse(struct signer *s, struct bytes text,
+                           struct buf *line) __asm__("__wrap_signer_sign_note");
 
-enum gz_err __wrap_signer_sign_note(struct signer *s, struct bytes text, struct buf *line)
+enum gz_err sign_or_refuse(struct signer *s, struct bytes text, struct buf *line)
 {
-    if (atomic_fetch_sub(&refusals_left, 1) > 0) return GZ_MEMORY;
-    return __real_signer_sign_note(s, text, line);
+    return atomic_fetch_sub(&refusals_left, 1) > 0 ? GZ_MEMORY : sign_really(s, text, line);
 }
 
 static void a_checkpoint_that_was_not_signed_is_published_later(void **state)
