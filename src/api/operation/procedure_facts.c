@@ -35,7 +35,7 @@ static enum gz_err add_report_fact(const struct fact_sheet *s, const char *to, c
     DEFER(wiped_buf_fini) struct buf draft = {0};
     TRY(buf_add_all(s->text, "向", to, "报送"));
     TRY(end_fact(s, "须报送", title));
-    TRY(procedure_add_report(s->f, s->v->user.permit.house, to, title, &draft));
+    TRY(procedure_add_report(s->v->user.db, s->f, s->v->user.permit.house, to, title, &draft));
     extend_last_fact(s, "draft", json_stringn((const char *)draft.p, draft.n));
     return GZ_OK;
 }

@@ -65,7 +65,7 @@ static enum gz_err add_case_story(const struct procedure_view *v, const struct p
                                  json_member_is(event, "whose", "staff");
         if (is_customer_view(v) && is_internal) continue;
         TRY(buf_reserve(&says, 1));
-        TRY(procedure_add_step(f, i, detail_of_step(v, f, &e), &says));
+        TRY(procedure_add_step(v->user.db, f, i, detail_of_step(v, f, &e), &says));
         json_array_append_new(story,
                               json_pack("{ss% ss so ss%}", "at", json_member_str(event, "at"),
                                         strlen("2026-03-05T09:30"), "what",

@@ -5,6 +5,7 @@
 #include "app/procedure/complaint_channels.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "store/people/account.h"
 
 const char *incident_grade_label(const struct incident *x)
 {
@@ -37,7 +38,14 @@ enum gz_err procedure_add_impact(const int64_t facts[INCIDENT_FACTS], struct buf
     return GZ_OK;
 }
 
-static enum gz_err add_member_value(const struct procedure_member *m,
+static enum gz_err add_handler_name(struct db *db, struct bytes login, struct buf *out)
+{
+    struct account a;
+    TRY(account_get(db, login, &a));
+    return buf_add_str(out, a.person);
+}
+
+static enum gz_err add_member_value(struct db *db, const struct procedure_member *m,
                                     const struct procedure_event *e, const char *text,
                                     bool has_texts, struct buf *out)
 {
@@ -47,15 +55,15 @@ static enum gz_err add_member_value(const struct procedure_member *m,
     case SLOT_MONEY: return procedure_add_yuan(e->fen, out);
     case SLOT_WHOLE: return buf_addf(out, "%lld", (long long)e->whole);
     case SLOT_FACTS: return procedure_add_impact(e->facts, out);
-    case SLOT_DAY:
-    case SLOT_TO: return buf_add_str(out, text);
+    case SLOT_DAY: return buf_add_str(out, text);
+    case SLOT_TO: return add_handler_name(db, e->to, out);
     case SLOT_TEXT: return buf_add_str(out, has_texts ? text : "");
     default: return GZ_OK;
     }
 }
 
-enum gz_err procedure_add_step(const struct procedure_file *f, size_t i, struct step_detail shown,
-                               struct buf *out)
+enum gz_err procedure_add_step(struct db *db, const struct procedure_file *f, size_t i,
+                               struct step_detail shown, struct buf *out)
 {
     const json_t                *event = json_array_get(f->events, i);
     const struct procedure_event e = procedure_file_event(f, i);
@@ -63,7 +71,8 @@ enum gz_err procedure_add_step(const struct procedure_file *f, size_t i, struct 
     for (const struct procedure_member *m = form->members; m->field.key != NULL; m++) {
         DEFER(buf_fini) struct buf value = {0};
         if (m->field.label == NULL || json_object_get(event, m->field.key) == NULL) continue;
-        TRY(add_member_value(m, &e, json_member_str(event, m->field.key), shown.has_texts, &value));
+        TRY(add_member_value(db, m, &e, json_member_str(event, m->field.key), shown.has_texts,
+                             &value));
         if (value.n > 0)
             TRY(buf_addf(out, "%s：%.*s。", m->field.label, (int)value.n, (const char *)value.p));
     }
@@ -81,8 +90,8 @@ static enum gz_err add_incident_summary(const struct procedure *p, struct buf *o
                        "\n原因分析：【请补充】\n");
 }
 
-enum gz_err procedure_add_report(const struct procedure_file *f, struct bytes house, const char *to,
-                                 const char *title, struct buf *out)
+enum gz_err procedure_add_report(struct db *db, const struct procedure_file *f, struct bytes house,
+                                 const char *to, const char *title, struct buf *out)
 {
     const struct procedure_table *t = &procedure_tables[f->row.kind];
     TRY(buf_add_all(out, "关于", t->label, " ", f->row.number, " 的", title, "\n\n", to, "：\n",
@@ -95,7 +104,7 @@ enum gz_err procedure_add_report(const struct procedure_file *f, struct bytes ho
         const struct procedure_event e = procedure_file_event(f, i);
         TRY(procedure_add_minute(e.by.at.s, out));
         TRY(buf_add_all(out, " ", t->forms[e.kind].label, "。"));
-        TRY(procedure_add_step(f, i, (struct step_detail){i > 0, true}, out));
+        TRY(procedure_add_step(db, f, i, (struct step_detail){i > 0, true}, out));
         TRY(buf_add_byte(out, '\n'));
     }
     TRY(buf_add_str(out, "\n三、下一步措施\n【请补充】\n\n联系人和电话：【请补充】\n"));

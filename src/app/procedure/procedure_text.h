@@ -11,9 +11,9 @@ enum gz_err procedure_add_impact(const int64_t facts[INCIDENT_FACTS], struct buf
 struct step_detail {
     bool has_reason, has_texts; /* Choices, sums and days are always shown. */
 };
-enum gz_err procedure_add_step(const struct procedure_file *f, size_t i, struct step_detail shown,
-                               struct buf *out);
+enum gz_err procedure_add_step(struct db *db, const struct procedure_file *f, size_t i,
+                               struct step_detail shown, struct buf *out);
 /* Brackets mark what a person must still add. */
-enum gz_err procedure_add_report(const struct procedure_file *f, struct bytes house, const char *to,
-                                 const char *title, struct buf *out);
+enum gz_err procedure_add_report(struct db *db, const struct procedure_file *f, struct bytes house,
+                                 const char *to, const char *title, struct buf *out);
 enum gz_err procedure_add_exit_notice(const struct procedure_file *f, struct buf *out);
