@@ -180,6 +180,10 @@ def check_interfaces(chain, bank, court, check):
     lines = [(line["act_label"], line["result"] == "done") for line in bank.find(account="xue")]
     check("sign-ins and sign-outs",
           lines == [("退出", True), ("登录", True), ("登录", False)], lines)
+    for act in "unlock", "leave":
+        bank.sign_in("yu").call("POST", "accounts/xue/events", {"act": act})
+    labels = [line["act_label"] for line in bank.find(account="yu", action="account.ask")]
+    check("a change to an account is named in Chinese", labels == ["离职注销", "解锁"], labels)
     PageClient(bank.port, "phone").call("GET", "home")
     check("the phone", bank.results(action="phone.read") == ["signed_out"])
     api = Api(chain)

@@ -1,5 +1,6 @@
 #include "api/people/audit_view.h"
 
+#include "api/people/accounts_view.h"
 #include "app/evidence/result_file.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -48,6 +49,8 @@ static const char *action_label(const json_t *line)
 {
     const char    *name = json_member_str(line, "act");
     const enum act act = permission_find(bytes_str(name));
+    const char    *event = accounts_event_label(json_member_str(line, "event"));
+    if ((act == ACT_ACCOUNT_ASK || act == ACT_ACCOUNT_ALLOW) && event != NULL) return event;
     if (act == ACT_SESSION)
         return strstr(json_member_str(line, "route"), "/end") != NULL ? "退出" : "登录";
     if (act == ACT_SUIT_REVIEW && bytes_starts(json_member_bytes(line, "route"), BYTES_LIT("GET ")))

@@ -137,7 +137,8 @@ const fetchAll = async () => {
             </p>
           </td>
           <td>
-            {{ line.act_label }} <span class="note">{{ line.event }}</span>
+            {{ line.act_label }}
+            <p v-if="line.event" class="note">操作代码：{{ line.event }}</p>
             <p v-if="line.reason" class="note">理由：{{ line.reason }}</p>
           </td>
           <td>
