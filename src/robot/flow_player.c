@@ -369,12 +369,12 @@ static enum gz_err stop_shut_out(struct player *p, struct buf *why)
     (void)!player_picture(p, "中止时", &number);
     if (p->play->session->is_open) p->out->line = p->play->flow->login->line;
     flow_session_end(p->play->session);
-    if (p->refusal != NULL) {
-        why->n = 0;
-        TRY(buf_addf(why, "账号或密码错误（%s%s）",
-                     json_string_length(p->refusal) > 0 ? "系统提示：" : "系统返回了登录页",
-                     json_string_value(p->refusal)));
-    } else TRY(buf_add_str(why, "。两次登录均失败：账号或密码错误，或该账号正被他人使用"));
+    if (p->refusal != NULL) why->n = 0;
+    if (json_string_length(p->refusal) > 0)
+        TRY(buf_add_all(why, "账号或密码错误（系统提示：", json_string_value(p->refusal), "）"));
+    else
+        TRY(buf_add_all(why, p->refusal != NULL ? "系统返回了登录页" : "。两次登录均失败",
+                        "：账号或密码错误，或该账号正被他人使用"));
     TRY(buf_add_str(why, "。为避免账号被锁定，不再重试：请核对后重新登记账号"));
     return GZ_CONFLICT;
 }

@@ -128,7 +128,7 @@ def session_is_fought_over(world):
         person.join()
     check(
         "somebody works with the robot's account: it gives way, and says what to do",
-        robot.status == 1 and world.ledger.label["expired"] in robot.why and robot.seconds < 120,
+        robot.status == 1 and "正被他人使用" in robot.why and robot.seconds < 120,
         (robot.status, robot.why, robot.seconds),
     )
 
