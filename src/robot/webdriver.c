@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
 #include "robot/web_socket.h"
@@ -24,8 +25,9 @@ struct webdriver {
     char                session[ID_SIZE], browser[ID_SIZE];
     struct buf          why;
     json_t             *said;
-    bool                accepts; /* dialogues, once their texts are noted */
-    bool                is_gone; /* driver or browser; each further call would wait as long */
+    bool                accepts;     /* dialogues, once their texts are noted */
+    bool                is_gone;     /* driver or browser; each further call would wait as long */
+    int64_t             stuck_at_ms; /* when the open dialogue first refused to close, or 0 */
 };
 
 /* The name of a W3C error → what the caller can do. */
@@ -123,11 +125,16 @@ static bool has_hung(struct webdriver *w)
     return e != GZ_OK;
 }
 
-/* One that has closed by itself meanwhile is no fault. */
-static void accept_dialogue(struct webdriver *w)
+/* One that has closed by itself meanwhile is no fault. Chromium can never close one that a page
+ * opens while the next page is arriving, and only a new browser helps then: that returns false. */
+static bool accept_dialogue(struct webdriver *w)
 {
     DEFER(json_unref) json_t *none = json_object();
-    (void)!exchange_command(w, "POST", "/alert/accept", none, CALL_MS_MAX, NULL);
+    const enum gz_err e = exchange_command(w, "POST", "/alert/accept", none, CALL_MS_MAX, NULL);
+    const int64_t     now = clock_monotonic_ms();
+    if (e == GZ_OK) w->stuck_at_ms = 0;
+    else if (w->stuck_at_ms == 0) w->stuck_at_ms = now;
+    return e == GZ_OK || now - w->stuck_at_ms < SIGN_MS_MAX;
 }
 
 static enum gz_err send_command(struct webdriver *w, const char *method, const char *path,
@@ -136,8 +143,9 @@ static enum gz_err send_command(struct webdriver *w, const char *method, const c
     if (w->is_gone) return GZ_IO;
     const enum gz_err e = exchange_command(w, method, path, body, CALL_MS_MAX, value);
     const bool        is_late = webdriver_is_late(w);
-    if (e == GZ_BUSY && w->accepts) accept_dialogue(w);
-    w->is_gone = e == GZ_IO || (e == GZ_MALFORMED && is_late && has_hung(w));
+    const bool        is_stuck = e == GZ_BUSY && w->accepts && !accept_dialogue(w);
+    if (e != GZ_BUSY) w->stuck_at_ms = 0;
+    w->is_gone = e == GZ_IO || is_stuck || (e == GZ_MALFORMED && is_late && has_hung(w));
     return w->is_gone ? GZ_IO : e;
 }
 

@@ -37,6 +37,13 @@ PAGES = {
         const enter = async () => { await fetch('/login', {method: 'POST'})
           document.body.innerHTML = '<button onclick=ask()>查询</button>' }
         ask()</script>""",
+    # Its login page comes back without a word.
+    "/silent": "<form>用户名 <input> 密码 <input type=password> <button>登录</button></form>",
+    # Chromium cannot close a dialogue that opens while the next page is arriving.
+    "/stuck": """<button onclick="setTimeout(leave)">查询</button><script>const leave = () => {
+        location.href = '/units'
+        for (const begun = Date.now(); Date.now() - begun < 2000; );
+        alert('会话已超时') }</script>""",
 }
 HEAD = "流程: 试\n说明: 试\n系统: 试\n用途: 采集\n参数: [合同编号]\n结果: [得]\n"
 SEARCH = """  - 打开: /search
@@ -58,7 +65,7 @@ class Site(http.server.BaseHTTPRequestHandler):
         self.wfile.write(text.encode())
 
     def do_GET(self):
-        self.answer("text/html", PAGES.get(self.path, ""))
+        self.answer("text/html", PAGES.get(self.path.rstrip("?"), ""))
 
     def do_POST(self):
         Site.sign_ins += 1
@@ -143,6 +150,19 @@ def password_is_tried_once(folder):
     )
 
 
+def stops_name_their_cause(folder):
+    login = ("登录:\n  - 打开: /silent\n  - 填写: {用户名: a, 密码: '${账号.密码}'}\n"
+             "  - 点击: 登录\n  - 等待: 签退\n")
+    status, _, said = run(folder, SEARCH, login=login)
+    check("a login page that comes back may also mean that somebody uses the account",
+          status == 1 and "账号或密码错误，或该账号正被他人使用" in said, said)
+    steps = "  - 打开: /stuck\n  - 点击: 查询\n  - 读取: [借款人]\n    存为: 得\n"
+    status, values, said = run(folder, steps)
+    check("a dialogue is closed, or else the browser is given up",
+          "乙" in str(values) if status == 0 else status == 4 and "浏览器中途退出" in said,
+          (status, said))
+
+
 def main():
     site = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Site)
     threading.Thread(target=site.serve_forever, daemon=True).start()
@@ -150,7 +170,7 @@ def main():
         account = Path(name) / "account"
         account.touch(0o600)
         account.write_text(f"地址: http://127.0.0.1:{site.server_port}/\n密码: b\n", "utf-8")
-        for step in (values_are_right, doubts_stop, password_is_tried_once):
+        for step in (values_are_right, doubts_stop, password_is_tried_once, stops_name_their_cause):
             step(Path(name))
     check.finish()
 
