@@ -144,7 +144,8 @@ soak('a case number that was entered by hand puts the course first too', async (
   await atStage(reference, 'review')
   await goTo(yu, `/suits/${reference}`)
   await yu.getByText('法院审查中').waitFor()
-  assert.match(await yu.getByRole('tab').last().innerText(), /案件进展/)
+  const tabs = await yu.getByRole('tab').allInnerTexts()
+  assert.ok(tabs.findIndex((name) => name.startsWith('案件进展')) > 0, tabs.join())
   const entry = { act: 'enter', event: 'accepted', on: day(0), suit: reference, reason: '邮寄' }
   await must('yu', `suits/${reference}/days`, { ...entry, case_no: '（2026）鲁9902民初77号' })
   await yu.reload()

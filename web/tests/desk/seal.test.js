@@ -50,7 +50,7 @@ const statesOf = async (reference) =>
 const file = (reference) => yu('filings/site', { references: [reference] })
 const filed = (reference, n = 1) =>
   until(async () => {
-    const { filings } = bankCase('yu', 'status', reference).suits[0]
+    const filings = bankCase('yu', 'status', reference).suits[0]?.filings ?? []
     return filings[n - 1]?.state === 'filed' && filings[0].status
   })
 /** The newest papers with this title that the court has, as its clerk opens them. */

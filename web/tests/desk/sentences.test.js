@@ -196,7 +196,7 @@ const ROWS = [
     key: 'fee',
     isSoak: true,
     says: '法院收取的费用不计入标的额',
-    mend: mends('删去案件受理费', { 理由: '由法院另行判定' }),
+    mend: mends('删除案件受理费', { 理由: '由法院另行判定' }),
   },
   {
     key: 'voucher',
@@ -312,7 +312,8 @@ const ROWS = [
     mend: async (here) => {
       await here.getByText(/存证记录：.*：山东省云汀市青棠区新民路8号。/).waitFor()
       await press(here, '的送达地址')
-      assert.match(await here.getByLabel('送达地址').inputValue(), /新民路8号$/)
+      const address = here.getByRole('textbox', { name: '送达地址' })
+      assert.match(await address.inputValue(), /新民路8号$/)
       await fill(here, KNOWN)
     },
   },
