@@ -140,8 +140,9 @@ def main():
             runs = {about: hang(world, *how) for about, how in hung.items()}
             browser_is_killed(world)
             disk_is_full(world)
-            for about, (robot, family) in runs.items():  # it has taken a minute to notice
-                check_broken(f"{about}, hung", robot, family, 90)
+            # The deadlines of the driver (40 s) and of a call to it (60 s) may add up.
+            for about, (robot, family) in runs.items():
+                check_broken(f"{about}, hung", robot, family, 150)
     check.finish()
 
 
