@@ -99,8 +99,10 @@ enum gz_err search_by_matter(struct db *db, int64_t matter_id, int64_t after, re
 enum gz_err search_by_loan(struct db *db, int64_t loan_id, int64_t after, record_visitor visit,
                            void *ctx)
 {
+    /* PostgreSQL would join all records of the loan before it takes the page. */
     static const char sql[] = SELECT_HEAD
-        "WHERE r.matter_id IN " MATTERS_OF("?1") " AND +r.id > ?2 ORDER BY +r.id LIMIT ?3";
+        "WHERE r.id IN (SELECT id FROM record WHERE matter_id IN " MATTERS_OF("?1")
+        " AND +id > ?2 ORDER BY +id LIMIT ?3) ORDER BY +r.id";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, loan_id);
