@@ -21,7 +21,7 @@ PROGRAM = os.environ.get("GUZHENG", str(ROOT / "build/guzheng"))
 COURTS = ["court-high", "court-intermediate", "court-basic"]
 SKIPPED = 77
 START_S = 30
-ANSWER_S = 240
+ANSWER_S = 3600 if os.environ.get("GUZHENG_SOAK") else 240
 # The alarms that a busy machine raises.
 OF_SLOWNESS = ("page_slow", "publish_slow", "cosign_late", "court_away", "quorum_lost",
                "process_gone")

@@ -3,6 +3,7 @@ import http.client
 import json
 import os
 import re
+import tempfile
 import time
 from pathlib import Path
 
@@ -11,6 +12,8 @@ from support.sanitizer import is_sanitized
 from support.waiting import until
 
 SIZE = 2 << 30 if os.environ.get("GUZHENG_SOAK") else 64 << 20
+if SIZE > 1 << 30 and tempfile.gettempdir() == "/dev/shm":
+    tempfile.tempdir = "/var/tmp"  # The copies of an original take up to 20 GB.
 PIECE = bytes(range(256)) * 4096
 
 
