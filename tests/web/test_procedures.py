@@ -143,7 +143,7 @@ def check_letter(w):
     says("nor may that person act",
          w.command("chief", "grievance", "assign", number, "to=protection"), "回避")
     handler.ask(f"{path}/events", {"act": "assign", "to": "protection"})
-    says("the history names the handler as a person", handler.ask(path)["story"], "处理人：白若兰。")
+    says("the history has the handler by name", handler.ask(path)["story"], "处理人：白若兰。")
     handler.ask(f"{path}/events", {"act": "pause", "why": "appraisal"})
     check("a paused complaint still marks its loan, within the sub-branch's reach",
           [[one["key"] for one in w[name].ask("business")["open_grievances"]]
