@@ -82,11 +82,7 @@ def run_scripts(check, demo, names):
         check(script.name, done.returncode == 0 and not skipped)
 
 
-def main():
-    check, names = Checks(), choose_scripts(sys.argv[1:])
-    if "PAGES_FOLDER" in os.environ:
-        run_scripts(check, Path(os.environ["PAGES_FOLDER"]), names)
-        check.finish()
+def run_over_demo(check, names):
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         demo = start(folder, names)
@@ -98,6 +94,17 @@ def main():
         finally:
             demo.send_signal(signal.SIGTERM)
             demo.wait(timeout=60)
+
+
+def main():
+    check, names = Checks(), choose_scripts(sys.argv[1:])
+    if "PAGES_FOLDER" in os.environ:
+        run_scripts(check, Path(os.environ["PAGES_FOLDER"]), names)
+        check.finish()
+    # `engines` drafts suits of loans that the other scripts expect to be untouched.
+    for group in [n for n in names if n == "engines"], [n for n in names if n != "engines"]:
+        if group:
+            run_over_demo(check, group)
     check.finish()
 
 

@@ -7,6 +7,7 @@ import { test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { contractPapers } from './cases.js'
 import { openFirefox, openOldChromium } from './engines.js'
+import { until } from './wait.js'
 import { BANK, COURT, FOLDER, passwordOf } from './world.js'
 
 const { OLD_BROWSERS, SHOTS } = process.env
@@ -106,6 +107,12 @@ const visit = (title, names, width, play) => {
 visit('a borrower checks evidence', ['chromium-78', 'firefox'], 500, async (he) => {
   const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/gm)
   await he.signIn(`${BANK}/phone`, 'id_number', number)
+  const isServed = async () => {
+    if ((await he.read('查看起诉内容|还没有收到法院送达')) === '查看起诉内容') return true
+    await he.browser.go(`${BANK}/phone`)
+    return false
+  }
+  await until(isServed, 'the service of the complaint', 300_000)
   await he.look('phone')
   await he.press('查看起诉内容')
   await he.press('查看计算过程')
