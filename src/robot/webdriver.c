@@ -125,8 +125,8 @@ static bool has_hung(struct webdriver *w)
     return e != GZ_OK;
 }
 
-/* One that has closed by itself meanwhile is no fault. Chromium can never close one that a page
- * opens while the next page is arriving, and only a new browser helps then: that returns false. */
+/* Returns false once a dialogue has refused to close for SIGN_MS_MAX. Chromium can never close one
+ * that opens while the next page is arriving, so only a new browser helps then. */
 static bool accept_dialogue(struct webdriver *w)
 {
     DEFER(json_unref) json_t *none = json_object();
