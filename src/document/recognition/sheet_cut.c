@@ -57,6 +57,13 @@ static enum gz_err cut_along(struct page_text *t, struct band b, struct page_tex
     return GZ_OK;
 }
 
+/* An electronic licence names itself again in a note at its foot, which is no second title. */
+static void drop_licence_notes(struct page_text *side)
+{
+    for (size_t i = side->n; i-- > 0;)
+        if (text_has(line_text_at(side, i), "本营业执照")) page_draft_drop(side, i);
+}
+
 /* The signs of both sides together; 0: it parts no two papers. Each half of a slip has most signs
  * of one, so slips must be whole. */
 static enum gz_err band_weigh(struct page_text *t, struct band b, const struct paper_rules *rules,
@@ -66,6 +73,8 @@ static enum gz_err band_weigh(struct page_text *t, struct band b, const struct p
     DEFER(page_text_fini) struct page_text first = {0}, second = {0};
     struct page_kind                       kinds[2];
     TRY(cut_along(t, b, &first, &second));
+    drop_licence_notes(&first);
+    drop_licence_notes(&second);
     TRY(page_kind_find(rules, &first, &kinds[0]));
     TRY(page_kind_find(rules, &second, &kinds[1]));
     *worth = kinds[0].percent + kinds[1].percent;

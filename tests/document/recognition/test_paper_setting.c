@@ -78,6 +78,25 @@ static void a_half_lost_label_is_known_by_its_column(void **state)
     expect(q, "地址", "山东省云汀市云汀开发区学府路1号院内东侧二层办公楼203室", NULL);
 }
 
+static void the_note_of_an_electronic_licence_begins_no_second_one(void **state)
+{
+    (void)state;
+    const struct line foot[] = {{50, 0, 100, "经营范围", 0},
+                                {160, 0, 160, "建筑材料销售。", 0},
+                                {600, 150, 100, "登记机关", 0},
+                                {50, 250, 500, "1、本营业执照于2025年03月12日留存（打印）", 0}};
+    struct line       sheet[2 * (COUNT_OF(licence) + COUNT_OF(foot))];
+    size_t            n = 0;
+    for (int papers = 1; papers <= 2; papers++) {
+        const float top = papers == 1 ? 0 : 800;
+        lay_down(sheet, &n, PAGE(licence), 0, top);
+        lay_down(sheet, &n, PAGE(foot), 0, top + 300);
+        DEFER(json_unref) json_t *p = read_lines(sheet, n, RECOGNITION_UNKNOWN);
+        assert_int_equal(json_array_size(json_object_get(p, "papers")), papers);
+        expect(p, "经营范围", "建筑材料销售。", NULL);
+    }
+}
+
 static void a_line_that_was_read_again_as_nothing_is_none(void **state)
 {
     (void)state;
@@ -380,6 +399,7 @@ int main(void)
         cmocka_unit_test(a_mark_decides_where_the_confidence_differs),
         cmocka_unit_test(parties_may_be_columns_of_a_table),
         cmocka_unit_test(what_else_lies_on_the_sheet_is_named),
+        cmocka_unit_test(the_note_of_an_electronic_licence_begins_no_second_one),
         cmocka_unit_test(a_line_that_was_read_again_as_nothing_is_none),
     };
     RUN_TESTS(tests);
