@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test'
 import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 import { savedRows } from '../lists.js'
 import { until } from '../wait.js'
-import { callsOf, press } from './calls.js'
+import { callsOf, narrow, press } from './calls.js'
 
 let browser, page
 before(async () => (browser = await openBrowser()))
@@ -32,6 +32,15 @@ test('the auditor lands on the log, searches by contract number and exports', as
   assert.deepEqual([oldest['操作人'], oldest['对象']], ['于雅静', loan.id])
   await press(page, '立即比对')
   await page.getByText('比对完成').waitFor()
+})
+
+test('a refused change to an account stands there with its name and its code', async () => {
+  const yu = await callsOf('yu')
+  assert.equal((await yu('accounts/fei/events', { act: 'unlock' })).status, 403)
+  await page.getByLabel('对象').clear()
+  await press(page, '查询')
+  await page.getByRole('row', { name: /于雅静.*解锁 操作代码：unlock.*角色无权/ }).waitFor()
+  await narrow(page, 'audit-log')
 })
 
 test('an inspector reads the promises, and anybody the declaration', async () => {
