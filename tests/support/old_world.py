@@ -1,7 +1,9 @@
 """The old systems (sandbox/) with a robot before them, and what the robot has to find there."""
 
+import atexit
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -101,9 +103,11 @@ class OldWorld:
     def __enter__(self):
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, kind, *_):
         self.process.kill()
         self.process.wait()
+        if kind is None and not os.environ.get("KEEP"):
+            atexit.register(shutil.rmtree, self.folder, ignore_errors=True)
 
     def behave(self, *faults, **settings):
         """From now on; the systems read it at their next answer."""
