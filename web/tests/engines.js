@@ -2,7 +2,8 @@
 // Each gives { go, run, picture, close }; `run` takes a function, and gives what it resolves to.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,7 +14,8 @@ const newProfile = () => mkdtempSync(join(tmpdir(), 'engine-'))
 const end = async (child, profile) => {
   child.kill()
   await once(child, 'exit')
-  rmSync(profile, { recursive: true, force: true, maxRetries: 20 })
+  // The browser's helpers may still write. Unlike rmSync, rm lists the folder again at each retry.
+  await rm(profile, { recursive: true, force: true, maxRetries: 20 })
 }
 
 /** Questions with numbers, and their answers. */
