@@ -82,8 +82,11 @@ static enum gz_err find_strangers(const struct members *m, json_t *value, const 
         const struct fact *f = m->group == NULL ? NULL : fact_find(m->group, bytes_str(name));
         const bool         is_remark = name[0] == '_' && (m->group == NULL || m->taken != NULL);
         if (is_own_member(m, name) || is_remark) continue;
-        if (!is_taken(m, f)) TRY(tell_stranger(m, at, name, out));
-        if (!is_taken(m, f) || f->group == NULL || f->group->is_open) continue;
+        if (f == NULL || !is_taken(m, f)) {
+            TRY(tell_stranger(m, at, name, out));
+            continue;
+        }
+        if (f->group == NULL || f->group->is_open) continue;
         const struct members inner = {.own = {strcmp(name, "defendants") == 0 ? "sued" : NULL},
                                       .group = f->group};
         (void)snprintf(below, sizeof below, "%s%s/", at, name);
