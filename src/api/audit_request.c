@@ -14,7 +14,8 @@
 
 struct audited_request {
     struct audit_note   note;
-    const struct route *route;   /* NULL: the request is no action */
+    const struct route *route; /* NULL: the request is no action */
+    enum route_door     door;
     size_t              written; /* lines that a transaction has committed */
 };
 
@@ -94,6 +95,7 @@ void audit_request_routed(enum route_door door, const struct http_request *r, co
     DEFER(buf_fini) struct buf reason = {0};
     struct audit_entry        *x = &a->note.entry;
     a->route = route;
+    a->door = door;
     x->act = permission_of(route->act)->name;
     x->door = door_name(door);
     x->route = route->name;
@@ -163,37 +165,56 @@ static void count_committed_lines(void)
     a->note.latest = 0;
 }
 
-static void note_refusal(struct audit_entry *x, const struct http_request *r,
-                         const struct http_reply *reply)
+static void note_refusal(struct audit_entry *x, const struct http_reply *reply)
 {
     DEFER(json_unref) json_t *problem = json_loadb((char *)reply->body.p, reply->body.n, 0, NULL);
     audit_copy_text(json_member_bytes(problem, "code"), x->result, sizeof x->result);
     if (x->result[0] == 0) (void)snprintf(x->result, sizeof x->result, "%d", reply->status);
-    if (x->by[0] != 0) return;
-    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
-    audit_copy_text(json_member_bytes(body, "user"), x->claimed, sizeof x->claimed);
 }
 
-/* Reads, strangers' attempts and requests to come back later are logged once an hour. The calls of
- * one page count as one read, but each download, each different search and each list of another
- * length counts by itself. */
+/* Only this machine's users reach the sockets, and their commands need not name anybody. */
+static bool is_from_stranger(const struct audited_request *a)
+{
+    return !a->note.is_identified &&
+           (a->door & (AT_BANK_SOCKET | AT_COURT_SOCKET | AT_ROBOT_SOCKET)) == 0;
+}
+
+/* The refusal stands even if it cannot be logged. */
+static enum gz_err log_stranger(const struct audited_request *a)
+{
+    const struct audit_entry entry = request_line(a, 0);
+    (void)!audit_queue_add_stranger(waiting_lines, &entry);
+    return GZ_OK;
+}
+
+static uint64_t key_of_person(const struct audit_entry *x)
+{
+    const struct hash key = hash_of(SUITE_INTL, bytes_str(x->by));
+    return read_be64(key.b);
+}
+
+/* Reads, and requests to come back later or signed in, are logged once an hour. The calls of one
+ * page count as one read, but each download, each different search and each list of another length
+ * counts by itself. A customer or defendant who is over a limit gets one line, whatever he asks and
+ * from where. */
 static uint64_t repeat_key(const struct audited_request *a, const struct audit_entry *x,
                            const struct http_request *r, const struct http_reply *reply)
 {
-    const bool is_stranger = reply->status == 401 && x->by[0] == 0 && x->claimed[0] == 0;
+    const bool is_put_off =
+        reply->status == 429 || reply->status == 503 || (reply->status == 401 && x->by[0] == 0);
     const bool is_file = reply->content_type != NULL && strstr(reply->content_type, "json") == NULL;
-    const char *const texts[] = {
-        x->by, x->claimed, x->act, x->door, x->from, x->result, is_stranger ? "" : x->thing.number};
-    struct hasher h;
-    if (!only_reads(a->route) && !is_stranger && reply->status != 429 && reply->status != 503)
-        return 0;
+    const char *const texts[] = {x->by, x->act, x->door, x->from, x->result, x->thing.number};
+    struct hasher     h;
+    if (reply->status == 429 && (a->door & (AT_PHONE | AT_PARTY_PAGES)) != 0)
+        return key_of_person(x);
+    if (!only_reads(a->route) && !is_put_off) return 0;
     hasher_init(&h, SUITE_INTL);
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         hasher_add(&h, (struct bytes){(const uint8_t *)texts[i], strlen(texts[i]) + 1});
     hasher_add(&h, (struct bytes){(const uint8_t *)&x->thing.matter_id, sizeof x->thing.matter_id});
     if (is_file) hasher_add(&h, r->path);
     if (x->has_count) hasher_add(&h, (struct bytes){(const uint8_t *)&x->count, sizeof x->count});
-    if (is_search(a->route->act) && !is_stranger) hasher_add(&h, r->body);
+    if (is_search(a->route->act)) hasher_add(&h, r->body);
     const struct hash key = hasher_end(&h);
     return read_be64(key.b);
 }
@@ -213,9 +234,12 @@ static enum gz_err log_answered_request(void *state, const struct http_request *
     const bool              is_done = reply->status < 400;
     enum gz_err             e = a->note.failure;
     if (a->route == NULL || (is_done && is_silent_if_done(a->route))) return GZ_OK;
+    /* A sign-out without a session has ended nothing. */
+    if (is_done && a->route->act == ACT_SESSION && is_from_stranger(a)) return GZ_OK;
     const size_t n = count_request_lines(a);
     if (is_done && a->written < n && takes_data_out(a)) return write_lines_now(a);
-    if (!is_done) note_refusal(&a->note.entry, r, reply);
+    if (!is_done) note_refusal(&a->note.entry, reply);
+    if (!is_done && is_from_stranger(a)) return log_stranger(a);
     /* An action that fails after its commit gets a second line. */
     for (size_t i = !is_done && a->written == n ? n - 1 : a->written; i < n && e == GZ_OK; i++) {
         const struct audit_entry entry = request_line(a, i);

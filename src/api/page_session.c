@@ -94,6 +94,8 @@ enum gz_err page_session_end(struct db *db, struct bytes cookie)
 {
     struct page_session s;
     if (!derive_tokens(cookie, &s)) return GZ_OK;
+    const enum gz_err e = session_get(db, &s.row.token, &s.row);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     DB_BEGIN(db);
     TRY(session_end(db, &s.row.token));
     return db_commit(db);

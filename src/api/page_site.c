@@ -8,6 +8,7 @@
 #include "api/page_traffic.h"
 #include "api/released_captions.h"
 #include "api/safeguard_gate.h"
+#include "api/sign_in_gate.h"
 #include "app/audit_note.h"
 #include "app/loan/opened_rows.h"
 #include "app/outage.h"
@@ -162,25 +163,44 @@ static enum gz_err refuse_elsewhere(struct http_reply *reply)
     return refuse_call(reply, 403, "origin", "不接受其他网页发来的请求");
 }
 
+/* The gate writes its own refusals into the reply. */
+static enum gz_err check_credentials(const struct page_site *s, struct page_call *call)
+{
+    const struct http_request *r = call->request;
+    if (r->body.n > SIGN_IN_BODY_MAX) {
+        TRY(buf_add_str(&call->why, "填写的内容过长，请核对后重新登录。"));
+        return GZ_LIMIT;
+    }
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    struct sign_in_pass       pass = sign_in_pass_of(s->door, r, body, call->now);
+    if (s->takes_only_tickets && pass.way != WAY_PHONE_TICKET) {
+        TRY(buf_add_str(&call->why,
+                        "本页不能用密码登录。请从手机银行进入，或者到贷款的支行办理。"));
+        return GZ_DENIED;
+    }
+    TRY(sign_in_gate_enter(&pass, call->reply));
+    const enum gz_err e = s->people.sign_in(s->people.ctx, body, call->now, &call->who, &call->why);
+    return sign_in_gate_leave(&pass, e, call->reply);
+}
+
 static enum gz_err sign_in(const struct page_site *s, const struct http_request *r,
                            struct http_reply *reply)
 {
-    DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
-    DEFER(buf_fini) struct buf why = {0};
-    const struct time          now = clock_now();
-    struct page_session        session;
-    struct account             who;
-    char                       cookie[PAGE_COOKIE_SIZE];
+    const struct time   now = clock_now();
+    struct page_call    call = {.request = r, .now = now, .reply = reply};
+    struct page_session session;
+    char                cookie[PAGE_COOKIE_SIZE];
     if (outage_is_on()) return refuse_in_outage(reply); /* a wrong password could not be counted */
     DB_SESSION(db, s->pool);
-    json_object_del(request, "address");
-    if (is_staff_site(s)) json_member_set(request, "address", page_client_address(r));
-    enum gz_err e = s->people.sign_in(s->people.ctx, request, now, &who, &why);
+    enum gz_err                e = check_credentials(s, &call);
+    DEFER(buf_fini) struct buf why = call.why;
+    const struct account       who = call.who;
     if (e == GZ_OK)
         e = page_session_begin(db, s->door, &who, cookie_of(r, s->cookie), now, cookie, &session);
-    if (outage_explains(e)) return refuse_in_outage(reply);
+    const bool is_answered = reply->status != 0;
+    if (!is_answered && outage_explains(e)) return refuse_in_outage(reply);
     if (e == GZ_DENIED || e == GZ_BUSY) page_traffic_count_refused_sign_in(s->door);
-    if (e != GZ_OK) return page_write_error(reply, e, &why);
+    if (e != GZ_OK) return is_answered ? GZ_OK : page_write_error(reply, e, &why);
     audit_note_account(&who);
     TRY(set_cookie(s, cookie, reply));
     explicit_bzero(cookie, sizeof cookie);
@@ -194,12 +214,14 @@ static enum gz_err sign_out(const struct page_site *s, const struct http_request
     DB_SESSION(db, s->pool);
     struct page_session session;
     struct account      who;
-    if (page_session_find(db, s->door, cookie_of(r, s->cookie), clock_now(), &session) == GZ_OK &&
-        s->people.get(s->people.ctx, session.row.who, &who) == GZ_OK)
+    const bool          has_session =
+        page_session_find(db, s->door, cookie_of(r, s->cookie), clock_now(), &session) == GZ_OK;
+    if (has_session && s->people.get(s->people.ctx, session.row.who, &who) == GZ_OK)
         audit_note_account(&who);
     /* The browser forgets the cookie even if the database cannot. */
     const enum gz_err e = outage_is_on() ? GZ_BUSY : page_session_end(db, cookie_of(r, s->cookie));
-    if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a session is left to expire: %s", err_name(e));
+    if (e != GZ_OK && has_session)
+        log_line(LOG_WARNING, "pages", "a session is left to expire: %s", err_name(e));
     TRY(set_cookie(s, "", reply));
     return page_write_json(reply, 200, NULL);
 }
@@ -223,10 +245,11 @@ static enum gz_err ask_to_sign_in(const struct page_site *s, bool is_replaced,
                                   struct http_reply *reply)
 {
     DEFER(json_unref)
-    json_t *problem =
-        json_pack("{si ss ss so*}", "status", 401, "code", is_replaced ? "replaced" : "signed_out",
-                  "detail", is_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录",
-                  "asks_code", is_staff_site(s) && people_are_named() ? json_true() : NULL);
+    json_t *problem = json_pack(
+        "{si ss ss so* so*}", "status", 401, "code", is_replaced ? "replaced" : "signed_out",
+        "detail", is_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录", "asks_code",
+        is_staff_site(s) && people_are_named() ? json_true() : NULL, "takes_only_tickets",
+        s->takes_only_tickets ? json_true() : NULL);
     return page_write_json(reply, 401, problem);
 }
 

@@ -47,7 +47,7 @@ struct page_routes {
 /* Who can sign in. */
 struct page_people {
     void *ctx;
-    /* A request of staff also has their `address`. GZ_DENIED, GZ_BUSY: with *why for him. */
+    /* Runs behind sign_in_gate.h. GZ_DENIED, GZ_BUSY: with *why for him. */
     enum gz_err (*sign_in)(void *ctx, const json_t *request, struct time now, struct account *who,
                            struct buf *why);
     /* GZ_MISSING: not any more. */
@@ -62,9 +62,10 @@ struct page_house {
 enum { PAGE_PARTS_MAX = 48, PAGE_BODY_MAX = 1024 * 1024 };
 struct page_site {
     enum route_door    door;
-    const char        *prefix;   /* "/api/" */
-    const char        *cookie;   /* "bank_session": cookies know no ports */
-    bool               is_https; /* the gateway's address: the cookie is for it alone */
+    const char        *prefix;             /* "/api/" */
+    const char        *cookie;             /* "bank_session": cookies know no ports */
+    bool               is_https;           /* the gateway's address: the cookie is for it alone */
+    bool               takes_only_tickets; /* of /phone: passwords are switched off */
     struct page_people people;
     struct page_house  house;
     struct db_pool    *pool;

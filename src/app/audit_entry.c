@@ -44,21 +44,10 @@ static void mask_unknown_number(struct audit_thing *thing)
                     thing->number, sizeof thing->number);
 }
 
-/* A name that no account has is left out, because people type passwords into the wrong field. */
-static enum gz_err resolve_claimed_name(struct db *db, struct audit_entry *entry)
-{
-    struct account who;
-    if (entry->claimed[0] == 0) return GZ_OK;
-    const enum gz_err e = account_get(db, bytes_str(entry->claimed), &who);
-    if (e == GZ_OK) audit_entry_set_account(entry, &who);
-    return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
-}
-
 static enum gz_err write_audit_entry(struct db *db, struct audit_entry x, struct audit_head *last)
 {
     char        at[TIME_TEXT_SIZE], loan[AUDIT_NAME_SIZE];
     const char *result = x.thing.refusal != NULL ? x.thing.refusal : x.result;
-    TRY(resolve_claimed_name(db, &x));
     TRY(audit_find_loan(db, x.thing.matter_id, bytes_str(x.thing.number), loan, sizeof loan));
     if (loan[0] == 0 && strcmp(result, AUDIT_DONE) != 0) mask_unknown_number(&x.thing);
     const char *const members[][2] = {{"at", time_encode(x.at, BEIJING_MINUTES, at)},

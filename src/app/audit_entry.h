@@ -18,8 +18,7 @@ struct audit_entry {
     const char        *act, *door, *route;
     char               by[AUDIT_NAME_SIZE], unit[ACCOUNT_BRANCH_MAX + 1];
     enum role          role;
-    char               claimed[ACCOUNT_NAME_MAX + 1]; /* the login name of a failed sign-in */
-    char               event[AUDIT_WORD_SIZE];        /* the `act` of the request's body */
+    char               event[AUDIT_WORD_SIZE]; /* the `act` of the request's body */
     char               from[AUDIT_WORD_SIZE], request[AUDIT_WORD_SIZE], result[AUDIT_WORD_SIZE];
     char               reason[AUDIT_REASON_SIZE];
     struct audit_thing thing;

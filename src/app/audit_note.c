@@ -11,6 +11,13 @@ void audit_note_account(const struct account *who)
 {
     if (current_note == NULL || who->role == ROLE_NOBODY) return;
     audit_entry_set_account(&current_note->entry, who);
+    current_note->is_identified = true;
+}
+
+void audit_note_claim(const struct account *claimed)
+{
+    if (current_note != NULL && !current_note->is_identified)
+        audit_entry_set_account(&current_note->entry, claimed);
 }
 
 void audit_note_program(const char *name, enum role role)
@@ -18,6 +25,7 @@ void audit_note_program(const char *name, enum role role)
     if (current_note == NULL) return;
     audit_copy_text(bytes_str(name), current_note->entry.by, sizeof current_note->entry.by);
     current_note->entry.role = role;
+    current_note->is_identified = true;
 }
 
 void audit_note_admitted(void)

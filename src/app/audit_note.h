@@ -5,6 +5,8 @@
 #include "app/audit_entry.h"
 
 void audit_note_account(const struct account *who);
+/* Somebody tries to sign in to this account, and has not proved to be its owner. */
+void audit_note_claim(const struct account *claimed);
 void audit_note_program(const char *name, enum role role);
 /* All checks have passed, so the next transaction is the action's own and carries its lines. */
 void audit_note_admitted(void);
@@ -28,6 +30,7 @@ struct audit_note {
     struct buf         things; /* struct audit_thing */
     size_t             latest; /* the position, from 1, of the thing that was noted last */
     bool               is_admitted, is_list, wants_certificates;
+    bool               is_identified; /* the entry names the caller, and not a claimed account */
     enum gz_err        failure;
 };
 void audit_note_use(struct audit_note *note); /* NULL ends it */

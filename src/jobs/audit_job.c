@@ -65,6 +65,6 @@ void audit_job_stop(struct audit_job *job)
     job->watch->is_ending = true;
     worker_stop(&job->watching);
     worker_stop(&job->writing);
-    const enum gz_err e = audit_queue_flush(job->queue);
+    const enum gz_err e = audit_queue_flush_counts(job->queue);
     if (e != GZ_OK) log_line(LOG_WARNING, "audit", "waiting lines are lost: %s", err_name(e));
 }

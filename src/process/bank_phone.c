@@ -18,6 +18,7 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
         .form_max = KEPT_SEALED_MAX + PAGE_BODY_MAX,
         .form_too_large = "文件不能超过 20 MB。请截图，或者分成几份。",
         .is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0,
+        .takes_only_tickets = strcmp(config_text(config, "phone_passwords"), "false") == 0,
         .house = house,
         .pool = bank->pool,
         .people = phone_site_people(&out->site),

@@ -166,7 +166,6 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
     pages_add(p, NULL, &list_print_route, 1);
     pages_add_upload(p, NULL, &list_file_upload);
     list_routes(p);
-    page_staff_init(&p->people, owner->bank->pool);
     p->staff.door = owner->door;
     pages_assert_routed(&p->uploads, &p->staff);
     for (size_t i = 0; i < p->uploads.n; i++)
@@ -177,7 +176,7 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
     p->staff.form_too_large = PAGE_FORM_TOO_LARGE;
     p->staff.cookie = owner->cookie;
     p->staff.is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0;
-    p->staff.people = page_staff_people(&p->people);
+    p->staff.people = page_staff_people(owner->bank->pool);
     p->staff.pool = owner->bank->pool;
     TRY(open_pages_open(&p->public, owner->bank, owner->name, config_text(config, "folder")));
     const struct http_options o = {.address = "127.0.0.1",

@@ -10,7 +10,6 @@
 enum { PAGES_THREADS = 16, PAGES_ROUTES = 8 };
 
 struct pages {
-    struct page_staff people;
     struct page_site  staff;  /* at /api/ */
     struct page_site *phone;  /* at /phone/api/, whoever opened it; NULL: none */
     struct open_pages public; /* at /open/api/ */

@@ -1,5 +1,6 @@
 #include "api/litigation/court_call_route.h"
 
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -38,6 +39,16 @@ static enum gz_err take_any_nonce(void *ctx, struct bytes keyid, struct bytes no
     return GZ_OK;
 }
 
+/* Anybody can send a call-back, so refusals get at most one line a minute. */
+static void log_refused_call(const struct http_signature *s)
+{
+    static _Atomic int64_t logged_minute = -1;
+    const int64_t          minute = clock_monotonic_ms() / 60000;
+    if (atomic_exchange(&logged_minute, minute) != minute)
+        log_line(LOG_WARNING, "filing", "a call-back is refused code=%s",
+                 http_signature_code(s->rule));
+}
+
 static enum gz_err check_caller(struct court_call_site *site, const struct http_request *r)
 {
     DEFER(http_signature_fini) struct http_signature s = {0};
@@ -48,9 +59,7 @@ static enum gz_err check_caller(struct court_call_site *site, const struct http_
                                                               .take_nonce = take_any_nonce};
     enum gz_err e = http_signature_check(http_request_head(r), &judge, &s);
     if (e == GZ_OK) e = http_signature_check_body(&s, hash_of(s.key.suite, r->body));
-    if (e == GZ_DENIED)
-        log_line(LOG_WARNING, "filing", "a call-back is refused code=%s",
-                 http_signature_code(s.rule));
+    if (e == GZ_DENIED) log_refused_call(&s);
     return e;
 }
 

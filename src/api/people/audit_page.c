@@ -97,7 +97,7 @@ static enum gz_err find_in_log(void *ctx, struct page_call *call, json_t **answe
     const struct audit_page  *page = ctx;
     DEFER(json_unref) json_t *views = json_array();
     struct found_lines        found = {.max = LOG_PAGE_LINES, .views = views};
-    (void)!audit_queue_flush(page->queue); /* The log stays readable on a full disk. */
+    (void)!audit_queue_flush_counts(page->queue); /* The log stays readable on a full disk. */
     TRY(search_log(page, call, &found));
     *answer = json_pack("{sO sb}", "lines", views, "has_more", found.has_more);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

@@ -1,6 +1,7 @@
 #include "api/people/audit_view.h"
 
 #include "api/people/accounts_view.h"
+#include "app/audit/stranger_tally.h"
 #include "app/evidence/result_file.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -31,6 +32,7 @@ static const struct audit_word result_words[] = {{AUDIT_DONE, "成功"},
                                                  {"code", "未办理：须验证动态口令"},
                                                  {"limit", "拒绝：超过次数"},
                                                  {"signed_out", "拒绝：未登录"},
+                                                 {AUDIT_REPEATED, "拒绝：多次请求合并计数"},
                                                  {"GZ_DENIED", "拒绝：身份或权限不符"},
                                                  {"GZ_MISSING", "拒绝：对象不存在或无权查看"},
                                                  {"GZ_MALFORMED", "未办理：填写有误"},

@@ -2,6 +2,7 @@
 #include "api/page_act.h"
 #include "api/people/accounts_page.h"
 #include "api/person_request.h"
+#include "api/sign_in_gate.h"
 #include "app/people/absence.h"
 #include "app/people/staff_password.h"
 #include "host/json_member.h"
@@ -111,7 +112,8 @@ static enum gz_err change_own_account(void *ctx, struct page_call *call, json_t 
 
 static enum gz_err change_own_password(void *ctx, struct page_call *call, json_t **answer)
 {
-    DB_SESSION(db, ((const struct page_site *)ctx)->pool);
+    const struct page_site *site = ctx;
+    DB_SESSION(db, site->pool);
     struct credentials c = request_credentials(call->body);
     (void)answer;
     c.user = bytes_str(call->who.name);
@@ -119,22 +121,32 @@ static enum gz_err change_own_password(void *ctx, struct page_call *call, json_t
         TRY(buf_add_str(&call->why, "“确认新密码”与新密码不一致：请重新输入"));
         return GZ_MALFORMED;
     }
-    TRY(staff_sign_in(db, &c, call->now, &call->who, &call->why));
+    struct sign_in_pass pass = sign_in_pass_of(site->door, call->request, NULL, call->now);
+    enum gz_err         e = sign_in_gate_enter(&pass, call->reply);
+    if (e == GZ_OK)
+        e = sign_in_gate_leave(&pass, staff_sign_in(db, &c, call->now, &call->who, &call->why),
+                               call->reply);
+    if (e != GZ_OK) return call->reply->status != 0 ? GZ_OK : e;
     return end_own_sessions(db, call, call->assurance.session);
 }
 
 static enum gz_err open_invitation(void *ctx, struct page_call *call, json_t **answer)
 {
-    DB_SESSION(db, ((const struct page_site *)ctx)->pool);
+    const struct page_site *site = ctx;
+    DB_SESSION(db, site->pool);
     DEFER(buf_fini) struct buf path = {0};
-    struct credentials         c = request_credentials(call->body);
+    const struct credentials   c = request_credentials(call->body);
     struct enrolment           shown;
     if (c.invitation.n == 0) {
         TRY(buf_add_str(&call->why, "请填写激活码"));
         return GZ_MALFORMED;
     }
-    c.address = page_client_address(call->request);
-    TRY(staff_open_invitation(db, &c, call->now, &shown, &call->why));
+    struct sign_in_pass pass = sign_in_pass_of(site->door, call->request, NULL, call->now);
+    enum gz_err         e = sign_in_gate_enter(&pass, call->reply);
+    if (e == GZ_OK)
+        e = sign_in_gate_leave(&pass, staff_open_invitation(db, &c, call->now, &shown, &call->why),
+                               call->reply);
+    if (e != GZ_OK) return call->reply->status != 0 ? GZ_OK : e;
     const size_t width = shown.qr.width;
     for (size_t y = 0; y < width; y++)
         for (size_t x = 0; x < width; x++)

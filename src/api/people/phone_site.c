@@ -16,14 +16,12 @@
 #include "base/content_type.h"
 #include "base/identity_document.h"
 #include "base/text.h"
-#include "host/turn.h"
 #include "litigation/working_day.h"
 #include "store/evidence/matter.h"
 
 void phone_site_init(struct phone_site *s, const struct bank *bank)
 {
     s->bank = bank;
-    (void)pthread_mutex_init(&s->turn, NULL);
 }
 
 /* --- who asks --------------------------------------------------------------------------------- */
@@ -38,14 +36,14 @@ static enum gz_err sign_in(struct phone_site *s, const json_t *request, struct t
     lookup_hash_person(s->bank, number, person);
     text_to_hex(BYTES_OF(person), name);
     DB_SESSION(db, s->bank->pool);
-    TURN_TAKE(s->turn);
     enum gz_err e =
         log_in(db, bytes_str(name), request_text(request, "password"), now, who, &wait_s);
     if (e == GZ_OK && !account_may(who, ACT_PHONE_READ)) e = GZ_DENIED;
     if (e == GZ_DENIED)
         (void)buf_add_str(why, "身份证号码或密码不对。请再核对一遍；忘记密码，请到支行重设。");
     if (e == GZ_BUSY && wait_s > 0)
-        (void)buf_addf(why, "密码连续输错了几次，请 %lld 秒后再试。", (long long)wait_s);
+        (void)buf_addf(why, "密码连续输错了几次，请 %lld 秒后再试。也可以从手机银行进入。",
+                       (long long)wait_s);
     TRY(e);
     struct customer_visit visit = {.checked_s = now.s};
     memcpy(visit.person, person, sizeof person);

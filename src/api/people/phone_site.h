@@ -12,8 +12,6 @@
  * In the demonstration one signs in by identity number and password; in production the bank's app
  * gets a ticket (app/people/customer_entry.h). */
 #pragma once
-#include <pthread.h>
-
 #include "api/page_site.h"
 #include "app/litigation/settings_shelf.h"
 
@@ -23,7 +21,6 @@ struct phone_site {
     struct litigation_pool *litigations; /* for settlements; may be NULL */
     void                   *ctx;
     void (*recorded)(void *ctx); /* wakes the publisher; may be NULL */
-    pthread_mutex_t turn; /* to sign in: a wrong password is counted before the next is tried */
 };
 void                           phone_site_init(struct phone_site *s, const struct bank *bank);
 struct page_people             phone_site_people(struct phone_site *s);

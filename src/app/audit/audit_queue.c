@@ -3,6 +3,8 @@
 #include <pthread.h>
 #include <stdlib.h>
 
+#include "app/audit/stranger_tally.h"
+#include "host/host.h"
 #include "host/turn.h"
 
 enum { REPEAT_S = 3600, RECENT_SETS = 4096, RECENT_WAYS = 8, LINES_AT_ONCE = 500 };
@@ -13,11 +15,12 @@ struct recent_read {
 };
 
 struct audit_queue {
-    struct db_pool    *pool;
-    pthread_mutex_t    turn;    /* keeps two threads from writing the same entries */
-    pthread_mutex_t    lock;    /* guards what follows, and is never held while writing */
-    struct buf         entries; /* struct audit_entry */
-    struct recent_read recent[RECENT_SETS][RECENT_WAYS];
+    struct db_pool       *pool;
+    pthread_mutex_t       turn;    /* keeps two threads from writing the same entries */
+    pthread_mutex_t       lock;    /* guards what follows, and is never held while writing */
+    struct buf            entries; /* struct audit_entry */
+    struct recent_read    recent[RECENT_SETS][RECENT_WAYS];
+    struct stranger_tally strangers;
 };
 
 enum gz_err audit_queue_open(struct db_pool *pool, struct audit_queue **out)
@@ -33,7 +36,9 @@ enum gz_err audit_queue_open(struct db_pool *pool, struct audit_queue **out)
 
 void audit_queue_close(struct audit_queue **queue)
 {
-    if (*queue != NULL) buf_fini(&(*queue)->entries);
+    if (*queue == NULL) return;
+    buf_fini(&(*queue)->entries);
+    stranger_tally_fini(&(*queue)->strangers);
     free(*queue);
     *queue = NULL;
 }
@@ -61,6 +66,25 @@ enum gz_err audit_queue_add(struct audit_queue *queue, const struct audit_entry 
     TRY(buf_add(&queue->entries, (struct bytes){(const uint8_t *)entry, sizeof *entry}));
     *recent = (struct recent_read){repeat_key, entry->at.s};
     return GZ_OK;
+}
+
+enum gz_err audit_queue_add_stranger(struct audit_queue *queue, const struct audit_entry *entry)
+{
+    TURN_TAKE(queue->lock);
+    if (queue->entries.n / sizeof *entry >= AUDIT_QUEUE_MAX) return GZ_BUSY;
+    return stranger_tally_add(&queue->strangers, entry, &queue->entries);
+}
+
+static enum gz_err queue_counts_of_past_hour(struct audit_queue *q)
+{
+    TURN_TAKE(q->lock);
+    return stranger_tally_advance(&q->strangers, clock_now(), &q->entries);
+}
+
+static enum gz_err queue_all_counts(struct audit_queue *q)
+{
+    TURN_TAKE(q->lock);
+    return stranger_tally_report(&q->strangers, &q->entries);
 }
 
 static size_t count_waiting_entries(struct audit_queue *q)
@@ -93,10 +117,17 @@ static enum gz_err write_first_entries(struct audit_queue *q, size_t n)
 enum gz_err audit_queue_flush(struct audit_queue *queue)
 {
     TURN_TAKE(queue->turn);
+    TRY(queue_counts_of_past_hour(queue));
     for (size_t left = count_waiting_entries(queue); left > 0;) {
         const size_t n = left < LINES_AT_ONCE ? left : LINES_AT_ONCE;
         TRY(write_first_entries(queue, n));
         left -= n;
     }
     return GZ_OK;
+}
+
+enum gz_err audit_queue_flush_counts(struct audit_queue *queue)
+{
+    TRY(queue_all_counts(queue));
+    return audit_queue_flush(queue);
 }

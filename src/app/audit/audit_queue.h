@@ -14,5 +14,10 @@ void        audit_queue_close(struct audit_queue **queue);
  * GZ_BUSY: the queue is full. */
 enum gz_err audit_queue_add(struct audit_queue *queue, const struct audit_entry *entry,
                             uint64_t repeat_key);
-/* Writes all that waits now. After an error the rest stays in the queue. */
+/* For a refusal of somebody who is not signed in, which is merged as stranger_tally.h describes.
+ * GZ_BUSY: the queue is full. */
+enum gz_err audit_queue_add_stranger(struct audit_queue *queue, const struct audit_entry *entry);
+/* Writes all lines that wait now. After an error the rest stays in the queue. */
 enum gz_err audit_queue_flush(struct audit_queue *queue);
+/* The same, with the strangers' counts of the hour that is still running. */
+enum gz_err audit_queue_flush_counts(struct audit_queue *queue);

@@ -3,4 +3,5 @@ app_sources += files(
   'audit_search.c',
   'audit_watch.c',
   'head_record.c',
+  'stranger_tally.c',
 )

@@ -48,22 +48,32 @@ static enum gz_err refuse_entry(struct buf *why, const char *sentence)
     return GZ_DENIED;
 }
 
-enum gz_err customer_enter(const struct bank *bank, struct bytes ticket, struct time now,
-                           struct account *who, struct buf *why)
+/* GZ_MISSING: another request has just used the ticket. */
+static enum gz_err use_ticket(struct db *db, struct hash digest, struct time now,
+                              struct account *who, struct buf *why)
 {
     struct customer_visit visit;
-    DB_SESSION(db, bank->pool);
     DB_BEGIN(db);
-    enum gz_err e = customer_ticket_take(db, ticket_digest(ticket), time_to_ms(now), &visit);
-    if (e == GZ_MISSING) return refuse_entry(why, "这个链接已经用过，或者已经过期。");
-    TRY(e);
+    TRY(customer_ticket_take(db, digest, time_to_ms(now), &visit));
     TRY(customer_visit_put(db, &visit));
-    e = find_or_add_customer(db, visit.person, who);
+    const enum gz_err e = find_or_add_customer(db, visit.person, who);
     if (e == GZ_MISSING) return refuse_entry(why, "没有查到您的贷款。如有疑问，请联系贷款的支行。");
     TRY(e);
     if (who->is_disabled || !account_may(who, ACT_PHONE_READ))
         return refuse_entry(why, "您的账号已停用，请联系贷款的支行。");
     return db_commit(db);
+}
+
+/* The ticket is looked up first, so that a wrong one does not take the database's writer. */
+enum gz_err customer_enter(const struct bank *bank, struct bytes ticket, struct time now,
+                           struct account *who, struct buf *why)
+{
+    const struct hash     digest = ticket_digest(ticket);
+    struct customer_visit visit;
+    DB_SESSION(db, bank->pool);
+    enum gz_err e = customer_ticket_get(db, digest, time_to_ms(now), &visit);
+    if (e == GZ_OK) e = use_ticket(db, digest, now, who, why);
+    return e == GZ_MISSING ? refuse_entry(why, "这个链接已经用过，或者已经过期。") : e;
 }
 
 enum gz_err customer_check_is_fresh(struct db *db, const uint8_t person[PERSON_HASH_SIZE],

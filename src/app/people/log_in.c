@@ -1,5 +1,7 @@
 #include "app/people/log_in.h"
 
+#include "app/audit_note.h"
+
 /* A second after the fifth in a row, then twice as long each time. */
 static int64_t seconds_to_wait(const struct account *a, int64_t now_ms)
 {
@@ -31,6 +33,7 @@ enum gz_err log_in(struct db *db, struct bytes name, struct bytes password, stru
     const enum gz_err found = account_get(db, name, &a);
     if (found != GZ_OK && found != GZ_MISSING) return found;
     if (found == GZ_MISSING) return password_verify(password, NULL);
+    audit_note_claim(&a);
     *wait_s = seconds_to_wait(&a, now_ms);
     if (*wait_s > 0) return GZ_BUSY;
     const enum gz_err e = password_verify(password, a.is_disabled ? NULL : a.password);

@@ -1,11 +1,10 @@
 #include "app/people/staff_sign_in.h"
 
+#include "app/audit_note.h"
 #include "app/people/log_in.h"
 #include "app/people/staff_office.h"
 #include "app/people/staff_password.h"
-#include "store/people/session.h"
 
-enum { ADDRESS_FAILURES_MAX = 20 };
 #define SIGN_IN_REFUSED                                                                            \
     "登录名、密码或动态口令错误，或账号已锁定、停用。连续错误 5 次将锁定 30 分钟"
 #define INVITATION_REFUSED "登录名或激活码错误，或激活码已失效：请核对，或联系安全管理员重置"
@@ -24,14 +23,6 @@ static enum gz_err refuse_attempt(const struct sign_in_attempt *t, enum gz_err e
     return e;
 }
 
-/* Commits the caller's transaction. An unknown name costs a write too, and so takes as long. */
-static enum gz_err commit_failure(const struct sign_in_attempt *t, const char *text)
-{
-    TRY(sign_in_failure_add(t->db, t->c->address, t->now.s));
-    TRY(db_commit(t->db));
-    return refuse_attempt(t, GZ_DENIED, text);
-}
-
 static enum gz_err read_claimed_account(struct sign_in_attempt *t)
 {
     const enum gz_err e = staff_get(t->db, t->c->user, &t->s);
@@ -41,13 +32,10 @@ static enum gz_err read_claimed_account(struct sign_in_attempt *t)
 
 static enum gz_err begin_attempt(struct sign_in_attempt *t)
 {
-    int64_t failures = 0;
-    if (people_are_named() && t->c->address.n > 0)
-        TRY(sign_in_failure_peak(t->db, t->c->address, t->now.s, &failures));
-    if (failures >= ADDRESS_FAILURES_MAX)
-        return refuse_attempt(t, GZ_BUSY, "本机登录失败次数过多，请 30 分钟后重试");
     TRY(staff_sweep_dormant(t->db, t->now));
-    return read_claimed_account(t);
+    TRY(read_claimed_account(t));
+    if (t->s.account.id != 0) audit_note_claim(&t->s.account);
+    return GZ_OK;
 }
 
 /* Checks and stores the new password of somebody who has proved everything else. */
@@ -80,15 +68,30 @@ static enum gz_err prove_by_password(struct sign_in_attempt *t)
     if (e != GZ_DENIED && wait_s == 0) return e;
     if (people_are_named()) {
         if (wait_s > 0 && password_verify(t->c->password, NULL) == GZ_MEMORY) return GZ_MEMORY;
-        DB_BEGIN(t->db);
-        return commit_failure(t, SIGN_IN_REFUSED);
+        return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
     }
     if (wait_s == 0) return refuse_attempt(t, e, "登录名或密码错误，或账号已停用");
     TRY(buf_addf(t->why, "密码连续输入错误，请 %lld 秒后重试", (long long)wait_s));
     return e;
 }
 
-/* The account is read again in the transaction, so parallel guesses are all counted. Where a new
+/* Does not spend the code. */
+static bool has_good_code(const struct sign_in_attempt *t)
+{
+    struct staff unchanged = t->s;
+    return second_factor_check(&unchanged, t->c->code, t->now) == TOTP_GOOD;
+}
+
+static bool is_account_open(const struct sign_in_attempt *t)
+{
+    return !t->s.account.is_disabled && account_is_in_use(&t->s.life) &&
+           !staff_is_locked(&t->s, t->now);
+}
+
+/* A failure counts towards the lock only if the password or the code was right. Whoever has one of
+ * the two gets five guesses at the other. Whoever has neither learns nothing and locks nobody out.
+ *
+ * The account is read again in the transaction, so parallel guesses are all counted. Where a new
  * password follows, the code is spent only once that password is accepted. */
 static enum gz_err prove_by_password_and_code(struct sign_in_attempt *t)
 {
@@ -96,15 +99,16 @@ static enum gz_err prove_by_password_and_code(struct sign_in_attempt *t)
     const enum gz_err    e =
         password_verify(t->c->password, tried.is_disabled ? NULL : tried.password);
     if (e != GZ_DENIED) TRY(e);
+    if (!is_account_open(t) || (e != GZ_OK && !has_good_code(t)))
+        return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
     DB_BEGIN(t->db);
     TRY(read_claimed_account(t));
-    if (t->s.account.is_disabled || !account_is_in_use(&t->s.life) ||
-        staff_is_locked(&t->s, t->now))
-        return commit_failure(t, SIGN_IN_REFUSED);
+    if (!is_account_open(t)) return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
     if (e != GZ_OK || strcmp(tried.password, t->s.account.password) != 0 ||
         second_factor_check(&t->s, t->c->code, t->now) != TOTP_GOOD) {
         TRY(staff_count_attempt(t->db, &t->s, false, t->now));
-        return commit_failure(t, SIGN_IN_REFUSED);
+        TRY(db_commit(t->db));
+        return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
     }
     if (t->c->new_password.n > 0) return GZ_OK;
     if (!t->c->may_be_expired &&
@@ -114,20 +118,18 @@ static enum gz_err prove_by_password_and_code(struct sign_in_attempt *t)
     return db_commit(t->db);
 }
 
-static bool holds_invitation(const struct sign_in_attempt *t)
+static enum gz_err check_invitation(const struct sign_in_attempt *t)
 {
     const struct hash given = activation_code_hash(t->c->invitation);
-    return t->s.life.state == ACCOUNT_INVITED &&
-           date_to_days(date_in_beijing(t->now)) <= t->s.life.invited_until &&
-           bytes_eq(BYTES_OF(given.b), BYTES_OF(t->s.invitation.b));
+    const bool        is_held = t->s.life.state == ACCOUNT_INVITED &&
+                         date_to_days(date_in_beijing(t->now)) <= t->s.life.invited_until &&
+                         bytes_eq(BYTES_OF(given.b), BYTES_OF(t->s.invitation.b));
+    return is_held ? GZ_OK : refuse_attempt(t, GZ_DENIED, INVITATION_REFUSED);
 }
 
 static enum gz_err prove_by_invitation(struct sign_in_attempt *t)
 {
-    if (!holds_invitation(t)) {
-        DB_BEGIN(t->db);
-        return commit_failure(t, INVITATION_REFUSED);
-    }
+    TRY(check_invitation(t));
     if (second_factor_check(&t->s, t->c->code, t->now) == TOTP_GOOD) return GZ_OK;
     return refuse_attempt(t, GZ_MALFORMED, "动态口令不符：请扫描本页的二维码，并核对手机的时间");
 }
@@ -150,9 +152,10 @@ enum gz_err staff_open_invitation(struct db *db, const struct credentials *c, st
 {
     struct sign_in_attempt t = {.db = db, .c = c, .now = now, .why = why};
     TRY(begin_attempt(&t));
+    TRY(check_invitation(&t)); /* A wrong code does not take the database's writer. */
     DB_BEGIN(db);
     TRY(read_claimed_account(&t));
-    if (!holds_invitation(&t)) return commit_failure(&t, INVITATION_REFUSED);
+    TRY(check_invitation(&t));
     TRY(second_factor_enrol(&t.s, out));
     TRY(staff_put(db, &t.s));
     return db_commit(db);

@@ -7,11 +7,10 @@ struct credentials {
     struct bytes user, password, code;
     struct bytes invitation;   /* the activation code, in place of a password */
     struct bytes new_password; /* required with an invitation, or once the password has expired */
-    struct bytes address;      /* of the client; an empty one is never blocked */
     bool         may_be_expired;
 };
 /* Every refusal has a sentence in *why. GZ_DENIED does not say which part was wrong. GZ_BUSY: the
- * person or the address must wait. GZ_CONFLICT: all is right, but a new password is needed.
+ * person must wait. GZ_CONFLICT: all is right, but a new password is needed.
  * GZ_MALFORMED: the new password or the first code is refused. */
 enum gz_err staff_sign_in(struct db *db, const struct credentials *c, struct time now,
                           struct account *who, struct buf *why);

@@ -51,8 +51,8 @@ enum gz_err customer_ticket_add(struct db *db, struct hash digest, const struct 
     return insert_visit(&q, v);
 }
 
-enum gz_err customer_ticket_take(struct db *db, struct hash digest, int64_t now_ms,
-                                 struct customer_visit *out)
+enum gz_err customer_ticket_get(struct db *db, struct hash digest, int64_t now_ms,
+                                struct customer_visit *out)
 {
     static const char sql[] =
         "SELECT person, checked_s, firms FROM customer_ticket WHERE digest = ? AND until_ms >= ?";
@@ -60,7 +60,13 @@ enum gz_err customer_ticket_take(struct db *db, struct hash digest, int64_t now_
     TRY(statement_read(db, sql, &q));
     bind_blob(&q, BYTES_OF(digest.b));
     bind_i64(&q, now_ms);
-    TRY(read_visit(&q, out));
+    return read_visit(&q, out);
+}
+
+enum gz_err customer_ticket_take(struct db *db, struct hash digest, int64_t now_ms,
+                                 struct customer_visit *out)
+{
+    TRY(customer_ticket_get(db, digest, now_ms, out));
     return remove_tickets(db, digest, now_ms);
 }
 

@@ -17,7 +17,10 @@ struct customer_visit {
 /* Also removes the tickets that have expired. */
 enum gz_err customer_ticket_add(struct db *db, struct hash digest, const struct customer_visit *v,
                                 int64_t now_ms, int64_t until_ms);
-/* Removes the ticket. GZ_MISSING: it is unknown, used or expired. */
+/* GZ_MISSING: the ticket is unknown, used or expired. */
+enum gz_err customer_ticket_get(struct db *db, struct hash digest, int64_t now_ms,
+                                struct customer_visit *out);
+/* The same, and removes the ticket. */
 enum gz_err customer_ticket_take(struct db *db, struct hash digest, int64_t now_ms,
                                  struct customer_visit *out);
 

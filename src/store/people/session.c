@@ -94,39 +94,3 @@ enum gz_err session_end_all(struct db *db, int64_t who)
 {
     return session_end_others(db, who, 0);
 }
-
-static enum gz_err read_failures(struct db *db, struct bytes address, int64_t now_s, int64_t *n,
-                                 int64_t *peak)
-{
-    static const char sql[] = "SELECT count(*), coalesce(max(place), 0) FROM sign_in_failure"
-                              " WHERE address = ? AND at_s > ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, address);
-    bind_i64(&q, now_s - SIGN_IN_WINDOW_S);
-    TRY(statement_row(&q));
-    *n = column_i64(&q, 0);
-    *peak = column_i64(&q, 1);
-    return GZ_OK;
-}
-
-enum gz_err sign_in_failure_add(struct db *db, struct bytes address, int64_t now_s)
-{
-    DEFER(statement_end) struct statement q = {0};
-    int64_t                               n = 0, peak = 0;
-    TRY(remove_expired(db, "DELETE FROM sign_in_failure WHERE at_s <= ?",
-                       now_s - SIGN_IN_WINDOW_S));
-    TRY(read_failures(db, address, now_s, &n, &peak));
-    TRY(statement_write(db, "INSERT INTO sign_in_failure (address, at_s, place) VALUES (?, ?, ?)",
-                        &q));
-    bind_text(&q, address);
-    bind_i64(&q, now_s);
-    bind_i64(&q, n + 1);
-    return statement_run(&q, NULL);
-}
-
-enum gz_err sign_in_failure_peak(struct db *db, struct bytes address, int64_t now_s, int64_t *out)
-{
-    int64_t n = 0;
-    return read_failures(db, address, now_s, &n, out);
-}

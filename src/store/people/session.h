@@ -1,5 +1,5 @@
-/* Who is signed in, and which addresses have failed to sign in. A session is found by the hash of
- * its token, so a copy of the database opens none. Functions that write need a transaction. */
+/* Who is signed in. A session is found by the hash of its token, so a copy of the database opens
+ * none. Functions that write need a transaction. */
 #pragma once
 #include "core/crypto/hash.h"
 #include "store/db/db.h"
@@ -23,9 +23,3 @@ enum gz_err session_mark_replaced(struct db *db, int64_t door, int64_t who);
 enum gz_err session_end(struct db *db, const struct hash *token);
 enum gz_err session_end_all(struct db *db, int64_t who);
 enum gz_err session_end_others(struct db *db, int64_t who, int64_t kept_id);
-
-enum { SIGN_IN_WINDOW_S = 30 * 60 };
-enum gz_err sign_in_failure_add(struct db *db, struct bytes address, int64_t now_s);
-/* The most failures of this address within one window, of the windows that ended less than a window
- * ago. A count therefore stands for a whole window after the failure that reached it. */
-enum gz_err sign_in_failure_peak(struct db *db, struct bytes address, int64_t now_s, int64_t *out);

@@ -143,7 +143,9 @@ const fetchAll = async () => {
           </td>
           <td>
             {{ line.thing }}
-            <span v-if="line.count !== undefined" class="note">{{ line.count }} 条</span>
+            <span v-if="line.count !== undefined" class="note"
+              >{{ line.count }} {{ line.result === 'done' ? '条' : '次' }}</span
+            >
           </td>
           <td>
             <Mark v-if="!line.is_intact" tone="bad" plain>本条校验不符</Mark>

@@ -22,8 +22,12 @@ export const session = shallowRef<Session | null>(null)
 export const may = (act: string): boolean => !!session.value?.may.includes(act)
 /** The sign-in stands above the page, which keeps what was typed. */
 export const isAsked = ref(false)
-/** The server's last 401: why the session ended, and whether signing in takes a one-time code. */
-export const signedOut = shallowRef<{ code?: string; asks_code?: boolean }>({})
+/** The server's last 401: why the session ended, and what signing in takes. */
+export const signedOut = shallowRef<{
+  code?: string
+  asks_code?: boolean
+  takes_only_tickets?: boolean
+}>({})
 const waiting: (() => void)[] = []
 
 /** Resolves once somebody has signed in. */

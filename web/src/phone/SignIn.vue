@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { session, signedIn, type Session } from '../common/session'
+import { session, signedIn, signedOut, type Session } from '../common/session'
 import { isFromApp, ticketRefusal } from './ticket'
 
 const number = ref('')
@@ -38,6 +38,11 @@ const signIn = async () => {
   <section v-if="isFromApp" class="card">
     <h2>请返回手机银行，重新进入</h2>
     <p role="alert">{{ ticketRefusal || '本次登录已经结束。' }}</p>
+  </section>
+  <section v-else-if="signedOut.takes_only_tickets" class="card">
+    <h2>请从手机银行进入</h2>
+    <p>本页不用密码登录。请打开手机银行，从那里查看您的贷款和诉讼。</p>
+    <p>没有手机银行，请带身份证到贷款的支行办理。</p>
   </section>
   <form v-else class="card" @submit.prevent="signIn">
     <h2>{{ session ? '您较长时间没有操作，请重新登录' : '查看我的贷款和诉讼' }}</h2>

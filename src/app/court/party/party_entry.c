@@ -268,6 +268,14 @@ enum gz_err party_code_hand_out(const struct court_desk *d, const struct party_o
     return db_commit(d->db);
 }
 
+/* GZ_MISSING: the person has no code, or wrong attempts have ended it. */
+static enum gz_err read_live_code(struct db *db, const struct case_person *of,
+                                  struct party_code *out)
+{
+    TRY(party_code_get(db, of, out));
+    return out->wrong_codes < TICKET_WRONG_CODES_MAX ? GZ_OK : GZ_MISSING;
+}
+
 /* Fails as take_seats does, and with GZ_MALFORMED for an empty field. */
 static enum gz_err enter_with_code(const struct court_desk *d, const json_t *body,
                                    int64_t *visit_id, struct buf *why)
@@ -288,9 +296,9 @@ static enum gz_err enter_with_code(const struct court_desk *d, const json_t *bod
                                "has_used_code", true);
     TRY(find_own_case(d, &ticket, json_member_bytes(form.values, "case_number"), &of));
     TRY(hash_code(d->court, &of, json_member_str(form.values, "code"), &typed));
+    TRY(read_live_code(d->db, &of, &row)); /* Without one, the database's writer is not taken. */
     DB_BEGIN(d->db);
-    TRY(party_code_get(d->db, &of, &row));
-    if (row.wrong_codes >= TICKET_WRONG_CODES_MAX) return GZ_MISSING;
+    TRY(read_live_code(d->db, &of, &row));
     const bool is_right = hash_eq(typed, row.hash);
     row.wrong_codes = is_right ? 0 : row.wrong_codes + 1;
     TRY(party_code_set(d->db, &of, &row));

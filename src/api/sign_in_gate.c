@@ -1,0 +1,151 @@
+#include "api/sign_in_gate.h"
+
+#include <pthread.h>
+#include <time.h>
+
+#include "api/page_site.h"
+#include "app/people/sign_in_failures.h"
+#include "host/client_network.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+
+enum {
+    MINUTE_S = 60,
+    CROWDED_RETRY_S = 3,
+    KNOWN_NETWORKS_MAX = 1024,
+    /* A refused password keeps its turn for this long. The pause leaves the processor to others,
+     * and it hides whether the failure was written to an account. */
+    REFUSAL_MS = 150,
+};
+
+struct way_rule {
+    /* How many requests may be checked or waiting when a request joins them from an unknown or a
+     * known network. 0: the way hashes nothing, so nobody waits. */
+    unsigned             places, known_places;
+    struct failure_limit limit;
+    /* Nobody can guess a ticket, so a good one enters even from a network that has to wait. */
+    bool                 is_ticket;
+    const char          *other_way;
+};
+
+#define STAFF_OTHER_WAY "如持续出现，请联系运维人员"
+#define PAPER_WAY       "也可以把纸质材料交到或寄到法院，咨询请拨打 12368。"
+
+/* Staff and customers may share one listener, whose 16 threads these places must not fill. Many
+ * customers share a carrier's address, so they may fail more often and wait less. */
+static const struct way_rule way_rules[SIGN_IN_WAYS] = {
+    [WAY_STAFF] = {6, 8, {60, 10 * MINUTE_S}, false, STAFF_OTHER_WAY},
+    [WAY_NAMED_STAFF] = {6, 8, {20, 30 * MINUTE_S}, false, STAFF_OTHER_WAY},
+    [WAY_PHONE_PASSWORD] =
+        {3, 4, {60, 10 * MINUTE_S}, false, "也可以从手机银行进入，或者到贷款的支行办理。"},
+    [WAY_PHONE_TICKET] =
+        {0, 0, {60, 10 * MINUTE_S}, true, "也可以从手机银行重新进入，或者到贷款的支行办理。"},
+    [WAY_PARTY_CODE] = {0, 0, {60, 10 * MINUTE_S}, false, PAPER_WAY},
+    [WAY_PARTY_TICKET] = {0, 0, {60, 10 * MINUTE_S}, true, "重新核验身份后仍可进入。" PAPER_WAY},
+};
+
+struct way_state {
+    uint64_t                joined, served; /* the difference is the length of the queue */
+    size_t                  known_n;        /* the newest replaces the oldest */
+    uint64_t                known[KNOWN_NETWORKS_MAX];
+    struct sign_in_failures failures;
+};
+
+static pthread_mutex_t  gate_lock = PTHREAD_MUTEX_INITIALIZER; /* guards way_states */
+static pthread_cond_t   turn_ended = PTHREAD_COND_INITIALIZER;
+static struct way_state way_states[SIGN_IN_WAYS];
+
+struct sign_in_pass sign_in_pass_of(enum route_door door, const struct http_request *r,
+                                    const json_t *body, struct time now)
+{
+    const bool       has_ticket = json_object_get(body, "ticket") != NULL;
+    enum sign_in_way way = people_are_named() ? WAY_NAMED_STAFF : WAY_STAFF;
+    if (door == AT_PHONE) way = has_ticket ? WAY_PHONE_TICKET : WAY_PHONE_PASSWORD;
+    if (door == AT_PARTY_PAGES) way = has_ticket ? WAY_PARTY_TICKET : WAY_PARTY_CODE;
+    return (struct sign_in_pass){way, client_network_of(page_client_address(r)), .now = now};
+}
+
+/* --- refusals --------------------------------------------------------------------------------- */
+
+/* Takes detail over. */
+static enum gz_err refuse_sign_in(struct http_reply *reply, int status, int64_t wait_s,
+                                  json_t *detail)
+{
+    DEFER(json_unref)
+    json_t *problem = json_pack("{si ss so}", "status", status, "code",
+                                status == 429 ? "limit" : err_name(GZ_BUSY), "detail", detail);
+    if (problem == NULL) return GZ_MEMORY;
+    TRY(page_write_json(reply, status, problem));
+    reply->retry_after_s = (unsigned)wait_s;
+    return GZ_BUSY;
+}
+
+static enum gz_err refuse_crowded(const struct sign_in_pass *pass, struct http_reply *reply)
+{
+    return refuse_sign_in(
+        reply, 429, CROWDED_RETRY_S,
+        json_sprintf("正在登录的人较多，请过几秒再试。%s", way_rules[pass->way].other_way));
+}
+
+/* Named staff get 503, which is the released status of this refusal. */
+static enum gz_err check_network(const struct sign_in_pass *pass, struct http_reply *reply)
+{
+    const int64_t wait_s =
+        sign_in_failures_wait_s(&way_states[pass->way].failures, pass->network, pass->now.s);
+    if (wait_s == 0) return GZ_OK;
+    return refuse_sign_in(reply, pass->way == WAY_NAMED_STAFF ? 503 : 429, wait_s,
+                          json_sprintf("当前网络登录失败次数过多，请 %d 分钟后再试。%s",
+                                       (int)((wait_s + MINUTE_S - 1) / MINUTE_S),
+                                       way_rules[pass->way].other_way));
+}
+
+/* --- entering and leaving --------------------------------------------------------------------- */
+
+static bool is_known_network(const struct way_state *state, uint64_t network)
+{
+    for (size_t i = 0; i < state->known_n && i < KNOWN_NETWORKS_MAX; i++)
+        if (state->known[i] == network) return true;
+    return false;
+}
+
+enum gz_err sign_in_gate_enter(struct sign_in_pass *pass, struct http_reply *reply)
+{
+    const struct way_rule *rule = &way_rules[pass->way];
+    struct way_state      *state = &way_states[pass->way];
+    TURN_TAKE(gate_lock);
+    if (!rule->is_ticket) TRY(check_network(pass, reply));
+    if (rule->places == 0) return GZ_OK;
+    const unsigned places =
+        is_known_network(state, pass->network) ? rule->known_places : rule->places;
+    if (state->joined - state->served >= places) return refuse_crowded(pass, reply);
+    const uint64_t place = state->joined++;
+    while (state->served != place) (void)pthread_cond_wait(&turn_ended, &gate_lock);
+    pass->begun_ms = clock_monotonic_ms();
+    return GZ_OK;
+}
+
+static void pause_refusal(const struct sign_in_pass *pass)
+{
+    const int64_t left_ms = pass->begun_ms + REFUSAL_MS - clock_monotonic_ms();
+    if (left_ms > 0) (void)nanosleep(&(struct timespec){0, left_ms * 1000 * 1000}, NULL);
+}
+
+enum gz_err sign_in_gate_leave(const struct sign_in_pass *pass, enum gz_err checked,
+                               struct http_reply *reply)
+{
+    const struct way_rule *rule = &way_rules[pass->way];
+    struct way_state      *state = &way_states[pass->way];
+    if (rule->places > 0 && checked == GZ_DENIED) pause_refusal(pass);
+    TURN_TAKE(gate_lock);
+    if (rule->places > 0) {
+        if (checked == GZ_OK && !is_known_network(state, pass->network))
+            state->known[state->known_n++ % KNOWN_NETWORKS_MAX] = pass->network;
+        state->served++;
+        (void)pthread_cond_broadcast(&turn_ended);
+    }
+    if (checked != GZ_DENIED) return checked;
+    if (rule->is_ticket) TRY(check_network(pass, reply));
+    sign_in_failures_add(&state->failures, rule->limit, pass->network, pass->now.s);
+    return GZ_DENIED;
+}
