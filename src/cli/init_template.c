@@ -52,10 +52,11 @@ static enum gz_err fill_line(struct bytes line, const json_t *values, struct buf
         const struct bytes rest = bytes_slice(line, at + 1, line.n);
         const size_t       end = bytes_find(rest, '@');
         const json_t      *value = value_named(values, bytes_slice(rest, 0, end));
-        assert(end < rest.n && value != NULL);
+        assert(end < rest.n && (end == 0 || value != NULL));
         TRY(buf_add(out, bytes_slice(line, 0, at)));
-        TRY(json_is_string(value) ? buf_add_str(out, json_string_value(value))
-                                  : buf_addf(out, "%lld", (long long)json_integer_value(value)));
+        if (end == 0) TRY(buf_add_byte(out, '@'));
+        else if (json_is_string(value)) TRY(buf_add_str(out, json_string_value(value)));
+        else TRY(buf_addf(out, "%lld", (long long)json_integer_value(value)));
         line = bytes_slice(rest, end + 1, rest.n);
     }
     TRY(buf_add(out, line));

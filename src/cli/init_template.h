@@ -1,6 +1,6 @@
 /* The files of data/operation/templates, filled in. In a template
  *
- *     @name@               is that member of the values, a text or an integer;
+ *     @name@               is that member of the values, a text or an integer; @@ is one @;
  *     @if name … @end      stands where the member is there, with @else the opposite; may nest;
  *     @option name … @end  stands as a comment where it is not, to be switched on by hand;
  *     @use file            is that template.

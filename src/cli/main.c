@@ -56,6 +56,7 @@ static const struct command {
     {"gov", "联盟事务：提案、表决、记录 (proposals and votes of the chain)", command_gov},
     {"init-bank", "新建银行：密钥、配置、网关 (set up a bank)", command_init_bank},
     {"init-court", "新建法院的共签与受理平台 (set up a court)", command_init_court},
+    {"gateway", "生成客户网页或当事人网页的网关配置 (the public gateway)", command_gateway},
     {"init-mapping", "根据样本生成批量文件的映射 (a first mapping from a sample)",
      command_init_mapping},
     {"init-node", "建立联盟链成员的目录 (make a member's folder)", command_init_node},

@@ -3,11 +3,55 @@
 #include <string.h>
 
 #include "app/kept_holder.h"
+#include "host/host.h"
 #include "process/process.h"
+
+static bool has_own_listener(const struct config *config)
+{
+    return config_integer(config, "customer_port") != 0;
+}
+
+static bool is_https(const char *url)
+{
+    return bytes_starts(bytes_str(url), BYTES_LIT("https://"));
+}
+
+static bool is_origin(const char *url)
+{
+    if (!is_https(url) && !bytes_starts(bytes_str(url), BYTES_LIT("http://"))) return false;
+    const char *host = strchr(url, '/') + 2;
+    return host[0] != 0 && host[strspn(host, "abcdefghijklmnopqrstuvwxyz0123456789.-:")] == 0;
+}
+
+const char *bank_phone_address_defect(const struct config *config)
+{
+    const char *url = config_text(config, "customer_url"),
+               *staff = config_text(config, "pages_url");
+    const size_t n = strlen(url);
+    if (has_own_listener(config) != (n > 0))
+        return "customer_port 与 customer_url 须同时填写：请补上另一项";
+    if (n == 0) return NULL;
+    if (config_integer(config, "pages_port") == 0)
+        return "客户网页须与工作台一同开放：请填写 pages_port";
+    if (!is_origin(url))
+        return "customer_url 只能有小写的主机名和端口：请写成 https://m.bank.example";
+    if (strncmp(staff, url, n) == 0 && (staff[n] == 0 || staff[n] == '/'))
+        return "customer_url 与 pages_url 相同：请为客户网页另用一个域名";
+    return NULL;
+}
+
+bool bank_phone_shares_gateway(const struct config *config)
+{
+    return config_integer(config, "pages_port") != 0 && !has_own_listener(config) &&
+           is_https(config_text(config, "pages_url"));
+}
 
 enum gz_err bank_phone_open(const struct config *config, const struct bank *bank,
                             struct page_house house, struct bank_phone *out)
 {
+    const char *defect = bank_phone_address_defect(config);
+    const char *url = config_text(config, has_own_listener(config) ? "customer_url" : "pages_url");
+    if (defect != NULL) return process_say("bank", defect, GZ_MALFORMED, &(struct buf){0});
     TRY(people_job_open(bank, &out->job));
     if (config_integer(config, "pages_port") == 0) return GZ_OK;
     phone_site_init(&out->site, bank);
@@ -17,7 +61,7 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
         .cookie = "phone_session",
         .form_max = KEPT_SEALED_MAX + PAGE_BODY_MAX,
         .form_too_large = "文件不能超过 20 MB。请截图，或者分成几份。",
-        .is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0,
+        .is_https = is_https(url),
         .takes_only_tickets = strcmp(config_text(config, "phone_passwords"), "false") == 0,
         .house = house,
         .pool = bank->pool,
@@ -26,6 +70,26 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
         .parts = {{&out->site, phone_routes_n, phone_routes},
                   {&out->privacy, privacy_phone_routes_n, privacy_phone_routes}}};
     return GZ_OK;
+}
+
+enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
+                                  const struct pages_owner *owner, const struct config *config)
+{
+    if (bank_phone_shares_gateway(config))
+        log_line(LOG_WARNING, "bank",
+                 "customers share the staff's listener: set customer_port and customer_url");
+    if (!has_own_listener(config)) {
+        pages->phone = &p->pages;
+        return pages_open(pages, owner, config);
+    }
+    pages->customer_url = config_text(config, "customer_url");
+    TRY(pages_open(pages, owner, config));
+    p->listener = (struct public_listener){.paths = PUBLIC_PATHS("/phone"),
+                                           .site = &p->pages,
+                                           .open = &pages->public,
+                                           .about = &pages->staff};
+    return public_listener_open(&p->listener, "bank",
+                                (uint16_t)config_integer(config, "customer_port"));
 }
 
 enum gz_err bank_phone_open_messages(const struct config *config, const struct bank *bank,

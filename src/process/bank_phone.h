@@ -1,11 +1,14 @@
-/* The bank's process serves borrowers in its phone app, at /phone/api/ of its pages' listener, and
- * keeps the index from persons to their loans. */
+/* The bank's process serves borrowers in its phone app, at /phone/api/, and keeps the index from
+ * persons to their loans. Customers have their own listener at customer_port. Without that setting
+ * they share the staff's. */
 #pragma once
 #include "api/people/phone_site.h"
 #include "api/people/privacy_pages.h"
 #include "host/config.h"
 #include "jobs/customer_job.h"
 #include "jobs/people_job.h"
+#include "process/pages.h"
+#include "process/public_listener.h"
 
 struct bank_phone {
     struct privacy_pages privacy; /* also serves the staff's pages */
@@ -15,12 +18,22 @@ struct bank_phone {
 
     struct signer       *signer; /* of messages to the app */
     struct customer_job *messages;
+
+    struct public_listener listener;
 };
 
 /* house: who it is. */
 enum gz_err bank_phone_open(const struct config *config, const struct bank *bank,
                             struct page_house house, struct bank_phone *out);
 void        bank_phone_close(struct bank_phone *p);
+
+/* Opens the staff's listener, and the customers' if they have their own. */
+enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
+                                  const struct pages_owner *owner, const struct config *config);
+/* What is wrong with customer_port and customer_url, with the remedy; NULL: nothing. */
+const char *bank_phone_address_defect(const struct config *config);
+/* Whether a gateway opens the staff's sign-in to everybody who can reach /phone. */
+bool        bank_phone_shares_gateway(const struct config *config);
 
 /* Call this once site.shelf is set. It reports a wrong setting itself. */
 enum gz_err bank_phone_open_messages(const struct config *config, const struct bank *bank,

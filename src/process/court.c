@@ -447,7 +447,7 @@ static enum gz_err open_pages(struct platform *p)
                                       .bank = &p->records,
                                       .name = head.name};
     p->pages.public.directory = p->directory;
-    p->parties.public = &p->pages.public;
+    p->parties.listener.open = &p->pages.public;
     if (config_integer(p->config, "pages_port") == 0 &&
         config_integer(p->config, "party_port") != 0)
         TRY(open_pages_open(&p->pages.public, &p->records, head.name,

@@ -78,7 +78,14 @@ static enum gz_err handle_public(void *ctx, const struct http_request *r, struct
 
 static enum gz_err handle_files(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    return page_files_handle(&((struct pages *)ctx)->entries, r, reply);
+    struct pages *p = ctx;
+    const char   *target = http_request_head(r)->target;
+    if (p->customer_url == NULL || !bytes_starts(bytes_str(target), BYTES_LIT("/phone")))
+        return page_files_handle(&p->entries, r, reply);
+    /* Browsers carry the fragment along, so an app that has the old address still signs in. */
+    reply->status = 302;
+    reply->content_type = "text/plain";
+    return buf_add_all(&reply->fields, "Location: ", p->customer_url, target, "\r\n");
 }
 
 static void list_routes(struct pages *p)

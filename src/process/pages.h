@@ -10,9 +10,10 @@
 enum { PAGES_THREADS = 16, PAGES_ROUTES = 8 };
 
 struct pages {
-    struct page_site  staff;  /* at /api/ */
-    struct page_site *phone;  /* at /phone/api/, whoever opened it; NULL: none */
-    struct open_pages public; /* at /open/api/ */
+    struct page_site  staff;        /* at /api/ */
+    struct page_site *phone;        /* at /phone/api/, whoever opened it; NULL: none */
+    const char       *customer_url; /* where /phone has moved to; NULL: it has not */
+    struct open_pages public;       /* at /open/api/ */
     struct page_entries entries;
     struct page_uploads uploads;
     struct http_route   routes[PAGES_ROUTES + PAGE_UPLOADS_MAX]; /* for the server */

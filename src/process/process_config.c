@@ -300,6 +300,14 @@ const struct config_row bank_config[] = {
      .preset = "20s",
      .sentence = "每份文书等待签章服务的最长时间"},
     PAGES_ROWS,
+    {.name = "customer_port",
+     .type = CONFIG_INTEGER,
+     .max = 65535,
+     .preset = "0",
+     .sentence = "客户网页 (/phone、/verify、/about) 的监听端口，只在本机回环地址，不含工作台；"
+                 "0 为与工作台共用 pages_port，此时不得向互联网开放"},
+    OPTIONAL_ROW("customer_url", CONFIG_STRING, PROCESS_URL_MAX,
+                 "客户网页的公开地址，如 https://m.bank.example，不带路径"),
     OPTIONAL_ROW("mail_url", CONFIG_STRING, PROCESS_URL_MAX,
                  "期限提醒与告警的邮件服务器：smtps://主机:465，或 smtp://主机:587 (STARTTLS)；"
                  "留空则不发邮件"),

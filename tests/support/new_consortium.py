@@ -44,7 +44,8 @@ class NewConsortium(Consortium):
                   "--folder", self.chain / name]
         if name == "bank":
             return ["init-bank", "--name", BANK, "--pages", at["pages"], "--push", at["push"],
-                    *(["--calls", at["calls"]] if "calls" in at else []), *common]
+                    *(f"--{door}={at[door]}" for door in ("calls", "customers") if door in at),
+                    *common]
         if name == COURTS[0]:
             (self.folder / "case.key").write_text(CASE_KEY + "\n", encoding="ascii")
             common += ["--platform", at["platform"], "--pages", at["desk"],

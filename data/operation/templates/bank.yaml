@@ -76,6 +76,10 @@ suits: suits.json
 pages_port: @pages_local@
 pages_url: @pages@
 @end
+@if customers
+customer_port: @customers_local@
+customer_url: @customers@
+@end
 @if platform_key
 @if platform_tls
 court_url: http://127.0.0.1:@platform_local@

@@ -196,6 +196,18 @@ static void check_signed_port(const struct check *c)
                      "请按 docs/ops/callers.md 改正");
 }
 
+static void check_customer_pages(const struct check *c)
+{
+    const char *defect = bank_phone_address_defect(c->config);
+    const char *row = config_line(c->config, "customer_url") > 0 ? "customer_url" : "customer_port";
+    if (defect != NULL) check_say(c, CHECK_DEFECT, row, "%s", defect);
+    else if (bank_phone_shares_gateway(c->config))
+        check_say(c, CHECK_WARNING, "pages_port",
+                  "客户网页与工作台共用端口，能打开 /phone 的人也能尝试行员登录："
+                  "请按 docs/ops/upgrade.md 填写 customer_port 和 customer_url");
+    else check_url_is_https(c, "customer_url");
+}
+
 static void check_declaration(const struct check *c)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -243,6 +255,7 @@ void check_bank(const struct check *c)
     check_ports(c, bank_config, bank_config_n, check_own_socket(c));
     check_signed_port(c);
     check_pages_url(c);
+    check_customer_pages(c);
     check_clock(c);
     if (check_text(c, "node_url")[0] != 0) check_nodes(c, g);
     else if (g != NULL) check_witnesses(c, "genesis", g->policy, g);

@@ -217,14 +217,20 @@ static bool is_own_machine(struct bytes url)
            bytes_starts(url, BYTES_LIT("http://localhost:"));
 }
 
+void check_url_is_https(const struct check *c, const char *row)
+{
+    const struct bytes url = bytes_str(check_text(c, row));
+    if (url.n == 0 || bytes_starts(url, BYTES_LIT("https://"))) return;
+    check_say(
+        c, is_own_machine(url) ? CHECK_WARNING : CHECK_DEFECT, row,
+        "不以 https:// 开头，登录状态会经不加密的链路传送：请写成网关对外的地址，如 https://suits.bank.example");
+}
+
 void check_pages_url(const struct check *c)
 {
     const struct bytes url = bytes_str(check_text(c, "pages_url"));
     const bool         has_pages = config_integer(c->config, "pages_port") != 0;
-    if (url.n > 0 && !bytes_starts(url, BYTES_LIT("https://")))
-        check_say(
-            c, is_own_machine(url) ? CHECK_WARNING : CHECK_DEFECT, "pages_url",
-            "不以 https:// 开头，登录状态会经不加密的链路传送：请写成网关对外的地址，如 https://suits.bank.example");
+    if (url.n > 0 && !bytes_starts(url, BYTES_LIT("https://"))) check_url_is_https(c, "pages_url");
     else if (url.n == 0 && has_pages)
         check_say(c, CHECK_WARNING, "pages_port",
                   "缺少 pages_url，登录状态不限于加密链路：请在网页经网关开放前填写 (https://…)");

@@ -23,5 +23,6 @@ void               check_ports(const struct check *c, const struct config_row *r
                                enum check_process process);
 /* Does a process answer at the row `socket`? */
 enum check_process check_own_socket(const struct check *c);
+void               check_url_is_https(const struct check *c, const char *row);
 void               check_pages_url(const struct check *c);
 void               check_clock(const struct check *c);

@@ -16,17 +16,19 @@
 #include "process/store_engine.h"
 
 /* Ports on loopback, counted from that of --url. */
-enum { PAGES_AFTER = 1, PUSH_AFTER = 2, COURT_AFTER = 3, CALLS_AFTER = 4 };
+enum { PAGES_AFTER = 1, PUSH_AFTER = 2, COURT_AFTER = 3, CALLS_AFTER = 4, CUSTOMERS_AFTER = 5 };
 
 /* The port that court-joined.txt tells a bank on the chain to use as court_url. */
 enum { CHAIN_COURT_PORT = 8700 };
 
 static const char usage[] =
-    "usage: guzheng init-bank --name N --url U [--pages U] [--calls U] [--push U] [--origin O]\n"
-    "                         [--suite gm|intl] [--clock-check kernel|peers] [--folder F]\n"
+    "usage: guzheng init-bank --name N --url U [--pages U [--customers U]] [--calls U] [--push U]\n"
+    "                         [--origin O] [--suite gm|intl] [--clock-check kernel|peers]\n"
+    "                         [--folder F]\n"
     "       guzheng init-bank --join C [--folder F]\n"
-    "       guzheng init-bank --node 节点目录 [--port P] [--platform U] [--pages U] [--calls U]\n"
-    "                         [--push U | --api-port P] [--clock-check kernel|peers] [--folder F]\n"
+    "       guzheng init-bank --node 节点目录 [--port P] [--platform U] [--pages U [--customers U]]\n"
+    "                         [--calls U] [--push U | --api-port P] [--clock-check kernel|peers]\n"
+    "                         [--folder F]\n"
     "  新建自行保存账本、由法院共签的银行。第一步生成密钥，"
     "写出交给各方的 N.json（不含私钥）；\n"
     "  guzheng init-chain --witnessed 汇总生成共同目录 C 之后，"
@@ -34,9 +36,11 @@ static const char usage[] =
     "  写出 config.yaml、主密钥和网关配置 nginx.conf。已有的文件都不会覆盖。\n"
     "  --name         本行的名称，如 xcrcb.yt；写入创世文件，以后不能改\n"
     "  --url          法院取账本的地址，在隧道内，如 http://10.1.0.2:18080；以后不能改。\n"
-    "                 本机回环地址上另用其后的四个端口\n"
-    "  --pages        行员和借款人打开网页的地址，如 https://suits.bank.example；"
+    "                 本机回环地址上另用其后的五个端口\n"
+    "  --pages        行员打开工作台的地址，如 https://suits.bank.example；"
     "默认不开放\n"
+    "  --customers    客户网页的公开地址，如 https://m.bank.example，网关由 guzheng gateway 生成；\n"
+    "                 不指定的，/phone 与工作台共用 --pages，不得向互联网开放\n"
     "  --calls        签名接口的地址，供已登记的接入方调用，如 https://calls.bank.example；"
     "默认不开放\n"
     "  --push         不验签的推送接口的地址，仅凭客户端证书，如 https://push.bank.example；"
@@ -47,15 +51,15 @@ static const char usage[] =
     "，收件目录为 " INIT_DROP_FOLDER "；\n"
     "                 另行指定目录的，全部文件均在其中\n"
     "  --node         联盟链的成员：在本行节点旁一步完成，沿用节点的名称和密钥\n"
-    "  --port         银行进程的端口，默认 18080；另用其后的四个端口\n"
+    "  --port         银行进程的端口，默认 18080；另用其后的五个端口\n"
     "  --platform     法院受理平台的地址，用于生成网关配置\n"
     "  --api-port     即 --push http://127.0.0.1:P\n"
     "  写成 http://127.0.0.1:端口 的地址不经网关，供在一台机器上试用。\n"
     "退出码：0 完成，1 未完成（不留下任何文件），2 参数错误\n";
 
-static const char *const bank_options[] = {"name",     "url",         "pages", "push", "origin",
-                                           "suite",    "clock-check", "calls", "node", "port",
-                                           "api-port", "platform",    NULL};
+static const char *const bank_options[] = {"name",     "url",         "pages",     "push", "origin",
+                                           "suite",    "clock-check", "calls",     "node", "port",
+                                           "api-port", "platform",    "customers", NULL};
 static const struct init_form bank_form = {"init-bank", usage, INIT_STATE_FOLDER "/bank",
                                            bank_options};
 static const enum key_purpose bank_keys[] = {KEY_LOG, KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
@@ -73,7 +77,7 @@ static unsigned own_port(const json_t *values)
 /* What templates need, from the options of the first step. */
 static enum gz_err add_own_values(struct init_run *r, const struct init_options *o, json_t *values)
 {
-    static const char *const names[] = {"url", "pages", "push", "calls"};
+    static const char *const names[] = {"url", "pages", "push", "calls", "customers"};
     DEFER(json_unref)
     json_t *more = json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel",
                              "packaged", o->is_packaged ? json_true() : NULL);
@@ -82,6 +86,7 @@ static enum gz_err add_own_values(struct init_run *r, const struct init_options 
     TRY(init_add_address(values, "pages", own_port(values) + PAGES_AFTER));
     TRY(init_add_address(values, "push", own_port(values) + PUSH_AFTER));
     TRY(init_add_address(values, "calls", own_port(values) + CALLS_AFTER));
+    TRY(init_add_address(values, "customers", own_port(values) + CUSTOMERS_AFTER));
     return init_check_ports(r, values, names, COUNT_OF(names));
 }
 
@@ -263,6 +268,8 @@ static int check_bank_options(const struct init_options *o)
         if (is_given(o, conflicts[i][0]) && is_given(o, conflicts[i][1]))
             return init_refuse_usage(&bank_form, "--%s 不能与 --%s 同用", conflicts[i][0],
                                      conflicts[i][1]);
+    if (is_given(o, "customers") && !is_given(o, "pages"))
+        return init_refuse_usage(&bank_form, "有 --customers 的还须给出 --pages");
     if (o->join != NULL || is_given(o, "node") || (is_given(o, "name") && is_given(o, "url")))
         return PROCESS_GO_ON;
     return init_refuse_usage(&bank_form, "第一步须给出 --name 与 --url；联盟链的成员给出 --node");

@@ -109,6 +109,7 @@ static const struct option_rule {
     {"clock-check", is_clock_check, "须为 kernel 或 peers", false},
     {"url", is_own_url, "须为 http://本机在隧道内的地址:端口，如 http://10.1.0.2:18080", false},
     {"pages", is_guarded_url, GUARDED_FORM, false},
+    {"customers", is_guarded_url, GUARDED_FORM, false},
     {"calls", is_guarded_url, GUARDED_FORM, false},
     {"push", is_guarded_url, GUARDED_FORM, false},
     {"platform", is_platform_url,

@@ -1,0 +1,169 @@
+/* guzheng gateway: prints the nginx configuration that opens the customers' or the defendants'
+ * listener to the Internet. */
+#include <arpa/inet.h>
+#include <getopt.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "api/page_site.h"
+#include "app/court/party/party_file.h"
+#include "app/kept_holder.h"
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/init_address.h"
+#include "cli/init_template.h"
+#include "host/json_ref.h"
+#include "process/court_config.h"
+#include "process/process.h"
+
+enum { STATUS_REFUSED = 1, MIB = 1024 * 1024, ADDRESS_BITS = 32 };
+/* The staff's gateway has TLS_PORT on all addresses, so the public one needs another by default. */
+enum { TLS_PORT = 443, PUBLIC_PORT = 8443 };
+
+static const char usage[] =
+    "usage: guzheng gateway [--listen [IP:]端口] [--balancer IP[/位数]]… F\n"
+    "  根据配置文件 F，输出面向互联网的 nginx 配置（含限流）：银行为客户网页 (customer_port)，\n"
+    "  存为 /etc/nginx/conf.d/guzheng-customer.conf；受理平台为当事人网页 (party_port)，\n"
+    "  存为 guzheng-party.conf。\n"
+    "  --listen    nginx 的监听地址，不得与工作台共用。默认 8443，由防火墙把公网的 443 转到这里；\n"
+    "              公开地址写有其他端口的，默认为该端口\n"
+    "  --balancer  负载均衡的地址，可给多个：按 PROXY 协议接收来源地址，只采信它们的报告\n"
+    "退出码：0 完成，1 配置不可用，2 参数错误\n";
+
+static const struct public_page {
+    const char              *name; /* in the names of files and of nginx's zones */
+    const char              *port_row, *url_row, *path;
+    const struct config_row *rows;
+    const size_t            *rows_n;
+    size_t                   file_max;
+    const char              *other_way; /* ends every refusal */
+} public_pages[] = {
+    {"customer", "customer_port", "customer_url", "/phone", bank_config, &bank_config_n,
+     KEPT_SEALED_MAX, "急需办理的，请拨打银行的客服电话，或者到贷款的支行办理。"},
+    {"party", "party_port", "party_url", "/party", court_config, &court_config_n, PARTY_FILE_MAX,
+     "期限快到的，请把纸质材料交到法院窗口，或者在期限内寄给法院。"},
+};
+
+/* Whether the text is an IPv4 address up to this separator, other than the wildcard. */
+static bool has_host_address(const char *text, const char *separator)
+{
+    char           address[INET_ADDRSTRLEN];
+    struct in_addr number;
+    const size_t   n = strcspn(text, separator);
+    (void)snprintf(address, sizeof address, "%.*s", (int)n, text);
+    return n < sizeof address && inet_pton(AF_INET, address, &number) == 1 && number.s_addr != 0;
+}
+
+/* 0: the text is neither PORT nor IP:PORT. */
+static unsigned port_of_listen(const char *text)
+{
+    const char *colon = strchr(text, ':');
+    uint64_t    port = 0;
+    if (colon != NULL && !has_host_address(text, ":")) return 0;
+    const struct bytes digits = bytes_str(colon == NULL ? text : colon + 1);
+    return text_to_u64(digits, INIT_PORT_MAX, &port) == GZ_OK ? (unsigned)port : 0;
+}
+
+static bool is_balancer(const char *text)
+{
+    const char *slash = strchr(text, '/');
+    uint64_t    bits = ADDRESS_BITS;
+    if (slash != NULL && text_to_u64(bytes_str(slash + 1), ADDRESS_BITS, &bits) != GZ_OK)
+        return false;
+    return bits > 0 && has_host_address(text, "/");
+}
+
+static int refuse_gateway(int status, const char *what, const char *why)
+{
+    fprintf(stderr, "guzheng gateway: %s %s\n", what, why);
+    return status;
+}
+
+/* False unless the setting is an https address. Its path is ignored. */
+static bool read_origin(const struct config *config, const char *row, struct init_address *out)
+{
+    static const char scheme[] = "https://";
+    const char       *url = config_text(config, row);
+    char              origin[PROCESS_URL_MAX + 1];
+    if (!bytes_starts(bytes_str(url), bytes_str(scheme))) return false;
+    const size_t n = strlen(scheme) + strcspn(url + strlen(scheme), "/?");
+    (void)snprintf(origin, sizeof origin, "%.*s", (int)n, url);
+    return init_address_decode(origin, out);
+}
+
+/* nginx tells the servers of one address apart by a name, which the visitor chooses. */
+static bool is_shared_with_staff(const struct config *config, const char *listen)
+{
+    struct init_address staff = {.port = TLS_PORT};
+    (void)read_origin(config, "pages_url", &staff);
+    const unsigned port = port_of_listen(listen);
+    return strchr(listen, ':') == NULL && (port == staff.port || port == TLS_PORT);
+}
+
+/* `values` has what the options gave. Returns the exit status. */
+static int print_gateway(const struct public_page *page, const struct config *config,
+                         json_t *values)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    struct init_address        at;
+    const json_int_t           behind = config_integer(config, page->port_row);
+    const json_int_t           body_mib = (json_int_t)(page->file_max + PAGE_BODY_MAX) / MIB + 1;
+    if (behind == 0) return refuse_gateway(STATUS_REFUSED, page->port_row, "未填写：请先填写该项");
+    if (!read_origin(config, page->url_row, &at))
+        return refuse_gateway(STATUS_REFUSED, page->url_row,
+                              "须以 https://主机名 开头，主机名为小写：请改正");
+    DEFER(json_unref)
+    json_t *more =
+        json_pack("{ss ss ss ss sI sI so}", "name", page->name, "path", page->path, "other_way",
+                  page->other_way, "host", at.host, "local", behind, "body_mib", body_mib, "listen",
+                  json_sprintf("%u", at.port == TLS_PORT ? PUBLIC_PORT : at.port));
+    if (json_object_update_missing(values, more) != 0) return PROCESS_FAILED;
+    const char *listen = json_string_value(json_object_get(values, "listen"));
+    if (is_shared_with_staff(config, listen))
+        return refuse_gateway(STATUS_REFUSED, listen,
+                              "是工作台所用的端口，共用后从互联网也能按域名访问工作台："
+                              "请用 --listen 另指端口，或写明公网一侧的 IP 地址");
+    if (init_template_fill("public-nginx.conf", values, &text) != GZ_OK) return PROCESS_FAILED;
+    const bool is_written = fwrite(text.p, 1, text.n, stdout) == text.n && fflush(stdout) == 0;
+    return is_written ? STATUS_OK : refuse_gateway(STATUS_REFUSED, "输出", "无法写入：请检查磁盘");
+}
+
+static int print_gateway_of(const char *path, json_t *values)
+{
+    for (size_t i = 0; i < COUNT_OF(public_pages); i++) {
+        const struct public_page         *page = &public_pages[i];
+        DEFER(config_free) struct config *config = NULL;
+        DEFER(buf_fini) struct buf        defects = {0};
+        if (config_read(path, page->rows, *page->rows_n, &config, &defects) == GZ_OK)
+            return print_gateway(page, config, values);
+    }
+    return refuse_gateway(STATUS_REFUSED, path,
+                          "不是银行或受理平台的有效配置：请用 guzheng check-config 检查");
+}
+
+int command_gateway(int argc, char **argv)
+{
+    static const struct option longs[] = {{"listen", required_argument, NULL, 'l'},
+                                          {"balancer", required_argument, NULL, 'b'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
+    DEFER(json_unref) json_t  *values = json_object();
+    bool                       is_wrong = false;
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 'h') return fputs(usage, stdout) < 0;
+        if (c == 'l' && port_of_listen(optarg) == 0)
+            return refuse_gateway(STATUS_USAGE, "--listen", "须如 8443 或 203.0.113.10:443");
+        if (c == 'b' && !is_balancer(optarg))
+            return refuse_gateway(STATUS_USAGE, "--balancer", "须如 10.1.0.9 或 10.1.0.8/30");
+        const char *before = json_string_value(json_object_get(values, "balancers"));
+        if (c == 'l') json_object_set_new(values, "listen", json_string(optarg));
+        if (c == 'b')
+            json_object_set_new(
+                values, "balancers",
+                json_sprintf("%s\n    set_real_ip_from %s;", before == NULL ? "" : before, optarg));
+        is_wrong |= c == '?';
+    }
+    if (!is_wrong && optind + 1 == argc) return print_gateway_of(argv[optind], values);
+    fputs(usage, stderr);
+    return STATUS_USAGE;
+}

@@ -1,0 +1,111 @@
+#include "process/public_listener.h"
+
+#include <string.h>
+
+#include "api/page_form.h"
+#include "api/problem.h"
+#include "host/host.h"
+#include "process/pages.h"
+#include "process/process.h"
+
+enum { ABOUT_ROUTES = 3 };
+
+static enum gz_err open_public_form(void *ctx, const struct http_request *r,
+                                    struct http_reply *reply, void **state)
+{
+    return page_form_open(((struct public_listener *)ctx)->site, r, reply, state);
+}
+
+static enum gz_err end_public_form(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply)
+{
+    return page_form_end(((struct public_listener *)ctx)->site, r, reply);
+}
+
+static enum gz_err handle_site_api(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply)
+{
+    return page_site_handle(((struct public_listener *)ctx)->site, r, reply);
+}
+
+static enum gz_err handle_open_api(void *ctx, const struct http_request *r,
+                                   struct http_reply *reply)
+{
+    return open_pages_handle(((struct public_listener *)ctx)->open, r, reply);
+}
+
+/* The handlers belong to the staff's site, which would look up a session for any other path. */
+static enum gz_err handle_about_api(void *ctx, const struct http_request *r,
+                                    struct http_reply *reply)
+{
+    struct page_site *about = ((struct public_listener *)ctx)->about;
+    struct routed     found;
+    TRY(route_find(about->door, r, NULL, &found));
+    return found.route->act == ACT_OPEN ? page_site_handle(about, r, reply) : GZ_MISSING;
+}
+
+static enum gz_err send_public_file(void *ctx, const struct http_request *r,
+                                    struct http_reply *reply)
+{
+    const struct public_paths *own = &((struct public_listener *)ctx)->paths;
+    const struct page_entry    entries[] = {{own->page, own->file},
+                                            {"/verify", "/open.html"},
+                                            {"/chain", "/open.html"},
+                                            {"/about", "/open.html"}};
+    return page_files_handle(&(struct page_entries){COUNT_OF(entries), entries}, r, reply);
+}
+
+/* Returns their number. */
+static size_t list_public_routes(struct public_listener *l)
+{
+    const struct http_route routes[PUBLIC_ROUTES_MAX] = {
+        {"GET", l->paths.api, handle_site_api, 0},
+        {"POST", l->paths.api, handle_site_api, PAGE_BODY_MAX},
+        {"POST", l->paths.forms, end_public_form, SIZE_MAX}, /* page_form.c has the limit */
+        {"GET", l->paths.page, send_public_file, 0},
+        {"GET", l->paths.below, send_public_file, 0},
+        {"GET", "/open/api/", handle_open_api, 0},
+        {"GET", "/verify", send_public_file, 0},
+        {"GET", "/chain", send_public_file, 0},
+        {"GET", "/open.html", send_public_file, 0},
+        {"GET", "/open-worker.js", send_public_file, 0},
+        {"GET", "/assets/", send_public_file, 0},
+        {"GET", "/help/", send_public_file, 0},
+        {"GET", "/seal.svg", send_public_file, 0},
+        /* The last ABOUT_ROUTES. */
+        {"GET", "/about", send_public_file, 0},
+        {"GET", "/api/about", handle_about_api, 0},
+        {"GET", "/api/about/", handle_about_api, 0},
+    };
+    memcpy(l->routes, routes, sizeof routes);
+    return COUNT_OF(routes) - (l->about == NULL ? ABOUT_ROUTES : 0);
+}
+
+enum gz_err public_listener_open(struct public_listener *l, const char *process, uint16_t port)
+{
+    pages_assert_routed(&(struct page_uploads){0}, l->site);
+    l->upload = (struct http_upload){.prefix = l->paths.forms,
+                                     .open = open_public_form,
+                                     .take = page_form_take,
+                                     .close = page_form_close};
+    const struct http_options o = {.address = "127.0.0.1",
+                                   .port = port,
+                                   .threads = PUBLIC_THREADS,
+                                   .spares_gone = true,
+                                   .ctx = l,
+                                   .routes = l->routes,
+                                   .routes_n = list_public_routes(l),
+                                   .uploads = &l->upload,
+                                   .uploads_n = 1,
+                                   .write_refusal = problem_write_refusal};
+    const enum gz_err         e = http_server_open(&o, &l->server);
+    if (e != GZ_OK) process_say_not_listening(process, &o, e);
+    TRY(e);
+    log_line(LOG_INFO, process, "%s page open port=%u", l->paths.page + 1, port);
+    return GZ_OK;
+}
+
+void public_listener_close(struct public_listener *l)
+{
+    http_server_close(&l->server);
+}

@@ -1,0 +1,33 @@
+/* A listener for people outside the organisation: the bank's customers or the court's defendants.
+ * It has its own threads and connections, and nothing of the staff's answers there, so a gateway
+ * can open it to the Internet. It serves one application and the pages that are open to anyone. */
+#pragma once
+#include "api/consortium/open_pages.h"
+#include "api/page_files.h"
+#include "api/page_site.h"
+
+enum { PUBLIC_THREADS = 8, PUBLIC_ROUTES_MAX = 16 };
+
+/* The paths of an application, all derived from one name by PUBLIC_PATHS("/party"). */
+struct public_paths {
+    const char *page, *below, *file, *api, *forms;
+};
+#define PUBLIC_PATHS(page)                                                                         \
+    {                                                                                              \
+        page, page "/", page ".html", page "/api/", page "/api/with-files/"                        \
+    }
+
+struct public_listener {
+    /* The caller sets these before it opens the listener. */
+    struct public_paths paths;
+    struct page_site   *site;
+    struct open_pages  *open;
+    struct page_site   *about; /* has the handlers of /api/about; NULL: there is no such page */
+
+    struct http_route   routes[PUBLIC_ROUTES_MAX];
+    struct http_upload  upload;
+    struct http_server *server; /* NULL: not open */
+};
+/* Listens on loopback, and reports a failure on standard error. `process` names the log's lines. */
+enum gz_err public_listener_open(struct public_listener *l, const char *process, uint16_t port);
+void        public_listener_close(struct public_listener *l);
