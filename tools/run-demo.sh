@@ -11,6 +11,7 @@
 #   DATABASE=postgres  bank and platform on a PostgreSQL server of their own: var/demo-postgres
 #   LEDGER=chain    on four validators of the consortium chain: var/demo-chain, 19 ports from 18200
 #   BASE_PORT=N     nine ports from N on (18080; 18090 with SUITE=intl; 20 more on PostgreSQL)
+#                   Customers' pages take N+29, which no other demonstration needs, or any free port
 #   LOANS=N         so many loans besides those in default (20)
 #   FOLDER=F        in place of var/demo and var/demo-intl
 #   BEHAVIOUR=F     settings of the sandbox, in place of sandbox/demonstration.json
@@ -368,6 +369,18 @@ start_identity_service() {
     wait_for "身份核验服务就绪" port_is_taken "$identity_port"
 }
 
+# Customers have a listener of their own. Its port may differ at each start.
+set_customer_pages() {
+    local config=$folder/bank/config.yaml port=$((base_port + 29))
+    ! port_is_taken "$port" || port=$(free_port)
+    customer_url=http://127.0.0.1:$port
+    sed -i -E '/^customer_(port|url):/d' "$config"
+    cat >>"$config" <<-END
+	customer_port: $port  # 客户网页
+	customer_url: $customer_url
+	END
+}
+
 # Customers enter the phone pages through this stand-in for the bank's app. It gets their tickets at
 # the signed port, which has no gateway here.
 start_app() {
@@ -386,7 +399,7 @@ start_app() {
 	END
     start app "$home/sandbox/bank_app.py" --port "$app_port" --key "$key.pem" --vkey "$key.vkey" \
         --calls-url "http://127.0.0.1:$calls_port" \
-        --phone-url "http://127.0.0.1:$((base_port + 7))/phone"
+        --phone-url "$customer_url/phone"
 }
 
 # The courts' platform, where the consortium has one.
@@ -630,9 +643,9 @@ show_pages() {
     local borrower # has an account as soon as somebody is sued
     borrower=$(grep -m1 -oE '^[0-9]{17}[0-9X]' "$folder/accounts")
     [ -z "$borrower" ] ||
-        row "借款人 · 手机 " "$desk/phone" "$borrower" "$(password_of "$borrower")"
+        row "借款人 · 手机 " "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
     [ -z "$borrower" ] || row "模拟手机银行  " "http://127.0.0.1:$app_port/" "$borrower" -
-    row "任何人 · 核验 " "$desk/verify" - -
+    row "任何人 · 核验 " "$customer_url/verify" - -
     echo "  其他角色的密码见 $folder/accounts："
     echo "    银行：负责人 liang，消保岗 ruolan，财务岗 huimin，安全管理员 wanqing，审计管理员 zhengping"
     [ ! -f "$folder/court-high/platform.yaml" ] ||
@@ -645,8 +658,8 @@ show_pages() {
     row "法院 · 法官   " "$bench/" judge "$(password_of judge)"
     row "法院 · 转交   " "$bench/" "clerk-${court#鲁}" "$(password_of "clerk-${court#鲁}")"
     row "银行 · 负责人 " "$desk/" liang "$(password_of liang)"
-    row "本案借款人    " "$desk/phone" "$borrower" "$(password_of "$borrower")"
-    row "本案保证人    " "$desk/phone" "$guarantor" "$(password_of "$guarantor")"
+    row "本案借款人    " "$customer_url/phone" "$borrower" "$(password_of "$borrower")"
+    row "本案保证人    " "$customer_url/phone" "$guarantor" "$(password_of "$guarantor")"
     row "被告 · 答辩   " "$party_url" "上面的身份证号码  " "验证码见页面"
 }
 
@@ -714,6 +727,7 @@ say "三、启动各进程（仅本机回环地址，端口 $base_port 起）"
 rm -f "$folder/bank/compared.json"
 start_identity_service
 start_platform
+set_customer_pages
 start_app
 start_all
 make_accounts

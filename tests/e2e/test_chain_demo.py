@@ -12,7 +12,7 @@ from support.databases import ENGINE
 from support.page_client import PageClient
 from support.waiting import is_listening, until
 
-PORTS = 19
+PORTS = 30
 DEMO = ROOT / "tools/run-demo.sh"
 
 

@@ -122,7 +122,7 @@ def check_contested(check, folder, port):
     suit = next(name for name, s in statuses(folder).items() if s["case_number"] == number)
     passwords = dict(map(str.split, (folder / "accounts").read_text("utf-8").splitlines()))
     judge, officer = PageClient(port + 8, "court"), PageClient(port + 7)
-    phone = PageClient(port + 7, "phone")
+    phone = PageClient(port + 29, "phone")
     judge.start_session(user="judge", password=passwords["judge"])
     officer.start_session(user="yu", password=passwords["yu"])
     phone.start_session(id_number=guarantor, password=passwords[guarantor])
@@ -156,7 +156,7 @@ def check_make_run(check, suite):
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name) / "demo"
         environment = {**os.environ, "GUZHENG": PROGRAM, "SUITE": suite, "ONCE": "1", "LOANS": "2",
-                       "BASE_PORT": str(free_ports(10)), "FOLDER": str(folder), "DATABASE": ENGINE,
+                       "BASE_PORT": str(free_ports(30)), "FOLDER": str(folder), "DATABASE": ENGINE,
                        "ASAN_OPTIONS": "verify_asan_link_order=0"}  # libfaketime comes before it
 
         def start():

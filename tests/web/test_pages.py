@@ -35,7 +35,7 @@ def choose_scripts(arguments):
 
 
 def start(folder, names):
-    env = {**os.environ, "GUZHENG": PROGRAM, "LOANS": "6", "BASE_PORT": str(free_ports(9)),
+    env = {**os.environ, "GUZHENG": PROGRAM, "LOANS": "6", "BASE_PORT": str(free_ports(30)),
            "FOLDER": str(folder / "demo"), "CONTESTED": "0"}
     behaviour = json.loads((ROOT / "sandbox/demonstration.json").read_bytes())
     behaviour["settings"]["manual_requests"] = ["withdrawal"]  # a script's judge rules on them
@@ -66,7 +66,8 @@ def last_lines(folder):
 def run_scripts(check, demo, names):
     port = int((demo / "base-port").read_text(encoding="utf-8"))
     world = {**os.environ, "FOLDER": str(demo), "BANK": f"http://127.0.0.1:{port + 7}",
-             "COURT": f"http://127.0.0.1:{port + 8}", "GUZHENG": PROGRAM}
+             "COURT": f"http://127.0.0.1:{port + 8}", "CUSTOMERS": f"http://127.0.0.1:{port + 29}",
+             "GUZHENG": PROGRAM}
     node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True)
     for name in names:
         script = ROOT / f"web/tests/{name}.test.js"

@@ -1,7 +1,7 @@
 // How soon a borrower sees the first screen on a mid-range phone with a slow network: nothing kept from
 // before, 1.6 Mbit/s, 150 ms, the CPU slowed down. The demonstration runs:
 //
-//   BANK=http://127.0.0.1:18087 FOLDER=../var/demo node bench/phone.js
+//   BANK=http://127.0.0.1:18109 FOLDER=../var/demo node bench/phone.js
 //
 // With PARTY=URL CASE=案号 NUMBER=身份证号码 it measures the court's page for that served defendant.
 // CPU=2 slows it less; RUNS=9 is the number of first visits, of which the median counts.

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { contractPapers } from './cases.js'
 import { openFirefox, openOldChromium } from './engines.js'
 import { until } from './wait.js'
-import { BANK, COURT, FOLDER, passwordOf } from './world.js'
+import { BANK, COURT, CUSTOMERS, FOLDER, passwordOf } from './world.js'
 
 const { OLD_BROWSERS, SHOTS } = process.env
 const PATIENCE_MS = 60_000
@@ -106,10 +106,10 @@ const visit = (title, names, width, play) => {
 
 visit('a borrower checks evidence', ['chromium-78', 'firefox'], 500, async (he) => {
   const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/gm)
-  await he.signIn(`${BANK}/phone`, 'id_number', number)
+  await he.signIn(`${CUSTOMERS}/phone`, 'id_number', number)
   const isServed = async () => {
     if ((await he.read('查看起诉内容|还没有收到法院送达')) === '查看起诉内容') return true
-    await he.browser.go(`${BANK}/phone`)
+    await he.browser.go(`${CUSTOMERS}/phone`)
     return false
   }
   await until(isServed, 'the service of the complaint', 300_000)

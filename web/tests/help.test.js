@@ -2,7 +2,16 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
-import { BANK, COURT, checkPage, closeBrowser, openBrowser, openPage, signIn } from './world.js'
+import {
+  BANK,
+  COURT,
+  CUSTOMERS,
+  checkPage,
+  closeBrowser,
+  openBrowser,
+  openPage,
+  signIn,
+} from './world.js'
 
 const MANUALS = readdirSync(new URL('../../docs/user', import.meta.url)).map((name) =>
   name.replace(/\.md$/, ''),
@@ -50,10 +59,10 @@ test('the public pages and the phone open their manuals without a sign-in', asyn
   await visitor.locator('header a[href="/chain"]').click()
   await followInNewTab(visitor, /^核验/, '查看链上状态')
 
-  const phone = await openPage(browser, `${BANK}/phone`, 390)
+  const phone = await openPage(browser, `${CUSTOMERS}/phone`, 390)
   await phone.waitForSelector('input[name=id_number]')
   await helpLink(phone).click()
-  await checkChapter(phone, BANK, /手机/, '登录')
+  await checkChapter(phone, CUSTOMERS, /手机/, '登录')
 })
 
 test('each manual fits a phone, shows its pictures, and links only to what is served', async () => {

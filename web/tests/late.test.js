@@ -13,6 +13,7 @@ import { until } from './wait.js'
 import {
   BANK,
   COURT,
+  CUSTOMERS,
   FOLDER,
   checkPage,
   closeBrowser,
@@ -146,7 +147,7 @@ test('the bank reads the same words', async () => {
 })
 
 test('the borrower is not told that it was unaltered since he signed', async () => {
-  const page = await openPage(browser, `${BANK}/phone`, 390)
+  const page = await openPage(browser, `${CUSTOMERS}/phone`, 390)
   const [sued] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/gm)
   await page.fill('input[name=id_number]', sued)
   await page.fill('input[name=password]', passwordOf(sued))
@@ -156,7 +157,7 @@ test('the borrower is not told that it was unaltered since he signed', async () 
   const reference = await until(() => page.evaluate(served), 'the service', SERVED_MS)
   await page.route('**/original', (route) => route.fulfill({ path: contract.original }))
   await page.route('**/certificate', (route) => route.fulfill({ path: contract.certificate }))
-  await page.goto(`${BANK}/phone/suits/${reference}`)
+  await page.goto(`${CUSTOMERS}/phone/suits/${reference}`)
   const link = page.locator('a.link', { hasText: '借款合同' }).first()
   await link.waitFor({ state: 'attached' })
   assert.doesNotMatch(

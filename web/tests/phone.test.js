@@ -7,6 +7,7 @@ import { after, afterEach, before, test } from 'node:test'
 import { reloadUntil } from './wait.js'
 import {
   BANK,
+  CUSTOMERS,
   FOLDER,
   checkPage,
   closeBrowser,
@@ -28,7 +29,7 @@ afterEach(() => closePages(browser))
 after(() => closeBrowser(browser))
 
 const openPhone = async (number, width = 390) => {
-  const page = await openPage(browser, `${BANK}/phone`, width)
+  const page = await openPage(browser, `${CUSTOMERS}/phone`, width)
   await signInPhone(page, number)
   await page.waitForSelector('#first')
   return page
@@ -44,7 +45,7 @@ const weigh = (path) =>
   new Promise((done, fail) => {
     const head = { 'Accept-Encoding': 'gzip' }
     http
-      .get(BANK + path, { headers: head }, (answer) => {
+      .get(CUSTOMERS + path, { headers: head }, (answer) => {
         const parts = []
         answer.on('data', (part) => parts.push(part))
         answer.on('end', () => done(Buffer.concat(parts)))
@@ -56,7 +57,7 @@ const sheetsOf = async (page) =>
     .length
 
 test('the first screen weighs less than 120 KB', async () => {
-  const html = (await (await fetch(`${BANK}/phone`)).text()).match(/(?:src|href)="(\/[^"]+)"/g)
+  const html = (await (await fetch(`${CUSTOMERS}/phone`)).text()).match(/(?:src|href)="(\/[^"]+)"/g)
   const files = html.map((name) => name.split('"')[1])
   assert.ok(files.length >= 3)
   const sizes = await Promise.all(files.map(async (file) => (await weigh(file)).length))
@@ -65,7 +66,7 @@ test('the first screen weighs less than 120 KB', async () => {
 })
 
 test('who is not let in is told why', async () => {
-  const page = await openPage(browser, `${BANK}/phone`, 390)
+  const page = await openPage(browser, `${CUSTOMERS}/phone`, 390)
   await signInPhone(page, '12345', 'whatever it is')
   await page.waitForSelector('text=应当有 18 位')
   await signInPhone(page, sued, 'not the password')
@@ -416,7 +417,7 @@ test('each sees his own, and staff and borrowers are apart', async () => {
   const home = JSON.parse((await ask(page, '/phone/api/home')).text)
   const suit = `/phone/api/suits/${home.suits[0].reference}`
   assert.equal((await ask(page, suit)).status, 200)
-  assert.equal((await ask(page, '/api/session')).status, 401)
+  assert.equal((await page.request.get(`${BANK}/api/session`)).status(), 401)
 
   const other = await openPhone(notSued)
   assert.equal((await ask(other, suit)).status, 404)
@@ -428,6 +429,7 @@ test('each sees his own, and staff and borrowers are apart', async () => {
   const staff = await openPage(browser, BANK)
   await signIn(staff, 'yu')
   await staff.waitForSelector('dialog', { state: 'hidden' })
+  await staff.goto(`${CUSTOMERS}/phone`) // cookies know no ports
   assert.equal((await ask(staff, '/phone/api/home')).status, 401)
   for (const p of [page, other, staff]) await p.context().close()
 })
@@ -465,7 +467,7 @@ test('a guarantor sees the suit, and nobody else’s identity card', async () =>
   } catch {
     account('password') // of an earlier run
   }
-  const page = await openPage(browser, `${BANK}/phone`, 390)
+  const page = await openPage(browser, `${CUSTOMERS}/phone`, 390)
   await signInPhone(page, number, password)
   await page.waitForSelector('#first')
   await openSuit(page)

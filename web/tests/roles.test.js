@@ -8,6 +8,7 @@ import { reloadUntil } from './wait.js'
 import {
   BANK,
   COURT,
+  CUSTOMERS,
   FOLDER,
   checkPage,
   closePages,
@@ -87,7 +88,7 @@ test('the operator lands on the alarms and cannot read a suit', async () => {
 
 test('a borrower opens the suit against him on the phone and checks his contract', async () => {
   const [sued] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
-  const page = await openPage(browser, `${BANK}/phone`, 390)
+  const page = await openPage(browser, `${CUSTOMERS}/phone`, 390)
   await signInPhone(page, sued)
   await page.waitForSelector('#first')
   const suit = page.locator('text=查看起诉内容')
@@ -104,7 +105,7 @@ test('anybody verifies a certificate, and an altered original fails', async () =
   const { certificate, original } = issued()
   const altered = readFileSync(original)
   altered[altered.length >> 1] ^= 1
-  const page = await openPage(browser, `${BANK}/verify`)
+  const page = await openPage(browser, `${CUSTOMERS}/verify`)
   const verdictOn = async (buffer, verdict) => {
     await page.setInputFiles('input[name=files]', [
       { name: 'one.gzcert', mimeType: 'application/json', buffer: readFileSync(certificate) },

@@ -7,7 +7,7 @@ export { openBrowser } from './browser.js'
 
 const axe = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
 
-export const { BANK, COURT, FOLDER } = process.env
+export const { BANK, COURT, CUSTOMERS, FOLDER } = process.env
 /** Where the pictures go that a person looks at; none are taken without. */
 const shots = process.env.SHOTS
 

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { bankCase, clerkOf, contractPapers } from '../tests/cases.js'
 import { addStaff } from '../tests/filer.js'
 import { identify } from '../tests/party.js'
-import { BANK, COURT, FOLDER, openBrowser, passwordOf, signIn } from '../tests/world.js'
+import { BANK, COURT, CUSTOMERS, FOLDER, openBrowser, passwordOf, signIn } from '../tests/world.js'
 
 const [target] = process.argv.slice(2)
 const DESK = { viewport: { width: 1440, height: 800 } }
@@ -235,7 +235,7 @@ const takeJudgment = async (suit) => {
 }
 
 const openPhone = async (number) => {
-  const phone = await openPage(BANK, PHONE)
+  const phone = await openPage(CUSTOMERS, PHONE)
   await phone.goto('/phone')
   await phone.fill('input[name=id_number]', number)
   await phone.fill('input[name=password]', passwordOf(number))
