@@ -31,7 +31,7 @@ from support.manual_reader import HOME, PASSWORD, Core, Reader, packaged_pages
 from support.new_consortium import BANK
 from support.object_stores import Moto
 from support.outage_load import Callers
-from support.production_site import (ADDRESSES, APPS, NAMES, NET, NODES, PAGES, ROLES,
+from support.production_site import (ADDRESSES, APPS, NAMES, NET, NODES, PAGES, PUBLIC, ROLES,
                                      SERVER_PACKAGES, Site, install)
 from support.two_releases import Releases
 from support.waiting import until
@@ -74,6 +74,17 @@ class Browser:
     def look(self, _):
         status = self.ask("GET").status
         return status, status == 200
+
+
+def open_public_page(site, role):
+    """The status of the customers' or the defendants' page, through the balancer."""
+    name = PUBLIC[role]["domain"]
+    context = ssl.create_default_context(cafile=site.tls / STAFF[role][1])
+    with contextlib.closing(http.client.HTTPConnection(NAMES[name], 8443, 60)) as link:
+        link.connect()
+        link.sock = context.wrap_socket(link.sock, server_hostname=name)
+        link.request("GET", PUBLIC[role]["page"], headers={"Host": name})
+        return link.getresponse().status, None
 
 
 class CaseSystem:
@@ -299,6 +310,8 @@ def suffer_faults(reader, site, cases):
     campaign.upgrade(reader)
     campaign.destroy_loan()
     campaign.lose_machines()
+    for role in ROLES:
+        until(lambda r=role: or_away(lambda _: open_public_page(site, r))(0)[0] == 200)
     campaign.check_destroyed()
     campaign.freeze()
     campaign.lose_primaries()

@@ -19,7 +19,8 @@ from support.two_releases import output_of
 
 HOME = "/var/lib/guzheng"
 SITES = {"suits.bank.example": "bank", "push.bank.example": "bank", "calls.bank.example": "bank",
-         "filing.court.example": "court", "desk.court.example": "court"}
+         "filing.court.example": "court", "desk.court.example": "court",
+         "m.bank.example": "bank", "ssfw.court.example": "court"}
 PUSH_HOST = {"Host": "push.bank.example"}
 PASSWORD = "a password that is long enough"
 # These only look, so a person asks again until the process has come that far.
@@ -124,9 +125,9 @@ class Installer:
         return self.hosts[name].path(f"{HOME}/{file}")
 
     def get_certificates(self):
-        issuers = {"bank-root": ["suits.bank.example", "push.bank.example", "calls.bank.example"],
+        issuers = {"bank-root": [site for site, host in SITES.items() if host == "bank"],
                    "filers": [BANK], "callers": [],
-                   "court-roots": ["filing.court.example", "desk.court.example"],
+                   "court-roots": [site for site, host in SITES.items() if host == "court"],
                    "push-callers": ["core"]}
         for root, names in issuers.items():
             for name in root, *names:

@@ -21,6 +21,8 @@ ROLES = ["bank", "court"]
 NODES = {"node1": BANK, "node2": "court.sd", "node3": "court.yt", "node4": "court.qt"}
 OWN_NODES = {"bank": "node1", "court": "node2"}
 PAGES = {"bank": "suits.bank.example", "court": "desk.court.example"}
+PUBLIC = {"bank": {"public": "customer", "domain": "m.bank.example", "page": "/phone"},
+          "court": {"public": "party", "domain": "ssfw.court.example", "page": "/party"}}
 MACHINES = {role: [role, f"{role}2"] for role in ROLES}
 DATABASES = {role: [f"{role}-db{n}" for n in (1, 2, 3)] for role in ROLES}
 BALANCERS = {role: f"{role}-balancer" for role in ROLES}
@@ -42,7 +44,7 @@ http {{
 
 
 def values_of(role):
-    return {"role": role, "node": ADDRESSES[OWN_NODES[role]], "site": PAGES[role],
+    return {"role": role, "node": ADDRESSES[OWN_NODES[role]], "site": PAGES[role], **PUBLIC[role],
             "balancer": ADDRESSES[BALANCERS[role]],
             **{f"app{n}": ADDRESSES[name] for n, name in enumerate(MACHINES[role], 1)},
             **{f"db{n}": ADDRESSES[name] for n, name in enumerate(DATABASES[role], 1)}}
@@ -178,6 +180,8 @@ def install_chain(reader, site):
     for role in ROLES:
         site.put_certificates(role)
         site.trust_peers(role, f"{role}/config.yaml")
+    set_rows(site.home("court", "court/config.yaml"), party_port=18503,
+             party_url="https://{domain}{page}".format(**PUBLIC["court"]))
     reader.go_on("init-mapping")
     site.home("bank", "bank/mappings/demo-repayment.yaml").unlink()
     site.bring_samples()
