@@ -20,7 +20,7 @@ static void tallied_fini(struct tallied *t)
 
 static void refuse(struct tallied *t, const char *door, int network, int account, enum role role)
 {
-    struct audit_entry x = {.at = {NOON_S}, .act = "session", .door = door, .role = role};
+    struct audit_entry x = {.at = {NOON_S, 0}, .act = "session", .door = door, .role = role};
     (void)snprintf(x.from, sizeof x.from, "2001:db8:%x::%x", network, account);
     if (role != ROLE_NOBODY) (void)snprintf(x.by, sizeof x.by, "%d:%d", (int)role, account);
     assert_ok(stranger_tally_add(&t->tally, &x, &t->lines));
