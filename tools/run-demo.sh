@@ -12,6 +12,7 @@
 #   LEDGER=chain    on four validators of the consortium chain: var/demo-chain, 19 ports from 18200
 #   BASE_PORT=N     nine ports from N on (18080; 18090 with SUITE=intl; 20 more on PostgreSQL)
 #                   Customers' pages take N+29, which no other demonstration needs, or any free port
+#                   The signed port is N+19, above those of the chain, or else any free port
 #   LOANS=N         so many loans besides those in default (20)
 #   FOLDER=F        in place of var/demo and var/demo-intl
 #   BEHAVIOUR=F     settings of the sandbox, in place of sandbox/demonstration.json
@@ -338,6 +339,13 @@ free_port() {
 print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])'
 }
 
+make_http_key() { # path without .pem and .vkey, name
+    [ ! -s "$1.vkey" ] || return 0
+    rm -f "$1.pem"
+    "$program" keygen --suite intl --purpose http --name "$2" --out "$1.pem" \
+        >"$1.vkey" 2>/dev/null || fail "无法生成 $2 的密钥"
+}
+
 # Defendants enter the court's page through this service. The ports may differ at each start, so the
 # settings that name them are written anew.
 start_identity_service() {
@@ -346,11 +354,7 @@ start_identity_service() {
     party_port=$((base_port + 9)) identity_port=$(free_port)
     ! port_is_taken "$party_port" || party_port=$(free_port)
     party_url=http://127.0.0.1:$party_port/party
-    if [ ! -s "$key.vkey" ]; then
-        rm -f "$key.pem"
-        "$program" keygen --suite intl --purpose http --name identity.sd --out "$key.pem" \
-            >"$key.vkey" 2>/dev/null || fail "无法生成身份核验服务的密钥"
-    fi
+    make_http_key "$key" identity.sd
     local names
     names=$(printf '{organisation: %s, name: %s}, ' ccb.sd 鲁商示范银行 court.sd 演示省高级人民法院 \
         court.jn 云汀市中级人民法院 court.lx 云汀市青棠区人民法院)
@@ -384,13 +388,10 @@ set_customer_pages() {
 # Customers enter the phone pages through this stand-in for the bank's app. It gets their tickets at
 # the signed port, which has no gateway here.
 start_app() {
-    local config=$folder/bank/config.yaml key=$folder/app calls_port
-    calls_port=$(free_port) app_port=$(free_port)
-    if [ ! -s "$key.vkey" ]; then
-        rm -f "$key.pem"
-        "$program" keygen --suite intl --purpose http --name app.bank --out "$key.pem" \
-            >"$key.vkey" 2>/dev/null || fail "无法生成手机银行的密钥"
-    fi
+    local config=$folder/bank/config.yaml key=$folder/app
+    calls_port=$((base_port + 19)) app_port=$(free_port)
+    ! port_is_taken "$calls_port" || calls_port=$(free_port)
+    make_http_key "$key" app.bank
     sed -i -E '/^calls_(port|url|gateway_header):/d' "$config"
     cat >>"$config" <<-END
 	calls_port: $calls_port  # 签名接口
@@ -400,6 +401,15 @@ start_app() {
     start app "$home/sandbox/bank_app.py" --port "$app_port" --key "$key.pem" --vkey "$key.vkey" \
         --calls-url "http://127.0.0.1:$calls_port" \
         --phone-url "$customer_url/phone"
+}
+
+# A visitor may have given the source "core" to a caller of his own, which then keeps it.
+admit_callers() {
+    local admit=("$home/tools/demo/admit_caller.py" "$folder" $((base_port + 7)) wanqing ren)
+    "${admit[@]}" app || fail "无法登记手机银行"
+    make_http_key "$folder/core" core.demo
+    has_core_caller=1
+    "${admit[@]}" core || { has_core_caller= && echo "演示接入方 core.demo 未登记，原因见上"; }
 }
 
 # The courts' platform, where the consortium has one.
@@ -702,6 +712,15 @@ EOF
     [ "$database" = sqlite ] || echo "  psql '${database_urls[bank]}' -c '\\dt business.*'"
 }
 
+show_signed_push() {
+    [ -n "$has_core_caller" ] || return
+    local url=http://127.0.0.1:$calls_port push=$home/sandbox/core_push.py key
+    key=$(realpath "$folder")/core
+    say "签名接口：以接入方 core.demo 推送一笔还款；第二行供 C、Python、Java 客户端的示例使用"
+    printf '  %q %s %q HK-DEMO-0001\n' "${push#"$PWD/"}" "$url" "$key.pem"
+    printf '  export BANK_URL=%s SIGNING_KEY=%q VKEY=%s\n' "$url" "$key.pem" "$(cat "$key.vkey")"
+}
+
 courts="court-high court-intermediate court-basic"
 socket=$folder/bank/bank.sock
 
@@ -733,7 +752,7 @@ start_all
 make_accounts
 say "网页已可访问；其余内容继续准备中："
 show_pages
-"$home/tools/demo/admit_app.py" "$folder" $((base_port + 7)) wanqing ren || fail "无法登记手机银行"
+admit_callers
 start_case_system
 take_overdue
 "$home/tools/demo/publish_agreements.py" "$program" "$folder" $((base_port + 7)) ||
@@ -753,6 +772,7 @@ if [ "${ONCE:-}" = 1 ]; then
     exit 0
 fi
 next_online
+show_signed_push
 say "网页："
 show_pages
 say "各进程继续运行；按 Ctrl-C 停止。"

@@ -137,6 +137,15 @@ def check_contested(check, folder, port):
           and shown["court"]["party_page"] == f"http://127.0.0.1:{port + 9}/party", shown)
 
 
+def check_signed_push(check, said, port):
+    push, variables = said.partition("签名接口：")[2].splitlines()[1:3]
+    done = subprocess.run(["bash", "-ec", f'{push}\n{variables}\necho "$BANK_URL ${{VKEY%%+*}}"'],
+                          capture_output=True, text=True, check=False)
+    check("the printed command pushes a signed record to the fixed port", done.returncode == 0
+          and "\n201\n" in done.stdout and "signature-input: " in done.stdout
+          and done.stdout.endswith(f"http://127.0.0.1:{port + 19} core.demo\n"), done)
+
+
 def check_second_start(check, folder, environment):
     cases, log = statuses(folder), folder.with_name("again.log")
     with open(log, "wb") as out, subprocess.Popen(
@@ -148,6 +157,7 @@ def check_second_start(check, folder, environment):
             if check("again: nothing is handed in twice", demo.poll() is None
                      and "已有" not in said and statuses(folder) == cases, said[-2000:]):
                 check_contested(check, folder, int(environment["BASE_PORT"]))
+                check_signed_push(check, said, int(environment["BASE_PORT"]))
         finally:
             demo.terminate()
 

@@ -1,12 +1,16 @@
 #!/usr/bin/python3
-"""Registers the simulated app as a caller and lets it go live, as two administrators would on the
-page: `admit_app.py FOLDER PAGES_PORT SECURITY OPERATOR`. A second run does nothing."""
+"""Registers a simulated caller and lets it go live, as two administrators would on the page:
+`admit_caller.py FOLDER PAGES_PORT SECURITY OPERATOR app|core`. A second run does nothing."""
 import sys
 from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
 from contest_case import Site
+
+TERMS = {"app": {"purpose": "手机银行（模拟）", "agreement": "XY-0001", "tickets": "yes"},
+         "core": {"purpose": "核心系统（模拟）", "agreement": "XY-0002", "sources": "core",
+                  "events": "yes", "read": "yes"}}
 
 
 def sign_in(folder: Path, port: int, user: str) -> Site:
@@ -19,15 +23,16 @@ def sign_in(folder: Path, port: int, user: str) -> Site:
 def main() -> None:
     folder, port = Path(sys.argv[1]), int(sys.argv[2])
     security, operator = (sign_in(folder, port, user) for user in sys.argv[3:5])
+    vkey = (folder / f"{sys.argv[5]}.vkey").read_text("utf-8")
+    name = vkey.partition("+")[0]
     page = security.ask("callers")
-    if any(item["key"] == "app.bank" for group in page["groups"] for item in group["items"]):
+    if any(item["key"] == name for group in page["groups"] for item in group["items"]):
         return
     form: dict[str, Any] = {f["key"]: f.get("known", "") for f in page["begin"][0]["fields"]}
-    form |= {"key": (folder / "app.vkey").read_text("utf-8"), "purpose": "手机银行（模拟）",
-             "agreement": "XY-0001", "tickets": "yes"}
+    form |= {"key": vkey, **TERMS[sys.argv[5]]}
     security.ask("callers", act="register", reason="演示", **form)
-    operator.ask("callers/app.bank/events", act="allow", revision=1)
-    operator.ask("callers/app.bank/events", act="go_live", revision=2,
+    operator.ask(f"callers/{name}/events", act="allow", revision=1)
+    operator.ask(f"callers/{name}/events", act="go_live", revision=2,
                  assessed_on=str(date.fromisoformat(form["first"]) - timedelta(days=1)))
 
 
