@@ -1,11 +1,13 @@
 #include "api/page_files.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <zlib.h>
 
 #include "api/page_browser.h"
 
 enum { GZIP_WINDOW = 15 + 16 }; /* zlib: the largest, in gzip's frame */
+enum { PIECE_SIZE = 16 * 1024 };
 
 /* Nothing from elsewhere, no inline script or style, in nobody's frame. */
 static const char scripts[] =
@@ -60,13 +62,16 @@ static const struct page_file *find_entry(const struct page_entries *entries, st
     return best == NULL ? NULL : find_file(bytes_str(best->file));
 }
 
-/* For the rare client that takes no gzip. The frame ends with the size of what is in it. */
-static enum gz_err expand_file(struct bytes gzip, struct buf *out)
+/* The gzip frame ends with the size of its content. */
+static size_t expanded_size(struct bytes gzip)
 {
     const uint8_t *end = gzip.p + gzip.n;
-    const size_t   size =
-        (size_t)end[-4] | (size_t)end[-3] << 8 | (size_t)end[-2] << 16 | (size_t)end[-1] << 24;
-    TRY(buf_reserve(out, size + 1));
+    return (size_t)end[-4] | (size_t)end[-3] << 8 | (size_t)end[-2] << 16 | (size_t)end[-1] << 24;
+}
+
+static enum gz_err expand_file(struct bytes gzip, struct buf *out)
+{
+    TRY(buf_reserve(out, expanded_size(gzip) + 1));
     z_stream z = {.next_in = (Bytef *)(uintptr_t)gzip.p,
                   .avail_in = (uInt)gzip.n,
                   .next_out = out->p,
@@ -84,14 +89,47 @@ enum gz_err page_file_read(const char *path, struct buf *out)
     return f == NULL ? GZ_MISSING : expand_file(f->gzip, out);
 }
 
+/* A file on its way to a client. It is never copied whole, so that strangers who ask for many files
+ * and do not read them hold little memory. */
+struct outgoing_file {
+    struct bytes gzip;
+    bool         expands; /* for the rare client that takes no gzip */
+    z_stream     z;
+    uint8_t      piece[PIECE_SIZE];
+};
+
+static enum gz_err next_file_piece(void *ctx, struct bytes *piece)
+{
+    struct outgoing_file *f = ctx;
+    *piece = f->gzip;
+    if (!f->expands) return GZ_OK;
+    f->z.next_out = f->piece;
+    f->z.avail_out = sizeof f->piece;
+    const int status = inflate(&f->z, Z_NO_FLUSH);
+    *piece = (struct bytes){f->piece, sizeof f->piece - f->z.avail_out};
+    return (status == Z_OK || status == Z_STREAM_END) && piece->n > 0 ? GZ_OK : GZ_CORRUPT;
+}
+
+static void close_outgoing_file(void *ctx)
+{
+    struct outgoing_file *f = ctx;
+    if (f->expands) (void)inflateEnd(&f->z);
+    free(f);
+}
+
 static enum gz_err write_body(const struct http_request *r, struct bytes gzip,
                               struct http_reply *reply)
 {
-    const char *accepted = http_header(r, "Accept-Encoding");
-    if (accepted == NULL || strstr(accepted, "gzip") == NULL)
-        return expand_file(gzip, &reply->body);
-    TRY(buf_add_str(&reply->fields, "Content-Encoding: gzip\r\n"));
-    return buf_add(&reply->body, gzip);
+    const char           *accepted = http_header(r, "Accept-Encoding");
+    struct outgoing_file *f = calloc(1, sizeof *f);
+    if (f == NULL) return GZ_MEMORY;
+    f->gzip = gzip;
+    f->expands = accepted == NULL || strstr(accepted, "gzip") == NULL;
+    f->z = (z_stream){.next_in = (Bytef *)(uintptr_t)gzip.p, .avail_in = (uInt)gzip.n};
+    reply->source = (struct http_source){f, f->expands ? expanded_size(gzip) : gzip.n,
+                                         next_file_piece, close_outgoing_file};
+    if (!f->expands) return buf_add_str(&reply->fields, "Content-Encoding: gzip\r\n");
+    return inflateInit2(&f->z, GZIP_WINDOW) == Z_OK ? GZ_OK : GZ_MEMORY;
 }
 
 enum gz_err page_files_handle(void *ctx, const struct http_request *r, struct http_reply *reply)

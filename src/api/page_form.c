@@ -5,14 +5,23 @@
 #include <string.h>
 
 #include "api/multipart.h"
-#include "base/wiped_buf.h"
+#include "api/page_budget.h"
 #include "host/host.h"
 
 struct form {
     const struct page_site *site;
     struct buf              body;
     struct multipart        parts;
+    struct budget_pass      pass; /* for the body's memory */
 };
+
+/* The body was given its whole room at once, so no earlier copy of it lies in freed memory. */
+static void release_form_body(struct form *f)
+{
+    if (f->body.p != NULL) explicit_bzero(f->body.p, f->body.n);
+    buf_fini(&f->body);
+    budget_meter_leave(&f->pass);
+}
 
 static enum gz_err refuse_form(struct http_reply *reply, enum gz_err e, const char *words)
 {
@@ -28,11 +37,21 @@ enum gz_err page_form_open(struct page_site *s, const struct http_request *r,
     const enum gz_err e = page_site_know_caller(s, &call);
     if (e != GZ_OK) return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
     if (r->declared > s->form_max) return refuse_form(reply, GZ_LIMIT, s->form_too_large);
+    const size_t size = r->declared > 0 ? r->declared : s->form_max;
+    const bool   is_public = s->door == AT_PHONE || s->door == AT_PARTY_PAGES;
+    DEFER(page_budget_fini)
+    struct page_budget budget = {s->door, s->pool, &call,
+                                 is_public ? BUDGET_UPLOAD : BUDGET_STAFF_UPLOAD,
+                                 .bytes = (int64_t)size};
+    const enum gz_err  admitted = page_budget_admit(&budget);
+    if (admitted != GZ_OK) return admitted == GZ_DENIED ? GZ_OK : admitted;
     struct form *f = calloc(1, sizeof *f);
     if (f == NULL) return GZ_MEMORY;
     f->site = s;
+    f->pass = budget.pass;
+    budget.pass = (struct budget_pass){0};
     *state = f;
-    return GZ_OK;
+    return buf_reserve(&f->body, size);
 }
 
 enum gz_err page_form_take(void *state, struct bytes piece, struct http_reply *reply)
@@ -45,9 +64,8 @@ enum gz_err page_form_take(void *state, struct bytes piece, struct http_reply *r
 
 void page_form_close(void *state)
 {
-    struct form *f = state;
-    wiped_buf_fini(&f->body);
-    free(f);
+    release_form_body(state);
+    free(state);
 }
 
 static enum gz_err read_parts(const struct http_request *r, struct form *f, struct bytes *event)
@@ -62,8 +80,8 @@ static enum gz_err read_parts(const struct http_request *r, struct form *f, stru
     return GZ_OK;
 }
 
-enum gz_err page_form_end(struct page_site *s, const struct http_request *r,
-                          struct http_reply *reply)
+static enum gz_err run_form(struct page_site *s, const struct http_request *r,
+                            struct http_reply *reply)
 {
     struct form               *f = r->upload;
     struct http_request        operation = *r;
@@ -75,6 +93,14 @@ enum gz_err page_form_end(struct page_site *s, const struct http_request *r,
     TRY(buf_add(&path, bytes_slice(r->path, path.n + strlen("with-files/"), r->path.n)));
     operation.path = buf_bytes(&path);
     return page_site_run(s, &operation, &f->parts, reply);
+}
+
+enum gz_err page_form_end(struct page_site *s, const struct http_request *r,
+                          struct http_reply *reply)
+{
+    const enum gz_err e = run_form(s, r, reply);
+    release_form_body(r->upload); /* before the answer, upon which the next upload may begin */
+    return e;
 }
 
 bool page_call_file(const struct page_call *call, const char *field, size_t number,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/audit_request.h"
+#include "api/page_budget.h"
 #include "api/page_files.h"
 #include "api/page_traffic.h"
 #include "api/released_captions.h"
@@ -183,6 +184,23 @@ static enum gz_err check_credentials(const struct page_site *s, struct page_call
     return sign_in_gate_leave(&pass, e, call->reply);
 }
 
+/* Counts against the budget of the route: the person's, or the address's if `who` is NULL.
+ * GZ_DENIED: the refusal is written. */
+static enum gz_err count_session_call(const struct page_site *s, const struct http_request *r,
+                                      const struct account *who, struct http_reply *reply)
+{
+    struct page_call call = {.request = r, .now = clock_now(), .reply = reply};
+    struct routed    found;
+    TRY(route_find(s->door, r, NULL, &found));
+    if (who != NULL) {
+        call.who = *who;
+        audit_note_account(who);
+    }
+    DEFER(page_budget_fini)
+    struct page_budget budget = {s->door, s->pool, &call, .kind = found.route->budget};
+    return page_budget_admit(&budget);
+}
+
 static enum gz_err sign_in(const struct page_site *s, const struct http_request *r,
                            struct http_reply *reply)
 {
@@ -195,6 +213,7 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     enum gz_err                e = check_credentials(s, &call);
     DEFER(buf_fini) struct buf why = call.why;
     const struct account       who = call.who;
+    if (e == GZ_OK) e = count_session_call(s, r, &who, reply);
     if (e == GZ_OK)
         e = page_session_begin(db, s->door, &who, cookie_of(r, s->cookie), now, cookie, &session);
     const bool is_answered = reply->status != 0;
@@ -214,13 +233,16 @@ static enum gz_err sign_out(const struct page_site *s, const struct http_request
     DB_SESSION(db, s->pool);
     struct page_session session;
     struct account      who;
-    const bool          has_session =
-        page_session_find(db, s->door, cookie_of(r, s->cookie), clock_now(), &session) == GZ_OK;
-    if (has_session && s->people.get(s->people.ctx, session.row.who, &who) == GZ_OK)
+    const struct bytes  cookie = cookie_of(r, s->cookie);
+    const enum gz_err   found = page_session_find(db, s->door, cookie, clock_now(), &session);
+    if (found == GZ_OK && s->people.get(s->people.ctx, session.row.who, &who) == GZ_OK)
         audit_note_account(&who);
+    /* A real session can always be ended. An invented cookie never takes the database's writer. */
+    enum gz_err e = GZ_OK;
+    if (found != GZ_MISSING) e = outage_is_on() ? GZ_BUSY : page_session_end(db, cookie);
+    else if (count_session_call(s, r, NULL, reply) == GZ_DENIED) return GZ_OK;
     /* The browser forgets the cookie even if the database cannot. */
-    const enum gz_err e = outage_is_on() ? GZ_BUSY : page_session_end(db, cookie_of(r, s->cookie));
-    if (e != GZ_OK && has_session)
+    if (e != GZ_OK && found == GZ_OK)
         log_line(LOG_WARNING, "pages", "a session is left to expire: %s", err_name(e));
     TRY(set_cookie(s, "", reply));
     return page_write_json(reply, 200, NULL);
@@ -343,6 +365,14 @@ static bool is_open_to_all(const struct page_site *s, const struct http_request 
     return route_find(s->door, r, NULL, &found) == GZ_OK && found.route->act == ACT_OPEN;
 }
 
+static int64_t size_of_files(const struct multipart *files)
+{
+    int64_t size = 0;
+    for (size_t i = 0; files != NULL && i < files->n; i++)
+        size += (int64_t)files->part[i].content.n;
+    return size;
+}
+
 static enum gz_err run_call(const struct page_site *s, const struct http_request *r,
                             struct multipart *files, struct routed *found, struct http_reply *reply)
 {
@@ -356,11 +386,16 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
         return refuse_call(reply, 404, "missing", "该地址不存在");
     call.body = body;
     TRY(admit_role(s, found->route, &call));
+    DEFER(page_budget_fini)
+    struct page_budget budget = {s->door, s->pool, &call, found->route->budget,
+                                 .bytes = size_of_files(files)};
+    TRY(page_budget_admit(&budget));
     if (!is_open && found->route->act == ACT_SESSION)
         return write_session(s, &call.who, &session, call.now, reply);
     KEEP_OPENED_ROWS;
     const enum gz_err e = run_handler(s, found->route, &call);
     buf_fini(&call.why);
+    if (e == GZ_OK) page_budget_settle(&budget);
     return e;
 }
 

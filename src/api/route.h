@@ -3,6 +3,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "compliance/budget.h"
 #include "compliance/permission.h"
 #include "host/http_server.h"
 
@@ -30,13 +31,14 @@ enum route_asks {
 };
 
 struct route {
-    unsigned        doors;
+    unsigned         doors;
     /* Method and template: "GET /api/suits/{id}". {name} stands for one segment, {name*} for any
      * text. ":drop" behind it: only where the body's `act` says so; "(all)": only where the body
      * has this member. Of several that fit, the first counts. */
-    const char     *name;
-    enum act        act;
-    enum route_asks asks;
+    const char      *name;
+    enum act         act;
+    enum route_asks  asks;
+    enum budget_kind budget; /* every route that a customer or a stranger can call has one */
 };
 extern const struct route route_table[];
 extern const size_t       route_table_n;

@@ -9,6 +9,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/http_observer.h"
+#include "host/http_public.h"
 
 /* A refused body is read and dropped, so that the client gets to read the answer: up to here where
  * it has not said how much comes. */
@@ -44,7 +45,9 @@ static void forget_body(struct http_call *call)
 static enum gz_err keep(struct http_call *call, struct bytes some)
 {
     const uint64_t    before = atomic_fetch_add(call->kept, some.n);
-    const bool        fits = before + some.n <= HTTP_KEPT_MAX;
+    const bool        fits = call->o->grace_ms == 0 ? before + some.n <= HTTP_KEPT_MAX
+                                                    : before + some.n <= HTTP_PUBLIC_KEPT_MAX ||
+                                                   call->body.n + some.n <= HTTP_SMALL_BODY;
     const enum gz_err e = fits ? buf_add(&call->body, some) : GZ_BUSY;
     if (e != GZ_OK) *call->kept -= some.n;
     return e;
@@ -181,6 +184,7 @@ void http_call_end(struct http_call *call)
     if (call->observed != NULL) call->observer->release(call->observed);
     forget_reply(&call->reply);
     forget_body(call);
+    if (call->over != NULL) call->over(call->over_ctx);
     wiped_buf_fini(&call->text);
     *call = (struct http_call){0};
 }
@@ -282,4 +286,12 @@ const struct http_head *http_request_head(const struct http_request *r)
 {
     const struct http_call *call = r->internal;
     return &call->head;
+}
+
+void http_when_over(const struct http_request *r, void (*over)(void *ctx), void *ctx)
+{
+    struct http_call *call = r->internal;
+    assert(call->over == NULL);
+    call->over = over;
+    call->over_ctx = ctx;
 }

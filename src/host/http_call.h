@@ -23,6 +23,9 @@ struct http_call {
 
     const struct http_observer *observer;
     void                       *observed; /* its state */
+
+    void (*over)(void *ctx); /* of http_when_over */
+    void *over_ctx;
 };
 
 /* All begins with text, the head as it came, which is taken. What is wrong with it is refused in

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "host/host.h"
+#include "host/http_public.h"
 
 enum {
     IDLE_MS = 30000, /* between two requests, for a head, and while nothing moves */
@@ -74,9 +75,19 @@ static void call_loop(struct http_connection *c)
     watch(c, EPOLLIN | EPOLLOUT);
 }
 
+/* A body earns time by what has arrived, so that announcing a large one gains nothing. */
+static int64_t transfer_deadline_ms(const struct http_connection *c)
+{
+    if (c->o->grace_ms == 0 || (c->step != HTTP_BODY && c->step != HTTP_ANSWER)) return INT64_MAX;
+    const uint64_t bytes = c->step == HTTP_BODY ? c->call.received + c->call.discarded
+                                                : http_reply_size(&c->call.reply);
+    return c->begun_ms + c->o->grace_ms + (int64_t)(bytes / HTTP_PACE_BYTES);
+}
+
 static void be_patient(struct http_connection *c, int64_t ms)
 {
-    c->until_ms = clock_monotonic_ms() + ms;
+    const int64_t idle_ms = clock_monotonic_ms() + ms, deadline_ms = transfer_deadline_ms(c);
+    c->until_ms = idle_ms < deadline_ms ? idle_ms : deadline_ms;
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -115,6 +126,7 @@ static enum move read_more(struct http_connection *c)
 static enum move begin_answer(struct http_connection *c)
 {
     c->step = HTTP_ANSWER;
+    c->begun_ms = clock_monotonic_ms();
     return http_sending_begin(&c->sending, &c->call, c->closes) == GZ_OK ? GO_ON : CLOSE;
 }
 
@@ -130,6 +142,7 @@ static enum move read_head(struct http_connection *c)
     c->at += n;
     c->closes = !c->call.head.keeps;
     c->is_greeted = false;
+    c->begun_ms = clock_monotonic_ms();
     http_framing_begin(&c->call.head, &c->framing);
     c->step = HTTP_GREET;
     return GO_ON;
@@ -184,13 +197,13 @@ static enum move answer(struct http_connection *c)
 {
     const enum gz_err e = http_sending_go(&c->sending, c->fd);
     if (e == GZ_IO) return CLOSE;
+    if (e == GZ_OK) c->step = HTTP_HEAD;
     be_patient(c, IDLE_MS);
     if (e != GZ_OK) return WAIT;
     http_sending_end(&c->sending);
     http_call_end(&c->call);
     forget_read(c);
     if (c->in.cap > READ_SIZE && c->in.n == 0) buf_fini(&c->in);
-    c->step = HTTP_HEAD;
     if (!c->closes) return c->in.n > 0 ? AGAIN : WAIT;
     c->step = HTTP_LINGER;
     be_patient(c, LINGER_MS);
@@ -246,6 +259,7 @@ enum http_next http_connection_event(struct http_connection *c)
     watch_for(c, next);
     if (next != RUN) return HTTP_NEXT_EVENT;
     c->is_away = true;
+    c->away_ms = clock_monotonic_ms();
     c->until_ms = INT64_MAX;
     return HTTP_NEXT_RUN;
 }
@@ -257,6 +271,7 @@ void http_connection_back(struct http_connection *c, bool is_last)
     enum move                      next = AGAIN;
     (void)pthread_mutex_lock(held);
     c->is_away = false;
+    c->begun_ms += clock_monotonic_ms() - c->away_ms;
     be_patient(c, IDLE_MS);
     c->closes = c->closes || is_last;
     if (c->call.has_all) next = begin_answer(c);

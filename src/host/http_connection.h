@@ -27,6 +27,8 @@ struct http_connection {
     bool                is_away;  /* a handler, or whoever answers later, has the call */
     uint32_t            events;   /* that the loop is told of; 0: none */
     _Atomic int64_t     until_ms; /* when patience ends; INT64_MAX: never */
+    int64_t             begun_ms; /* of the body or the answer, moved on by the handlers' time */
+    int64_t             away_ms;  /* when a handler last took the call */
     enum http_step      step;
     bool                closes; /* after this answer */
     bool                is_greeted;

@@ -75,7 +75,7 @@ static const char *date_now(void)
     return last.text;
 }
 
-static uint64_t size_of(const struct http_reply *reply)
+uint64_t http_reply_size(const struct http_reply *reply)
 {
     if (reply->source.next != NULL) return reply->source.size;
     return reply->has_file ? reply->file_size : reply->body.n;
@@ -105,7 +105,7 @@ enum gz_err http_sending_begin(struct http_sending *s, struct http_call *call, b
     TRY(buf_reserve(&s->head, HEAD_USUAL));
     TRY(buf_add_all(&s->head, "HTTP/1.1 ", text_of_u64((uint64_t)status, number), " ",
                     reason(status),
-                    "\r\nContent-Length: ", text_of_u64(size_of(&call->reply), size),
+                    "\r\nContent-Length: ", text_of_u64(http_reply_size(&call->reply), size),
                     "\r\nX-Request-Id: ", call->request_id,
                     "\r\nX-Content-Type-Options: nosniff\r\n", date_now()));
     TRY(add_fields(call, closes, &s->head));
@@ -184,7 +184,7 @@ enum gz_err http_sending_go(struct http_sending *s, int fd)
     const bool               is_head = method != NULL && strcmp(method, "HEAD") == 0;
     const bool               is_elsewhere = reply->has_file || reply->source.next != NULL;
     if (is_head || is_elsewhere) {
-        const int flags = is_head || size_of(reply) == 0 ? 0 : MSG_MORE;
+        const int flags = is_head || http_reply_size(reply) == 0 ? 0 : MSG_MORE;
         TRY(send_memory(s, fd, (struct bytes){0}, flags));
         if (is_head) return GZ_OK;
         return reply->has_file ? send_file(s, fd, reply) : send_source(s, fd, &reply->source);

@@ -11,6 +11,7 @@ struct http_sending {
     uint64_t          source_n; /* bytes that its source has given, and */
     struct bytes      piece;    /* what is left of the last */
 };
+uint64_t    http_reply_size(const struct http_reply *reply); /* of its body */
 /* Is the connection closed afterwards? */
 enum gz_err http_sending_begin(struct http_sending *s, struct http_call *call, bool closes);
 void        http_sending_end(struct http_sending *s);

@@ -86,8 +86,7 @@ struct http_upload {
 /* Answer such a request, on whatever thread, also before the handler has returned. Request, reply
  * and state live until then. e is what another handler would return. */
 void http_answer(const struct http_request *r, enum gz_err e);
-/* A refusal of the server's own. */
-struct http_refusal {
+struct http_refusal { /* A refusal of the server's own. */
     int         status;
     const char *code, *title, *request_id;
     const char *detail; /* of a limit: which, and what to do, in Chinese; else NULL */
@@ -103,6 +102,7 @@ struct http_options {
     bool                      allow_other;
     bool                      no_store; /* every answer says Cache-Control: no-store */
     bool                      spares_gone; /* 503 for a GET that waited, if its caller hung up */
+    int64_t                   grace_ms;    /* not 0: the limits of http_public.h apply */
     void                     *ctx;
     const struct http_route  *routes;
     size_t                    routes_n;

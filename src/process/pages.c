@@ -8,6 +8,7 @@
 #include "api/people/accounts_page.h"
 #include "api/problem.h"
 #include "host/host.h"
+#include "host/http_public.h"
 #include "process/process.h"
 
 #define PHONE_FORM "/phone" PAGE_FORM_PREFIX
@@ -190,6 +191,7 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
                                    .port = (uint16_t)port,
                                    .threads = PAGES_THREADS,
                                    .spares_gone = true,
+                                   .grace_ms = HTTP_GRACE_MS,
                                    .ctx = p,
                                    .routes = p->routes,
                                    .routes_n = PAGES_ROUTES + p->uploads.n,

@@ -5,6 +5,7 @@
 #include "api/page_form.h"
 #include "api/problem.h"
 #include "host/host.h"
+#include "host/http_public.h"
 #include "process/pages.h"
 #include "process/process.h"
 
@@ -92,6 +93,7 @@ enum gz_err public_listener_open(struct public_listener *l, const char *process,
                                    .port = port,
                                    .threads = PUBLIC_THREADS,
                                    .spares_gone = true,
+                                   .grace_ms = HTTP_GRACE_MS,
                                    .ctx = l,
                                    .routes = l->routes,
                                    .routes_n = list_public_routes(l),

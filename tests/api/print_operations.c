@@ -1,6 +1,7 @@
 /* The route table and the permission table as the program has them, for the scripts that compare
- * them with the documents and walk them. A line of JSON for each act, and for each route at each of
- * its doors. */
+ * them with the documents and walk them. A line of JSON for each act, for each route at each of
+ * its doors, and for each budget. */
+#include <inttypes.h>
 #include <stdio.h>
 
 #include "api/route.h"
@@ -37,13 +38,26 @@ static void print_route(const struct route *route)
     assert(route->doors >> COUNT_OF(doors) == 0);
     for (size_t i = 0; i < COUNT_OF(doors); i++)
         if ((route->doors >> i & 1U) != 0)
-            printf("{\"door\":\"%s\",\"name\":\"%s\",\"act\":\"%s\",\"asks\":\"%s\"}\n", doors[i],
-                   route->name, permission_of(route->act)->name, asks[route->asks]);
+            printf("{\"door\":\"%s\",\"name\":\"%s\",\"act\":\"%s\",\"asks\":\"%s\","
+                   "\"budget\":\"%s\"}\n",
+                   doors[i], route->name, permission_of(route->act)->name, asks[route->asks],
+                   budget_of(route->budget)->name);
+}
+
+static void print_budget(const struct budget *b)
+{
+    printf("{\"name\":\"%s\",\"period_s\":%d,\"requests\":%d,\"requests_of_all\":%d,\"at_once\":%d,"
+           "\"held_bytes\":%" PRId64 ",\"day_steps\":%" PRId64 ",\"day_bytes\":%" PRId64
+           ",\"year_steps\":%" PRId64 ",\"year_bytes\":%" PRId64 "}\n",
+           b->name, b->period_s, b->requests, b->requests_of_all, b->at_once, b->held_bytes,
+           b->day.steps, b->day.bytes, b->year.steps, b->year.bytes);
 }
 
 int main(void)
 {
     for (enum act act = ACT_NONE + 1; act < ACTS; act++) print_act(act);
     for (size_t i = 0; i < route_table_n; i++) print_route(&route_table[i]);
+    for (enum budget_kind kind = BUDGET_NONE + 1; kind < BUDGET_KINDS; kind++)
+        print_budget(budget_of(kind));
     return 0;
 }

@@ -23,6 +23,20 @@ class Act:
 
 
 @dataclass
+class Budget:
+    name: str
+    period_s: int
+    requests: int
+    requests_of_all: int
+    at_once: int
+    held_bytes: int
+    day_steps: int
+    day_bytes: int
+    year_steps: int
+    year_bytes: int
+
+
+@dataclass
 class Route:
     door: str
     name: str
@@ -32,19 +46,21 @@ class Route:
     path: str
     word: str | None  # what the body's `act` has to say
     member: str | None  # what the body has to have
+    budget: Budget | None
 
 
-def read() -> tuple[dict[str, Act], list[Route]]:
+def read() -> tuple[dict[str, Act], list[Route], dict[str, Budget]]:
     printed = subprocess.run([PRINTER], capture_output=True, text=True, check=True).stdout
     rows = [json.loads(line) for line in printed.splitlines()]
-    acts = {row["act"]: Act(**row) for row in rows if "door" not in row}
+    acts = {row["act"]: Act(**row) for row in rows if "reach" in row}
+    budgets = {row["name"]: Budget(**row) for row in rows if "period_s" in row}
     routes = []
-    for row in rows[len(acts):]:
+    for row in (row for row in rows if "door" in row):
         parts = NAME.fullmatch(row["name"].replace("*}", "}"))
         assert parts, row
         routes.append(Route(row["door"], row["name"], acts[row["act"]], row["asks"],
-                            parts[1], parts[2], parts[3], parts[4]))
-    return acts, routes
+                            parts[1], parts[2], parts[3], parts[4], budgets.get(row["budget"])))
+    return acts, routes, budgets
 
 
-ACTS, ROUTES = read()
+ACTS, ROUTES, BUDGETS = read()

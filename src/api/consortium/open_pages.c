@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/consortium/fingerprint_route.h"
+#include "api/page_budget.h"
 #include "api/page_files.h"
 #include "api/route.h"
 #include "app/verify/bank_directory.h"
@@ -298,6 +299,11 @@ enum gz_err open_pages_handle(void *ctx, const struct http_request *r, struct ht
     struct routed found;
     TRY(page_add_fields(reply, "no-cache"));
     TRY(route_enter(AT_OPEN_PAGES, r, ROLE_NOBODY, &found));
+    struct page_call call = {.request = r, .now = clock_now(), .reply = reply};
+    DEFER(page_budget_fini)
+    struct page_budget budget = {AT_OPEN_PAGES, NULL, &call, .kind = found.route->budget};
+    const enum gz_err  e = page_budget_admit(&budget);
+    if (e != GZ_OK) return e == GZ_DENIED ? GZ_OK : e;
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         if (route_is(found.route, rows[i].route)) return rows[i].get(ctx, r, reply);
     return GZ_MISSING;

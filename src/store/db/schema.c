@@ -723,6 +723,7 @@ static const char *const bank_steps[] = {
     schema_exports,
     schema_privacy,
     schema_stand_in_counts,
+    schema_spending,
 };
 
 /* The courts' platform has records as a bank does, and filings beside them. */
@@ -736,7 +737,8 @@ static const char *const court_steps[] = {
     schema_staff,
     schema_kept_files,
     schema_audit_lines,
-    schema_desk_batches};
+    schema_desk_batches,
+    schema_spending};
 /* clang-format on */
 
 static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");

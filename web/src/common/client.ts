@@ -28,13 +28,25 @@ export const refusalOf = (status: number, error: unknown, otherwise: string): Re
   return new Refusal(status, said?.code ?? '', detail)
 }
 
+const WAITS_MOST = 10
+/** True, after a pause, if the server refused only because too many calls were running. */
+const waitForTurn = async (answer: Response): Promise<boolean> => {
+  const said = (await answer
+    .clone()
+    .json()
+    .catch(() => undefined)) as { code?: string } | undefined
+  if (said?.code !== 'at_once') return false
+  await new Promise((done) => setTimeout(done, 1000 * Number(answer.headers.get('Retry-After'))))
+  return true
+}
+
 /** A call whose session is over waits for the sign-in and is made again; so is one that the
  * server has put off because its database is away. */
 const fetchInSession = async (
   request: Request,
   headers: Record<string, string>,
 ): Promise<Response> => {
-  for (;;) {
+  for (let waits = 0; ;) {
     const attempt = request.clone()
     for (const [name, value] of Object.entries(headers)) attempt.headers.set(name, value)
     attempt.headers.set('X-Captions', CURRENT_CAPTIONS['X-Captions'])
@@ -45,6 +57,7 @@ const fetchInSession = async (
       const copy = answer.clone()
       if (await waitOutOutage(await copy.json().catch(() => undefined))) continue
     }
+    if (answer.status === 429 && waits++ < WAITS_MOST && (await waitForTurn(answer))) continue
     if (answer.status !== 401) return answer
     signedOut.value = await answer.json().catch(() => ({}))
     await askToSignIn()

@@ -1,0 +1,143 @@
+#include "api/page_budget.h"
+
+#include <stdlib.h>
+
+#include "base/beijing.h"
+#include "host/client_network.h"
+#include "host/host.h"
+#include "host/http_public.h"
+#include "host/json_ref.h"
+#include "litigation/working_day.h"
+#include "store/people/spending.h"
+
+enum { MINUTE_S = 60, DAY_S = 86400, MB_SHIFT = 20 };
+
+static const char *other_way(const struct page_budget *b)
+{
+    /* LAW 民事诉讼法#85: a paper that is posted before the deadline is in time. */
+    if (b->door == AT_PARTY_PAGES)
+        return "有期限的材料，请在期限届满前把纸质件交到法院窗口，或者邮寄给法院（以寄出日为准）。"
+               "有疑问请拨打 12368。";
+    if (b->door == AT_PHONE) return "也可以拨打客服电话，或者到贷款的支行办理。";
+    return b->call->who.name[0] == 0 ? "也可以到法院或银行的窗口查询。" : "";
+}
+
+/* Pages repeat a request by themselves if its code is "at_once". */
+static enum gz_err refuse_budget(const struct page_budget *b, const char *code, int64_t wait_s,
+                                 struct buf *why)
+{
+    TRY(buf_add_str(why, other_way(b)));
+    DEFER(json_unref)
+    json_t *problem =
+        json_pack("{si ss ss%}", "status", 429, "code", code, "detail", why->p, why->n);
+    if (problem == NULL) return GZ_MEMORY;
+    b->call->reply->retry_after_s = (unsigned)wait_s;
+    TRY(page_write_json(b->call->reply, 429, problem));
+    return GZ_DENIED;
+}
+
+static enum gz_err enter_meter(struct page_budget *b)
+{
+    const struct budget        *limits = budget_of(b->kind);
+    const struct page_call     *call = b->call;
+    DEFER(buf_fini) struct buf  why = {0};
+    int64_t                     wait_s;
+    const uint64_t network = client_network_of(page_client_address(call->request));
+    const struct bytes stranger = {(const uint8_t *)&network, network == 0 ? 0 : sizeof network};
+    const struct budget_request r = {
+        .kind = b->kind,
+        .spender = call->who.name[0] != 0 ? bytes_str(call->who.name) : stranger,
+        .bytes = limits->held_bytes > 0 ? b->bytes : 0,
+        .now_s = call->now.s};
+    const enum budget_verdict   verdict = budget_meter_enter(&r, &b->pass, &wait_s);
+    if (verdict == BUDGET_GRANTED) return GZ_OK;
+    if (verdict == BUDGET_TOO_OFTEN) {
+        TRY(buf_addf(&why, "%s的次数太多，本次没有办理。请 %lld 分钟后再试。", limits->noun,
+                     (long long)(wait_s + MINUTE_S - 1) / MINUTE_S));
+        return refuse_budget(b, "too_many", wait_s, &why);
+    }
+    TRY(buf_add_all(&why, "同时", limits->noun, verdict == BUDGET_AT_ONCE ? "的请求" : "的人",
+                    "太多，本次没有办理。请稍后再试。"));
+    return refuse_budget(b, "at_once", wait_s, &why);
+}
+
+static struct spending_key spending_key_of(const struct page_budget *b)
+{
+    return (struct spending_key){bytes_str(b->call->who.name), b->kind,
+                                 date_to_days(date_in_beijing(b->call->now))};
+}
+
+/* Adds nothing if the request fits. Requests that still run count as accepted. */
+static enum gz_err explain_excess(const struct page_budget *b, const char *period,
+                                  struct spending spent, struct spending limit, struct buf *why)
+{
+    const char *noun = budget_of(b->kind)->noun;
+    if (spent.steps + b->pass.others >= limit.steps)
+        return buf_addf(why, "%s在网上%s最多 %lld 次，本次没有办理。", period, noun,
+                        (long long)limit.steps);
+    if (b->bytes == 0 || limit.bytes == 0 || spent.bytes + b->bytes <= limit.bytes) return GZ_OK;
+    return buf_addf(why, "%s在网上%s，文件合计最多 %lld MB，本次没有办理。", period, noun,
+                    (long long)(limit.bytes >> MB_SHIFT));
+}
+
+static enum gz_err check_spending(const struct page_budget *b)
+{
+    const struct budget       *limits = budget_of(b->kind);
+    const struct spending_key  key = spending_key_of(b);
+    DEFER(buf_fini) struct buf why = {0};
+    struct spending            day, year;
+    DB_SESSION(db, b->pool);
+    TRY(spending_get(db, &key, &day, &year));
+    TRY(explain_excess(b, "一年内", year, limits->year, &why));
+    if (why.n == 0) TRY(explain_excess(b, "每天", day, limits->day, &why));
+    if (why.n == 0) return GZ_OK;
+    const int64_t of_day_s = (b->call->now.s + (int64_t)BEIJING_MINUTES * MINUTE_S) % DAY_S;
+    return refuse_budget(b, "too_many", DAY_S - of_day_s, &why);
+}
+
+enum gz_err page_budget_admit(struct page_budget *b)
+{
+    if (b->kind == BUDGET_NONE) return GZ_OK;
+    TRY(enter_meter(b));
+    return budget_of(b->kind)->day.steps == 0 ? GZ_OK : check_spending(b);
+}
+
+static enum gz_err add_spending(const struct page_budget *b)
+{
+    const struct spending_key key = spending_key_of(b);
+    DB_SESSION(db, b->pool);
+    DB_BEGIN(db);
+    TRY(spending_add(db, &key, b->bytes));
+    return db_commit(db);
+}
+
+static void release_download(void *pass)
+{
+    budget_meter_leave(pass);
+    free(pass);
+}
+
+static void hold_download(struct page_budget *b)
+{
+    struct budget_pass *pass = malloc(sizeof *pass);
+    if (pass == NULL) return;
+    *pass = b->pass;
+    b->pass = (struct budget_pass){0};
+    budget_meter_hold(pass, (int64_t)b->call->reply->body.n);
+    http_when_over(b->call->request, release_download, pass);
+}
+
+void page_budget_settle(struct page_budget *b)
+{
+    const struct budget *limits = budget_of(b->kind);
+    if (b->kind == BUDGET_NONE || b->call->reply->status >= 400) return;
+    if (limits->held_bytes > 0) hold_download(b);
+    /* The step is done, so its answer stands even if it cannot be counted. */
+    const enum gz_err e = limits->day.steps == 0 ? GZ_OK : add_spending(b);
+    if (e != GZ_OK) log_line(LOG_WARNING, "pages", "a step was not counted: %s", err_name(e));
+}
+
+void page_budget_fini(struct page_budget *b)
+{
+    budget_meter_leave(&b->pass);
+}

@@ -1,0 +1,56 @@
+#include "store/people/spending.h"
+
+#include "store/db/statement.h"
+
+static void bind_spending_key(struct statement *q, const struct spending_key *key, int64_t day)
+{
+    bind_text(q, key->spender);
+    bind_text(q, bytes_str(budget_of(key->kind)->name));
+    bind_i64(q, day);
+}
+
+static enum gz_err sum_spending(struct db *db, const struct spending_key *key, int64_t days,
+                                struct spending *out)
+{
+    static const char sql[] =
+        "SELECT steps, bytes FROM spending WHERE spender = ? AND budget = ? AND spent_on > ?";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    bind_spending_key(&q, key, key->day - days);
+    *out = (struct spending){0};
+    while ((e = statement_row(&q)) == GZ_OK) {
+        out->steps += column_i64(&q, 0);
+        out->bytes += column_i64(&q, 1);
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err spending_get(struct db *db, const struct spending_key *key, struct spending *day,
+                         struct spending *year)
+{
+    TRY(sum_spending(db, key, 1, day));
+    return sum_spending(db, key, BUDGET_YEAR_DAYS, year);
+}
+
+static enum gz_err remove_old_spending(struct db *db, int64_t today)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM spending WHERE spent_on <= ?", &q));
+    bind_i64(&q, today - BUDGET_YEAR_DAYS);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err spending_add(struct db *db, const struct spending_key *key, int64_t bytes)
+{
+    static const char sql[] =
+        "INSERT INTO spending (spender, budget, spent_on, steps, bytes) VALUES (?, ?, ?, 1, ?)"
+        " ON CONFLICT (spender, budget, spent_on) DO UPDATE SET steps = spending.steps + 1,"
+        " bytes = spending.bytes + excluded.bytes";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(remove_old_spending(db, key->day));
+    TRY(statement_write(db, sql, &q));
+    bind_spending_key(&q, key, key->day);
+    bind_i64(&q, bytes);
+    return statement_run(&q, NULL);
+}

@@ -1,0 +1,214 @@
+#!/usr/bin/python3
+"""The budgets of the public pages: every public route has one, and each holds against an invented
+customer, defendant or stranger who signs in again or changes his address."""
+import http.client
+import io
+import json
+import re
+from collections import Counter
+from itertools import count
+
+from PIL import Image
+from support.bank_desk import Desk
+from support.consortium import ROOT, Checks, Consortium, free_ports
+from support.court_client import Platform
+from support.page_client import PageClient
+from support.party_case import GUARANTOR, Case, day
+from support.route_table import BUDGETS, ROUTES
+from support.served_people import PASSWORD, Phone
+from support.uploads import MIB, begin_download, begin_upload
+from support.waiting import until
+from support.year_world import add_lines
+
+from add_borrowers import parties
+
+OTHER_WAY = {"phone": "客服电话", "party": "邮寄给法院", "open": "窗口", "bank": "窗口"}
+ADDRESSES = (f"10.{n >> 16}.{n >> 8 & 255}.{n & 255}" for n in count(1))
+check = Checks()
+
+
+def photo(size, mark=0):
+    """A real picture, followed by as many bytes as make up the size."""
+    file = io.BytesIO()
+    Image.new("L", (8, 8), mark).save(file, "JPEG")
+    return file.getvalue().ljust(size, b"\0")
+
+
+def is_public(route):
+    is_page = route.door in ("bank", "court")
+    return route.door in ("phone", "party", "open") or (is_page and route.act.act == "open")
+
+
+def check_table():
+    public = [route for route in ROUTES if is_public(route)]
+    check("every public route has a budget", len(public) > 60 and all(r.budget for r in public),
+          [route.name for route in public if not route.budget])
+    stores_nothing = ("/session", "/session/end", "/draft", "/invitation")
+    unbounded = [route.name for route in public if route.budget and route.method == "POST"
+                 and not route.path.endswith(stores_nothing) and not route.budget.year_steps]
+    check("whatever is stored for good has a limit by day and year", not unbounded, unbounded)
+    rows = (ROOT / "docs/ops/limits.md").read_text("utf-8").splitlines()
+    for name, b in BUDGETS.items():
+        row = next((row for row in rows if f"`{name}`" in row), "")
+        figures = [b.requests, b.requests_of_all, b.at_once, b.held_bytes // MIB, b.day_steps,
+                   b.day_bytes // MIB, b.year_steps, b.year_bytes // MIB]
+        check(f"the manual has the figures of {name}",
+              Counter(map(int, re.findall(r"\d+", row.replace(",", "")))) ==
+              Counter(filter(None, figures)), row)
+
+
+class Flood:
+    """Many quick requests on one connection, each from another address unless one is given."""
+
+    def __init__(self, client, address=None):
+        self.client, self.address = client, address
+        self.link = http.client.HTTPConnection("127.0.0.1", client.port, timeout=120)
+
+    def ask(self, route):
+        body = json.dumps({"act": route.word or "none"}) if route.method == "POST" else None
+        self.link.request(route.method, re.sub(r"\{\w+\}", "0", route.path), body,
+                          {**self.client.headers,
+                           "X-Forwarded-For": self.address or next(ADDRESSES)})
+        answer = self.link.getresponse()
+        return answer.status, answer.getheader("Retry-After"), answer.read()
+
+    def use_up(self, route, most):
+        return any(self.ask(route)[0] == 429 for _ in range(most))
+
+
+def check_refused(flood, routes):
+    for route in routes:
+        status, wait, body = flood.ask(route)
+        check(f"{route.name} refuses beyond its budget, and names another way",
+              status == 429 and int(wait) > 0 and OTHER_WAY[route.door] in body.decode(),
+              (status, body[:200]))
+
+
+def walk_person(client, sign_in_again):
+    """Uses up each budget through one of its routes, and finds all of them closed."""
+    routes = [r for r in ROUTES if r.door == client.side and r.budget
+              and r.budget.name != "sign_in" and not r.budget.requests_of_all]
+    for budget in {route.budget.name: route.budget for route in routes}.values():
+        own = [route for route in routes if route.budget is budget]
+        cheapest = next((route for route in own if "{" in route.path), own[0])
+        check(f"{client.side}: {budget.name} ends although the address changes",
+              Flood(client).use_up(cheapest, budget.requests + 1))
+    sign_in_again()
+    check_refused(Flood(client), routes)
+
+
+def walk_stranger(client, doors):
+    routes = [r for r in ROUTES if r.door in doors and r.budget and r.budget.requests_of_all
+              and not r.path.endswith("/session/end")]
+    for budget in {route.budget.name: route.budget for route in routes}.values():
+        own = [route for route in routes if route.budget is budget]
+        flood = Flood(client, next(ADDRESSES))
+        for route in own:  # A new minute may begin at any moment, so each is used up by itself.
+            check(f"{route.name} ends for one address",
+                  flood.use_up(route, 2 * budget.requests + 1))
+        check(f"{budget.name} stays open for another address", Flood(client).ask(own[0])[0] != 429)
+    file = next(route for route in routes if route.budget.name == "stranger_file")
+    check("changing addresses meet the total of all strangers",
+          Flood(client).use_up(file, 2 * file.budget.requests_of_all + 1))
+
+
+def check_uploads(clients, path):
+    first = clients[0]
+    begun = [begin_upload(first, path) for _ in range(BUDGETS["upload"].at_once + 1)]
+    refusals = [refusal for _, refusal in begun]
+    check(f"{first.side}: one person has two unfinished uploads, and no more",
+          refusals[:2] == [None, None] and refusals[2]
+          and OTHER_WAY[first.side] in refusals[2]["detail"], refusals)
+    begun += [begin_upload(client, path) for client in clients[1:] for _ in range(2)]
+    held = sum(20 * MIB for _, refusal in begun if not refusal)
+    check(f"{first.side}: all of them share one amount of memory",
+          held == min(BUDGETS["upload"].held_bytes, 40 * MIB * len(clients)), held)
+    for link, _ in begun:
+        link.close()
+    link, _ = until(lambda: begin_upload(first, path), lambda begun: not begun[1])
+    link.close()
+
+
+def complain(phone, n, file=None):
+    """Files a complaint and withdraws it. Returns the refusal, if there is one."""
+    status, said = phone.call("POST", "grievances", {"act": "receive", "reason": f"第 {n} 次"},
+                              file and {"file/1": ("a.jpg", file)})
+    if status == 200:
+        status, said = phone.call("POST", f"grievances/{said['number']}/events",
+                                  {"act": "withdraw", "reason": "不投诉了"})
+    return None if status == 200 else said
+
+
+def check_stored_budgets(chain, first, second):
+    budget = BUDGETS["grievance"]
+    refusals = [complain(first, n, photo(19 * MIB, n)) for n in range(6)]
+    check("withdrawn complaints count with their bytes", refusals[:5] == [None] * 5
+          and refusals[5] and "100 MB" in refusals[5]["detail"], refusals)
+    check("he can still complain without a file", complain(first, 6) is None)
+    refusals = [complain(second, n) for n in range(budget.day_steps // 2 + 1)]
+    check("and with their steps", not any(refusals[:-1]) and refusals[-1]
+          and "支行" in refusals[-1]["detail"], refusals[-2:])
+    chain.stop("bank")
+    chain.start("bank")
+    second.start_session(id_number=second.number.lower(), password=PASSWORD)
+    check("the count outlasts a restart and a sign-in", complain(second, 99))
+    database = chain.databases["bank"]
+    database.sql("UPDATE spending SET spent_on = spent_on - 1")
+    check("the next day has its own budget", complain(second, 100) is None)
+    database.sql(f"UPDATE spending SET steps = {budget.year_steps} WHERE steps > 20")
+    check("a year has its limit too", "一年" in str(complain(second, 101)))
+    database.sql("UPDATE spending SET spent_on = spent_on - 365")
+    check("which ends after 365 days", complain(second, 102) is None)
+
+
+def check_bank(chain):
+    desk, port = Desk(chain), free_ports(1)
+    add_lines(desk.config, f"pages_port: {port}")
+    desk.set_up()
+    numbers = list(dict.fromkeys(row["证件号码"] for row in parties(chain.folder / "overdue")))
+    phones = [Phone(desk, port, number) for number in numbers[:3]]
+    check_uploads(phones, "grievances")
+    check_stored_budgets(chain, *phones[:2])
+    walk_person(phones[0], phones[0].sign_in)
+    check("another customer is not affected", phones[2].call("GET", "home")[0] == 200)
+    walk_stranger(PageClient(port, "open"), ("open", "bank"))
+
+
+def check_downloads(keeper):
+    paper = keeper.submit("hand_in", photo(19 * MIB), name="流水", text="还款")[1]
+    path = f"papers/{paper['number']}/file"
+    begun = [begin_download(keeper, path) for _ in range(BUDGETS["file"].at_once + 1)]
+    check("downloads that nobody reads are limited",
+          [status for _, status in begun] == [200] * (len(begun) - 1) + [429], begun)
+    for link, _ in begun:
+        link.close()
+    until(lambda: keeper.get(path)[0] == 200)
+
+
+def check_court(chain):
+    case = Case(chain)
+    case.enter_step("clerk", "served", party=2)
+    keeper = case.keeper()
+    check_uploads([keeper], "papers")
+    check_downloads(keeper)
+    walk_person(keeper, lambda: keeper.headers.update(case.keeper().headers))
+    answer = case.act("clerk", 2, "hand_in", photo(0), name="收条", on=day(0))
+    check("the clerk still enters what he hands in on paper", answer[0] == 200, answer)
+    entries = [case.try_entry(ticket=case.page.ticket(case.number, GUARANTOR))
+               for _ in range(BUDGETS["sign_in"].requests + 1)]
+    check("sign-ins are limited too", {status for status, _ in entries[:-1]} == {200}
+          and OTHER_WAY["party"] in entries[-1][1].get("detail", ""), entries[-1])
+    walk_stranger(PageClient(keeper.port, "party"), ("party",))
+
+
+def main():
+    check_table()
+    with Consortium() as chain:
+        check_bank(chain)
+    with Platform() as chain:
+        check_court(chain)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
