@@ -43,6 +43,12 @@ static bool only_reads(const struct route *route)
            act == ACT_SUIT_LIST || act == ACT_DESK_READ || act == ACT_ROBOT_READ;
 }
 
+/* A defendant's page saves his draft at every pause in his typing. */
+static bool is_logged_hourly(const struct route *route)
+{
+    return only_reads(route) || route->budget == BUDGET_DRAFT;
+}
+
 /* Records and tasks already tell of these. */
 static bool is_silent_if_done(const struct route *route)
 {
@@ -146,7 +152,7 @@ static enum gz_err write_request_lines(struct db *db, const struct audited_reque
 
 static bool joins_transaction(const struct audited_request *a)
 {
-    return a->route != NULL && a->note.is_admitted && !only_reads(a->route) &&
+    return a->route != NULL && a->note.is_admitted && !is_logged_hourly(a->route) &&
            !is_silent_if_done(a->route);
 }
 
@@ -187,30 +193,41 @@ static enum gz_err log_stranger(const struct audited_request *a)
     return GZ_OK;
 }
 
-static uint64_t key_of_person(const struct audit_entry *x)
+static void hash_texts(struct hasher *h, const char *const *texts, size_t n)
 {
-    const struct hash key = hash_of(SUITE_INTL, bytes_str(x->by));
+    for (size_t i = 0; i < n; i++)
+        hasher_add(h, (struct bytes){(const uint8_t *)texts[i], strlen(texts[i]) + 1});
+}
+
+/* A customer or defendant can invent objects and change his address, so neither gives a refusal a
+ * line of its own. All his refusals for a limit share one line. */
+static uint64_t customer_refusal_key(const struct audit_entry *x, const struct http_reply *reply)
+{
+    const char *const texts[] = {x->by, x->route, x->result};
+    struct hasher     h;
+    hasher_init(&h, SUITE_INTL);
+    hash_texts(&h, texts, reply->status == 429 ? 1 : COUNT_OF(texts));
+    const struct hash key = hasher_end(&h);
     return read_be64(key.b);
 }
 
-/* Reads, and requests to come back later or signed in, are logged once an hour. The calls of one
- * page count as one read, but each download, each different search and each list of another length
- * counts by itself. A customer or defendant who is over a limit gets one line, whatever he asks and
- * from where. */
+/* Reads, saved drafts, and requests to come back later or signed in are logged once an hour. The
+ * calls of one page count as one read, but each download, each different search and each list of
+ * another length counts by itself. */
 static uint64_t repeat_key(const struct audited_request *a, const struct audit_entry *x,
                            const struct http_request *r, const struct http_reply *reply)
 {
+    const bool is_customer = (a->door & (AT_PHONE | AT_PARTY_PAGES)) != 0;
     const bool is_put_off =
         reply->status == 429 || reply->status == 503 || (reply->status == 401 && x->by[0] == 0);
     const bool is_file = reply->content_type != NULL && strstr(reply->content_type, "json") == NULL;
-    const char *const texts[] = {x->by, x->act, x->door, x->from, x->result, x->thing.number};
+    const char *const texts[] = {x->by,     x->act,         x->door, is_customer ? "" : x->from,
+                                 x->result, x->thing.number};
     struct hasher     h;
-    if (reply->status == 429 && (a->door & (AT_PHONE | AT_PARTY_PAGES)) != 0)
-        return key_of_person(x);
-    if (!only_reads(a->route) && !is_put_off) return 0;
+    if (is_customer && reply->status >= 400) return customer_refusal_key(x, reply);
+    if (!is_logged_hourly(a->route) && !is_put_off) return 0;
     hasher_init(&h, SUITE_INTL);
-    for (size_t i = 0; i < COUNT_OF(texts); i++)
-        hasher_add(&h, (struct bytes){(const uint8_t *)texts[i], strlen(texts[i]) + 1});
+    hash_texts(&h, texts, COUNT_OF(texts));
     hasher_add(&h, (struct bytes){(const uint8_t *)&x->thing.matter_id, sizeof x->thing.matter_id});
     if (is_file) hasher_add(&h, r->path);
     if (x->has_count) hasher_add(&h, (struct bytes){(const uint8_t *)&x->count, sizeof x->count});

@@ -38,17 +38,17 @@ static enum gz_err refuse_budget(const struct page_budget *b, const char *code, 
 
 static enum gz_err enter_meter(struct page_budget *b)
 {
-    const struct budget        *limits = budget_of(b->kind);
-    const struct page_call     *call = b->call;
-    DEFER(buf_fini) struct buf  why = {0};
-    int64_t                     wait_s;
-    const uint64_t network = client_network_of(page_client_address(call->request));
+    const struct budget       *limits = budget_of(b->kind);
+    const struct page_call    *call = b->call;
+    DEFER(buf_fini) struct buf why = {0};
+    int64_t                    wait_s;
+    const uint64_t             network = client_network_of(page_client_address(call->request));
     const struct bytes stranger = {(const uint8_t *)&network, network == 0 ? 0 : sizeof network};
-    const struct budget_request r = {
-        .kind = b->kind,
-        .spender = call->who.name[0] != 0 ? bytes_str(call->who.name) : stranger,
-        .bytes = limits->held_bytes > 0 ? b->bytes : 0,
-        .now_s = call->now.s};
+    const struct budget_request r = {.kind = b->kind,
+                                     .spender = call->who.name[0] != 0 ? bytes_str(call->who.name)
+                                                                       : stranger,
+                                     .bytes = limits->held_bytes > 0 ? b->bytes : 0,
+                                     .now_s = call->now.s};
     const enum budget_verdict   verdict = budget_meter_enter(&r, &b->pass, &wait_s);
     if (verdict == BUDGET_GRANTED) return GZ_OK;
     if (verdict == BUDGET_TOO_OFTEN) {

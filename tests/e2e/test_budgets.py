@@ -9,6 +9,7 @@ from collections import Counter
 from itertools import count
 
 from PIL import Image
+from support.audit_log import stored_lines
 from support.bank_desk import Desk
 from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.court_client import Platform
@@ -24,6 +25,7 @@ from add_borrowers import parties
 
 OTHER_WAY = {"phone": "客服电话", "party": "邮寄给法院", "open": "窗口", "bank": "窗口"}
 ADDRESSES = (f"10.{n >> 16}.{n >> 8 & 255}.{n & 255}" for n in count(1))
+NAMES = count(1000)
 check = Checks()
 
 
@@ -65,8 +67,9 @@ class Flood:
         self.link = http.client.HTTPConnection("127.0.0.1", client.port, timeout=120)
 
     def ask(self, route):
-        body = json.dumps({"act": route.word or "none"}) if route.method == "POST" else None
-        self.link.request(route.method, re.sub(r"\{\w+\}", "0", route.path), body,
+        body = {"act": route.word or "none", "draft": {}}
+        self.link.request(route.method, re.sub(r"\{\w+\}", str(next(NAMES)), route.path),
+                          json.dumps(body) if route.method == "POST" else None,
                           {**self.client.headers,
                            "X-Forwarded-For": self.address or next(ADDRESSES)})
         answer = self.link.getresponse()
@@ -161,6 +164,15 @@ def check_stored_budgets(chain, first, second):
     check("which ends after 365 days", complain(second, 102) is None)
 
 
+def check_audit_lines(chain, name, door, most):
+    """Thousands of requests have named thousands of objects and addresses."""
+    chain.stop(name)
+    lines = Counter(line["route"] for line in stored_lines(chain.databases[name].path)
+                    if line.get("door") == door and line["route"] != f"POST /{door}/api/session")
+    check(f"{door}: refusals and drafts add few lines to the audit log",
+          0 < sum(lines.values()) < most, lines.most_common(5))
+
+
 def check_bank(chain):
     desk, port = Desk(chain), free_ports(1)
     add_lines(desk.config, f"pages_port: {port}")
@@ -172,6 +184,7 @@ def check_bank(chain):
     walk_person(phones[0], phones[0].sign_in)
     check("another customer is not affected", phones[2].call("GET", "home")[0] == 200)
     walk_stranger(PageClient(port, "open"), ("open", "bank"))
+    check_audit_lines(chain, "bank", "phone", 150)
 
 
 def check_downloads(keeper):
@@ -199,6 +212,7 @@ def check_court(chain):
     check("sign-ins are limited too", {status for status, _ in entries[:-1]} == {200}
           and OTHER_WAY["party"] in entries[-1][1].get("detail", ""), entries[-1])
     walk_stranger(PageClient(keeper.port, "party"), ("party",))
+    check_audit_lines(chain, "court", "party", 50)
 
 
 def main():
