@@ -3,6 +3,7 @@
 #include "api/person_request.h"
 #include "api/safeguard_gate.h"
 #include "app/audit_note.h"
+#include "app/people/second_factor.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 
@@ -25,6 +26,15 @@ static struct bytes command_session_token(const struct http_request *r)
     return bytes_str(token == NULL ? "" : token);
 }
 
+static bool names_user_with_code(const struct command_gate *g, const json_t *body)
+{
+    DEFER(db_close) struct db *db = NULL;
+    const struct bytes         user = request_text(body, "user");
+    struct staff               s;
+    return people_use_codes() && user.n > 0 && db_session_open(g->pool, &db) == GZ_OK &&
+           staff_get(db, user, &s) == GZ_OK && staff_has_second_factor(&s);
+}
+
 static enum gz_err begin_command_session(const struct command_gate *g, const struct http_request *r,
                                          json_t **answer, struct buf *why)
 {
@@ -34,7 +44,8 @@ static enum gz_err begin_command_session(const struct command_gate *g, const str
     struct account            who;
     char                      token[PAGE_COOKIE_SIZE];
     TRY(route_find(g->door, r, body, &(struct routed){0}));
-    if (!people_are_named()) {
+    people_refresh();
+    if (!people_are_named() && !names_user_with_code(g, body)) {
         TRY(buf_add_str(why, "尚未启用实名管理，无须登录：请在各命令中使用 --user"));
         return GZ_CONFLICT;
     }
@@ -93,14 +104,18 @@ static bool covers_all_units(const struct route *route)
            route_is(route, "POST /control/robots");
 }
 
-static enum gz_err admit_named_person(const struct command_gate *g, const struct route *route,
-                                      struct page_call *call)
+static enum gz_err demand_session(const struct command_gate *g, struct page_call *call)
 {
     DB_SESSION(db, g->pool);
     const enum gz_err e = identify_command(g, db, call);
-    if (e == GZ_MISSING)
-        return refuse_command(call->reply, 401, "signed_out", "请先用 guzheng sign-in 登录");
-    TRY(e);
+    if (e != GZ_MISSING) return e;
+    return refuse_command(call->reply, 401, "signed_out", "请先用 guzheng sign-in 登录");
+}
+
+static enum gz_err admit_named_person(const struct command_gate *g, const struct route *route,
+                                      struct page_call *call)
+{
+    TRY(demand_session(g, call));
     audit_note_account(&call->who);
     call->permit = account_permit(&call->who, route->act);
     call->permit.house = g->house.name(g->house.ctx, permit_unit(&call->permit));
@@ -118,12 +133,17 @@ static enum gz_err admit_command(const struct command_gate *g, struct page_call 
     const struct http_request *r = call->request;
     DEFER(json_unref) json_t  *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     struct routed              found;
-    if (route_find(g->door, r, body, &found) != GZ_OK)
+    if (route_find(g->door, r, body, &found) != GZ_OK) {
+        people_refresh();
         return people_are_named() ? GZ_MISSING : GZ_OK;
+    }
     const enum act act = found.route->act;
     call->body = body;
-    if (people_are_named() && act != ACT_ROBOT_WORK && act != ACT_STATUS)
-        TRY(admit_named_person(g, found.route, call));
+    if (act != ACT_ROBOT_WORK && act != ACT_STATUS) {
+        people_refresh();
+        if (people_are_named()) TRY(admit_named_person(g, found.route, call));
+        else if (names_user_with_code(g, body)) TRY(demand_session(g, call));
+    }
     /* Other routes are admitted by request_admit. A backup's transaction must write nothing. */
     if (found.route->asks == ASKS_NOTHING && act != ACT_BACKUP) audit_note_admitted();
     return GZ_OK;

@@ -1,5 +1,6 @@
 /* Stands in front of all routes of a command socket. Under `people: named`, a request needs the
- * header X-Session and passes the permission table. Under `people: open` it passes unchecked.
+ * header X-Session and passes the permission table. Under `people: open` it passes unchecked,
+ * unless its `user` has a second factor and so needs a session too.
  *
  *   POST /control/session       {"user","password","code"} → {"session","person"}
  *   POST /control/session/end   ends the session of X-Session */

@@ -15,6 +15,7 @@
 #include "app/outage.h"
 #include "app/people/export_approval.h"
 #include "app/people/reveal_limit.h"
+#include "app/people/second_factor.h"
 #include "app/people/staff_notices.h"
 #include "base/beijing.h"
 #include "base/date.h"
@@ -266,11 +267,12 @@ static enum gz_err identify_caller(const struct page_site *s, struct page_call *
 static enum gz_err ask_to_sign_in(const struct page_site *s, bool is_replaced,
                                   struct http_reply *reply)
 {
+    if (is_staff_site(s)) people_refresh();
     DEFER(json_unref)
     json_t *problem = json_pack(
         "{si ss ss so* so*}", "status", 401, "code", is_replaced ? "replaced" : "signed_out",
         "detail", is_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录", "asks_code",
-        is_staff_site(s) && people_are_named() ? json_true() : NULL, "takes_only_tickets",
+        is_staff_site(s) && people_use_codes() ? json_true() : NULL, "takes_only_tickets",
         s->takes_only_tickets ? json_true() : NULL);
     return page_write_json(reply, 401, problem);
 }

@@ -6,6 +6,7 @@
 #include "cli/kept_session.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "process/process_people.h"
 
 static enum gz_err ask_for_permit(const char *socket, const json_t *request, json_t **answer)
 {
@@ -14,11 +15,13 @@ static enum gz_err ask_for_permit(const char *socket, const json_t *request, jso
     return bank_client_call(client, "/control/permit", request, answer);
 }
 
-enum gz_err command_permit(const struct config *config, enum act act, const char *reason,
-                           char user[ACCOUNT_NAME_MAX + 1])
+enum gz_err command_permit(const struct config *config, struct db *db, enum act act,
+                           const char *reason, char user[ACCOUNT_NAME_MAX + 1])
 {
+    bool is_named;
     user[0] = 0;
-    if (strcmp(config_text(config, "people"), "named") != 0) return GZ_OK;
+    TRY(process_people_are_named(config, db, &is_named));
+    if (!is_named) return GZ_OK;
     DEFER(json_unref) json_t *answer = NULL;
     DEFER(json_unref)
     json_t *request = json_pack("{ss ss*}", "act", permission_of(act)->name, "reason", reason);

@@ -6,7 +6,7 @@
 
 /* Fills in the person's login name, which stays empty under `people: open`. reason may be NULL.
  * A refusal is printed on standard error. */
-enum gz_err command_permit(const struct config *config, enum act act, const char *reason,
-                           char user[ACCOUNT_NAME_MAX + 1]);
+enum gz_err command_permit(const struct config *config, struct db *db, enum act act,
+                           const char *reason, char user[ACCOUNT_NAME_MAX + 1]);
 /* Registers the signed-in person, if there is one, as a signer of an order to destroy a loan. */
 enum gz_err command_permit_order(const char *socket, struct bytes order, struct bytes reason);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "host/config_edit.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/typed_word.h"
@@ -384,6 +385,42 @@ const char *config_text_at(const struct config *c, const char *name, size_t i)
 const struct config *config_map_at(const struct config *c, const char *name, size_t i)
 {
     const struct value *v = value_of(c, name, 1u << CONFIG_MAPS);
+    assert(i < v->n);
+    return v->maps[i];
+}
+
+static struct value *value_to_edit(struct config *c, const char *name, unsigned types)
+{
+    return &c->values[value_of(c, name, types) - c->values];
+}
+
+enum gz_err config_set_text(struct config *c, const char *name, const char *text)
+{
+    struct value *v = value_to_edit(c, name, 1u << CONFIG_STRING | 1u << CONFIG_CHOICE);
+    char         *copy = strdup(text);
+    assert(v->n == 1);
+    if (copy == NULL) return GZ_MEMORY;
+    free(v->texts[0]);
+    v->texts[0] = copy;
+    return GZ_OK;
+}
+
+void config_set_integer(struct config *c, const char *name, int64_t value)
+{
+    value_to_edit(c, name, 1u << CONFIG_INTEGER)->integer = value;
+}
+
+void config_remove_text_at(struct config *c, const char *name, size_t i)
+{
+    struct value *v = value_to_edit(c, name, 1u << CONFIG_STRINGS);
+    assert(i < v->n);
+    free(v->texts[i]);
+    memmove(&v->texts[i], &v->texts[i + 1], (--v->n - i) * sizeof *v->texts);
+}
+
+struct config *config_edit_map_at(struct config *c, const char *name, size_t i)
+{
+    struct value *v = value_to_edit(c, name, 1u << CONFIG_MAPS);
     assert(i < v->n);
     return v->maps[i];
 }

@@ -6,8 +6,6 @@
 enum gz_err bank_units_configure(const struct config *config)
 {
     DEFER(buf_fini) struct buf why = {0};
-    account_units()->hides_unassigned_loans =
-        bytes_eq(bytes_str(config_text(config, "people")), BYTES_LIT("named"));
     for (size_t i = 0; i < config_count(config, "closed_branches"); i++) {
         const struct config *entry = config_map_at(config, "closed_branches", i);
         const char *name = config_text(entry, "name"), *successor = config_text(entry, "successor");

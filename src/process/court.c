@@ -17,7 +17,6 @@
 #include "app/evidence/restore_submitted.h"
 #include "app/loan/disclosed_claim.h"
 #include "app/open_vaults.h"
-#include "app/people/second_factor.h"
 #include "app/record/restored_backup.h"
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
@@ -44,6 +43,7 @@
 #include "process/process_backup.h"
 #include "process/process_clock.h"
 #include "process/process_journal.h"
+#include "process/process_people.h"
 #include "process/process_store.h"
 #include "store/court/desk_row.h"
 #include "store/court/upload.h"
@@ -455,9 +455,13 @@ static enum gz_err open_pages(struct platform *p)
     return pages_open(&p->pages, &owner, p->config);
 }
 
-static enum gz_err read_party_entry(struct platform *p)
+static enum gz_err read_admitted_keys(struct platform *p)
 {
     DEFER(buf_fini) struct buf why = {0};
+    free(p->admissions);
+    TRY(process_say("court", "准入名单 (filers)",
+                    court_read_admissions(p->config, &p->admissions, &p->admissions_n, &why),
+                    &why));
     const struct config_defect defect = court_read_party_entry(p->config, &p->identity_keys);
     if (defect.row == NULL) return GZ_OK;
     TRY(buf_add_all(&why, defect.row, ": ", defect.sentence, "\n"));
@@ -470,13 +474,8 @@ static enum gz_err open_all(struct platform *p)
     TRY(process_say("court", "主备部署", pair_check_config(p->config, &why), &why));
     TRY(process_read_genesis(config_text(p->config, "genesis"), &p->genesis));
     TRY(open_keys(p));
-    TRY(process_say("court", "准入名单 (filers)",
-                    court_read_admissions(p->config, &p->admissions, &p->admissions_n, &why),
-                    &why));
-    TRY(read_party_entry(p));
+    TRY(read_admitted_keys(p));
     p->directory = court_read_directory(p->config);
-    TRY(expiry_watch_open_filers((struct admissions){p->admissions_n, p->admissions},
-                                 &p->expiries));
     TRY(process_say("court", "受理规则不可用 (policies)",
                     court_rules_open(config_text(p->config, "policies"), &p->rules, &why), &why));
     TRY(process_say("court", "存证类别", catalog_open_built_in(&p->catalog, &why), &why));
@@ -486,10 +485,13 @@ static enum gz_err open_all(struct platform *p)
     if (pair_is_configured(p->config)) {
         TRY(open_log(p)); /* a standby follows the chain */
         TRY(pair_await_lease("court", p->config, &p->pair));
+        TRY(read_admitted_keys(p));
     }
+    TRY(expiry_watch_open_filers((struct admissions){p->admissions_n, p->admissions},
+                                 &p->expiries));
     TRY(open_store(p));
-    people_configure(strcmp(config_text(p->config, "people"), "named") == 0,
-                     p->vaults[SIDE_IDENTITY]);
+    TRY(process_say("court", "实名管理 (people)",
+                    process_people_open(p->config, p->pool, p->vaults[SIDE_IDENTITY]), &why));
     TRY(claim_sender(p));
     TRY(journal_watch_seal_keys(&p->journal, "court", p->vaults));
     if (p->pair == NULL) TRY(open_log(p));

@@ -11,6 +11,7 @@
 #include "host/version.h"
 #include "host/worker.h"
 #include "process/alarm_watch.h"
+#include "process/pair_protections.h"
 #include "process/process.h"
 #include "process/process_store.h"
 #include "store/db/pg_lease.h"
@@ -34,6 +35,8 @@ struct heartbeat {
 struct pair {
     struct lease_member self;
     struct pg_lease    *lease;
+    struct config      *config; /* borrowed */
+    struct pair_demands demands;
     int64_t             lease_ms;
     char                heartbeat_path[PATH_MAX];
     bool                was_stopped;
@@ -68,7 +71,8 @@ static void watch_standby(struct pair *p, const struct lease_state *s)
 {
     const int64_t grace_ms = ALARM_AFTER_LEASES * p->lease_ms;
     const bool    differs =
-        s->standby.is_alive && strcmp(s->standby.settings, s->active.settings) != 0;
+        p->demands.is_tightened ||
+        (s->standby.is_alive && strcmp(s->standby.settings, s->active.settings) != 0);
     alarm_set_if(ALARM_STANDBY_AWAY, "",
                  alarm_has_lasted(!s->standby.is_alive, grace_ms, &p->away_since_ms));
     alarm_set_if(ALARM_STANDBY_DIFFERS, "",
@@ -118,6 +122,7 @@ static enum gz_err join_pair(struct pair *p, struct lease_wait *w)
 {
     struct lease_state state;
     TRY(pg_lease_create(p->lease));
+    TRY(pair_protections_declare(p->lease, p->config));
     TRY(pg_lease_read(p->lease, &state));
     if (state.standby.is_alive) w->yield_until_ms = clock_monotonic_ms() + YIELD_MS;
     w->has_joined = true;
@@ -154,8 +159,12 @@ static enum gz_err poll_lease(struct pair *p, struct lease_wait *w)
     if (w->refusal != NULL) return GZ_CONFLICT;
     const bool is_free = state.active.home[0] == 0;
     if (now_ms < (is_free ? w->yield_until_ms : w->unchanged_since_ms + p->lease_ms)) return GZ_OK;
-    const enum gz_err e = pg_lease_take(p->lease, &state, &p->epoch);
-    return e == GZ_CONFLICT ? GZ_OK : e;
+    int64_t           epoch;
+    const enum gz_err e = pg_lease_take(p->lease, &state, &epoch);
+    if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
+    TRY(pair_protections_adopt(p->lease, p->config, &p->demands));
+    p->epoch = epoch;
+    return GZ_OK;
 }
 
 static enum gz_err wait_as_standby(struct pair *p, struct buf *why)
@@ -196,11 +205,12 @@ static enum gz_err become_active(struct pair *p, const struct config *c, struct 
     return worker_start(renew_pair_lease, p, &p->renewing);
 }
 
-enum gz_err pair_await_lease(const char *command, const struct config *c, struct pair **out)
+enum gz_err pair_await_lease(const char *command, struct config *c, struct pair **out)
 {
     DEFER(buf_fini) struct buf why = {0};
     *out = calloc(1, sizeof **out);
     if (*out == NULL) return GZ_MEMORY;
+    (*out)->config = c;
     const enum gz_err e = become_active(*out, c, &why);
     return (*out)->was_stopped ? e : process_say(command, "主备部署 (shared_folder)", e, &why);
 }
@@ -210,11 +220,24 @@ bool pair_was_stopped(const struct pair *pair)
     return pair != NULL && pair->was_stopped;
 }
 
+/* The successor takes over before this machine starts again, so a file that was edited for this
+ * restart is declared now. A failure leaves the earlier declaration. */
+static void declare_edited_file(const struct pair *p)
+{
+    DEFER(config_free) struct config *edited = NULL;
+    DEFER(buf_fini) struct buf        defects = {0};
+    const struct config_source        source = config_source(p->config);
+    if (p->epoch != 0 && pg_lease_is_connected(p->lease) &&
+        config_read(source.path, source.rows, source.rows_n, &edited, &defects) == GZ_OK)
+        (void)!pair_protections_declare(p->lease, edited);
+}
+
 void pair_close(struct pair **pair)
 {
     struct pair *p = *pair;
     if (p == NULL) return;
     worker_stop(&p->renewing);
+    declare_edited_file(p);
     if (p->lease != NULL) pg_lease_leave(p->lease, p->epoch);
     pg_lease_close(&p->lease);
     free(p);

@@ -9,8 +9,9 @@
 
 struct pair;
 /* Returns GZ_OK once this process is the active one. Reports its own errors. The caller closes *out
- * after an error too. */
-enum gz_err pair_await_lease(const char *command, const struct config *c, struct pair **out);
+ * after an error too. *c outlives the pair, and takes the other machine's stricter settings
+ * (pair_protections.h), so the caller reads those again. */
+enum gz_err pair_await_lease(const char *command, struct config *c, struct pair **out);
 /* Did a signal end the wait? The pair may be NULL. */
 bool        pair_was_stopped(const struct pair *pair);
 /* Hands over. Call it after all work has ended and the database is closed. */

@@ -1,7 +1,6 @@
 #include "process/process_audit.h"
 
 #include "api/audit_request.h"
-#include "app/people/assurance.h"
 
 static void publish_head(void *publisher)
 {
@@ -14,7 +13,6 @@ enum gz_err process_audit_open(struct process_audit *audit, const struct config 
 {
     audit->watch = (struct audit_watch){.bank = bank,
                                         .head_after_ms = config_integer(config, "audit_head_after"),
-                                        .are_people_named = people_are_named(),
                                         .ctx = publisher,
                                         .recorded = publish_head};
     audit_watch_init(&audit->watch);

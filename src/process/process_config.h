@@ -25,7 +25,7 @@ enum {
      .choices = "open|named",                                                                      \
      .preset = "open",                                                                             \
      .sentence = "named 为实名管理：账号须双人开立，登录须动态口令；" \
-                 "由 guzheng people begin 写入"}, \
+                 "由 guzheng people begin 写入，不能撤销"}, \
     {.name = "pages_port",                                                                         \
      .type = CONFIG_INTEGER,                                                                       \
      .max = 65535,                                                                                 \

@@ -10,6 +10,7 @@ from support.bank_desk import typed
 from support.consortium import Checks, Consortium, free_ports, run
 from support.databases import ENGINE
 from support.named import PASSWORD, Named, Person, totp
+from support.object_stores import set_rows
 from support.page_client import PageClient
 from support.waiting import is_listening, until
 
@@ -72,6 +73,61 @@ def check_open_mode(chain, config, port):
     expect("and so does their CSRF token", second.call("POST", "me", {"act": "end_sessions"}), 200)
     expect("one request ends them all", first.call("GET", "me"), 401)
     check("the status names the mode", chain.status()["people"] == "open")
+
+
+def check_half_way(chain, config, port, person):
+    """`people begin` has enrolled this person, and waits for the next."""
+    person.port, listing = port, ("incident", "list", "--socket", chain.socket, "--user")
+    expect("half-way, an enrolled person needs the code", attempt_as(person, code=""), 403)
+    expect("the page asks for it", PageClient(port).call("GET", "session"), 401, "asks_code")
+    expect("and accepts it", attempt_as(person), 200)
+    if person.name != "ops":
+        return
+    check("a command needs it too", typed(PASSWORD, *listing, "ops").returncode == 1
+          and typed(f"{PASSWORD}\n{person.code()}", *listing, "ops").returncode == 0)
+    check("everybody else goes on as before", chain.status()["people"] == "open"
+          and typed(PASSWORD, *listing, "feng").returncode == 0
+          and add_account(config, "late").returncode == 0)
+
+
+def check_stays_named(what, chain, house, config):
+    """The file says `open`."""
+    for words in ("alarm", "list", "--socket", chain.socket), ("hold", "list", "--config", config):
+        done = run(*words)
+        check(f"{what}: {words[0]} needs a person", "sign-in" in done.stderr, done)
+    check(f"{what}: no account is opened by command", add_account(config, "x").returncode == 1)
+    check(f"{what}: the status says so", chain.status()["people"] == "named")
+    expect(f"{what}: a password is not enough", attempt_as(house.sec, code=""), 403)
+
+
+def check_mode_is_stored(chain, house, config, port):
+    house.sec.port = port
+    set_rows(config, people="open")
+    check_stays_named("without a restart", chain, house, config)
+    house.database.sql("DELETE FROM staff_sweep")  # as release 413e215 leaves `people begin`
+    restart(chain, port)
+    check_stays_named("begun by an earlier release", chain, house, config)
+
+
+def check_named_by_file(chain, config):
+    """A platform whose file was set to `named` by hand."""
+    def add_judge():
+        return typed(PASSWORD, "court", "account", "add", "--config", config, "--name", "x",
+                     "--person", "x", "--branch", "鲁9902", "--role", "judge", "--by", "test")
+
+    set_rows(config, people="named")
+    chain.start_program("court", "court", config)
+    until(config.with_name("court.sock").exists)
+    chain.stop("court")
+    set_rows(config, people=None)
+    done = add_judge()
+    check("a process stores the named mode of its file", "已启用实名管理" in done.stderr, done)
+
+
+def check_entry(house, issuer):
+    entry = house.scan_entry("scan")
+    check(f"the authenticator's entry is named {issuer}",
+          entry == f"otpauth://totp/{issuer}:scan?secret=S&issuer={issuer}", entry)
 
 
 def check_former_accounts(house, config):
@@ -312,11 +368,13 @@ def check_passing_time(chain, house, li, unused):
 
 
 def check_courts(chain, config, port):
+    check_named_by_file(chain, config)
     house = Named(config, court=True, database=chain.databases["court"])
     chain.start_program("court", "court", config)
     house.open(port)
     clerk = house.person("zhong", "clerk", "鲁9922")
     expect("a clerk who was invited by page works", clerk.call("GET", "counts"), 200)
+    check_entry(house, "固证测试 court.sd 法院")
     expect("a court must exist", house.sec.change("zhong", "move", role="judge", unit="鲁0000"),
            400, "代字")
     check_invitation_by_command(house, config.with_name("court.sock"), "法官,鲁9902")
@@ -339,10 +397,11 @@ def main():
         chain.start_all()
         check_open_mode(chain, bank, port)
         check_courts(chain, platform, port + 1)
-        house = Named(bank, database=chain.databases["bank"])
+        house = Named(bank, database=chain.databases["bank"],
+                      between=lambda person: check_half_way(chain, bank, port, person))
         check("a second first run asks for nobody",
               run(*house.command, "begin", "--branch", "云汀分行").returncode == 0)
-        restart(chain, port)
+        check_mode_is_stored(chain, house, bank, port)
         house.open(port)
         feng, li = check_former_accounts(house, bank), house.person("li", "officer", "青棠支行")
         check_guessing(house, li)
@@ -353,6 +412,7 @@ def main():
             role: house.person(role, role) for role in ("chief", "protection", "treasurer")})
         check_moving_and_leaving(house, feng)
         unused = check_staff_file(house)
+        check_entry(house, "固证测试 ccb.sd 银行")
         check_passing_time(chain, house, li, unused)
         stored = b"".join(path.read_bytes() for path in [*house.database.files(),
                                                         chain.folder / "bank.log"])

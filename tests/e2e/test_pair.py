@@ -3,9 +3,11 @@
 time of an hour, so a slow machine changes nothing."""
 import json
 import os
+import re
 import shutil
 import signal
 from contextlib import closing
+from types import SimpleNamespace
 
 import psycopg2
 
@@ -14,7 +16,9 @@ from support.consortium import Checks, free_ports, run
 from support.court_client import BASE, COURT, PDF, Filer, suit
 from support.evidence_client import Api, repayment, wait_published
 from support.local_socket import read_status
+from support.named import PASSWORD, Named
 from support.object_stores import Moto, set_rows
+from support.page_client import PageClient
 from support.pairs import DoomedLoan, Pair, must_run, push
 from support.played_loan import CourtStaff, Staff
 from support.waiting import is_listening, until
@@ -67,6 +71,74 @@ def check_handover(bank, person, loan):
           loan.is_destroyed_on(a.wait_active()))
 
 
+def hand_over(active, standby):
+    active.stop()
+    return standby.wait_active()
+
+
+def check_protections(bank):
+    """Only A's file is made stricter, and B has been waiting since before."""
+    def lift_hold():
+        return run("hold", "remove", "--config", b.config, "--hold", 1, "--reason", "r",
+                   "--by", "x")
+
+    a, b = bank.machines
+    usual = b.config.read_text()
+    b.config.write_text(re.sub(r"operators:\n(  - .*\n)+", "", usual))
+    b.start(sandbox="true", calls_gateway_header='""')
+    set_rows(a.config, api_port=0, seal_required="true")
+    hand_over(a, b)
+    check("a takeover does not open a port that the other machine has closed",
+          not is_listening(b.api_port))
+    check("nor drop another protection", set(re.findall(r"stricter setting.*=(\w+)", b.log()))
+          == {"api_port", "sandbox", "seal_required", "calls_gateway_header"}, b.log())
+    check("a hold still needs an operator's key", "不在配置的经办人" in lift_hold().stderr)
+    b.config.write_text(usual)
+    a.start(api_port=a.api_port, seal_required=None)
+    check("a running standby is not forgotten",
+          run("pair", "--config", b.config, "--forget-other").returncode == 1)
+    hand_over(b, a)
+    check("a protection ends when both files have dropped it",
+          is_listening(a.api_port) and "stricter" not in a.log(), a.log())
+
+
+def check_named_mode(pair, server, issuer):
+    """`people begin` runs on one machine while the other is waiting."""
+    first = pair.active()
+    second = next(machine for machine in pair.machines if machine is not first)
+    second.start(lease_time=LONG)
+    house = Named(first.config, court=pair.role == "court", database=SimpleNamespace(
+        sql=lambda text: server.sql(f"SET search_path = business; {text}", pair.role)))
+    set_rows(first.config, people=None)  # so that only the database knows
+    hand_over(first, second)
+    page = PageClient(second.pages_port, pair.role)
+    check(f"the {pair.role}'s standby asks for the second factor",
+          page.call("POST", "session", {"user": "sec", "password": PASSWORD})[0] == 403)
+    check("and for a person at its commands",
+          "sign-in" in run(*house.command[:-3], "backup", "--socket", second.socket).stderr)
+    house.open(second.pages_port)
+    check("a production entry is not marked as a test", house.scan_entry("x").endswith(issuer))
+
+
+def check_revoked_filer(court):
+    """A has ended the bank's key and is then lost for good."""
+    def upload():
+        return until(lambda: Filer(b.api_port, court.filer_key).put(PDF)[0], lambda s: s != 503)
+
+    a, b = court.machines
+    usual = a.config.read_text()
+    a.config.write_text(re.sub(r"filers:.*\n( +.*\n)*", "", usual))
+    a.start().stop()
+    b.stop()
+    b.start().wait_active()
+    check("a key that one machine has revoked is refused by the other", upload() in (401, 403))
+    must_run("pair", "--config", b.config, "--forget-other")
+    b.stop()
+    b.start().wait_active()
+    check("until that machine is given up", upload() < 300)
+    a.config.write_text(usual)
+
+
 def check_fence(a, server):
     """Its next renewal is minutes away, so only a transaction can notice the new epoch."""
     push(a, repayment("before", "HT-2"))
@@ -113,11 +185,12 @@ def check_clone(bank, server):
 
 
 def check_other_folder(bank):
-    a = bank.first
+    a, usual = bank.first, bank.first.config.read_text()
     copy = shutil.copytree(bank.shared, bank.root / "copy")
-    a.config.write_text(a.config.read_text().replace(str(bank.shared), str(copy)))
+    a.config.write_text(usual.replace(str(bank.shared), str(copy)))
     check("a standby with a copy of the shared folder gives up",
           a.start().wait_exit() == 1 and "请检查挂载" in a.log(), a.log())
+    a.config.write_text(usual)
 
 
 def check_node(bank, cluster):
@@ -161,11 +234,10 @@ def check_platform(court):
     b.start(lease_time=SHORT).wait_active()
     check("after a crash the platform's standby has the suit once, and the clerk's session",
           file_suit(b) == receipt and is_signed_in(clerk, b))
-    b.stop()
 
 
 def main():
-    cluster = Cluster()
+    cluster = Cluster(origin="guzheng/shandong")
     with Moto() as store, Postgres(store.folder / "postgres", {"fsync": "off"}) as server:
         bank, court = (Pair(role, cluster, {**store.rows, "lease_time": LONG,
                                             "database_url": server.create_database(role)})
@@ -183,13 +255,18 @@ def main():
             loan.record_earlier(cluster)
             person = Staff(bank.first.pages_port, bank.first.config, "ren", "operator")
             check_handover(bank, person, loan)
+            check_protections(bank)
             check_fence(bank.first, server)
             check_frozen(bank, server)
             check_clone(bank, server)
             check_other_folder(bank)
             check_platform(court)
+            check_revoked_filer(court)
+            check_named_mode(court, server, "=固证 court.sd 法院")
+            court.active().stop()
             check_node(bank, cluster)
             check_backup(bank, server)
+            check_named_mode(bank, server, "=固证 ccb.sd 银行")
     check.finish()
 
 

@@ -1,16 +1,18 @@
 """A bank or a courts' platform under `people: named`, with invented people who are signed in.
 
-    house = Named(config)       # before the process starts
+    house = Named(config)       # before the process starts, or while it runs
     house.open(pages_port)      # after it has started
     officer = house.person("li", "officer", "青棠支行")
     officer.confirmed("POST", path, body)       # with a reason and a fresh code
 """
 import base64
 import hmac
+import re
 import subprocess
+import tempfile
 import time
 from pathlib import Path
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from support.consortium import PROGRAM
 from support.databases import FileDatabase
@@ -87,18 +89,21 @@ class Person(PageClient):
 
 
 class Named:
-    def __init__(self, config, court=False, database=None):
-        """On PostgreSQL, pass one of Consortium.databases."""
+    def __init__(self, config, court=False, database=None, between=lambda person: None):
+        """On PostgreSQL, pass one of Consortium.databases. between(person) runs after each of the
+        first two administrators is enrolled, while the command waits for the next."""
         self.side, self.port = "court" if court else "bank", 0
         self.ahead_s = 0  # of the server's clock, if a test has put it forward
         self.command = [*(["court"] if court else []), "people", "--config", str(config)]
         if court and not Path(config).with_name("platform-master.key").exists():
             make_platform_keys(config)
-        self.ops, self.sec, self.aud = self.begin([] if court else ["--branch", "云汀分行"])
+        self.database = database
+        options = [] if court else ["--branch", "云汀分行"]
+        self.ops, self.sec, self.aud = self.begin(options, between)
         self.database = database or FileDatabase(
             next(Path(config).parent.rglob(f"{self.side}.sqlite")))
 
-    def begin(self, options):
+    def begin(self, options, between):
         people = []
         with subprocess.Popen([PROGRAM, *self.command, "begin", *options], stdin=subprocess.PIPE,
                               stdout=subprocess.PIPE, encoding="utf-8") as child:
@@ -107,6 +112,8 @@ class Named:
                 print(person, name, name, PASSWORD, PASSWORD, sep="\n", file=child.stdin,
                       flush=True)
                 shown = next(line for line in child.stdout if SECRET_SHOWN in line)
+                if people:
+                    between(people[-1])
                 people.append(Person(self, name, shown.partition(SECRET_SHOWN)[2].strip()))
                 print(totp(people[-1].secret, time.time()), file=child.stdin, flush=True)
             child.stdout.read()
@@ -123,10 +130,26 @@ class Named:
             status, said = self.sec.change(name, "train", until=TRAINED_UNTIL)
             assert status == 200, said
 
-    def person(self, name, role, unit="", **fields):
-        """Invites, approves and activates. With until="" the person has no training."""
+    def invite(self, name, role, unit="", **fields):
+        """Returns the activation code. With until="" the person has no training."""
         status, said = self.sec.confirmed("POST", "accounts", {
             "act": "invite", "person": name, "name": name, "role": role, "unit": unit,
             "number": "".join(filter(str.isalnum, name)), "until": TRAINED_UNTIL, **fields})
         assert status == 200, said
-        return Person(self, name).activate(self.ops.allow(name))
+        return self.ops.allow(name)
+
+    def person(self, name, role, unit="", **fields):
+        return Person(self, name).activate(self.invite(name, role, unit, **fields))
+
+    def scan_entry(self, name):
+        """What an authenticator reads from a new account's QR code, with S for the secret."""
+        given = {"user": name, "invitation": self.invite(name, "auditor")}
+        shown = self.ops.call("POST", "invitation", given)[1]
+        dark = {(int(x), int(y)) for x, y in re.findall(r"M(\d+) (\d+)", shown["path"])}
+        dots = range(-16, 4 * shown["width"] + 16)
+        with tempfile.NamedTemporaryFile(suffix=".pgm", buffering=0) as picture:
+            picture.write(f"P5 {len(dots)} {len(dots)} 255\n".encode() + bytes(
+                0 if (x // 4, y // 4) in dark else 255 for y in dots for x in dots))
+            read = subprocess.check_output(["zbarimg", "-q", "--raw", "--nodbus", "-Sdisable",
+                                            "-Sqrcode.enable", picture.name], text=True)
+        return unquote(read.strip()).replace(shown["secret"], "S")

@@ -17,6 +17,7 @@
 #include "api/permit_route.h"
 #include "app/outage.h"
 #include "app/people/assurance.h"
+#include "app/people/second_factor.h"
 #include "app/verify/bank_directory.h"
 #include "app/verify/policy_history.h"
 #include "app/evidence/issue_receipt.h"
@@ -207,6 +208,7 @@ static enum gz_err get_status(struct control_site *s, const struct control_call 
     struct log_seen         seen;
     struct reconcile_memory compared;
     json_t                 *comeback = NULL;
+    people_refresh();
     log_seen_take(s->o.bank, &seen);
     TRY(comeback_json(s->o.bank, &comeback));
     s->o.reconciliations(s->o.ctx, &compared);

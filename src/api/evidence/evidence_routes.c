@@ -11,6 +11,7 @@
 #include "app/audit_note.h"
 #include "app/people/assurance.h"
 #include "app/people/caller_gate.h"
+#include "app/people/second_factor.h"
 
 static const struct route_handler handlers[] = {
     {"POST /v1/evidence", evidence_post},
@@ -66,7 +67,9 @@ enum gz_err evidence_check_caller(const struct http_request *r, struct http_repl
     const bool           is_page = http_header(r, "Origin") != NULL;
     struct routed        found;
     if (r->caller != NULL) return GZ_OK; /* the signed port has admitted it */
-    if (note_gateway(r) && people_are_named()) {
+    const bool is_forwarded = note_gateway(r);
+    if (is_forwarded) people_refresh();
+    if (is_forwarded && people_are_named()) {
         audit_request_arrived(AT_PUSH_API, r);
         return problem_reply(&(struct problem){PROBLEM_GATEWAY, .request_id = r->id}, reply);
     }

@@ -80,10 +80,10 @@ static struct staff_standing standing_in_use(const struct staff *s, struct time 
     if (s->life.state == ACCOUNT_NONE && people_are_named())
         return (struct staff_standing){STAFF_WATCHED, "待转实名", "warn",
                                        "须在启用实名管理后 30 日内转为实名账号，逾期停用。"};
-    if (!people_are_named()) return (struct staff_standing){STAFF_PRESENT, "在用", "ok", "无"};
     if (staff_is_locked(s, now))
         return (struct staff_standing){STAFF_WATCHED, "已锁定", "bad",
                                        "锁定 30 分钟后可再次登录，也可由安全管理员解锁。"};
+    if (!people_are_named()) return (struct staff_standing){STAFF_PRESENT, "在用", "ok", "无"};
     if (today - s->life.used_on >= UNUSED_WARNING_DAYS)
         return (struct staff_standing){STAFF_WATCHED, "60 天以上未登录", "warn",
                                        "满 90 天未登录的账号将休眠；已离职的请注销。"};
@@ -222,7 +222,8 @@ static enum gz_err write_accounts_context(const struct account_house *house, str
 {
     const char *between = "";
     TRY(buf_add_str(out, "账号由安全管理员申请，另一人审批。"));
-    if (!people_are_named()) return buf_add_str(out, "尚未启用实名管理，登录无须动态口令。");
+    if (!people_are_named())
+        return buf_add_str(out, "尚未启用实名管理，未绑定动态口令的账号仅凭密码登录。");
     for (size_t i = 0; i < house->n; i++) {
         if (!account_is_last_administrator(house, &house->all[i])) continue;
         TRY(buf_add_all(out, between, role_label(house->all[i].post.role)));

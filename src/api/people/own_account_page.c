@@ -60,7 +60,7 @@ static enum gz_err add_password_row(const struct staff *s, json_t *rows)
         {"new_password", "新密码", "password", .hint = "至少 12 个字符，可以是一句话。"},
         {"repeated", "确认新密码", .kind = "password"},
         {"code", .label = "动态口令"}};
-    const bool is_named = staff_is_named(s);
+    const bool is_named = staff_is_named(s), has_code = staff_has_second_factor(s);
     return add_own_row(
         rows, "密码",
         is_named ? valid_until_text(s->password_on + PASSWORD_DAYS - 1) : json_string("长期有效"),
@@ -68,7 +68,7 @@ static enum gz_err add_password_row(const struct staff *s, json_t *rows)
                                          .name = "修改密码",
                                          .done = "密码已修改，其他设备上的登录已退出。",
                                          .fields = fields,
-                                         .fields_n = COUNT_OF(fields) - (is_named ? 0 : 1)}));
+                                         .fields_n = COUNT_OF(fields) - (has_code ? 0 : 1)}));
 }
 
 static enum gz_err show_own_account(void *ctx, struct page_call *call, json_t **answer)

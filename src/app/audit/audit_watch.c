@@ -1,5 +1,6 @@
 #include "app/audit/audit_watch.h"
 
+#include "app/named_mode.h"
 #include "app/record/restored_backup.h"
 #include "compliance/permission.h"
 #include "host/alarm.h"
@@ -90,7 +91,7 @@ static void schedule_head(struct audit_watch *w, const struct line_walk *walk)
 {
     if (w->work.seen.count == 0 || hash_eq(w->work.seen.hash, w->last_head.hash)) return;
     if (w->head_due_ms == 0) w->head_due_ms = clock_monotonic_ms() + w->head_after_ms;
-    if (w->are_people_named && walk->last_urgent > w->last_head.count)
+    if (people_are_named() && walk->last_urgent > w->last_head.count)
         w->head_due_ms = clock_monotonic_ms();
 }
 

@@ -19,7 +19,6 @@ struct audit_watch {
     /* The owner sets these and calls audit_watch_init. */
     const struct bank *bank;
     int64_t            head_after_ms;
-    bool               are_people_named;
     void              *ctx;
     void (*recorded)(void *ctx);
     _Atomic bool is_ending;

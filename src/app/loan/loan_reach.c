@@ -3,9 +3,9 @@
 #include "app/audit_note.h"
 #include "app/loan/loan_facts.h"
 #include "app/loan/loan_stranger.h"
+#include "app/named_mode.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
-#include "store/people/account_units.h"
 
 /* Of a longer name the end is kept, which is what names the branch. */
 static void keep_name(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
@@ -43,8 +43,7 @@ bool loan_is_reached(const struct permit *p, const struct loan_branch *b)
 {
     const struct thing loan = {.house = bytes_str(b->lender),
                                .unit = bytes_str(b->sub_branch),
-                               .is_of_all_units = b->sub_branch[0] == 0 &&
-                                                  !account_units()->hides_unassigned_loans};
+                               .is_of_all_units = b->sub_branch[0] == 0 && !people_are_named()};
     return permit_reaches(p, &loan);
 }
 

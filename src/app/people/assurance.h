@@ -1,12 +1,10 @@
 /* What is known of a signed-in person beyond the account: whether the rules of `people: named`
  * apply, the training, and the last one-time code. */
 #pragma once
+#include "app/named_mode.h"
 #include "base/date.h"
 #include "base/time.h"
 #include "store/db/db.h"
-
-/* True if this process runs with `people: named`. */
-bool people_are_named(void);
 
 struct assurance {
     /* False under `people: open`, for customers and parties, and for accounts from before. Such a

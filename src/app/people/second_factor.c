@@ -1,23 +1,70 @@
 #include "app/people/second_factor.h"
 
+#include <ctype.h>
+#include <stdio.h>
+
+#include "app/outage.h"
 #include "app/people/staff_office.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "store/people/session.h"
 
-static bool                are_people_named;
+enum { ISSUER_SIZE = 192 };
+
+static _Atomic bool        has_second_factors;
+static struct db_pool     *people_pool;
 static const struct vault *vault_of_secrets;
+static char                issuer[ISSUER_SIZE];
 
 void people_configure(bool are_named, const struct vault *identity)
 {
-    are_people_named = are_named;
+    named_mode_set(are_named);
     vault_of_secrets = identity;
 }
 
-bool people_are_named(void)
+void people_follow(struct db_pool *pool)
 {
-    return are_people_named;
+    people_pool = pool;
+}
+
+void people_refresh(void)
+{
+    DEFER(db_close) struct db *db = NULL;
+    enum people_mode           stored;
+    if (people_are_named() || people_pool == NULL || outage_stops_reading()) return;
+    if (db_session_open(people_pool, &db) != GZ_OK || people_mode_get(db, &stored) != GZ_OK) return;
+    if (stored == PEOPLE_OPEN_WITH_CODES) has_second_factors = true;
+    if (stored == PEOPLE_NAMED) named_mode_set(true);
+}
+
+bool people_use_codes(void)
+{
+    return people_are_named() || has_second_factors;
+}
+
+enum gz_err people_begin_named(struct db *db, struct time now)
+{
+    struct staff_sweep sweep;
+    TRY(staff_sweep_get(db, &sweep));
+    if (sweep.first_day != 0) return GZ_OK;
+    DB_BEGIN(db);
+    TRY(staff_sweep_begin(db, date_to_days(date_in_beijing(now))));
+    return db_commit(db);
+}
+
+/* Authenticators cut a long name off at its end, so the mark of a test system comes early. */
+void second_factor_name_issuer(const struct installation *here)
+{
+    (void)snprintf(issuer, sizeof issuer, "固证%s %s %s", here->is_for_tests ? "测试" : "",
+                   here->organisation, here->is_court ? "法院" : "银行");
+}
+
+static enum gz_err add_escaped_issuer(struct buf *address)
+{
+    for (const uint8_t *c = (const uint8_t *)issuer; *c != 0; c++)
+        TRY(buf_addf(address, isalnum(*c) || *c == '.' || *c == '-' ? "%c" : "%%%02X", *c));
+    return GZ_OK;
 }
 
 static struct totp_secret secret_of_staff(const struct staff *s)
@@ -36,8 +83,10 @@ enum gz_err second_factor_enrol(struct staff *s, struct enrolment *out)
     s->last_step = 0;
     const struct totp_secret secret = secret_of_staff(s);
     totp_secret_encode(&secret, out->secret);
-    TRY(buf_add_all(&address, "otpauth://totp/Guzheng:", s->account.name, "?secret=", out->secret,
-                    "&issuer=Guzheng"));
+    TRY(buf_add_str(&address, "otpauth://totp/"));
+    TRY(add_escaped_issuer(&address));
+    TRY(buf_add_all(&address, ":", s->account.name, "?secret=", out->secret, "&issuer="));
+    TRY(add_escaped_issuer(&address));
     return qr_encode(buf_bytes(&address), &out->qr);
 }
 
@@ -61,9 +110,14 @@ bool staff_is_locked(const struct staff *s, struct time now)
     return s->life.state == ACCOUNT_LOCKED && now.s < s->life.locked_until_s;
 }
 
+bool staff_has_second_factor(const struct staff *s)
+{
+    return s->life.state > ACCOUNT_ASKED;
+}
+
 bool staff_is_named(const struct staff *s)
 {
-    return are_people_named && s->life.state > ACCOUNT_ASKED;
+    return people_are_named() && staff_has_second_factor(s);
 }
 
 enum gz_err staff_count_attempt(struct db *db, struct staff *s, bool is_right, struct time now)
@@ -79,7 +133,8 @@ enum gz_err assurance_read(struct db *db, const struct account *who, struct assu
 {
     struct staff s = {.account = *who};
     *out = (struct assurance){.account = who->id};
-    if (!are_people_named) return GZ_OK;
+    people_refresh();
+    if (!people_are_named()) return GZ_OK;
     TRY(staff_read(db, &s));
     out->is_named = staff_is_named(&s);
     if (s.life.trained_until != 0) out->trained = date_of_days(s.life.trained_until);

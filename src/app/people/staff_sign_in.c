@@ -32,6 +32,7 @@ static enum gz_err read_claimed_account(struct sign_in_attempt *t)
 
 static enum gz_err begin_attempt(struct sign_in_attempt *t)
 {
+    people_refresh();
     TRY(staff_sweep_dormant(t->db, t->now));
     TRY(read_claimed_account(t));
     if (t->s.account.id != 0) audit_note_claim(&t->s.account);
@@ -111,7 +112,7 @@ static enum gz_err prove_by_password_and_code(struct sign_in_attempt *t)
         return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
     }
     if (t->c->new_password.n > 0) return GZ_OK;
-    if (!t->c->may_be_expired &&
+    if (!t->c->may_be_expired && people_are_named() &&
         date_to_days(date_in_beijing(t->now)) >= t->s.password_on + PASSWORD_DAYS)
         return refuse_attempt(t, GZ_CONFLICT, "密码已使用满 90 天：请在登录页面设置新密码");
     TRY(staff_count_attempt(t->db, &t->s, true, t->now));
@@ -140,7 +141,7 @@ enum gz_err staff_sign_in(struct db *db, const struct credentials *c, struct tim
     struct sign_in_attempt t = {.db = db, .c = c, .now = now, .why = why};
     TRY(begin_attempt(&t));
     if (c->invitation.n > 0) TRY(prove_by_invitation(&t));
-    else if (staff_is_named(&t.s)) TRY(prove_by_password_and_code(&t));
+    else if (staff_has_second_factor(&t.s)) TRY(prove_by_password_and_code(&t));
     else TRY(prove_by_password(&t));
     if (c->invitation.n > 0 || c->new_password.n > 0) TRY(renew_password(&t));
     *who = t.s.account;

@@ -11,7 +11,9 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "process/pair_protections.h"
 #include "process/process_journal.h"
+#include "process/process_people.h"
 #include "process/process_store.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 3 };
@@ -66,6 +68,7 @@ static enum gz_err open_all(struct opened *o, const char *keys_to)
     DEFER(buf_fini) struct buf why = {0};
     TRY(say(process_read_keepers(o->config, &o->keepers, &why), &why));
     TRY(say(destroy_choose_keepers(&o->keepers, keys_to, &o->keepers, &why), &why));
+    TRY(say(pair_protections_adopt_in_command(o->config, &(struct pair_demands){0}, &why), &why));
     TRY(say(process_read_operators(o->config, o->operators, &o->operators_n, &why), &why));
     TRY(say(catalog_open(config_text(o->config, "kinds"), config_text(o->config, "mappings"),
                          &o->catalog, &why),
@@ -112,9 +115,12 @@ static int run(const char *config, const char *order_path, const char *keys_to)
         return STATUS_REFUSED;
     const char *socket = config_text(o.config, "socket");
     /* Only the running bank knows who is signed in. */
-    if (strcmp(config_text(o.config, "people"), "named") == 0 || bank_client_is_answered(socket))
-        return ask_bank(socket, buf_bytes(&order), keys_to);
-    if (open_all(&o, keys_to) != GZ_OK) return STATUS_REFUSED;
+    bool        asks_bank =
+        strcmp(config_text(o.config, "people"), "named") == 0 || bank_client_is_answered(socket);
+    if (!asks_bank && (open_all(&o, keys_to) != GZ_OK ||
+                       say(process_people_are_named(o.config, o.db, &asks_bank), &why) != GZ_OK))
+        return STATUS_REFUSED;
+    if (asks_bank) return ask_bank(socket, buf_bytes(&order), keys_to);
     const struct bank bank = {.organisation = bytes_str(config_text(o.config, "organisation")),
                               .catalog = o.catalog,
                               .vault = o.vaults[SIDE_BUSINESS],

@@ -12,6 +12,7 @@
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/signer.h"
+#include "process/pair_protections.h"
 #include "process/process_store.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
@@ -110,14 +111,16 @@ static enum gz_err refuse_who(const char *sentence, struct buf *why)
 
 /* Who lifts a hold: where the configuration names operators one of them, as his key proves. Where
  * it names nobody, whoever may open the bank's database is believed. */
-static enum gz_err check_lifter(const struct config *config, const struct options *o,
-                                struct buf *why)
+static enum gz_err check_lifter(struct config *config, const struct options *o, struct buf *why)
 {
-    struct key operators[DESTROY_OPERATORS_MAX];
-    size_t     n = 0;
-    bool       is_listed = false;
+    struct key          operators[DESTROY_OPERATORS_MAX];
+    size_t              n = 0;
+    bool                is_listed = false;
+    const bool          has_operators = config_count(config, "operators") > 0;
+    struct pair_demands other = {0};
+    TRY(pair_protections_adopt_in_command(config, &other, why));
     TRY(process_read_operators(config, operators, &n, why));
-    if (n == 0) return GZ_OK;
+    if (!has_operators && !other.has_operators) return GZ_OK;
     for (size_t i = 0; i < n; i++) {
         if (strcmp(operators[i].name, o->by) != 0) continue;
         is_listed = true;
@@ -309,9 +312,9 @@ static enum gz_err run(struct options *o, struct buf *why)
     int64_t                           matter_id = 0;
     TRY(config_read(o->config, bank_config, bank_config_n, &config, why));
     if (strcmp(o->verb, "remove") == 0) TRY(check_lifter(config, o, why));
-    TRY(command_permit(config, act_of_verb(o->verb), o->reason, o->user));
-    if (o->user[0] != 0) o->by = o->user;
     TRY(process_open_database(config, &db, why));
+    TRY(command_permit(config, db, act_of_verb(o->verb), o->reason, o->user));
+    if (o->user[0] != 0) o->by = o->user;
     if (strcmp(o->verb, "add") == 0) return add(db, o, why);
     if (strcmp(o->verb, "remove") == 0) return lift(db, o, why);
     TRY(find(db, o, &matter_id, why));

@@ -4,15 +4,17 @@
 #include "cli/commands.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
+#include "process/pair_protections.h"
 #include "process/process.h"
 #include "process/process_store.h"
 #include "store/db/pg_lease.h"
 
 static const char usage[] =
-    "usage: guzheng pair --config F\n"
+    "usage: guzheng pair --config F [--forget-other]\n"
     "  显示主机和备机及其版本。F 是银行或受理平台的配置，在任一台上执行均可。\n"
     "  备机就绪时，重启主机上的服务即完成交接。\n"
-    "退出码：0 备机就绪，1 未就绪或无法查询，2 参数错误\n";
+    "  --forget-other  另一台机器长期停用时使用：不再沿用它较严的保护性配置，重启本机服务后生效\n"
+    "退出码：0 备机就绪或已清除，1 未就绪或失败，2 参数错误\n";
 
 static enum gz_err read_pair_state(const struct config *c, struct lease_state *out, struct buf *why)
 {
@@ -28,6 +30,19 @@ static enum gz_err read_pair_state(const struct config *c, struct lease_state *o
     if (e == GZ_OK || e == GZ_MISSING) return GZ_OK;
     TRY(buf_add_all(why, "数据库不可用：", pg_lease_cause(lease)));
     return e;
+}
+
+static enum gz_err forget_other_machine(const struct config *c, const struct lease_state *s,
+                                        struct buf *why)
+{
+    const struct db_server own = process_home_server(c);
+    if (strcmp(s->active.home, own.home) != 0 || s->standby.is_alive) {
+        TRY(buf_add_str(why, "须在主机上执行，且备机已停止。备机在运行的，请修改它的配置后重启"));
+        return GZ_CONFLICT;
+    }
+    TRY(pair_protections_forget_other(c, why));
+    puts("已清除另一台机器的保护性配置：请重启本机的服务");
+    return GZ_OK;
 }
 
 static void print_pair_member(const char *role, const struct lease_member *m, const char *own_home)
@@ -53,13 +68,18 @@ int command_pair(int argc, char **argv)
     DEFER(buf_fini) struct buf        why = {0};
     struct lease_state                state = {0};
     if (argc == 2 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
-    if (argc != 3 || strcmp(argv[1], "--config") != 0) {
+    const bool forgets = argc == 4 && strcmp(argv[3], "--forget-other") == 0;
+    if ((argc != 3 && !forgets) || strcmp(argv[1], "--config") != 0) {
         fputs(usage, stderr);
         return STATUS_USAGE;
     }
     enum gz_err e = process_read_either_config(argv[2], &c, &why);
     if (e == GZ_OK) e = read_pair_state(c, &state, &why);
     if (process_say("pair", "无法查询", e, &why) != GZ_OK) return PROCESS_FAILED;
+    if (forgets)
+        return process_say("pair", "未能清除", forget_other_machine(c, &state, &why), &why) == GZ_OK
+                   ? STATUS_OK
+                   : PROCESS_FAILED;
     const struct db_server own = process_home_server(c);
     const char            *trouble = find_pair_trouble(&state);
     print_pair_member("主机", &state.active, own.home);

@@ -20,6 +20,7 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "process/court_config.h"
+#include "process/process_people.h"
 #include "process/process_store.h"
 #include "store/evidence/audit.h"
 #include "store/people/account.h"
@@ -296,7 +297,9 @@ static enum gz_err run_account_order(struct account_options *o, struct buf *why)
     DEFER(db_close) struct db        *db = NULL;
     TRY(config_read(o->config, o->place->rows, *o->place->rows_n, &config, why));
     TRY(o->place->open(config, &db, why));
-    if (strcmp(config_text(config, "people"), "named") == 0) TRY(check_named_order(db, o, why));
+    bool is_named;
+    TRY(process_people_are_named(config, db, &is_named));
+    if (is_named) TRY(check_named_order(db, o, why));
     if (is_of_borrower(o)) {
         TRY(borrower_name_read(config, db, o->borrower, why));
         o->name = o->borrower;

@@ -19,6 +19,8 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "process/court_config.h"
+#include "process/pair_config.h"
+#include "process/process_people.h"
 #include "process/process_store.h"
 
 enum { PEOPLE_REFUSED = 1, QR_QUIET_ZONE = 4 };
@@ -28,7 +30,7 @@ static const char people_usage[] =
     "       guzheng people rescue ACCOUNT --config F\n"
     "       guzheng court people begin|rescue [ACCOUNT] --config F\n"
     "  begin   启用实名管理。运维岗、安全管理员、审计管理员依次输入姓名、工号、登录名、密码，\n"
-    "          扫描二维码后输入动态口令。完成后在配置中写入 people: named，重启服务后生效。\n"
+    "          扫描二维码后输入动态口令。三人完成后立即生效，对备机同样有效，且不能撤销。\n"
     "          中断后可再次执行，已完成的人员无须重复。--branch 为分行名称，如 云汀分行。\n"
     "  rescue  应急重置管理员或负责人的账号。另外两位管理员或负责人依次输入登录名、密码、\n"
     "          动态口令，取得激活码后交给本人。全体人员均会在页面上看到通知。\n"
@@ -156,12 +158,15 @@ static enum gz_err begin_people(const struct people_order *o, const struct confi
             TRY(begin_administrator(o, roles[i]));
         printf("%s已有账号。\n", role_label(roles[i]));
     }
+    TRY(people_begin_named(o->db, clock_now()));
+    puts("实名管理已启用，无须重启服务。请由安全管理员登录页面，登记各人的培训。");
     if (strcmp(config_text(config, "people"), "named") != 0 && write_named_mode(config) != GZ_OK) {
-        TRY(buf_addf(o->why, "账号已建立，但无法改写 %s：请手工加入 people: named 并重启服务",
-                     o->config));
+        TRY(buf_addf(o->why, "实名管理已启用，但无法改写 %s：请手工加入 people: named", o->config));
         return GZ_IO;
     }
-    puts("配置已设为 people: named。请重启服务，再由安全管理员登录页面，登记各人的培训。");
+    puts("配置已设为 people: named。");
+    if (pair_is_configured(config))
+        puts("请在备机的配置末尾也加入这一行，再先备机后主机重启，使两台机器的配置相同。");
     return GZ_OK;
 }
 
@@ -215,16 +220,19 @@ static enum gz_err run_people_order(struct people_order o)
     const bool                                     is_court = o.site.is_court;
     TRY(config_read(o.config, is_court ? court_config : bank_config,
                     is_court ? court_config_n : bank_config_n, &config, o.why));
-    if (o.rescued != NULL && strcmp(config_text(config, "people"), "named") != 0) {
-        TRY(buf_add_str(o.why, "尚未启用实名管理：请用 guzheng account password 重设密码"));
-        return GZ_DENIED;
-    }
     if (is_court && process_lacks_database(config)) {
         TRY(buf_add_str(o.why, "受理平台尚未生成主密钥：请先启动一次，再执行本命令"));
         return GZ_MISSING;
     }
     TRY((is_court ? process_open_court_database : process_open_database)(config, &db, o.why));
+    bool is_named;
+    TRY(process_people_are_named(config, db, &is_named));
+    if (o.rescued != NULL && !is_named) {
+        TRY(buf_add_str(o.why, "尚未启用实名管理：请用 guzheng account password 重设密码"));
+        return GZ_DENIED;
+    }
     TRY(opened_vaults_init(config, db, &vaults, o.why));
+    TRY(process_people_name_issuer(config));
     people_configure(true, vaults.list[SIDE_IDENTITY]);
     o.db = db;
     return o.rescued != NULL ? rescue_account(&o) : begin_people(&o, config);

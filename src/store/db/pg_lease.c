@@ -118,6 +118,7 @@ enum gz_err pg_lease_create(struct pg_lease *lease)
         "CREATE TABLE IF NOT EXISTS pair.lease (epoch bigint NOT NULL, renewals bigint NOT NULL,"
         " active text, active_version text, active_settings text, active_at timestamptz,"
         " standby text, standby_version text, standby_settings text, standby_at timestamptz);"
+        "CREATE TABLE IF NOT EXISTS pair.declared (home text PRIMARY KEY, protections json);"
         "INSERT INTO pair.lease SELECT 0, 0 WHERE NOT EXISTS (TABLE pair.lease)";
     DEFER(pg_result_free) PGresult *r = NULL;
     TRY(connect_lease(lease));
@@ -168,6 +169,49 @@ enum gz_err pg_lease_renew(struct pg_lease *lease, int64_t epoch, struct lease_s
         GIVEN("off") "UPDATE pair.lease SET renewals = renewals + 1, active_at = now()"
                      " FROM given WHERE epoch = number RETURNING" STATE;
     return run_on_lease(lease, sql, epoch, out);
+}
+
+/* $1 is this machine's home, and $2 the text unless that is NULL. */
+static enum gz_err run_on_declared(struct pg_lease *lease, const char *sql, const char *text,
+                                   PGresult **r)
+{
+    const char *const values[] = {lease->self.home, text};
+    TRY(connect_lease(lease));
+    const int sent = PQsendQueryParams(lease->connection, sql, text == NULL ? 1 : 2, NULL, values,
+                                       NULL, NULL, 0);
+    return await_lease_answer(lease, sent, r);
+}
+
+/* A third machine that is neither this one nor the active one has been replaced. */
+enum gz_err pg_lease_declare(struct pg_lease *lease, const char *protections)
+{
+    static const char sql[] =
+        "WITH replaced AS (DELETE FROM pair.declared USING pair.lease"
+        " WHERE active <> $1 AND home NOT IN ($1, active))"
+        " INSERT INTO pair.declared VALUES ($1, $2::json)"
+        " ON CONFLICT (home) DO UPDATE SET protections = excluded.protections";
+    DEFER(pg_result_free) PGresult *r = NULL;
+    return run_on_declared(lease, sql, protections, &r);
+}
+
+enum gz_err pg_lease_read_declared(struct pg_lease *lease, struct buf *out)
+{
+    static const char sql[] =
+        "SELECT coalesce(json_agg(protections), '[]') FROM pair.declared WHERE home <> $1";
+    DEFER(pg_result_free) PGresult *r = NULL;
+    TRY(run_on_declared(lease, sql, NULL, &r));
+    return buf_add_str(out, PQgetvalue(r, 0, 0));
+}
+
+enum gz_err pg_lease_forget_other(struct pg_lease *lease)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    return run_on_declared(lease, "DELETE FROM pair.declared WHERE home <> $1", NULL, &r);
+}
+
+bool pg_lease_is_connected(const struct pg_lease *lease)
+{
+    return lease->connection != NULL;
 }
 
 void pg_lease_leave(struct pg_lease *lease, int64_t epoch)

@@ -40,5 +40,13 @@ enum gz_err pg_lease_renew(struct pg_lease *lease, int64_t epoch, struct lease_s
 /* Gives up the lease, or with epoch 0 the standby's place. A failure only delays the takeover. */
 void        pg_lease_leave(struct pg_lease *lease, int64_t epoch);
 
+/* Each machine declares its protections as a JSON object (process/pair_protections.h). The
+ * declaration outlasts its process, until another machine takes that machine's place. */
+enum gz_err pg_lease_declare(struct pg_lease *lease, const char *protections);
+/* Appends a JSON array of the other machines' declarations. */
+enum gz_err pg_lease_read_declared(struct pg_lease *lease, struct buf *out);
+enum gz_err pg_lease_forget_other(struct pg_lease *lease);
+bool        pg_lease_is_connected(const struct pg_lease *lease);
+
 /* Exits without cleaning up, since the shared files now belong to the other process. */
 _Noreturn void pg_lease_exit_deposed(void);

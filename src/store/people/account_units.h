@@ -4,7 +4,6 @@
 
 struct account_units {
     struct closed_units closed;
-    bool hides_unassigned_loans; /* only the house reaches a loan without a sub-branch */
 };
 /* The process fills it from its configuration before it starts any thread that reads it. */
 struct account_units *account_units(void);

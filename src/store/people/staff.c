@@ -166,6 +166,29 @@ enum gz_err staff_rescues_since(struct db *db, int64_t since_s, staff_event_visi
     return visit_staff_events(&q, visit, ctx);
 }
 
+enum gz_err people_mode_get(struct db *db, enum people_mode *out)
+{
+    static const char sql[] =
+        "SELECT (SELECT count(*) FROM staff_sweep),"
+        " (SELECT count(*) FROM staff_event WHERE kind = ?),"
+        " (SELECT count(DISTINCT a.role) FROM staff s JOIN account a ON a.id = s.account_id"
+        " WHERE s.used_on <> 0 AND a.role IN (?, ?, ?)),"
+        " (SELECT count(*) FROM staff WHERE state > ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, ACCOUNT_BEGIN);
+    bind_i64(&q, ROLE_OPERATOR);
+    bind_i64(&q, ROLE_SECURITY);
+    bind_i64(&q, ROLE_AUDITOR);
+    bind_i64(&q, ACCOUNT_ASKED);
+    TRY(statement_row(&q));
+    const bool has_first_day = column_i64(&q, 0) > 0, was_begun = column_i64(&q, 1) > 0;
+    const bool has_administrators = column_i64(&q, 2) == 3, has_factors = column_i64(&q, 3) > 0;
+    if (has_first_day || (was_begun && has_administrators)) *out = PEOPLE_NAMED;
+    else *out = has_factors ? PEOPLE_OPEN_WITH_CODES : PEOPLE_OPEN;
+    return GZ_OK;
+}
+
 enum gz_err staff_sweep_get(struct db *db, struct staff_sweep *out)
 {
     DEFER(statement_end) struct statement q = {0};
@@ -174,6 +197,13 @@ enum gz_err staff_sweep_get(struct db *db, struct staff_sweep *out)
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK) *out = (struct staff_sweep){column_i64(&q, 0), column_i64(&q, 1)};
     return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err staff_sweep_begin(struct db *db, int64_t today)
+{
+    static const char sql[] = "INSERT INTO staff_sweep (id, first_day, last_day) VALUES (1, ?, 0)"
+                              " ON CONFLICT (id) DO NOTHING";
+    return write_staff_rows(db, sql, today);
 }
 
 enum gz_err staff_sweep_note(struct db *db, int64_t today)

@@ -40,11 +40,21 @@ enum gz_err staff_events_of(struct db *db, int64_t account, staff_event_visitor 
 enum gz_err staff_rescues_since(struct db *db, int64_t since_s, staff_event_visitor visit,
                                 void *ctx);
 
-/* The days on which dormant accounts were first and last looked for, or zeros. */
+enum people_mode {
+    PEOPLE_OPEN,
+    PEOPLE_OPEN_WITH_CODES, /* some accounts have a second factor */
+    PEOPLE_NAMED,
+};
+/* Named mode has begun once its first day is stored, or once `guzheng people begin` has been used
+ * and all three administrators are enrolled. */
+enum gz_err people_mode_get(struct db *db, enum people_mode *out);
+
+/* The first day of named mode, and the last on which dormant accounts were looked for, or zeros. */
 struct staff_sweep {
     int64_t first_day, last_day;
 };
 enum gz_err staff_sweep_get(struct db *db, struct staff_sweep *out);
+enum gz_err staff_sweep_begin(struct db *db, int64_t today); /* keeps an earlier first day */
 enum gz_err staff_sweep_note(struct db *db, int64_t today);
 
 enum { FORMER_PASSWORDS_MAX = 4 };

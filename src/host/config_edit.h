@@ -1,0 +1,9 @@
+/* Changes to a configuration that was read, before anything has borrowed the value. They check no
+ * bounds, and leave the file and config_source as they are. config.c implements them. */
+#pragma once
+#include "host/config.h"
+
+enum gz_err    config_set_text(struct config *c, const char *name, const char *text);
+void           config_set_integer(struct config *c, const char *name, int64_t value);
+void           config_remove_text_at(struct config *c, const char *name, size_t i);
+struct config *config_edit_map_at(struct config *c, const char *name, size_t i);

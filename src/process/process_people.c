@@ -1,0 +1,65 @@
+#include "process/process_people.h"
+
+#include "app/court/court_rules.h"
+#include "app/people/second_factor.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "process/court_config.h"
+#include "process/process.h"
+
+static bool is_named_in_file(const struct config *c)
+{
+    return strcmp(config_text(c, "people"), "named") == 0;
+}
+
+enum gz_err process_people_are_named(const struct config *c, struct db *db, bool *out)
+{
+    enum people_mode stored;
+    TRY(people_mode_get(db, &stored));
+    *out = stored == PEOPLE_NAMED || is_named_in_file(c);
+    return GZ_OK;
+}
+
+static enum gz_err read_is_sandbox(const struct config *c, bool is_court, bool *out)
+{
+    DEFER(court_rules_close) struct court_rules *rules = NULL;
+    DEFER(buf_fini) struct buf                   why = {0};
+    if (is_court) TRY(court_rules_open(config_text(c, "policies"), &rules, &why));
+    *out = is_court ? court_rules_on(rules, date_in_beijing(clock_now()))->is_sandbox
+                    : process_is_set(c, "sandbox");
+    return GZ_OK;
+}
+
+/* The demonstration names its witnessed log and its chain in this way. */
+static bool is_demonstration(const struct process_genesis *g)
+{
+    return bytes_starts(bytes_str(g->origin), BYTES_LIT("guzheng/demo-")) ||
+           bytes_starts(bytes_str(g->origin), BYTES_LIT("guzheng/chain-"));
+}
+
+enum gz_err process_people_name_issuer(const struct config *c)
+{
+    DEFER(process_genesis_fini) struct process_genesis genesis = {0};
+    const bool is_court = config_source(c).rows == court_config;
+    bool       is_sandbox;
+    TRY(process_read_genesis(config_text(c, "genesis"), &genesis));
+    TRY(read_is_sandbox(c, is_court, &is_sandbox));
+    second_factor_name_issuer(&(struct installation){config_text(c, "organisation"), is_court,
+                                                     is_sandbox || is_demonstration(&genesis)});
+    return GZ_OK;
+}
+
+enum gz_err process_people_open(const struct config *c, struct db_pool *pool,
+                                const struct vault *identity)
+{
+    DB_SESSION(db, pool);
+    bool is_named;
+    TRY(process_people_name_issuer(c));
+    TRY(process_people_are_named(c, db, &is_named));
+    people_configure(is_named, identity);
+    people_follow(pool);
+    /* A process also starts while it cannot write. The first sign-in then stores the mode. */
+    const enum gz_err e = is_named ? people_begin_named(db, clock_now()) : GZ_OK;
+    if (e != GZ_OK) log_line(LOG_WARNING, "people", "named mode is not stored: %s", err_name(e));
+    return GZ_OK;
+}
