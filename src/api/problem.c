@@ -91,6 +91,7 @@ static enum gz_err write(const struct problem *p, struct buf *out)
     const char *detail = p->detail;
     if (detail == NULL && p->kind == PROBLEM_BUSY) detail = outage_sentence();
     if (detail != NULL) TRY(add_member(out, "detail", bytes_str(detail)));
+    if (p->caller_state != NULL) TRY(add_member(out, "caller_state", bytes_str(p->caller_state)));
     if (p->request_id != NULL) TRY(add_member(out, "request_id", bytes_str(p->request_id)));
     if (p->record != NULL) TRY(problem_add_record(p->record, out));
     if (p->defects_n > 0) {

@@ -49,7 +49,8 @@ struct problem {
     const char                 *record;     /* evidence number of what stands in the way, or NULL */
     size_t                      defects_n;
     const struct intake_defect *defects;
-    const char                 *title; /* NULL: the kind's */
+    const char                 *title;        /* NULL: the kind's */
+    const char                 *caller_state; /* see host/http_bar.h; NULL: none is told */
 };
 int               problem_status(enum problem_kind k);
 const char       *problem_code(enum problem_kind k);

@@ -283,14 +283,27 @@ static const struct {
 #undef HTTP_SIGNATURE_ROW
 };
 
+static const struct {
+    const char *state, *title, *detail;
+} bars[] = {[HTTP_BAR_NONE] = {0},
+#define HTTP_BAR_ROW(name, state, title, detail) {state, title, detail},
+            HTTP_BAR_TABLE(HTTP_BAR_ROW)
+#undef HTTP_BAR_ROW
+};
+
 const char *http_signature_code(enum http_signature_rule rule)
 {
     return rules[rule].code;
 }
 
-const char *http_signature_title(enum http_signature_rule rule)
+const char *http_signature_title(const struct http_signature *s)
 {
-    return rules[rule].title;
+    return s->bar == HTTP_BAR_NONE ? rules[s->rule].title : bars[s->bar].title;
+}
+
+const char *http_signature_caller_state(const struct http_signature *s)
+{
+    return bars[s->bar].state;
 }
 
 void http_signature_fini(struct http_signature *s)
@@ -360,19 +373,9 @@ static enum gz_err check_coverage(const struct http_head *head, const struct cov
     return fits ? GZ_OK : refuse_coverage(s, needed);
 }
 
-static enum gz_err check_key(const struct http_signature_judge *j, const struct given *g,
-                             struct http_signature *s)
+static enum gz_err check_time(const struct http_signature_judge *j, const struct given *g,
+                              struct http_signature *s)
 {
-    const int64_t     today = date_to_days(date_in_beijing((struct time){j->now_s, 0}));
-    struct http_key   k;
-    const enum gz_err e = j->find_key(j->ctx, g->keyid, &k);
-    if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (e == GZ_MISSING || k.key.purpose != KEY_HTTP)
-        return refuse_request(s, HTTP_SIGNATURE_KEY,
-                              "no key for HTTP is registered under this keyid");
-    if (today < date_to_days(k.first) || today > date_to_days(k.last))
-        return refuse_request(s, HTTP_SIGNATURE_KEY, "today is not one of the days of this key");
-    s->key = k.key;
     if (g->created_s < j->now_s - HTTP_SIGNATURE_WINDOW_S ||
         g->created_s > j->now_s + HTTP_SIGNATURE_WINDOW_S)
         return refuse_request(s, HTTP_SIGNATURE_TIME,
@@ -396,6 +399,40 @@ static enum gz_err check_value(const struct http_signature_judge *j, const struc
     return refuse_request(s, HTTP_SIGNATURE_WRONG, "");
 }
 
+static enum http_bar find_key_bar(const struct http_signature_judge *j, const struct http_key *k)
+{
+    const int64_t       today = date_to_days(date_in_beijing((struct time){j->now_s, 0}));
+    const enum http_bar bar = j->find_bar == NULL ? HTTP_BAR_NONE : j->find_bar(j->ctx);
+    if (bar != HTTP_BAR_NONE) return bar;
+    if (today < date_to_days(k->first)) return HTTP_BAR_KEY_EARLY;
+    return today > date_to_days(k->last) ? HTTP_BAR_KEY_EXPIRED : HTTP_BAR_NONE;
+}
+
+static enum gz_err refuse_stranger(struct http_signature *s)
+{
+    return refuse_request(s, HTTP_SIGNATURE_KEY, "no key for HTTP is registered under this keyid");
+}
+
+/* Whoever cannot sign with a barred key gets the same answer as for an unregistered one. */
+static enum gz_err check_signer(const struct http_signature_judge *j, const struct covered *c,
+                                const struct given *g, struct http_signature *s)
+{
+    struct http_key k;
+    enum gz_err     e = j->find_key(j->ctx, g->keyid, &k);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (e == GZ_MISSING || k.key.purpose != KEY_HTTP) return refuse_stranger(s);
+    const enum http_bar bar = find_key_bar(j, &k);
+    s->key = k.key;
+    e = check_time(j, g, s);
+    if (e == GZ_OK) e = check_value(j, c, g, s);
+    if (bar == HTTP_BAR_NONE || (e != GZ_OK && e != GZ_DENIED)) return e;
+    s->key = (struct key){0};
+    s->detail.n = 0;
+    if (e == GZ_DENIED) return refuse_stranger(s);
+    s->bar = bar;
+    return refuse_request(s, HTTP_SIGNATURE_KEY, bars[bar].detail);
+}
+
 enum gz_err http_signature_check(const struct http_head *head, const struct http_signature_judge *j,
                                  struct http_signature *out)
 {
@@ -404,8 +441,7 @@ enum gz_err http_signature_check(const struct http_head *head, const struct http
     *out = (struct http_signature){0};
     TRY(check_form(head, &c, &g, out));
     TRY(check_coverage(head, &c, &g, out));
-    TRY(check_key(j, &g, out));
-    TRY(check_value(j, &c, &g, out));
+    TRY(check_signer(j, &c, &g, out));
     const enum gz_err e =
         j->take_nonce(j->ctx, g.keyid, g.nonce, j->now_s + 2 * (int64_t)HTTP_SIGNATURE_WINDOW_S);
     if (e == GZ_CONFLICT)

@@ -5,6 +5,7 @@
  * which gateways rewrite. */
 #pragma once
 #include "base/date.h"
+#include "host/http_bar.h"
 #include "host/http_message.h"
 #include "host/signer.h"
 
@@ -57,7 +58,6 @@ enum http_signature_rule {
 #undef HTTP_SIGNATURE_ENUM
 };
 const char *http_signature_code(enum http_signature_rule rule);
-const char *http_signature_title(enum http_signature_rule rule);
 
 /* A key as it was registered, with its first and last day (Beijing time). */
 struct http_key {
@@ -77,14 +77,19 @@ struct http_signature_judge {
     /* A faster replacement for key_verify, or NULL. */
     enum gz_err (*verify)(void *ctx, const struct key *key, struct bytes message,
                           const uint8_t signature[KEY_SIGNATURE_SIZE]);
+    /* Why the key that find_key has just returned may not call. NULL: only its days can bar it. */
+    enum http_bar (*find_bar)(void *ctx);
 };
 struct http_signature {
     enum http_signature_rule rule;   /* the first that fails, or HTTP_SIGNATURE_FITS */
+    enum http_bar            bar;    /* with HTTP_SIGNATURE_KEY, if the signature is valid */
     struct buf               detail; /* why, for the caller; of signature_wrong with the base */
     struct key               key;    /* who has signed: key.name is the organisation */
     struct bytes             digest; /* Content-Digest, in the request's head; at NULL: no body */
 };
 void        http_signature_fini(struct http_signature *s);
+const char *http_signature_title(const struct http_signature *s);
+const char *http_signature_caller_state(const struct http_signature *s); /* NULL: none is told */
 /* All rules but the body's: call it before the body is read. GZ_DENIED: a rule fails, see *out,
  * which is set then too; the caller frees it either way. */
 enum gz_err http_signature_check(const struct http_head *head, const struct http_signature_judge *j,

@@ -48,6 +48,19 @@ def expect(what, answer, status, code=None):
     check(what, answer[0] == status and (code is None or body["code"] == code), (answer[0], body))
 
 
+def expect_barred(what, caller, state):
+    """Only a fresh, valid signature learns more than a stranger does."""
+    def refusal(signed_path=PUSH, **changes):
+        headers = caller.sign("POST", signed_path, b"{}", **changes)
+        status, _, body = caller.send("POST", PUSH, b"{}", headers)
+        return body | {"status": status, "request_id": ""}
+    told, stranger = refusal(), refusal(keyid="nobody+00000000")
+    check(what, (told["status"], told["code"], told.get("caller_state"))
+          == (401, "key_unknown", state), told)
+    check("a wrong or stale signature is answered like a stranger's", "caller_state" not in stranger
+          and refusal(DRY_RUN) == refusal(created=int(time.time()) - 900) == stranger)
+
+
 def look_up(api, number, source="core"):
     return api.get(f"{PUSH}?source={source}&event_number={number}")
 
@@ -61,16 +74,16 @@ def register_core(calls):
         expect(f"a registration with {what} is refused", calls.register(core.vkey, **terms), 400)
     expect("a caller is registered", calls.register(core.vkey), 200)
     expect("but only once", calls.register(core.vkey), 409)
-    expect("it cannot call yet", core.post(repayment("A")), 401, "key_unknown")
+    expect_barred("it cannot call yet", core, "waiting")
     expect("who asks cannot approve", calls.security.call(
         "POST", "callers/core.bank/events", {"act": "allow", "revision": 1}), 403)
     calls.act(core.name, "deny")
+    expect_barred("it learns that its request was returned", core, "rejected")
     calls.act(core.name, "change", per_second="100000")
     expect("nobody approves what he has not seen",
            calls.try_act(core.name, "allow", revision=1), 409)
     calls.act(core.name, "allow")
-    expect("a testing caller stays out of production",
-           core.post(repayment("A")), 401, "key_unknown")
+    expect_barred("a testing caller stays out of production", core, "not_live")
     expect("an old assessment is refused",
            calls.try_act(core.name, "go_live", assessed_on=day(-400)), 400)
     calls.act(core.name, "go_live", assessed_on=day(-1))
@@ -225,7 +238,7 @@ def rotate_key(calls, old):
     with load(make_pusher, 3) as statuses:
         until(lambda: statuses)
         calls.act(old.name, "add_key", key=new.vkey)
-        expect("a new key needs approval", look_up(new, "A"), 401, "key_unknown")
+        expect_barred("a new key needs approval", new, "key_waiting")
         calls.act(old.name, "allow")
         expect("the old one stays valid beside it", look_up(old, "A"), 200)
         switch.set()
@@ -235,7 +248,7 @@ def rotate_key(calls, old):
         until(lambda: len(statuses) > before + 10)
     check("no push fails during a rotation", set(statuses) == {201}, set(statuses))
     check("the alarm ends", calls.chain.has_no_alarm("expiring"))
-    expect("the revoked key is refused", look_up(old, "A"), 401, "key_unknown")
+    expect_barred("the revoked key is refused and learns nothing", old, None)
     expect("for ever", calls.try_act(old.name, "add_key", key=old.vkey), 409)
     return new
 
@@ -384,7 +397,7 @@ def follow_the_guide(calls, core):
 
 def check_stop_and_restart(calls, core, other):
     calls.act(core.name, "stop")
-    expect("a stop holds at once", look_up(core, "A"), 401, "key_unknown")
+    expect_barred("a stop holds at once", core, "stopped")
     calls.act(core.name, "go_live")
     calls.act(other.name, "end")
     testing = calls.caller("third.bank")
@@ -405,7 +418,7 @@ def check_stop_and_restart(calls, core, other):
     expect("nonces survive kill -9", core.send("GET", path, None, headers), 401, "nonce_reused")
     expect("so does a customer's session", phone.call("GET", "home"), 200)
     expect("a ticket expires after a minute", enter(calls, ticket=ticket), 403)
-    expect("an ended caller stays out", look_up(other, "A", "cards"), 401, "key_unknown")
+    expect_barred("an ended caller stays out", other, "ended")
     expect("a testing caller may call a sandbox", look_up(testing, "A", "cards"), 200)
 
 

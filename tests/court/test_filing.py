@@ -6,7 +6,19 @@ import hashlib
 import time
 
 from support.consortium import Checks
-from support.court_client import COURT, PDF, Platform, document, ndjson, party, signed, sm3, suit
+from support.court_client import (
+    COURT,
+    PDF,
+    Filer,
+    Key,
+    Platform,
+    document,
+    ndjson,
+    party,
+    signed,
+    sm3,
+    suit,
+)
 from support.waiting import until
 
 check = Checks()
@@ -170,9 +182,17 @@ def rules_of_a_signature(chain, filer):
     check("the body last", refused("POST", body=b"{}\n", kind=kind, digest=b"other")
           == "content_digest")
     chain.kill("court")
+    expired = Filer(chain.court_port, Key(chain.folder / "expired.pem", "expired.sd"))
+    with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
+        config.write(f"  - key: {expired.key.vkey}\n    first_day: 2020-01-01\n"
+                     "    last_day: 2020-12-31\n")
     chain.open_court()
     filer.connection.close()
     check("a nonce once, across restarts", refused(**once) == "nonce_reused")
+    told, stale, stranger = (expired.ask("GET", "/v1/filings", **changes)[2] | {"request_id": ""}
+                             for changes in ({}, {"created": now - 900}, {"keyid": "x+00000000"}))
+    check("only a valid signature learns that its key has expired", stale == stranger
+          and (told["code"], told.get("caller_state")) == ("key_unknown", "key_expired"), told)
     check("whoever asks for the rules signs nothing", filer.send("GET", "/v1/policy")[0] == 200)
 
 

@@ -30,7 +30,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     bool                              is_taken = false;
     const struct http_signature_judge j = {
-        "https://court.example", NOW, &is_taken, find_key, take_nonce, NULL};
+        "https://court.example", NOW, &is_taken, find_key, take_nonce, NULL, NULL};
     const struct bytes      target = http_target_find((struct bytes){data, size});
     static struct http_head head;
     struct http_signature   s = {0};

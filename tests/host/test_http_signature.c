@@ -176,7 +176,7 @@ static enum http_signature_rule judge(const char *base, const char *request, str
                                       int64_t now_s)
 {
     static char                       text[TEXT_MAX], target[TEXT_MAX];
-    const struct http_signature_judge j = {base, now_s, &known, find_key, take_nonce, NULL};
+    const struct http_signature_judge j = {base, now_s, &known, find_key, take_nonce, NULL, NULL};
     const struct bytes                at = http_target_find(bytes_str(request));
     struct http_head                  head;
     (void)snprintf(text, sizeof text, "%s", request);
@@ -356,10 +356,12 @@ static void a_key_has_its_days(void **state)
     (void)state;
     k->first = (struct date){2026, 12, 22};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
+    assert_string_equal(http_signature_caller_state(&result), "key_not_yet_valid");
     k->first = k->last = (struct date){2026, 12, 21};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_FITS);
     k->last = (struct date){2026, 12, 20};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
+    assert_string_equal(http_signature_caller_state(&result), "key_expired");
     k->last = (struct date){9999, 12, 31};
     k->key.purpose = KEY_SUBMISSION;
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
@@ -369,7 +371,7 @@ static void a_broken_store_is_no_refusal(void **state)
 {
     char text[] = "GET / HTTP/1.0\r\nSignature-Input: a=(\"@method\" \"@target-uri\");created=1;"
                   "nonce=\"1234567890123456\";keyid=\"a\"\r\nSignature: a=:aaaa:\r\n\r\n";
-    const struct http_signature_judge j = {"http://a", 1, &known, find_key, take_nonce, NULL};
+    const struct http_signature_judge j = {"http://a", 1, &known, find_key, take_nonce, NULL, NULL};
     struct http_head                  head;
     (void)state;
     known.fails = GZ_IO;
@@ -537,7 +539,7 @@ static enum gz_err open_body(void *ctx, const struct http_request *r, struct htt
                              void **state)
 {
     struct arriving                  *a = calloc(1, sizeof *a);
-    const struct http_signature_judge j = {ctx, CREATED, &known, find_key, take_nonce, NULL};
+    const struct http_signature_judge j = {ctx, CREATED, &known, find_key, take_nonce, NULL, NULL};
     *state = a;
     const enum gz_err e = http_signature_check(http_request_head(r), &j, &a->signature);
     if (e == GZ_DENIED) return answer_refusal(&a->signature, reply);

@@ -16,13 +16,16 @@ static const struct {
 #undef COURT_PROBLEM_ROW
 };
 
-static enum gz_err write_problem(int status, const char *code, const char *title,
-                                 struct bytes detail, const char *request_id, struct buf *out)
+static enum gz_err begin_problem(int status, const char *code, const char *title, struct buf *out)
 {
-    TRY(buf_addf(out,
-                 "{\"type\":\"urn:guzheng:problem:%s\",\"status\":%d,\"title\":\"%s\","
-                 "\"code\":\"%s\"",
-                 code, status, title, code));
+    return buf_addf(out,
+                    "{\"type\":\"urn:guzheng:problem:%s\",\"status\":%d,\"title\":\"%s\","
+                    "\"code\":\"%s\"",
+                    code, status, title, code);
+}
+
+static enum gz_err end_problem(struct bytes detail, const char *request_id, struct buf *out)
+{
     if (detail.n > 0) {
         TRY(buf_add_str(out, ",\"detail\":"));
         TRY(json_add_string(detail, out));
@@ -36,8 +39,8 @@ enum gz_err court_refuse(const struct http_request *r, enum court_problem p, con
     reply->status = problems[p].status;
     reply->content_type = "application/problem+json";
     reply->retry_after_s = problems[p].retry_s;
-    return write_problem(problems[p].status, problems[p].code, problems[p].title,
-                         bytes_str(detail == NULL ? "" : detail), r->id, &reply->body);
+    TRY(begin_problem(problems[p].status, problems[p].code, problems[p].title, &reply->body));
+    return end_problem(bytes_str(detail == NULL ? "" : detail), r->id, &reply->body);
 }
 
 enum gz_err court_refuse_signature(const struct http_request *r, const struct http_signature *s,
@@ -46,8 +49,11 @@ enum gz_err court_refuse_signature(const struct http_request *r, const struct ht
     reply->status = UNAUTHORIZED;
     reply->authenticate = "Signature";
     reply->content_type = "application/problem+json";
-    return write_problem(UNAUTHORIZED, http_signature_code(s->rule), http_signature_title(s->rule),
-                         buf_bytes(&s->detail), r->id, &reply->body);
+    TRY(begin_problem(UNAUTHORIZED, http_signature_code(s->rule), http_signature_title(s),
+                      &reply->body));
+    const char *state = http_signature_caller_state(s);
+    if (state != NULL) TRY(buf_add_all(&reply->body, ",\"caller_state\":\"", state, "\""));
+    return end_problem(buf_bytes(&s->detail), r->id, &reply->body);
 }
 
 static enum court_problem problem_of_error(enum gz_err e)
@@ -80,6 +86,6 @@ enum gz_err court_write_refusal(const struct http_refusal *r, struct buf *out)
     if (r->status == 503) i = COURT_UNAVAILABLE;
     if (r->status == 400) i = COURT_MALFORMED;
     const struct bytes detail = r->detail == NULL ? (struct bytes){0} : bytes_str(r->detail);
-    return write_problem(r->status, problems[i].code, problems[i].title, detail, r->request_id,
-                         out);
+    TRY(begin_problem(r->status, problems[i].code, problems[i].title, out));
+    return end_problem(detail, r->request_id, out);
 }

@@ -55,7 +55,8 @@ static enum gz_err refuse_signature(struct signed_call *c)
     TRY(buf_add_byte(&s->detail, 0));
     c->reply->authenticate = "Signature";
     return send_refusal(c, (struct problem){PROBLEM_SIGNATURE, http_signature_code(s->rule),
-                                            .title = http_signature_title(s->rule),
+                                            .title = http_signature_title(s),
+                                            .caller_state = http_signature_caller_state(s),
                                             .detail = (const char *)s->detail.p});
 }
 

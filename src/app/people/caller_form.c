@@ -79,14 +79,14 @@ void caller_form_ask_terms(struct form *f, const struct caller_terms *known)
     static const struct form_field purpose = {"purpose", "用途", .max = CALLER_TEXT_MAX};
     static const struct form_field agreement = {"agreement", "接入协议编号",
                                                 .max = CALLER_TEXT_MAX};
-    static const struct form_field sources = {"sources",
-                                              "来源代号",
-                                              .is_optional = true,
-                                              .max = CALLER_SOURCES_MAX - 1,
-                                              .hint =
-                                                  "只能推送和读取这些来源的记录，多个以空格分隔",
-                                              .check = check_sources};
-    char                           text[CALLER_SOURCES_MAX + 1];
+    static const struct form_field sources = {
+        "sources",
+        "来源代号",
+        .is_optional = true,
+        .max = CALLER_SOURCES_MAX - 1,
+        .hint = "授予推送或读取权限时必填，仅限这些来源；多个以空格分隔",
+        .check = check_sources};
+    char text[CALLER_SOURCES_MAX + 1];
     form_ask(f, &purpose, known->purpose);
     form_ask(f, &agreement, known->agreement);
     form_ask(f, &sources, caller_sources_text(&known->access, text));

@@ -46,11 +46,6 @@ struct caller_gate {
 
 /* --- the registry ----------------------------------------------------------------------------- */
 
-static bool may_call(const struct caller_gate *g, const struct caller *c)
-{
-    return c->state == CALLER_LIVE || (c->state == CALLER_TESTING && g->o.is_sandbox);
-}
-
 static struct known_caller *find_known_caller(const struct caller_gate *g, struct bytes name)
 {
     struct known_caller *k = g->callers;
@@ -214,20 +209,42 @@ static enum gz_err find_caller_key(void *ctx, struct bytes keyid, struct http_ke
     struct known_caller *k =
         find_known_caller(p->gate, bytes_slice(keyid, 0, bytes_find(keyid, '+')));
     p->caller = k;
-    if (k == NULL || !may_call(p->gate, &k->row)) return GZ_MISSING;
+    if (k == NULL) return GZ_MISSING;
     for (p->key_at = 0; p->key_at < k->row.terms.keys_n; p->key_at++) {
         if (!bytes_eq(keyid, bytes_str(k->keyids[p->key_at]))) continue;
         *out = k->row.terms.keys[p->key_at];
         return GZ_OK;
     }
+    p->is_key_proposed = true;
+    for (size_t i = 0; i < k->row.proposal.keys_n; i++) {
+        char id[HTTP_KEYID_MAX + 1];
+        *out = k->row.proposal.keys[i];
+        if (bytes_eq(keyid, bytes_str(http_keyid_write(&out->key, id)))) return GZ_OK;
+    }
     return GZ_MISSING;
+}
+
+static enum http_bar find_caller_bar(void *ctx)
+{
+    const struct caller_pass *p = ctx;
+    const struct caller      *c = &p->caller->row;
+    switch (c->state) {
+    case CALLER_ASKED: return c->has_proposal ? HTTP_BAR_WAITING : HTTP_BAR_REJECTED;
+    case CALLER_STOPPED: return HTTP_BAR_STOPPED;
+    case CALLER_TESTING:
+        if (!p->gate->o.is_sandbox) return HTTP_BAR_NOT_LIVE;
+        [[fallthrough]];
+    case CALLER_LIVE: return p->is_key_proposed ? HTTP_BAR_KEY_WAITING : HTTP_BAR_NONE;
+    default: return HTTP_BAR_ENDED;
+    }
 }
 
 static enum gz_err verify_by_table(void *ctx, const struct key *key, struct bytes message,
                                    const uint8_t signature[KEY_SIGNATURE_SIZE])
 {
     const struct caller_pass *p = ctx;
-    const union key_table    *table = &p->caller->tables[p->key_at];
+    if (p->is_key_proposed) return key_verify(key, message, signature); /* it has no table yet */
+    const union key_table *table = &p->caller->tables[p->key_at];
     if (key->suite == SUITE_GM)
         return sm2_table_verify(&p->gate->sm2_base, &table->sm2, message, signature);
     return ed25519_table_verify(&p->gate->ed25519_base, &table->ed25519, message, signature);
@@ -260,7 +277,8 @@ enum gz_err caller_gate_enter(struct caller_gate *g, const struct http_head *hea
                               struct caller_pass *p)
 {
     const struct http_signature_judge judge = {
-        g->o.url, now_s, p, find_caller_key, take_nonce_and_quota, verify_by_table};
+        g->o.url,        now_s,          p, find_caller_key, take_nonce_and_quota,
+        verify_by_table, find_caller_bar};
     *p = (struct caller_pass){.gate = g, .body_size = head->length, .now_s = now_s};
     pthread_rwlock_rdlock(&g->registry);
     const enum gz_err e = http_signature_check(head, &judge, &p->signature);

@@ -34,6 +34,7 @@ struct caller_pass {
     struct caller_gate  *gate; /* the rest belongs to the gate */
     struct known_caller *caller;
     size_t               key_at;
+    bool                 is_key_proposed; /* the key is not among the approved ones */
     uint64_t             body_size;
     int64_t              now_s;
     bool                 is_running;

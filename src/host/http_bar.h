@@ -1,0 +1,25 @@
+/* Why a registered key may not call. Only a request with a valid signature is told so, in the
+ * member `caller_state` of the 401 key_unknown. */
+#pragma once
+
+/* X(name, caller_state, title, detail) */
+#define HTTP_BAR_TABLE(X)                                                                          \
+    X(HTTP_BAR_WAITING, "waiting", "接入申请待批准", "签名无误。请联系银行的运维岗或负责人审批")   \
+    X(HTTP_BAR_REJECTED, "rejected", "接入申请已退回",                                             \
+      "签名无误。请联系银行的安全管理员变更后重新提交")                                            \
+    X(HTTP_BAR_NOT_LIVE, "not_live", "接入方尚未批准上线",                                         \
+      "签名无误。联调期间请调用联调环境；通过安全评估后，请银行批准上线")                          \
+    X(HTTP_BAR_STOPPED, "stopped", "接入方已暂停", "签名无误。请联系银行的安全管理员查明原因")     \
+    X(HTTP_BAR_ENDED, "ended", "接入方已终止", "签名无误。如需再次接入，请用新的名称申请")         \
+    X(HTTP_BAR_KEY_WAITING, "key_waiting", "新密钥待批准",                                         \
+      "签名无误。银行批准之前，请继续使用原密钥")                                                  \
+    X(HTTP_BAR_KEY_EARLY, "key_not_yet_valid", "密钥尚未生效",                                     \
+      "签名无误。请在生效日（北京时间）起使用，或联系登记方调整有效期")                            \
+    X(HTTP_BAR_KEY_EXPIRED, "key_expired", "密钥已过期", "签名无误。请联系登记方续期，或登记新密钥")
+
+enum http_bar {
+    HTTP_BAR_NONE,
+#define HTTP_BAR_ENUM(name, code, title, detail) name,
+    HTTP_BAR_TABLE(HTTP_BAR_ENUM)
+#undef HTTP_BAR_ENUM
+};
