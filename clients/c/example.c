@@ -1,4 +1,5 @@
-/* Pushes a repayment, files a suit or verifies a callback. It ends at the first failure. */
+/* Makes a key, pushes a repayment, files a suit or verifies a callback. It ends at the first
+ * failure. */
 #include <err.h>
 #include <string.h>
 #include <strings.h>
@@ -6,18 +7,27 @@
 
 #include "guzheng_client.h"
 
+static const char *setting(const char *name)
+{
+    const char *value = getenv(name);
+    if (value == NULL || value[0] == 0) errx(1, "set the environment variable %s", name);
+    return value;
+}
+
 static struct gzc_client *connect_to(const char *url)
 {
     const char              *why;
     const struct gzc_options options = {.base_url = url,
-                                        .key_file = getenv("SIGNING_KEY"),
-                                        .vkey = getenv("VKEY"),
+                                        .key_file = setting("SIGNING_KEY"),
+                                        .vkey = setting("VKEY"),
                                         .tls_cert = getenv("TLS_CERT"),
                                         .tls_key = getenv("TLS_KEY"),
                                         .tls_ca = getenv("TLS_CA"),
                                         .retry_s = 60};
     struct gzc_client       *c = gzc_open(&options, &why);
     if (c == NULL) errx(1, "%s", why);
+    const char *timeout_s = getenv("TIMEOUT_S");
+    if (timeout_s != NULL) gzc_set_timeout(c, strtol(timeout_s, NULL, 10));
     return c;
 }
 
@@ -50,7 +60,7 @@ static void *read_file(const char *path, size_t *size)
 
 static void push(const char *event_number)
 {
-    struct gzc_client *bank = connect_to(getenv("BANK_URL"));
+    struct gzc_client *bank = connect_to(setting("BANK_URL"));
     json_t            *item = read_json("repayment.json");
     json_object_set_new(item, "event_number", json_string(event_number));
     const struct gzc_answer *a = require(bank, gzc_push(bank, item));
@@ -66,7 +76,7 @@ static void push(const char *event_number)
 
 static void file_suit(const char *reference)
 {
-    struct gzc_client *court = connect_to(getenv("COURT_URL"));
+    struct gzc_client *court = connect_to(setting("COURT_URL"));
     json_t            *suit = read_json("suit.json");
     char               sm3[GZC_SM3_TEXT_SIZE];
     size_t             size;
@@ -99,8 +109,9 @@ static void check_callback(void)
     size_t                    size;
     void                     *body = read_file("callback-body.json", &size);
     json_t                   *headers = read_json("callback-headers.json");
-    const struct gzc_callback callback = {getenv("CALLBACK_URL"), find_header, headers, body, size};
-    if (!gzc_verify_callback(getenv("COURT_VKEY"), &callback, &code)) errx(1, "%s", code);
+    const struct gzc_callback callback = {setting("CALLBACK_URL"), find_header, headers, body,
+                                          size};
+    if (!gzc_verify_callback(setting("COURT_VKEY"), &callback, &code)) errx(1, "%s", code);
     json_t *event = json_loadb(body, size, 0, NULL);
     puts(json_string_value(json_object_get(event, "type")));
     json_decref(event);
@@ -108,11 +119,24 @@ static void check_callback(void)
     free(body);
 }
 
+static void print_key(const char *key_file, const char *why, const char *vkey)
+{
+    if (why != NULL) errx(1, "%s: %s", key_file, why);
+    puts(vkey);
+}
+
 int main(int argc, char **argv)
 {
-    if (argc == 3 && strcmp(argv[1], "push") == 0) push(argv[2]);
+    char vkey[GZC_VKEY_SIZE];
+    if (argc == 5 && strcmp(argv[1], "keygen") == 0)
+        print_key(argv[4], gzc_generate_key(argv[4], argv[3], argv[2], vkey), vkey);
+    else if (argc == 4 && strcmp(argv[1], "vkey") == 0)
+        print_key(argv[3], gzc_public_line(argv[3], argv[2], vkey), vkey);
+    else if (argc == 3 && strcmp(argv[1], "push") == 0) push(argv[2]);
     else if (argc == 3 && strcmp(argv[1], "file") == 0) file_suit(argv[2]);
     else if (argc == 2 && strcmp(argv[1], "callback") == 0) check_callback();
-    else errx(2, "push EVENT_NUMBER | file REFERENCE | callback");
+    else
+        errx(2, "keygen gm|intl NAME FILE | vkey NAME FILE | "
+                "push EVENT_NUMBER | file REFERENCE | callback");
     return 0;
 }

@@ -7,6 +7,7 @@
 
 enum { FIRST_PAUSE_MS = 200, LONGEST_PAUSE_MS = 5000, TIMEOUT_S = 60 };
 enum outcome { SUCCEEDED, FAILED, TRANSIENT };
+enum expected { ANY_BODY, RECORD, POLICY, FILING };
 
 struct gzc_client {
     CURL             *curl;
@@ -20,7 +21,7 @@ static void forget_answer(struct gzc_client *c)
 {
     free(c->answer.body);
     json_decref(c->answer.json);
-    c->answer = (struct gzc_answer){.code = ""};
+    c->answer = (struct gzc_answer){.code = "", .caller_state = ""};
 }
 
 static bool fail(struct gzc_client *c, const char *sentence)
@@ -53,6 +54,7 @@ static const char *configure(struct gzc_client *c, const struct gzc_options *o)
     if (!gzc_key_read_private(o->key_file, &c->key))
         return "the private key is unreadable, or it and the public key are not a pair";
     c->retry_s = o->retry_s;
+    forget_answer(c);
     c->curl = curl_easy_init();
     if (c->curl == NULL) return "libcurl cannot start";
     curl_easy_setopt(c->curl, CURLOPT_SSLCERT, o->tls_cert);
@@ -62,7 +64,7 @@ static const char *configure(struct gzc_client *c, const struct gzc_options *o)
         curl_easy_setopt(c->curl, CURLOPT_CAPATH, NULL);
     }
     curl_easy_setopt(c->curl, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(c->curl, CURLOPT_TIMEOUT, (long)TIMEOUT_S);
+    gzc_set_timeout(c, TIMEOUT_S);
     curl_easy_setopt(c->curl, CURLOPT_WRITEFUNCTION, collect_body);
     curl_easy_setopt(c->curl, CURLOPT_WRITEDATA, &c->answer);
     return NULL;
@@ -91,6 +93,11 @@ const struct gzc_answer *gzc_last(const struct gzc_client *c)
     return &c->answer;
 }
 
+void gzc_set_timeout(struct gzc_client *c, long seconds)
+{
+    curl_easy_setopt(c->curl, CURLOPT_TIMEOUT, seconds > 0 ? seconds : (long)TIMEOUT_S);
+}
+
 static CURLcode exchange(struct gzc_client *c, const char *url, const struct gzc_request *r)
 {
     struct curl_slist *headers = NULL;
@@ -108,9 +115,14 @@ static CURLcode exchange(struct gzc_client *c, const char *url, const struct gzc
     return result;
 }
 
-static enum outcome judge_transport(CURLcode result)
+static enum outcome judge_transport(CURLcode result, const char *url)
 {
     switch (result) {
+    /* libcurl also reports an answer that is not HTTP in this way. */
+    case CURLE_UNSUPPORTED_PROTOCOL: return strncmp(url, "http", 4) == 0 ? TRANSIENT : FAILED;
+    case CURLE_WEIRD_SERVER_REPLY:
+    case CURLE_COULDNT_RESOLVE_PROXY:
+    case CURLE_HTTP2:
     case CURLE_COULDNT_RESOLVE_HOST:
     case CURLE_COULDNT_CONNECT:
     case CURLE_SSL_CONNECT_ERROR:
@@ -129,18 +141,41 @@ static bool has_code(const struct gzc_answer *a, const char *code)
     return strcmp(a->code, code) == 0;
 }
 
-static enum outcome judge_answer(struct gzc_answer *a, bool is_filing)
+static const char *text_of(const json_t *object, const char *member)
 {
-    const bool is_ok = a->status < 300;
-    if (is_ok && !is_filing) return SUCCEEDED;
-    if (is_ok) {
-        json_t *row = json_incref(json_array_get(json_object_get(a->json, "results"), 0));
-        json_decref(a->json);
-        a->json = row;
+    const char *text = json_string_value(json_object_get(object, member));
+    return text == NULL ? "" : text;
+}
+
+static json_int_t chunk_size_of(const json_t *policy)
+{
+    return json_integer_value(json_object_get(json_object_get(policy, "limits"), "chunk_bytes"));
+}
+
+/* Returns whether a 2xx answer is a success. If it is not, the answer gets a code. */
+static bool read_success(struct gzc_answer *a, enum expected expected)
+{
+    json_t *row = json_array_get(json_object_get(a->json, "results"), 0);
+    if (expected == ANY_BODY || (expected == RECORD && text_of(a->json, "id")[0] != 0) ||
+        (expected == POLICY && chunk_size_of(a->json) > 0))
+        return true;
+    a->code = "bad_answer";
+    if (expected != FILING || text_of(row, "result")[0] == 0) return false;
+    json_incref(row);
+    json_decref(a->json);
+    a->json = row;
+    a->code = text_of(row, "result");
+    return has_code(a, "received") || has_code(a, "repeated");
+}
+
+static enum outcome judge_answer(struct gzc_answer *a, enum expected expected)
+{
+    if (a->status >= 300) {
+        a->code = text_of(a->json, "code");
+        a->caller_state = text_of(a->json, "caller_state");
+    } else if (read_success(a, expected)) {
+        return SUCCEEDED;
     }
-    const char *code = json_string_value(json_object_get(a->json, is_ok ? "result" : "code"));
-    a->code = code == NULL ? "" : code;
-    if (is_ok && (has_code(a, "received") || has_code(a, "repeated"))) return SUCCEEDED;
     if (has_code(a, "not_published") || has_code(a, "nonce_reused") || has_code(a, "busy"))
         return TRANSIENT;
     return a->status == 429 || a->status == 500 || (a->status >= 502 && a->status <= 504)
@@ -149,17 +184,17 @@ static enum outcome judge_answer(struct gzc_answer *a, bool is_filing)
 }
 
 static enum outcome attempt(struct gzc_client *c, const char *url, const struct gzc_request *r,
-                            bool is_filing)
+                            enum expected expected)
 {
     forget_answer(c);
     const CURLcode result = exchange(c, url, r);
     if (result != CURLE_OK) {
         (void)fail(c, curl_easy_strerror(result));
-        return judge_transport(result);
+        return judge_transport(result, url);
     }
     curl_easy_getinfo(c->curl, CURLINFO_RESPONSE_CODE, &c->answer.status);
     c->answer.json = json_loadb(c->answer.body, c->answer.size, 0, NULL);
-    return judge_answer(&c->answer, is_filing);
+    return judge_answer(&c->answer, expected);
 }
 
 static int64_t now_ms(void)
@@ -169,14 +204,15 @@ static int64_t now_ms(void)
     return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
-static bool send_with_retries(struct gzc_client *c, const struct gzc_request *r, bool is_filing)
+static bool send_with_retries(struct gzc_client *c, const struct gzc_request *r,
+                              enum expected expected)
 {
     struct gzc_text url = c->base_url;
     const int64_t   deadline_ms = now_ms() + (int64_t)c->retry_s * 1000;
     if (!gzc_append(&url, "%s", r->target)) return fail(c, "the URL is too long");
     for (int64_t pause_ms = FIRST_PAUSE_MS;; pause_ms *= 2) {
         curl_off_t         asked_s = 0;
-        const enum outcome outcome = attempt(c, url.s, r, is_filing);
+        const enum outcome outcome = attempt(c, url.s, r, expected);
         if (outcome != TRANSIENT) return outcome == SUCCEEDED;
         curl_easy_getinfo(c->curl, CURLINFO_RETRY_AFTER, &asked_s);
         if (asked_s > c->retry_s) return false;
@@ -189,30 +225,32 @@ static bool send_with_retries(struct gzc_client *c, const struct gzc_request *r,
 
 bool gzc_send(struct gzc_client *c, const struct gzc_request *request)
 {
-    return send_with_retries(c, request, false);
+    return send_with_retries(c, request, ANY_BODY);
 }
 
-static bool post_line(struct gzc_client *c, const char *target, const json_t *value, bool is_filing)
+static bool post_line(struct gzc_client *c, const char *target, const json_t *value,
+                      enum expected expected)
 {
     const size_t flags = JSON_COMPACT | JSON_SORT_KEYS, size = json_dumpb(value, NULL, 0, flags);
     char        *line = size == 0 ? NULL : malloc(size + 1);
     if (line == NULL) return fail(c, "the JSON cannot be encoded");
     line[json_dumpb(value, line, size, flags)] = '\n';
-    const struct gzc_request r = {
-        "POST", target, is_filing ? "application/x-ndjson" : "application/json", line, size + 1};
-    const bool ok = send_with_retries(c, &r, is_filing);
+    const struct gzc_request r = {"POST", target,
+                                  expected == FILING ? "application/x-ndjson" : "application/json",
+                                  line, size + 1};
+    const bool               ok = send_with_retries(c, &r, expected);
     free(line);
     return ok;
 }
 
 bool gzc_push(struct gzc_client *c, const json_t *item)
 {
-    return post_line(c, "/v1/evidence", item, false);
+    return post_line(c, "/v1/evidence", item, RECORD);
 }
 
 bool gzc_file(struct gzc_client *c, const json_t *filing)
 {
-    return post_line(c, "/v1/filings", filing, true);
+    return post_line(c, "/v1/filings", filing, FILING);
 }
 
 bool gzc_certificate(struct gzc_client *c, const char *id, const char *disclose)
@@ -230,15 +268,14 @@ bool gzc_certificate(struct gzc_client *c, const char *id, const char *disclose)
 
 bool gzc_upload(struct gzc_client *c, const void *content, size_t size, char sm3[GZC_SM3_TEXT_SIZE])
 {
-    uint8_t    digest[GZC_SM3_TEXT_SIZE / 2];
-    json_int_t chunk = 0;
-    size_t     offset = 0;
+    uint8_t digest[GZC_SM3_TEXT_SIZE / 2];
+    size_t  offset = 0;
     if (!EVP_Digest(content, size, digest, NULL, EVP_sm3(), NULL))
         return fail(c, "this OpenSSL has no SM3");
     for (size_t i = 0; i < sizeof digest; i++) (void)snprintf(sm3 + 2 * i, 3, "%02x", digest[i]);
-    if (!gzc_send(c, &(struct gzc_request){.method = "GET", .target = "/v1/policy"})) return false;
-    if (json_unpack(c->answer.json, "{s{sI}}", "limits", "chunk_bytes", &chunk) != 0 || chunk <= 0)
-        return fail(c, "the base URL is not that of a court");
+    const struct gzc_request policy = {.method = "GET", .target = "/v1/policy"};
+    if (!send_with_retries(c, &policy, POLICY)) return false;
+    const json_int_t chunk = chunk_size_of(c->answer.json);
     do {
         struct gzc_text          target = {0};
         const size_t             n = size - offset < (size_t)chunk ? size - offset : (size_t)chunk;

@@ -23,7 +23,8 @@ struct gzc_answer {
     const char *code;   /* of a failure: the server's code, or a sentence if no answer came */
     char       *body;   /* ends with a zero byte; NULL if it is empty */
     size_t      size;
-    json_t     *json; /* NULL if the body is not JSON */
+    json_t     *json;         /* NULL if the body is not JSON */
+    const char *caller_state; /* why a registered key may not call; "" otherwise */
 };
 struct gzc_request {
     const char *method, *target; /* the percent-encoded path and query */
@@ -32,10 +33,20 @@ struct gzc_request {
     size_t      size;
 };
 
+/* These two write the public line under which a bank or court registers a key. They return NULL,
+ * or a static sentence that says why they failed. */
+enum { GZC_VKEY_SIZE = 256 };
+/* suite: "gm" or "intl". Only its owner can read the new file, and nothing is overwritten. */
+const char *gzc_generate_key(const char *key_file, const char *name, const char *suite,
+                             char vkey[GZC_VKEY_SIZE]);
+const char *gzc_public_line(const char *key_file, const char *name, char vkey[GZC_VKEY_SIZE]);
+
 /* Copies the options. Returns NULL with a static sentence in *why if they cannot be used. */
 struct gzc_client       *gzc_open(const struct gzc_options *options, const char **why);
 void                     gzc_close(struct gzc_client *c);
 const struct gzc_answer *gzc_last(const struct gzc_client *c);
+/* Limits one attempt, from connecting to the answer's last byte. 0 restores the default, 60. */
+void                     gzc_set_timeout(struct gzc_client *c, long seconds);
 
 /* The following five return whether they succeeded, and leave the details in gzc_last(). */
 bool gzc_send(struct gzc_client *c, const struct gzc_request *request);

@@ -1,10 +1,16 @@
 #include "key.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <openssl/ec.h>
 #include <openssl/pem.h>
 #include <string.h>
+#include <unistd.h>
+
+#include "guzheng_client.h"
 
 enum { HALF = GZC_SIGNATURE_SIZE / 2, DER_MAX = 80, SM2_POINT_SIZE = 65, ED25519_SIZE = 32 };
+enum { NAME_SIZE_MAX = 128, OWNER_ONLY = 0600 };
 
 static const char sm2_type[] = "\377sm2-sm3/http/v1", ed25519_type[] = "\377ed25519/http/v1";
 static const char sm2_user[] = "1234567812345678";
@@ -49,6 +55,72 @@ bool gzc_key_read_private(const char *path, struct gzc_key *key)
     EVP_PKEY_free(key->pkey);
     key->pkey = pair;
     return matches;
+}
+
+static const char *write_public_line(const EVP_PKEY *pair, const char *name, char *vkey)
+{
+    static const char letters[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-";
+    const size_t n = strlen(name);
+    if (n == 0 || n > NAME_SIZE_MAX || strspn(name, letters) != n)
+        return "the name must be 1 to 128 letters, digits, dots, hyphens or underscores";
+    const bool sm2 = pair != NULL && EVP_PKEY_is_a(pair, "SM2");
+    if (!sm2 && (pair == NULL || !EVP_PKEY_is_a(pair, "ED25519")))
+        return "the file holds no unencrypted SM2 or Ed25519 private key";
+    /* The key's ID is a hash of the name, a line feed, the type and the public key. */
+    uint8_t      named[NAME_SIZE_MAX + 1 + sizeof sm2_type + SM2_POINT_SIZE], id[EVP_MAX_MD_SIZE];
+    size_t       size = 0;
+    const size_t head = 1 + (size_t)snprintf((char *)named, sizeof named, "%s\n%s", name,
+                                             sm2 ? sm2_type : ed25519_type);
+    if (!EVP_PKEY_get_octet_string_param(pair, sm2 ? "encoded-pub-key" : "pub", named + head,
+                                         SM2_POINT_SIZE, &size) ||
+        !EVP_Digest(named, head + size, id, NULL, sm2 ? EVP_sm3() : EVP_sha256(), NULL))
+        return "this OpenSSL cannot use the key";
+    const int at =
+        snprintf(vkey, GZC_VKEY_SIZE, "%s+%02x%02x%02x%02x+", name, id[0], id[1], id[2], id[3]);
+    EVP_EncodeBlock((uint8_t *)vkey + at, named + n + 1, (int)(head + size - n - 1));
+    return NULL;
+}
+
+const char *gzc_public_line(const char *key_file, const char *name, char vkey[GZC_VKEY_SIZE])
+{
+    char no_password[] = ""; /* keeps OpenSSL from asking at the terminal */
+    BIO *file = BIO_new_file(key_file, "r");
+    if (file == NULL) return "the key file is missing or unreadable";
+    EVP_PKEY   *pair = PEM_read_bio_PrivateKey(file, NULL, NULL, no_password);
+    const char *why = write_public_line(pair, name, vkey);
+    EVP_PKEY_free(pair);
+    BIO_free(file);
+    return why;
+}
+
+static const char *create_key_file(const char *path, const EVP_PKEY *pair)
+{
+    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, OWNER_ONLY);
+    if (fd < 0)
+        return errno == EEXIST ? "the key file exists and was not changed: choose another name"
+                               : "the key file cannot be created: check its folder";
+    BIO       *file = BIO_new_fd(fd, BIO_NOCLOSE);
+    const bool is_written = file != NULL &&
+                            PEM_write_bio_PrivateKey(file, pair, NULL, NULL, 0, NULL, NULL) == 1 &&
+                            fsync(fd) == 0;
+    BIO_free(file);
+    if (close(fd) == 0 && is_written) return NULL;
+    (void)unlink(path);
+    return "the key file cannot be written: check its disk";
+}
+
+const char *gzc_generate_key(const char *key_file, const char *name, const char *suite,
+                             char vkey[GZC_VKEY_SIZE])
+{
+    const bool sm2 = strcmp(suite, "gm") == 0;
+    if (!sm2 && strcmp(suite, "intl") != 0) return "the suite must be gm or intl";
+    EVP_PKEY *pair = EVP_PKEY_Q_keygen(NULL, NULL, sm2 ? "SM2" : "ED25519");
+    if (pair == NULL) return "this OpenSSL cannot make keys of the suite";
+    const char *why = write_public_line(pair, name, vkey);
+    if (why == NULL) why = create_key_file(key_file, pair);
+    EVP_PKEY_free(pair);
+    return why;
 }
 
 bool gzc_key_digest(const struct gzc_key *key, const void *body, size_t size,

@@ -5,22 +5,35 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import guzheng.client.Callbacks;
 import guzheng.client.Client;
+import guzheng.client.Keys;
 import guzheng.client.Pem;
 import guzheng.client.Signer;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 
-/** Pushes a repayment, files a suit or verifies a callback. */
+/** Makes a key, pushes a repayment, files a suit or verifies a callback. */
 final class Example {
+  static String setting(String name) {
+    String value = getenv().getOrDefault(name, "");
+    if (value.isEmpty()) {
+      throw new IllegalArgumentException("set the environment variable " + name);
+    }
+    return value;
+  }
+
   static Client connect(String url) throws Exception {
-    var signer = new Signer(Path.of(getenv("SIGNING_KEY")), getenv("VKEY"));
-    var tls = Pem.mutualTls(
-        Path.of(getenv("TLS_CERT")), Path.of(getenv("TLS_KEY")), Path.of(getenv("TLS_CA")));
-    return new Client(url, signer, tls, Duration.ofSeconds(60));
+    var signer = new Signer(Path.of(setting("SIGNING_KEY")), setting("VKEY"));
+    var tls = url.startsWith("http://") ? null : Pem.mutualTls(
+        Path.of(setting("TLS_CERT")), Path.of(setting("TLS_KEY")), Path.of(setting("TLS_CA")));
+    String given = getenv().getOrDefault("TIMEOUT_S", "");
+    var timeout = Duration.ofSeconds(given.isEmpty() ? 60 : Long.parseLong(given));
+    return new Client(url, signer, tls, Duration.ofSeconds(60), timeout);
   }
 
   static JsonObject read(String file) throws Exception {
@@ -28,7 +41,7 @@ final class Example {
   }
 
   static void push(String eventNumber) throws Exception {
-    Client bank = connect(getenv("BANK_URL"));
+    Client bank = connect(setting("BANK_URL"));
     JsonObject item = read("repayment.json");
     item.addProperty("event_number", eventNumber);
     String id = bank.push(item).get("id").getAsString();
@@ -41,7 +54,7 @@ final class Example {
     suit.addProperty("reference", reference);
     suit.add("subject", new JsonArray());
     suit.getAsJsonArray("subject").add(reference);
-    Client court = connect(getenv("COURT_URL"));
+    Client court = connect(setting("COURT_URL"));
     String sm3 = court.upload(Files.readAllBytes(Path.of("complaint.pdf")));
     suit.getAsJsonArray("documents").get(0).getAsJsonObject().addProperty("sm3", sm3);
     String receipt = court.file(suit).getAsJsonObject("status").get("receipt").getAsString();
@@ -52,21 +65,35 @@ final class Example {
     var headers = new HashMap<String, String>();
     read("callback-headers.json").asMap()
         .forEach((name, value) -> headers.put(name, value.getAsString()));
-    JsonObject event = Callbacks.verify(List.of(getenv("COURT_VKEY")), getenv("CALLBACK_URL"),
+    JsonObject event = Callbacks.verify(List.of(setting("COURT_VKEY")), setting("CALLBACK_URL"),
         headers, Files.readAllBytes(Path.of("callback-body.json")));
     System.out.println(event.get("type").getAsString());
   }
 
-  public static void main(String[] args) throws Exception {
-    if (args.length == 2 && args[0].equals("push")) {
+  static void run(String[] args) throws Exception {
+    if (args.length == 4 && args[0].equals("keygen")) {
+      System.out.println(Keys.generate(Path.of(args[3]), args[2], args[1]));
+    } else if (args.length == 3 && args[0].equals("vkey")) {
+      System.out.println(Keys.publicLine(Path.of(args[2]), args[1]));
+    } else if (args.length == 2 && args[0].equals("push")) {
       push(args[1]);
     } else if (args.length == 2 && args[0].equals("file")) {
       fileSuit(args[1]);
     } else if (args.length == 1 && args[0].equals("callback")) {
       checkCallback();
     } else {
-      System.err.println("Example push EVENT_NUMBER | file REFERENCE | callback");
+      System.err.println("Example keygen gm|intl NAME FILE | vkey NAME FILE"
+          + " | push EVENT_NUMBER | file REFERENCE | callback");
       System.exit(2);
+    }
+  }
+
+  public static void main(String[] args) throws Exception {
+    try {
+      run(args);
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      System.err.write((e + "\n").getBytes(StandardCharsets.UTF_8));
+      System.exit(1);
     }
   }
 }

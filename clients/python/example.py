@@ -1,19 +1,35 @@
-"""example.py push EVENT_NUMBER | file REFERENCE | callback"""
+"""example.py keygen gm|intl NAME FILE | vkey NAME FILE
+           | push EVENT_NUMBER | file REFERENCE | callback"""
 import json
 import sys
 from os import environ
 from pathlib import Path
 
-from guzheng_client import CallbackError, Client, RefusalError, Signer, verify_callback
+from guzheng_client import (
+    CallbackError,
+    Client,
+    RefusalError,
+    Signer,
+    generate_key,
+    public_line,
+    verify_callback,
+)
+
+
+def setting(name: str) -> str:
+    return environ.get(name) or sys.exit(f"set the environment variable {name}")
 
 
 def connect(url: str) -> Client:
-    return Client(url, Signer(environ["SIGNING_KEY"], environ["VKEY"]),
-                  cert=(environ["TLS_CERT"], environ["TLS_KEY"]), ca=environ["TLS_CA"])
+    signer = Signer(setting("SIGNING_KEY"), setting("VKEY"))
+    client = Client(url, signer) if url.startswith("http://") else Client(
+        url, signer, cert=(setting("TLS_CERT"), setting("TLS_KEY")), ca=setting("TLS_CA"))
+    client.timeout_s = int(environ.get("TIMEOUT_S") or client.timeout_s)
+    return client
 
 
 def push(event_number: str) -> None:
-    bank = connect(environ["BANK_URL"])
+    bank = connect(setting("BANK_URL"))
     item = json.loads(Path("repayment.json").read_bytes()) | {"event_number": event_number}
     evidence_id = bank.push(item)["id"]
     Path("repayment.gzcert").write_bytes(bank.certificate(evidence_id, "principal,occurred_at"))
@@ -21,7 +37,7 @@ def push(event_number: str) -> None:
 
 
 def file_suit(reference: str) -> None:
-    court = connect(environ["COURT_URL"])
+    court = connect(setting("COURT_URL"))
     suit = json.loads(Path("suit.json").read_bytes())
     suit |= {"reference": reference, "subject": [reference]}
     suit["documents"][0]["sm3"] = court.upload(Path("complaint.pdf").read_bytes())
@@ -29,7 +45,7 @@ def file_suit(reference: str) -> None:
 
 
 def check_callback() -> None:
-    event = verify_callback([environ["COURT_VKEY"]], environ["CALLBACK_URL"],
+    event = verify_callback([setting("COURT_VKEY")], setting("CALLBACK_URL"),
                             json.loads(Path("callback-headers.json").read_bytes()),
                             Path("callback-body.json").read_bytes())
     print(event["type"])
@@ -37,6 +53,10 @@ def check_callback() -> None:
 
 try:
     match sys.argv[1:]:
+        case ["keygen", suite, name, key_file]:
+            print(generate_key(key_file, name, suite))
+        case ["vkey", name, key_file]:
+            print(public_line(key_file, name))
         case ["push", number]:
             push(number)
         case ["file", number]:

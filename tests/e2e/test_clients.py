@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Each client is installed in an empty folder and run by the commands of its README, against a bank
-and a court behind nginx with mutual TLS. Arguments select languages."""
+and a court behind nginx with mutual TLS, and against a server that answers badly.
+Arguments select languages."""
 import base64
 import hashlib
 import http.client
@@ -13,7 +14,8 @@ import sys
 import threading
 import time
 from collections import defaultdict
-from contextlib import closing
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from support.bank_desk import typed
@@ -84,6 +86,37 @@ class Receiver(Server):
         return 200, {}, b""
 
 
+def raw_answer(status, body=b"", media_type="application/json", more=""):
+    return (f"HTTP/1.1 {status} X\r\nContent-Type: {media_type}\r\nConnection: close\r\n{more}"
+            f"Content-Length: {len(body)}\r\n\r\n").encode() + body
+
+
+class BadServer(Server):
+    """The first part of the path names a list of answers. A pair is the beginning of an answer and
+    what is then sent again and again, until the client hangs up. After the list it succeeds."""
+
+    def __init__(self):
+        super().__init__()
+        self.scripts, self.attempts = {}, defaultdict(int)
+
+    def answer(self, request, _):
+        name = request.path.split("/")[1]
+        self.attempts[name] += 1
+        script = self.scripts[name]
+        step = script.pop(0) if script else raw_answer(200, b'{"id":"recorded"}')
+        beginning, drop = step if isinstance(step, tuple) else (step, None)
+        request.wfile.write(beginning)
+        if drop is None:
+            return
+        request.connection.settimeout(0.1)
+        with suppress(ConnectionError):
+            while True:
+                request.wfile.write(drop)
+                with suppress(TimeoutError):
+                    if not request.connection.recv(1):
+                        return
+
+
 def court_gateway(folder, port, behind):
     template = (TEMPLATES / "court-nginx.conf").read_text("utf-8")
     text = "".join(re.findall(r"@if platform(?:_tls)?\n(.*?)@end", template, re.S))
@@ -98,7 +131,8 @@ def court_gateway(folder, port, behind):
 class World:
     def __init__(self, chain):
         self.chain, self.receiver, port = chain, Receiver(), free_ports(1)
-        calls = SignedPort(chain, behind_gateway=True)
+        self.calls = calls = SignedPort(chain, behind_gateway=True)
+        self.bad_server = BadServer()
         chain.start_all()
         caller = calls.admit(CALLER, "gm")
         self.open_court(f"https://localhost:{port}", caller.vkey)
@@ -141,11 +175,13 @@ class Readme:
         self.push, self.file = calls.splitlines()
         self.world, self.folder = world, world.chain.folder / language
         self.event, self.reference = re.findall(r"[A-Z]+-[A-Z]+-0001", calls)
+        self.language, self.example = language, self.push.partition(" push ")[0]
         self.folder.mkdir()
 
     def run(self, commands, **changes):
         return subprocess.run(["bash", "-ec", commands], cwd=self.folder, capture_output=True,
-                              text=True, env=self.world.environment | changes, check=False)
+                              text=True, env=self.world.environment | changes, check=False,
+                              errors="replace", timeout=900)
 
     def verify(self, headers, body, **changes):
         (self.folder / "callback-headers.json").write_text(json.dumps(headers), "utf-8")
@@ -191,6 +227,73 @@ def check_filing(check, world, readme):
           is_refused(done, "200 defects") and "/amount" in done.stderr, done)
 
 
+def check_bad_answers(check, world, readme):
+    """The address is http://, and no TLS variable is set."""
+    server, unfinished = world.bad_server, raw_answer(200, b" " * 10**6)[:200]
+    cases = {  # the answers, and the words of the refusal if the push does not succeed
+        "a stalled body is retried": ([(unfinished, b"")], None),
+        "a trickling body is retried": ([(unfinished, b" ")], None),
+        "trickling headers are retried": ([(b"HTTP/1.1 200 OK\r\nX-Slow: ", b"x")], None),
+        "a transient status is retried whatever its body": (
+            [raw_answer(502), raw_answer(503, b"[]"), raw_answer(500, b'{"code":{}}')], None),
+        "so are garbage, half an answer and a transient code": (
+            [b"garbage\r\n\r\n", unfinished,
+             raw_answer(409, b'{"code":"not_published"}', "text/plain")], None),
+        "a refusal without JSON is final": ([raw_answer(401, b"\xff{")], "401 : "),
+        "a 200 without a record is no success": ([raw_answer(200, b"<html>")], "200 bad_answer"),
+        "a Retry-After date beyond the limit ends the retries": (
+            [raw_answer(429, more="Retry-After: Fri, 01 Jan 2100 00:00:00 GMT\r\n")], "429 : ")}
+
+    def push(what):
+        name, (answers, refusal) = f"{readme.language}{list(cases).index(what)}", cases[what]
+        server.scripts[name] = list(answers)
+        done = readme.run(f"unset TLS_CERT TLS_KEY TLS_CA; exec {readme.push}",
+                          BANK_URL=f"http://127.0.0.1:{server.server_port}/{name}",
+                          TIMEOUT_S="2" if isinstance(answers[0], tuple) else "60")
+        if refusal:
+            return is_refused(done, refusal) and server.attempts[name] == 1, done
+        return (done.returncode, done.stdout) == (0, "recorded\n"), done
+
+    with ThreadPoolExecutor(3) as pool:
+        for what, (holds, done) in zip(cases, pool.map(push, cases), strict=True):
+            check(what, holds, done)
+
+
+def check_keys(check, world, readme):
+    for suite in ("gm", "intl"):
+        name = f"{readme.language}-{suite}.bank"
+        key_file, keygen = readme.folder / f"{suite}.pem", f"{readme.example} keygen {suite} {name}"
+        made = readme.run(f"umask 0; {keygen} {key_file}")
+        pem = key_file.read_bytes()
+        check(f"{suite}: it makes a private key that OpenSSL reads",
+              key_file.stat().st_mode & 0o777 == 0o600
+              and readme.run(f"openssl pkey -check -noout -in {key_file}").returncode == 0, made)
+        again = readme.run(f"{keygen} {key_file}")
+        check("it overwrites no key", again.returncode == 1 and key_file.read_bytes() == pem, again)
+        status, answer = world.calls.register(made.stdout, sources=f"{readme.language}-{suite}")
+        done = readme.run(f"{readme.example} push {name}",
+                          **world.identity(name, key_file, made.stdout))
+        check("the bank verifies its signature, and the client shows that approval is awaited",
+              status == 200 and is_refused(done, "401 key_unknown")
+              and re.search(r'"caller_state": ?"waiting"', done.stderr), (answer, done))
+        known = world.calls.caller("known.bank", suite, key_number=len(suite))
+        done = readme.run(f"{readme.example} vkey known.bank {known.key_file}")
+        check("it prints the same public line as guzheng keygen",
+              done.stdout == f"{known.vkey}\n", done)
+    done = readme.run(f"{readme.example} keygen gm a+b refused.pem")
+    check("a bad name leaves no file", is_refused(done, "the name must")
+          and not (readme.folder / "refused.pem").exists(), done)
+    done = readme.run(f'{readme.example} vkey core.bank "$TLS_KEY"')
+    check("a key on another curve is refused", is_refused(done, "SM2 or Ed25519"), done)
+
+
+def check_arm64(check, readme):
+    done = readme.run("venv/bin/pip install --no-compile --target arm64 --only-binary :all: "
+                      '--platform manylinux2014_aarch64 --platform manylinux_2_28_aarch64 '
+                      '"$CLIENTS/python"')
+    check("python: it installs for arm64 Linux", done.returncode == 0, done)
+
+
 def sign_callback(key, url, body, created):
     digest = base64.b64encode(hashlib.sha256(body).digest()).decode()
     headers = {"webhook-id": "X:1", "webhook-timestamp": str(created),
@@ -230,8 +333,11 @@ def main():
             readme = Readme(world, language)
             done = readme.run(readme.install)
             if check(f"{language}: the client installs", done.returncode == 0, done):
-                for step in (check_push, check_filing, check_callbacks):
+                for step in (check_bad_answers, check_keys, check_push, check_filing,
+                             check_callbacks):
                     step(check, world, readme)
+                if language == "python":
+                    check_arm64(check, readme)
     check.finish()
 
 

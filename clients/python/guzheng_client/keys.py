@@ -1,13 +1,17 @@
 """SM2 and Ed25519 keys as `guzheng keygen --purpose http` writes them."""
 import base64
 import hashlib
-from typing import Any
+import os
+import re
+from contextlib import suppress
+from pathlib import Path
 
-from cryptography.exceptions import InvalidSignature
-from cryptography.hazmat.primitives.asymmetric import ed25519, utils
-from cryptography.hazmat.primitives.serialization import load_pem_private_key
-from tongsuopy.crypto import exceptions, hashes, serialization
-from tongsuopy.crypto.asymciphers import ec
+from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
+
+from .sm2 import Sm2Key, generate_pem
 
 SM2, ED25519 = b"\xffsm2-sm3/http/v1", b"\xffed25519/http/v1"
 
@@ -16,6 +20,48 @@ def sm3(content: bytes) -> bytes:
     digest = hashes.Hash(hashes.SM3())
     digest.update(content)
     return bytes(digest.finalize())
+
+
+def load_private_key(pem: bytes) -> Sm2Key | Ed25519PrivateKey:
+    with suppress(UnsupportedAlgorithm, TypeError, ValueError):
+        if isinstance(key := serialization.load_pem_private_key(pem, None), Ed25519PrivateKey):
+            return key
+    return Sm2Key.from_pem(pem)
+
+
+def encode_public_line(pem: bytes, name: str) -> str:
+    if not re.fullmatch(r"[A-Za-z0-9._-]{1,128}", name):
+        raise ValueError("the name must be 1 to 128 letters, digits, dots, hyphens or underscores")
+    key = load_private_key(pem)
+    typed = (SM2 + b"\0" + key.point() if isinstance(key, Sm2Key)
+             else ED25519 + b"\0" + key.public_key().public_bytes_raw())
+    named = f"{name}\n".encode() + typed
+    digest = sm3(named) if isinstance(key, Sm2Key) else hashlib.sha256(named).digest()
+    return f"{name}+{digest[:4].hex()}+{base64.b64encode(typed).decode()}"
+
+
+def public_line(key_file: str | Path, name: str) -> str:
+    """Returns the line under which a bank or court registers this private key."""
+    return encode_public_line(Path(key_file).read_bytes(), name)
+
+
+def generate_key(key_file: str | Path, name: str, suite: str) -> str:
+    """Writes a key of the suite `gm` or `intl` to a new file that only its owner can read, and
+    returns its public line. Raises FileExistsError rather than overwrite anything."""
+    if suite not in ("gm", "intl"):
+        raise ValueError("the suite must be gm or intl")
+    pem = generate_pem() if suite == "gm" else Ed25519PrivateKey.generate().private_bytes(
+        Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    line = encode_public_line(pem, name)
+    with open(key_file, "xb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+        try:
+            file.write(pem)
+            file.flush()
+            os.fsync(file.fileno())
+        except OSError:
+            Path(key_file).unlink()
+            raise
+    return line
 
 
 class PublicKey:
@@ -31,28 +77,20 @@ class PublicKey:
         return f"{'sm3' if self.is_sm2 else 'sha-256'}=:{base64.b64encode(digest).decode()}:"
 
     def verifies(self, message: bytes, signature: bytes) -> bool:
+        if self.is_sm2:
+            return Sm2Key.from_point(self.raw).verifies(message, signature)
         try:
-            if self.is_sm2:
-                r, s = (int.from_bytes(half, "big") for half in (signature[:32], signature[32:]))
-                key = ec.EllipticCurvePublicKey.from_encoded_point(ec.SM2(), self.raw)
-                key.verify(utils.encode_dss_signature(r, s), message, ec.ECDSA(hashes.SM3()))
-            else:
-                ed25519.Ed25519PublicKey.from_public_bytes(self.raw).verify(signature, message)
-        except (InvalidSignature, exceptions.InvalidSignature):
+            Ed25519PublicKey.from_public_bytes(self.raw).verify(signature, message)
+        except InvalidSignature:
             return False
         return True
 
 
 class PrivateKey:
     def __init__(self, pem: bytes, vkey: str) -> None:
-        self.public = PublicKey(vkey)
-        load = serialization.load_pem_private_key if self.public.is_sm2 else load_pem_private_key
-        self._key: Any = load(pem, None)
+        self.public, self._key = PublicKey(vkey), load_private_key(pem)
         if not self.public.verifies(b"probe", self.sign(b"probe")):
             raise ValueError("the private key and the public key are not a pair")
 
     def sign(self, message: bytes) -> bytes:
-        if not self.public.is_sm2:
-            return bytes(self._key.sign(message))
-        halves = utils.decode_dss_signature(self._key.sign(message, ec.ECDSA(hashes.SM3())))
-        return b"".join(half.to_bytes(32, "big") for half in halves)
+        return bytes(self._key.sign(message))

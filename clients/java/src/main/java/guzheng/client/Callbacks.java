@@ -1,6 +1,8 @@
 package guzheng.client;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.nio.charset.StandardCharsets;
 import java.security.SignatureException;
 import java.time.Instant;
 import java.util.Base64;
@@ -52,7 +54,7 @@ public final class Callbacks {
     byte[] signature = Base64.getDecoder().decode(value.group(2));
     require(key.verifies(Signer.base(covered, parameters), signature), "signature_wrong");
     require(key.contentDigest(body).equals(given.get("content-digest")), "content_digest");
-    return Client.parse(body);
+    return JsonParser.parseString(new String(body, StandardCharsets.UTF_8)).getAsJsonObject();
   }
 
   private static void require(boolean holds, String code) throws SignatureException {

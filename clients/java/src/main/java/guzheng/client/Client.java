@@ -3,7 +3,6 @@ package guzheng.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -11,9 +10,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.bouncycastle.crypto.digests.SM3Digest;
 import org.bouncycastle.util.encoders.Hex;
@@ -31,19 +34,35 @@ public final class Client {
   private final Signer signer;
   private final HttpClient http;
   private final Duration retryFor;
+  private final Duration timeout;
 
-  /** Creates a client that starts no new attempt later than {@code retryFor} after the first. */
+  private interface Reader<T> {
+    T read(Answer answer) throws RefusalException;
+  }
+
+  /** Creates a client whose attempts end after 60 seconds. */
   public Client(String baseUrl, Signer signer, SSLContext tls, Duration retryFor) {
+    this(baseUrl, signer, tls, retryFor, TIMEOUT);
+  }
+
+  /**
+   * Creates a client that ends each attempt after {@code timeout}, and starts no new attempt later
+   * than {@code retryFor} after the first. For an http:// address {@code tls} may be null.
+   */
+  public Client(
+      String baseUrl, Signer signer, SSLContext tls, Duration retryFor, Duration timeout) {
     this.baseUrl = baseUrl.replaceAll("/+$", "");
     this.signer = signer;
     this.retryFor = retryFor;
-    http = HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
+    this.timeout = timeout;
+    var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    http = (tls == null ? builder : builder.sslContext(tls)).build();
   }
 
   /** Records an event, and returns its id, fingerprint and receipt. */
   public JsonObject push(JsonObject item) throws IOException, InterruptedException {
     byte[] body = item.toString().getBytes(UTF_8);
-    return parse(request("POST", "/v1/evidence", body, "application/json"));
+    return send("POST", "/v1/evidence", body, "application/json", Answer::record);
   }
 
   /** Waits until the record is published. Discloses "all", "" or a list such as "a,b". */
@@ -55,11 +74,11 @@ public final class Client {
 
   /** Gives the court a file, and returns the SM3 by which a filing names it. */
   public String upload(byte[] content) throws IOException, InterruptedException {
-    JsonObject limits = parse(request("GET", "/v1/policy", null, null)).getAsJsonObject("limits");
+    int chunk = send("GET", "/v1/policy", null, null, Answer::chunkSize);
     String digest = Hex.toHexString(HttpKey.hash(new SM3Digest(), content));
     int offset = 0;
     do {
-      int end = (int) Math.min(content.length, offset + limits.get("chunk_bytes").getAsLong());
+      int end = offset + Math.min(content.length - offset, chunk);
       request("PUT", "/v1/files/" + digest + "?size=" + content.length + "&offset=" + offset,
           Arrays.copyOfRange(content, offset, end), "application/octet-stream");
       offset = end;
@@ -70,16 +89,16 @@ public final class Client {
   /** Files a suit or a later request, and returns its result, status and errors. */
   public JsonObject file(JsonObject filing) throws IOException, InterruptedException {
     byte[] line = (filing + "\n").getBytes(UTF_8);
-    return firstResult(send("POST", "/v1/filings", line, "application/x-ndjson", true));
+    return send("POST", "/v1/filings", line, "application/x-ndjson", Answer::filing);
   }
 
   /** Calls any endpoint. The target is the percent-encoded path and query; a GET has no body. */
   public byte[] request(String method, String target, byte[] body, String mediaType)
       throws IOException, InterruptedException {
-    return send(method, target, body, mediaType, false);
+    return send(method, target, body, mediaType, Answer::content);
   }
 
-  private byte[] send(String method, String target, byte[] body, String mediaType, boolean isFiling)
+  private <T> T send(String method, String target, byte[] body, String mediaType, Reader<T> reader)
       throws IOException, InterruptedException {
     long began = System.nanoTime();
     var content = body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
@@ -88,14 +107,10 @@ public final class Client {
       signer.headers(method, baseUrl + target, body, mediaType).forEach(request::header);
       long waitMs = pauseMs;
       try {
-        var answer =
-            http.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
-        String asked = answer.headers().firstValue("retry-after").orElse("");
-        if (asked.matches("[0-9]{1,9}")) {
-          waitMs = Math.max(waitMs, 1000 * Long.parseLong(asked));
-        }
-        check(answer, isFiling);
-        return answer.body();
+        Answer answer = exchange(request.timeout(timeout).build());
+        waitMs = Math.max(waitMs, answer.retryAfterMs());
+        answer.checkStatus();
+        return reader.read(answer);
       } catch (IOException e) {
         Duration left = retryFor.minusNanos(System.nanoTime() - began);
         if (!isTransient(e) || left.toMillis() < waitMs) {
@@ -106,34 +121,25 @@ public final class Client {
     }
   }
 
+  /** The request's own timeout ends with the response headers, so it misses a stalled body. */
+  private Answer exchange(HttpRequest request) throws IOException, InterruptedException {
+    var pending = http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+    try {
+      return new Answer(pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (TimeoutException e) {
+      throw new HttpTimeoutException("no complete answer within " + timeout.toSeconds() + " s");
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause();
+      throw cause instanceof IOException ? (IOException) cause : new IOException(cause);
+    } finally {
+      pending.cancel(true); // Since JDK 16 this also closes the connection of an open exchange.
+    }
+  }
+
   private static boolean isTransient(Throwable e) {
     if (e instanceof RefusalException) {
       return ((RefusalException) e).isTransient();
     }
     return e == null || !(e instanceof CertificateException) && isTransient(e.getCause());
-  }
-
-  private static void check(HttpResponse<byte[]> answer, boolean isFiling) throws RefusalException {
-    if (answer.statusCode() >= 300) {
-      boolean isJson = answer.headers().firstValue("content-type").orElse("").contains("json");
-      var code = isJson ? parse(answer.body()).get("code") : null;
-      throw new RefusalException(answer.statusCode(), code == null ? "" : code.getAsString(),
-          new String(answer.body(), UTF_8));
-    }
-    if (isFiling) {
-      JsonObject row = firstResult(answer.body());
-      String result = row.get("result").getAsString();
-      if (!result.equals("received") && !result.equals("repeated")) {
-        throw new RefusalException(answer.statusCode(), result, row.toString());
-      }
-    }
-  }
-
-  private static JsonObject firstResult(byte[] answer) {
-    return parse(answer).getAsJsonArray("results").get(0).getAsJsonObject();
-  }
-
-  static JsonObject parse(byte[] json) {
-    return JsonParser.parseString(new String(json, UTF_8)).getAsJsonObject();
   }
 }

@@ -14,6 +14,7 @@ import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 import org.bouncycastle.crypto.signers.Ed25519Signer;
 import org.bouncycastle.crypto.signers.PlainDSAEncoding;
 import org.bouncycastle.crypto.signers.SM2Signer;
+import org.bouncycastle.util.encoders.Hex;
 
 /** An SM2 or Ed25519 public key as {@code guzheng keygen --purpose http} prints it. */
 final class HttpKey {
@@ -41,6 +42,19 @@ final class HttpKey {
     } else {
       key = new Ed25519PublicKeyParameters(raw);
     }
+  }
+
+  static String sm2Line(String name, byte[] point) {
+    return line(name, SM2 + new String(point, ISO_8859_1), new SM3Digest());
+  }
+
+  static String ed25519Line(String name, byte[] raw) {
+    return line(name, ED25519 + new String(raw, ISO_8859_1), new SHA256Digest());
+  }
+
+  private static String line(String name, String typed, Digest digest) {
+    String id = Hex.toHexString(hash(digest, (name + "\n" + typed).getBytes(ISO_8859_1)), 0, 4);
+    return name + "+" + id + "+" + Base64.getEncoder().encodeToString(typed.getBytes(ISO_8859_1));
   }
 
   static byte[] hash(Digest digest, byte[] content) {

@@ -11,13 +11,16 @@ public final class RefusalException extends IOException {
   public final int status;
   /** The problem's code or the filing's result; empty if the gateway answered. */
   public final String code;
+  /** Why a registered key may not call, such as "waiting"; empty otherwise. */
+  public final String callerState;
   /** The whole answer, with {@code errors} where it lists any. */
   public final String problem;
 
-  RefusalException(int status, String code, String problem) {
+  RefusalException(int status, String code, String callerState, String problem) {
     super(status + " " + code + ": " + problem);
     this.status = status;
     this.code = code;
+    this.callerState = callerState;
     this.problem = problem;
   }
 
