@@ -156,6 +156,18 @@ def check_phone(w):
         refuses("another customer finds nothing", w.stranger.call("GET", path), 404)
 
 
+def check_renewals(w):
+    def renew(items, **more):
+        w.act("show", **w.in_force())
+        before = len(w.credit()["grants"])
+        assert w.act("give", items=items, **more)[0] == 200
+        return len(w.credit()["grants"]) - before
+    check("an unchanged renewal records nothing", renew(["贷后管理", "授信审批"]) == 0)
+    check("other purposes or another last day are recorded, once", [
+        renew(["授信审批"]), renew(["授信审批"], until=w.day(9)), renew(["授信审批"], until=w.day(9)),
+        renew(["授信审批", "贷后管理"], until=w.day(9))] == [1, 1, 0, 1])
+
+
 def check_counter(w):
     refuses("another sub-branch finds nothing", w.far.send(w.path), 404)
     person, path = w.officer.ask(w.path)["people"][0], f"{w.path}/1"
@@ -261,7 +273,7 @@ def check_years_later(w, record):
 def main():
     with Consortium() as chain:
         w = World(chain)
-        for part in (check_texts, check_phone, check_counter, check_requests):
+        for part in (check_texts, check_phone, check_renewals, check_counter, check_requests):
             part(w)
         check_years_later(w, check_data(w))
     check.finish()

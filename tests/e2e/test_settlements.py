@@ -170,7 +170,9 @@ def check_offers(w, loan, other):
     w.check("the officer hears of a refusal", "settlement_refused" in loan.duties())
     loan.act(w.officer, "note")
     w.check("until it is noted", "settlement_refused" not in loan.duties())
-    loan.act(loan.phone, "propose", **loan.plan(first="1000"))
+    offers = [loan.act(loan.phone, "propose", **loan.plan(first=first))["number"]
+              for first in ("900", "900", "1000")]
+    w.check("the same offer again changes nothing", offers == [2, 2, 3], offers)
     w.refuses("a replaced offer cannot be agreed", loan.send(w.reviewer, "agree", number=1),
               409, "已有变化")
     w.refuses("one side cannot agree twice", loan.send(loan.phone, "agree"), 409, "已同意")

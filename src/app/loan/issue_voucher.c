@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/kept_holder.h"
 #include "app/loan/opened_rows.h"
 #include "app/record/correction_target.h"
 #include "app/record/loan_number.h"
@@ -230,6 +231,14 @@ static bool is_wanted(const struct voucher_query *q, const char *kind)
     return false;
 }
 
+/* A customer makes these records himself, so they must not use up the limit and stop his suit. No
+ * calculation reads them. */
+static bool is_made_by_customers(const char *kind)
+{
+    return strcmp(kind, "consent.grant") == 0 || strcmp(kind, "consent.withdrawal") == 0 ||
+           strcmp(kind, "operation.step") == 0 || strcmp(kind, KEPT_KIND) == 0;
+}
+
 static enum gz_err take(void *ctx, const struct found_record *f)
 {
     struct issuing             *x = ctx;
@@ -239,7 +248,8 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     x->has_source |= bytes_eq(x->q->source, bytes_str(f->origin.source));
     if (!x->q->every_kind && !is_wanted(x->q, f->record->kind)) return GZ_OK;
     if (x->q->until_seq != 0 && x->seq > x->q->until_seq) return GZ_OK;
-    if (x->rows++ == VOUCHER_RECORDS_MAX && !x->q->is_unlimited)
+    if (!is_made_by_customers(f->record->kind) && x->rows++ == VOUCHER_RECORDS_MAX &&
+        !x->q->is_unlimited)
         return refuse(x, GZ_LIMIT, too_many_records);
     const bool is_unpublished =
         x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size);

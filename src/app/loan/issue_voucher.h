@@ -3,7 +3,8 @@
 #pragma once
 #include "app/record/find_records.h"
 
-/* 100 notes with monthly plans and repayments have 2,400 records a year. */
+/* 100 notes with monthly plans and repayments have 2,400 records a year. Authorisations, steps of
+ * complaints and a customer's kept files do not count. */
 enum { VOUCHER_RECORDS_MAX = 20000, VOUCHER_NOTES_MAX = 200, VOUCHER_FIELDS_MAX = 128 };
 
 struct voucher_query {

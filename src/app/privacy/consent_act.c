@@ -12,6 +12,8 @@
 #include "host/json_ref.h"
 #include "store/people/consent_showing.h"
 
+#define PURPOSE_SEPARATOR "、"
+
 struct consent_work {
     const struct privacy_call *x;
     const struct data_subject *subject;
@@ -168,7 +170,8 @@ static enum gz_err add_grant(struct consent_work *w)
         return privacy_refuse(x, GZ_MALFORMED, "“授权书”未上传：请上传客户签字的扫描件");
     uuid_v7(x->now, number);
     POOL_EACH(item, w->event.items)
-        TRY(buf_addf(&purposes, "%s%.*s", purposes.n == 0 ? "" : "、", (int)item->n, item->p));
+        TRY(buf_addf(&purposes, "%s%.*s", purposes.n == 0 ? "" : PURPOSE_SEPARATOR, (int)item->n,
+                     item->p));
     json_t *fields =
         json_pack("{ss ss ss ss ss ss so}", "consent_no", number, "version", text->version, "scope",
                   text->scope, "receivers", text->receivers, "separate_consent", "是", "method",
@@ -205,6 +208,44 @@ static enum gz_err record_consent(struct consent_work *w)
     return enter_addition(&entering, w->records, id, x->why);
 }
 
+/* --- renewals --------------------------------------------------------------------------------- */
+
+static bool has_same_purposes(struct bytes recorded, struct consent_items items)
+{
+    size_t n = 0;
+    for (size_t from = 0, at = 0; at <= recorded.n; at++) {
+        const struct bytes rest = bytes_slice(recorded, at, recorded.n);
+        if (rest.n > 0 && !bytes_starts(rest, BYTES_LIT(PURPOSE_SEPARATOR))) continue;
+        if (!consent_items_have(items, bytes_slice(recorded, from, at))) return false;
+        from = at + strlen(PURPOSE_SEPARATOR);
+        n++;
+    }
+    return n == items.n;
+}
+
+static bool is_same_grant(const struct consent_work *w, const struct own_grant *g)
+{
+    const struct bytes until = json_member_bytes(w->form.values, "until");
+    return date_to_days(g->from) <= step_today(&w->event.by) &&
+           bytes_eq(voucher_recorded(g->record, BYTES_LIT("valid_until")), until) &&
+           bytes_eq(voucher_recorded(g->record, BYTES_LIT("version")),
+                    bytes_str(w->showing.version)) &&
+           has_same_purposes(voucher_recorded(g->record, BYTES_LIT("purposes")), w->event.items);
+}
+
+/* A renewal at the counter is always recorded, because it brings a newly signed paper. */
+static bool is_unchanged_renewal(const struct consent_work *w)
+{
+    bool has_live = false;
+    if (w->event.kind != CONSENT_GIVE || !w->x->is_on_phone) return false;
+    POOL_EACH(g, w->subject->grants) {
+        if (g->agreement != w->event.agreement || g->state != GRANT_LIVE) continue;
+        if (!is_same_grant(w, g)) return false;
+        has_live = true;
+    }
+    return has_live;
+}
+
 enum gz_err consent_act(const struct privacy_call *x, const struct data_subject *s,
                         struct step_acts *effects)
 {
@@ -215,6 +256,7 @@ enum gz_err consent_act(const struct privacy_call *x, const struct data_subject 
     TRY(read_consent_machine(&w, &machine));
     const enum step_refusal refusal = consent_step(&machine, &w.event, &acts);
     if (refusal != STEP_ACCEPTED) return explain_consent_refusal(&w, refusal);
+    if (is_unchanged_renewal(&w)) return GZ_OK;
     if (acts.n > 0) return record_consent(&w);
     if (w.showing.is_of_effects) consent_add_effects(&machine, w.event.agreement, effects);
     else

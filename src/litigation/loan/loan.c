@@ -172,8 +172,11 @@ enum gz_err loan_count(const struct loan_question *q, struct buf *memory, struct
                        const char **why)
 {
     struct loan_answer answer;
+    size_t             read_n = 0; /* Others, such as authorisations, only hold their place. */
+    for (size_t i = 0; i < q->records_n; i++)
+        read_n += loan_kind_named(q->records[i].kind) != LOAN_KINDS;
     *why = "该笔贷款的记录超过20000条，不能合并计算：请改由人工办理";
-    if (q->records_n > LOAN_RECORDS_MAX) return GZ_LIMIT;
+    if (read_n > LOAN_RECORDS_MAX) return GZ_LIMIT;
     TRY(loan_count_run(q, memory, count_loan, &answer, why));
     *out = answer;
     return GZ_OK;

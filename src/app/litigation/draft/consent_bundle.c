@@ -13,6 +13,7 @@
 #include "document/pdf_read.h"
 #include "document/signature/pdf_signature_find.h"
 #include "litigation/loan/loan_field.h"
+#include "litigation/pool.h"
 
 enum { TEXT_SIZE = 256, NAME_SIZE = 40 };
 
@@ -27,19 +28,105 @@ static bool is_withdrawal(const struct voucher_record *r)
     return bytes_eq(r->kind, BYTES_LIT("consent.withdrawal"));
 }
 
+/* --- choosing --------------------------------------------------------------------------------- */
+
+/* The grants of one person or firm under one agreement. */
+struct grant_series {
+    struct bytes                 id_number, credit_code, agreement;
+    bool                         is_concerned, has_newest, has_one_at_contract;
+    size_t                       standing_n; /* never withdrawn */
+    const struct voucher_record *first;
+};
+struct choosing {
+    const struct loan_facts *f;
+    const json_t            *suit;
+    struct pool              pool;
+    int64_t                  contract_day;
+    struct {
+        struct grant_series *all;
+        size_t               n;
+    } series;
+    const struct voucher_record **withdrawals; /* ordered by number */
+    size_t                        withdrawals_n;
+    bool                         *is_omitted; /* by the place among the loan's records */
+};
+
+static void choosing_fini(struct choosing *x)
+{
+    pool_fini(&x->pool);
+}
+
+static int compare_numbers(const void *a, const void *b)
+{
+    const struct voucher_record *const *x = a, *const *y = b;
+    return bytes_cmp(voucher_recorded(*x, BYTES_LIT("consent_no")),
+                     voucher_recorded(*y, BYTES_LIT("consent_no")));
+}
+
+static int64_t day_of_record(const struct loan_facts *f, const struct voucher_record *r)
+{
+    struct date day;
+    return loan_day(loan_fact(f, r, "occurred_at"), &day) == GZ_OK ? date_to_days(day) : INT64_MAX;
+}
+
+/* Begins the series if r is its first record. NULL: there is no memory. */
+static struct grant_series *series_of(struct choosing *x, const struct voucher_record *r)
+{
+    struct grant_series own = {loan_fact(x->f, r, "subject.id_number"),
+                               loan_fact(x->f, r, "subject.credit_code"),
+                               loan_fact(x->f, r, "agreement"), .first = r};
+    POOL_EACH(s, x->series)
+        if (bytes_eq(s->id_number, own.id_number) && bytes_eq(s->credit_code, own.credit_code) &&
+            bytes_eq(s->agreement, own.agreement))
+            return s;
+    own.is_concerned = own.id_number.n == 0 || signer_is_concerned(x->f, x->suit, own.id_number);
+    POOL_APPEND(&x->pool, x->series, &own);
+    return pool_check(&x->pool) == GZ_OK ? &x->series.all[x->series.n - 1] : NULL;
+}
+
+/* The grants of a series must come newest first. */
+static void choose_grant(struct choosing *x, const struct voucher_record *grant)
+{
+    struct grant_series                *s = series_of(x, grant);
+    const struct voucher_record *const *withdrawal = (const struct voucher_record *const *)bsearch(
+        (const void *)&grant, (const void *)x->withdrawals, x->withdrawals_n, sizeof(void *),
+        compare_numbers);
+    const bool is_at_contract =
+        !s->has_one_at_contract && day_of_record(x->f, grant) <= x->contract_day;
+    const bool is_standing = withdrawal == NULL && s->standing_n++ < CONSENT_BUNDLE_STANDING_MAX;
+    const bool matters = grant == s->first || !s->has_newest || is_at_contract || is_standing;
+    s->has_newest = true;
+    s->has_one_at_contract |= is_at_contract;
+    if (matters) return;
+    x->is_omitted[grant - x->f->rows.records] = true;
+    if (withdrawal != NULL) x->is_omitted[*withdrawal - x->f->rows.records] = true;
+}
+
 enum gz_err consent_bundle_find(const struct loan_facts *f, const json_t *suit,
                                 struct consent_bundle *out)
 {
+    DEFER(choosing_fini)
+    struct choosing x = {f, suit, .contract_day = day_of_record(f, loan_first_contract(f))};
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
-    if (rows == NULL) return GZ_MEMORY;
-    size_t n = voucher_list(&f->rows, "consent.grant", 0, "occurred_at", rows);
-    n += voucher_list(&f->rows, "consent.withdrawal", 0, "occurred_at", rows + n);
     *out = (struct consent_bundle){.records = rows};
+    x.withdrawals = pool_alloc(&x.pool, (f->rows.records_n + 1) * sizeof(void *));
+    x.is_omitted = pool_alloc(&x.pool, (f->rows.records_n + 1) * sizeof(bool));
+    if (rows == NULL || x.withdrawals == NULL || x.is_omitted == NULL) return GZ_MEMORY;
+    const size_t grants_n = voucher_list(&f->rows, "consent.grant", 0, "occurred_at", rows);
+    x.withdrawals_n =
+        voucher_list(&f->rows, "consent.withdrawal", 0, "occurred_at", rows + grants_n);
+    const size_t n = grants_n + x.withdrawals_n;
+    memcpy((void *)x.withdrawals, (const void *)(rows + grants_n),
+           x.withdrawals_n * sizeof(void *));
+    qsort((void *)x.withdrawals, x.withdrawals_n, sizeof(void *), compare_numbers);
+    for (size_t i = 0; i < n; i++)
+        if (series_of(&x, rows[i]) == NULL) return GZ_MEMORY;
+    for (size_t i = grants_n; i-- > 0;) choose_grant(&x, rows[i]);
     for (size_t i = 0; i < n; i++) {
-        const struct bytes number = loan_fact(f, rows[i], "subject.id_number");
-        if (number.n > 0 && !signer_is_concerned(f, suit, number)) continue;
+        if (!series_of(&x, rows[i])->is_concerned) continue;
         out->has_withdrawal |= is_withdrawal(rows[i]);
-        rows[out->n++] = rows[i];
+        if (x.is_omitted[rows[i] - f->rows.records]) out->omitted_n++;
+        else rows[out->n++] = rows[i];
     }
     return GZ_OK;
 }
@@ -54,7 +141,7 @@ struct bundle_entry {
 struct bundling {
     const struct litigation *l;
     const struct loan_facts *f;
-    size_t                   n, bytes;
+    size_t                   n, omitted_n, bytes;
     struct bundle_entry     *entries;
     struct paper_row        *rows;
     struct bytes            *parts;
@@ -131,10 +218,17 @@ static enum gz_err add_entry(struct bundling *x, struct consent_bundle *b, size_
 
 static enum gz_err draw_contents(const struct bundling *x, struct buf *out)
 {
+    DEFER(buf_fini) struct buf head = {0};
+    TRY(buf_add_str(&head, "本目录为起诉制作；其后各页依次取自分别存证的原件。"));
+    if (x->omitted_n > 0)
+        TRY(buf_addf(&head,
+                     "\n同一授权多次签署的，列出首次、订立合同时和最近的授权及其撤回；"
+                     "其间另有 %zu 条授权或撤回记录已存证，未列入，可另行提供。",
+                     x->omitted_n));
     const struct paper p = {
         .kind = PAPER_ELEMENTS,
         .title = BYTES_LIT(CONSENT_BUNDLE_TITLE),
-        .head = BYTES_LIT("本目录为起诉制作；其后各页依次取自分别存证的原件。"),
+        .head = buf_bytes(&head),
         .foot = BYTES_LIT("带电子签名的原件另作为本文件的附件保存，签名以附件为准。"),
         .rows_n = x->n,
         .rows = x->rows,
@@ -172,6 +266,7 @@ enum gz_err consent_bundle_draw(const struct litigation *l, const struct loan_fa
     struct bundling x = {.l = l,
                          .f = f,
                          .n = b->n,
+                         .omitted_n = b->omitted_n,
                          .entries = calloc(b->n + 1, sizeof *x.entries),
                          .rows = calloc(b->n + 1, sizeof *x.rows),
                          .parts = calloc(b->n + 1, sizeof *x.parts),

@@ -9,16 +9,21 @@
 
 /* Originals beyond this are listed but left out, so that a court still takes the file. */
 enum { CONSENT_BUNDLE_BYTES_MAX = 8 * 1024 * 1024 };
+enum { CONSENT_BUNDLE_STANDING_MAX = 3 };
 
 struct consent_bundle {
     size_t                        n;
     const struct voucher_record **records; /* grants, then withdrawals; the list is owned */
+    size_t                        omitted_n; /* records of the same people that are not listed */
     bool                          has_withdrawal;
     size_t doubtful_n; /* with a broken signature, or whose original was left out; set by drawing */
 };
 void consent_bundle_fini(struct consent_bundle *b); /* for DEFER */
 
-/* Finds those of everybody whom the suit concerns. */
+/* Finds those of everybody whom the suit concerns. A customer can withdraw and give again without
+ * end, so of each person and agreement it takes the first grant, the last one up to the contract's
+ * day, the newest, and the CONSENT_BUNDLE_STANDING_MAX newest that were never withdrawn. A
+ * withdrawal is left out only together with its grant. */
 enum gz_err consent_bundle_find(const struct loan_facts *f, const json_t *suit,
                                 struct consent_bundle *out);
 /* Appends the PDF. An original that no longer matches its record is left out and marked. */

@@ -89,12 +89,29 @@ static enum gz_err read_offered_plan(const struct settling *x, struct settlement
                                 &c->s.pool, out, x->why);
 }
 
+/* The customer has already agreed to this very plan, and it waits for the bank. */
+static bool repeats_waiting_offer(const struct settling *x, const struct settlement_offer *o)
+{
+    const struct settlement       *s = &x->checked->s.machine;
+    const struct settlement_offer *last = &s->newest;
+    if (!x->is_customer || (s->state != SETTLEMENT_OFFERED && s->state != SETTLEMENT_CHANGING) ||
+        !last->has_customer_agreed || last->plan_n != o->plan_n ||
+        money_cmp(last->owed, o->owed) != 0)
+        return false;
+    for (size_t i = 0; i < o->plan_n; i++)
+        if (date_to_days(last->plan[i].on) != date_to_days(o->plan[i].on) ||
+            money_cmp(last->plan[i].amount, o->plan[i].amount) != 0)
+            return false;
+    return true;
+}
+
 static enum gz_err propose_settlement(struct settling *x)
 {
     DEFER(wiped_buf_fini) struct buf says = {0};
     struct checked_settlement       *c = x->checked;
     struct settlement_offer          o;
     TRY(read_offered_plan(x, &o));
+    if (repeats_waiting_offer(x, &o)) return GZ_OK;
     TRY(settlement_plan_say(&o, &says));
     const struct settlement_event e = {SETTLEMENT_PROPOSE, .plan = o.plan, .plan_n = o.plan_n,
                                        .owed = o.owed};

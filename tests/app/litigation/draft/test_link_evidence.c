@@ -1,8 +1,10 @@
 /* A suit's evidence is complete, and what speaks against the bank is never left out. */
 #include "app/litigation/correction/suit_changes.h"
+#include "app/litigation/draft/consent_bundle.h"
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/motion/kinds/court_file.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/loan/issue_voucher.h"
 #include "app/loan/verify_evidence.h"
 #include "store/litigation/loan_news.h"
 
@@ -190,6 +192,40 @@ static void an_authorisation_that_cannot_be_shown_is_reported(void **state)
     assert_non_null(suit_findings_find(&s.findings, FINDING_DRAFT_CONSENT_DOUBTFUL));
 }
 
+static void record_grant(struct sued *x, const char *day, int number, bool is_withdrawn)
+{
+#define GRANT "'consent_no':'Y-%d','agreement':'业务授权','subject.id_number':'" LIN "'"
+    record_on(x->loan, day, "consent.grant",
+              GRANT ",'subject.name':'林晓岚','version':'1','purposes':'贷款'", number);
+    if (is_withdrawn) record_on(x->loan, day, "consent.withdrawal", GRANT, number);
+#undef GRANT
+}
+
+static void endless_authorisations_neither_stop_nor_swell_a_suit(void **state)
+{
+    struct sued                                      *x = *state;
+    DEFER(screened_loan_fini) struct screened_loan    s = {0};
+    DEFER(evidence_links_free) struct evidence_links *links = NULL;
+    DEFER(buf_fini) struct buf                        listed = {0};
+    record_grant(x, "2023-01-01", 1, true);
+    record_grant(x, "2023-01-02", 2, true);
+    record_grant(x, "2023-01-03", 3, true); /* the last before the contract */
+    for (int i = 4; i <= 8; i++) record_grant(x, "2024-06-01", i, false);
+    for (int i = 9; i <= VOUCHER_RECORDS_MAX / 2 + 9; i++) record_grant(x, "2024-07-01", i, true);
+    screen_suit(x, "{}", &s);
+    assert_null(suit_findings_find(&s.findings, FINDING_SCREEN_TOO_LARGE));
+    assert_ok(evidence_link(&x->l, &s.facts, &s.claim, s.suit, &links));
+    DEFER(consent_bundle_fini) struct consent_bundle b = {0};
+    assert_ok(consent_bundle_find(&s.facts, s.suit, &b));
+    for (size_t i = 0; i < b.n; i++)
+        assert_ok(buf_add(&listed, voucher_recorded(b.records[i], BYTES_LIT("consent_no"))));
+    assert_ok(buf_add_byte(&listed, 0));
+    assert_string_equal(listed.p, "Y-1Y-3Y-6Y-7Y-8Y-10009"
+                                  "Y-1Y-3Y-10009");
+    assert_int_equal(b.omitted_n, VOUCHER_RECORDS_MAX + 4);
+    assert_int_equal(links->list[links->n - 1].exhibit->records_n, b.n);
+}
+
 static void a_guarantee_in_the_contract_is_cited_by_its_clauses(void **state)
 {
     DEFER(json_unref) json_t *line = NULL;
@@ -288,6 +324,7 @@ int main(int argc, char **argv)
         SUED_TEST(staff_cannot_leave_out_what_is_adverse),
         SUED_TEST(a_notice_that_came_back_after_all_stops),
         SUED_TEST(an_authorisation_that_cannot_be_shown_is_reported),
+        SUED_TEST(endless_authorisations_neither_stop_nor_swell_a_suit),
         SUED_TEST(a_guarantee_in_the_contract_is_cited_by_its_clauses),
         SUED_TEST(a_check_that_fails_after_the_draft_outdates_it),
         SUED_TEST(an_older_approved_suit_is_stopped_by_a_failed_check),
