@@ -51,11 +51,14 @@ static void segment_free(struct segment **s)
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
+enum staging { NOT_STAGED, STAGED, STAGED_LINKED, STAGED_KEPT };
+
 struct blob_draft {
     struct vault    *vault;
     struct stream    stream;
     char             path[VAULT_PATH_MAX]; /* where it is now */
     bool             is_placed;
+    enum staging     staging;
     bool             has_objects; /* The store may have some of it. */
     int              fd;          /* while it is written */
     uint64_t         at;          /* in the file */
@@ -173,8 +176,11 @@ void blob_draft_close(struct blob_draft **d)
     if (*d == NULL) return;
     file_close(&(*d)->fd);
     const bool is_blob = (*d)->is_placed && vault_objects((*d)->vault) == NULL;
+    const bool stays =
+        (*d)->staging == NOT_STAGED ? (*d)->is_placed : (*d)->staging == STAGED_KEPT;
     if ((*d)->path[0] != 0 && !is_blob) (void)unlink((*d)->path);
-    if ((*d)->has_objects && !(*d)->is_placed) blob_object_discard((*d)->vault, (*d)->stream.name);
+    if (is_blob && !stays) (void)!blob_remove((*d)->vault, (*d)->stream.name);
+    if ((*d)->has_objects && !stays) blob_object_discard((*d)->vault, (*d)->stream.name);
     segment_free(&(*d)->room);
     explicit_bzero(*d, sizeof **d);
     free(*d);
@@ -224,10 +230,44 @@ static enum gz_err copy(const struct blob_draft *d, struct vault *v, struct blob
     return e == GZ_MISSING ? blob_draft_end(*out) : e;
 }
 
+enum gz_err blob_draft_stage(struct blob_draft *d, const struct vault_key *k)
+{
+    assert(!d->is_placed);
+    d->staging = STAGED;
+    d->has_objects = vault_objects(d->vault) != NULL;
+    return move(d, k);
+}
+
+/* Reads the draft's own file, so that a transaction asks no object store. */
+static bool has_head_of(const struct blob_draft *d, const struct vault_key *k)
+{
+    DEFER(wiped_buf_fini) struct buf key = {0};
+    DEFER(file_close) int            fd = -1;
+    uint8_t                          wrapped[VAULT_WRAPPED_SIZE];
+    return file_open(d->path, O_RDONLY, 0, &fd) == GZ_OK &&
+           file_read_all(fd, wrapped, sizeof wrapped, 1) == GZ_OK &&
+           vault_unseal(k, bytes_str(d->stream.name), BYTES_OF(wrapped), &key) == GZ_OK;
+}
+
+void blob_draft_keep(struct blob_draft *d)
+{
+    if (d->staging == STAGED_LINKED) d->staging = STAGED_KEPT;
+}
+
+bool blob_draft_is_staged_as(const struct blob_draft *d, const char *name)
+{
+    return d->staging != NOT_STAGED && strcmp(d->stream.name, name) == 0;
+}
+
 enum gz_err blob_draft_place(struct blob_draft *d, struct vault *v, const struct vault_key *k,
                              char name[BLOB_NAME_SIZE + 1])
 {
     DEFER(blob_draft_close) struct blob_draft *other = NULL;
+    if (d->staging == STAGED && d->vault == v && has_head_of(d, k)) {
+        d->staging = STAGED_LINKED;
+        memcpy(name, d->stream.name, sizeof d->stream.name);
+        return GZ_OK;
+    }
     if (d->is_placed || d->vault != v) TRY(copy(d, v, &other));
     struct blob_draft *moves = other == NULL ? d : other;
     TRY(move(moves, k));

@@ -40,6 +40,13 @@ enum gz_err blob_draft_place(struct blob_draft *d, struct vault *v, const struct
                              char name[BLOB_NAME_SIZE + 1]);
 void        blob_draft_close(struct blob_draft **d); /* for DEFER; removes what has no place */
 
+/* Makes it a blob under k ahead of its transaction. The first blob_draft_place under that key then
+ * only names it, and closing removes it unless blob_draft_keep has followed that call. */
+enum gz_err blob_draft_stage(struct blob_draft *d, const struct vault_key *k);
+void        blob_draft_keep(struct blob_draft *d);
+/* Is name this draft's staged blob? blob_draft_place has then checked that the key opens it. */
+bool        blob_draft_is_staged_as(const struct blob_draft *d, const char *name);
+
 /* Of a draft that has got its place: do k and name open it? Reads only its beginning. */
 enum gz_err blob_check_placed(struct vault *v, const struct vault_key *k, const char *name);
 

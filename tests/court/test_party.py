@@ -282,8 +282,14 @@ def check_judge(case, keeper):
     check("and his new deadline", served["answer_by"] == answer_by)
     check("the period for evidence outlasts a holiday, as the plaintiff's does",
           holiday < served["proof_by"] < f"{holiday[:8]}12", served["proof_by"])
-    for act in ("agree", "decline"):
-        keeper.call("POST", "ways", {"act": act, "step": "hearing"})
+    def count_acts():
+        return case.chain.databases["court"].sql(
+            "SELECT count(*) FROM audit WHERE action = 'party_act'")[0][0]
+    before = count_acts()
+    codes = {keeper.call("POST", "ways", {"act": act, "step": "hearing"})[0]
+             for act in ("agree", "agree", "decline", "decline")}
+    check("a choice that changes nothing is not recorded",
+          codes == {200} and count_acts() == before + 2, (codes, before, count_acts()))
     refused("a withdrawn consent waits", case.act("clerk", 2, "begin", step="hearing"), 409, "法官")
     case.act("judge", 2, "way", step="hearing", way="off")
     case.act("clerk", 2, "begin", step="hearing")

@@ -163,9 +163,10 @@ def check_renewals(w):
         assert w.act("give", items=items, **more)[0] == 200
         return len(w.credit()["grants"]) - before
     check("an unchanged renewal records nothing", renew(["贷后管理", "授信审批"]) == 0)
+    limited = {"until": w.day(9)}
     check("other purposes or another last day are recorded, once", [
-        renew(["授信审批"]), renew(["授信审批"], until=w.day(9)), renew(["授信审批"], until=w.day(9)),
-        renew(["授信审批", "贷后管理"], until=w.day(9))] == [1, 1, 0, 1])
+        renew(["授信审批"]), renew(["授信审批"], **limited), renew(["授信审批"], **limited),
+        renew(["授信审批", "贷后管理"], **limited)] == [1, 1, 0, 1])
 
 
 def check_counter(w):

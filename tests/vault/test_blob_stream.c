@@ -267,11 +267,52 @@ static void memory_is_constant(void **state)
     if (is_soak) assert_int_equal(within_limit(SOAK), 0);
 }
 
+/* Stages a blob under k, links it under `linked` unless that is NULL, and closes its draft. */
+static void stage_blob(const struct vault_key *k, const struct vault_key *linked, bool commits,
+                       char name[BLOB_NAME_SIZE + 1])
+{
+    DEFER(blob_draft_close) struct blob_draft *d = NULL;
+    assert_ok(blob_draft_open(vault, &d));
+    assert_ok(blob_draft_add(d, BYTES_LIT("a paper")));
+    assert_ok(blob_draft_end(d));
+    assert_ok(blob_draft_stage(d, k));
+    if (linked != NULL) assert_ok(blob_draft_place(d, vault, linked, name));
+    if (commits) blob_draft_keep(d);
+}
+
+static enum gz_err count_blob(void *n, const char *name)
+{
+    (void)name;
+    ++*(size_t *)n;
+    return GZ_OK;
+}
+
+static void a_staged_blob_stays_only_if_it_is_linked_and_kept(void **state)
+{
+    (void)state;
+    const struct vault_key k = new_key(), other = new_key();
+    char                   name[BLOB_NAME_SIZE + 1];
+    struct blob_sums       sums;
+    size_t                 n = 0;
+    stage_blob(&k, NULL, false, name);
+    stage_blob(&k, NULL, true, name);
+    stage_blob(&k, &k, false, name);
+    assert_ok(blob_list_files(vault, count_blob, &n));
+    assert_int_equal(n, 0);
+    stage_blob(&k, &k, true, name);
+    assert_ok(read_blob(&k, name, &sums));
+    stage_blob(&k, &other, true, name);
+    assert_ok(read_blob(&other, name, &sums));
+    assert_ok(blob_list_files(vault, count_blob, &n));
+    assert_int_equal(n, 2);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         VAULT_TEST(what_goes_in_comes_out),
         VAULT_TEST(a_draft_is_placed_as_often_as_it_is_asked),
+        VAULT_TEST(a_staged_blob_stays_only_if_it_is_linked_and_kept),
         VAULT_TEST(a_part_of_a_draft),
         VAULT_TEST(a_blob_of_before_is_one_piece),
         VAULT_TEST(nothing_altered_comes_out),

@@ -54,10 +54,9 @@ static enum gz_err write_piece(int fd, const struct court_piece *p, uint64_t *re
 
 /* --- what is whole ---------------------------------------------------------------------------- */
 
-static enum gz_err end_draft(const struct court *c, const struct court_filer *filer,
-                             struct blob_draft *d, struct upload *u)
+static enum gz_err place_draft(const struct court *c, const struct court_filer *filer,
+                               struct blob_draft *d, struct upload *u)
 {
-    TRY(blob_draft_end(d));
     const struct blob_sums *sums = blob_draft_sums(d);
     if (sums->size != u->size || !hash_eq(sums->sm3, u->sm3)) return GZ_MISMATCH;
     u->sha256 = sums->sha256;
@@ -72,7 +71,8 @@ static enum gz_err seal_content(const struct court *c, const struct court_filer 
     TRY(blob_draft_open(c->records->identity, &d));
     (void)snprintf(u->media_type, sizeof u->media_type, "%s", content_type_of(content));
     TRY(blob_draft_add(d, content));
-    return end_draft(c, filer, d, u);
+    TRY(blob_draft_end(d));
+    return place_draft(c, filer, d, u);
 }
 
 static enum gz_err seal_part(const struct court *c, const struct court_filer *filer, int fd,
@@ -90,7 +90,8 @@ static enum gz_err seal_part(const struct court *c, const struct court_filer *fi
         TRY(blob_draft_add(d, (struct bytes){piece, n}));
         at += n;
     }
-    return end_draft(c, filer, d, u);
+    TRY(blob_draft_end(d));
+    return place_draft(c, filer, d, u);
 }
 
 static enum gz_err put_part(const struct court *c, struct db *db, const struct court_filer *filer,
@@ -133,28 +134,59 @@ enum gz_err court_file_put(const struct court *c, struct db *db, const struct co
     return u.received == u.size ? db_sync(db) : GZ_OK;
 }
 
-enum gz_err court_file_give(const struct court *c, struct db *db, const struct court_filer *filer,
-                            struct bytes content, struct upload *out)
+struct court_file court_file_of(struct bytes content)
 {
-    const struct hash sm3 = hash_of(SUITE_GM, content);
-    const enum gz_err e = upload_get(db, filer->id, &sm3, out);
-    if (e != GZ_MISSING && (e != GZ_OK || upload_is_whole(out))) return e;
+    return (struct court_file){.content = content, .sm3 = hash_of(SUITE_GM, content)};
+}
+
+/* GZ_MISSING: the filer has none of it, or only a part. */
+static enum gz_err find_whole(struct db *db, const struct court_filer *filer,
+                              const struct court_file *file, struct upload *out)
+{
+    TRY(upload_get(db, filer->id, &file->sm3, out));
+    return upload_is_whole(out) ? GZ_OK : GZ_MISSING;
+}
+
+enum gz_err court_file_stage(const struct court *c, struct db *db, const struct court_filer *filer,
+                             struct staged_files *staged, struct court_file *file)
+{
+    const enum gz_err e = find_whole(db, filer, file, &(struct upload){0});
+    if (e != GZ_MISSING) return e;
+    return staged_files_add(staged, c->records->identity, &filer->key, file->content,
+                            &file->staged);
+}
+
+enum gz_err court_file_give(const struct court *c, struct db *db, const struct court_filer *filer,
+                            const struct court_file *file, struct upload *out)
+{
+    const enum gz_err e = find_whole(db, filer, file, out);
+    if (e != GZ_MISSING) return e;
     *out = (struct upload){.filer_id = filer->id,
-                           .sm3 = sm3,
-                           .size = content.n,
+                           .sm3 = file->sm3,
+                           .size = file->content.n,
                            .touched_ms = time_to_ms(clock_now())};
-    TRY(seal_content(c, filer, content, out));
+    (void)snprintf(out->media_type, sizeof out->media_type, "%s", content_type_of(file->content));
+    TRY(file->staged != NULL ? place_draft(c, filer, file->staged, out)
+                             : seal_content(c, filer, file->content, out));
     return upload_put(db, out);
 }
 
+enum gz_err court_paper_stage(const struct court *c, struct db *db, const struct filing_row *f,
+                              struct staged_files *staged, struct court_file *file)
+{
+    DEFER(court_filer_fini) struct court_filer filer = {0};
+    TRY(court_filer_of(c, db, f->filer_id, &filer));
+    return court_file_stage(c, db, &filer, staged, file);
+}
+
 enum gz_err court_paper_give(const struct court *c, struct db *db, const struct filing_row *f,
-                             struct bytes content, const char *slot, const char *name,
+                             struct court_file file, const char *slot, const char *name,
                              json_t **files)
 {
     DEFER(court_filer_fini) struct court_filer filer = {0};
     struct upload                              paper;
     TRY(court_filer_of(c, db, f->filer_id, &filer));
-    TRY(court_file_give(c, db, &filer, content, &paper));
+    TRY(court_file_give(c, db, &filer, &file, &paper));
     TRY(upload_keep(db, paper.id, f->id));
     *files = json_pack("[o]", filing_document(slot, name, &paper.sm3));
     return *files == NULL ? GZ_MEMORY : GZ_OK;

@@ -4,9 +4,9 @@
 #include <jansson.h>
 
 #include "app/court/filer_key.h"
+#include "app/record/staged_files.h"
 #include "store/court/filing_row.h"
 #include "store/court/upload.h"
-#include "vault/blob_stream.h"
 
 enum { COURT_FILE_KEPT_DAYS = 7 }; /* where no filing names it */
 
@@ -20,13 +20,27 @@ struct court_piece {
  * beyond size. GZ_MISMATCH: the whole has another SM3, and nothing of it is kept. */
 enum gz_err court_file_put(const struct court *c, struct db *db, const struct court_filer *filer,
                            const struct court_piece *piece, uint64_t *received);
-/* A paper of the court's for this filer, whole at once; in a transaction. */
+
+/* A file that the court itself keeps for a filer. */
+struct court_file {
+    struct bytes       content;
+    struct hash        sm3;
+    struct blob_draft *staged; /* NULL: giving it stores it, unless the filer has it already */
+};
+struct court_file court_file_of(struct bytes content);
+/* Before the transaction: stores the file unless the filer has it already. */
+enum gz_err court_file_stage(const struct court *c, struct db *db, const struct court_filer *filer,
+                             struct staged_files *staged, struct court_file *file);
+/* In a transaction: the filer gets the file, whole at once. */
 enum gz_err court_file_give(const struct court *c, struct db *db, const struct court_filer *filer,
-                            struct bytes content, struct upload *out);
-/* A paper of the court's that a docket names; in a transaction. *files: [{slot, name, sm3}]. */
+                            const struct court_file *file, struct upload *out);
+/* The same two for a paper that the docket of f names. *files: [{slot, name, sm3}]. */
+enum gz_err court_paper_stage(const struct court *c, struct db *db, const struct filing_row *f,
+                              struct staged_files *staged, struct court_file *file);
 enum gz_err court_paper_give(const struct court *c, struct db *db, const struct filing_row *f,
-                             struct bytes content, const char *slot, const char *name,
+                             struct court_file file, const char *slot, const char *name,
                              json_t **files);
+
 /* All of a whole one. GZ_LIMIT: over max. */
 enum gz_err court_file_read(const struct court *c, const struct court_filer *filer,
                             const struct upload *u, size_t max, struct buf *out);

@@ -68,20 +68,60 @@ static void add_value(struct court_item *item, const struct kind *kind, const ch
 }
 
 /* One matter for each suit, whose handle on the chain says nothing of it. */
+static struct intake_item item_of_suit(const struct filing_row *f, const struct kind *kind,
+                                       char matter[MATTER_SIZE])
+{
+    (void)snprintf(matter, MATTER_SIZE, "%lld/%lld", (long long)f->filer_id,
+                   (long long)(f->about_id != 0 ? f->about_id : f->id));
+    return (struct intake_item){
+        .source = BYTES_LIT("guzheng"), .kind = kind, .matter = bytes_str(matter)};
+}
+
+struct court_original court_original_of_receipt(struct bytes receipt)
+{
+    return (struct court_original){
+        "court.receipt",
+        {.file_name = BYTES_LIT("receipt.txt"), .media_type = media_type, .original = receipt}};
+}
+
+struct court_original court_original_of_exhibit(const char *file_name, struct bytes file)
+{
+    return (struct court_original){
+        "party.exhibit",
+        {.file_name = bytes_str(file_name), .media_type = content_type_of(file), .original = file}};
+}
+
+struct court_original court_original_of_decision(struct bytes pdf)
+{
+    return (struct court_original){
+        "court.decision",
+        {.file_name = BYTES_LIT("decision.pdf"), .media_type = "application/pdf", .original = pdf}};
+}
+
+static const struct kind *kind_of_original(const struct court *c, const struct court_original *o)
+{
+    return catalog_kind(c->records->catalog, bytes_str(o->kind));
+}
+
+enum gz_err court_original_stage(const struct court *c, struct db *db, const struct filing_row *f,
+                                 struct staged_files *staged, struct court_original *o)
+{
+    char                     matter[MATTER_SIZE];
+    const struct intake_item item = item_of_suit(f, kind_of_original(c, o), matter);
+    o->value.field = &item.kind->fields[kind_find(item.kind, BYTES_LIT("file/1"))];
+    return staged_files_add_original(staged, c->records, db, &item, &o->value);
+}
+
 static enum gz_err record_item(const struct court *c, struct db *db, const struct filing_row *f,
                                const struct kind *kind, struct court_item *item)
 {
     struct intake_answer answer;
     char                 matter[MATTER_SIZE];
-    (void)snprintf(matter, sizeof matter, "%lld/%lld", (long long)f->filer_id,
-                   (long long)(f->about_id != 0 ? f->about_id : f->id));
-    const struct intake_item made = {.source = BYTES_LIT("guzheng"),
-                                     .kind = kind,
-                                     .event_number = item->number,
-                                     .matter = bytes_str(matter),
-                                     .id = item->id,
-                                     .values_n = item->n,
-                                     .values = item->values};
+    struct intake_item   made = item_of_suit(f, kind, matter);
+    made.event_number = item->number;
+    made.id = item->id;
+    made.values_n = item->n;
+    made.values = item->values;
     TRY(record_make(c->records, db, &made, 0, clock_now(), &answer));
     if (answer.result == INTAKE_ACCEPTED) return GZ_OK;
     alarm_pulse(ALARM_RECEIPT_LATE, "record", "court",
@@ -91,29 +131,23 @@ static enum gz_err record_item(const struct court *c, struct db *db, const struc
 }
 
 enum gz_err court_receipt_record(const struct court *c, struct db *db, const struct filing_row *f,
-                                 const char *id, struct bytes receipt)
+                                 const char *id, struct court_original receipt)
 {
-    const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("court.receipt"));
+    const struct kind *kind = kind_of_original(c, &receipt);
     struct court_item  item = {.id = bytes_str(id), .number = bytes_str(id)};
-    add_value(&item, kind, "file/1",
-              (struct intake_value){.file_name = BYTES_LIT("receipt.txt"),
-                                    .media_type = media_type,
-                                    .original = receipt});
+    add_value(&item, kind, "file/1", receipt.value);
     return record_item(c, db, f, kind, &item);
 }
 
 enum gz_err party_exhibit_record(const struct court *c, struct db *db, const struct filing_row *f,
                                  const struct party_exhibit *e)
 {
-    const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("party.exhibit"));
+    const struct kind *kind = kind_of_original(c, &e->file);
     struct court_item  item = {.id = bytes_str(e->id), .number = bytes_str(e->id)};
     char               at[TIME_TEXT_SIZE], when[TIME_TEXT_SIZE + 2];
     (void)snprintf(when, sizeof when, "\"%s\"", time_encode(e->received_at, BEIJING_MINUTES, at));
     add_value(&item, kind, "occurred_at", (struct intake_value){.json = bytes_str(when)});
-    add_value(&item, kind, "file/1",
-              (struct intake_value){.file_name = bytes_str(e->file_name),
-                                    .media_type = content_type_of(e->file),
-                                    .original = e->file});
+    add_value(&item, kind, "file/1", e->file.value);
     return record_item(c, db, f, kind, &item);
 }
 
@@ -175,7 +209,7 @@ static json_t *contract_json(const struct filing_row *f, const json_t *line)
 enum gz_err court_decision_record(const struct court *c, struct db *db, const struct filing_row *f,
                                   const struct court_decision *d)
 {
-    const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("court.decision"));
+    const struct kind *kind = kind_of_original(c, &d->paper);
     struct court_row   court = {.name = bytes_str(f->court)};
     struct court_item  item = {0};
     char               number[INTAKE_EVENT_NUMBER_MAX], texts[VALUES_MAX][DECISION_VALUE_SIZE];
@@ -195,10 +229,7 @@ enum gz_err court_decision_record(const struct court *c, struct db *db, const st
         if (n > DECISION_VALUE_SIZE) return GZ_LIMIT;
         add_value(&item, kind, name, (struct intake_value){.json = {(const uint8_t *)text, n}});
     }
-    add_value(&item, kind, "file/1",
-              (struct intake_value){.file_name = BYTES_LIT("decision.pdf"),
-                                    .media_type = "application/pdf",
-                                    .original = d->paper});
+    add_value(&item, kind, "file/1", d->paper.value);
     (void)snprintf(number, sizeof number, "decision-%lld-%llu", (long long)f->id,
                    (unsigned long long)f->version);
     item.number = bytes_str(number);

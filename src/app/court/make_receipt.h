@@ -3,6 +3,7 @@
  * court.decision and party.exhibit. */
 #pragma once
 #include "app/court/court.h"
+#include "app/record/staged_files.h"
 #include "litigation/filing_receipt.h"
 #include "store/court/filing_row.h"
 
@@ -14,13 +15,26 @@ enum gz_err court_receipt_sign(const struct court *c, struct filing_receipt rece
 /* Appends the signed note. f has all that it says but its status. */
 enum gz_err court_receipt_make(const struct court *c, const struct filing_row *f,
                                struct bytes filer, struct buf *out);
+
+/* The file of one of the platform's records. */
+struct court_original {
+    const char         *kind;
+    struct intake_value value; /* without its field */
+};
+struct court_original court_original_of_receipt(struct bytes receipt);
+struct court_original court_original_of_exhibit(const char *file_name, struct bytes file);
+struct court_original court_original_of_decision(struct bytes pdf);
+/* Before the transaction: stores the file for a record in the matter of f's suit. */
+enum gz_err court_original_stage(const struct court *c, struct db *db, const struct filing_row *f,
+                                 struct staged_files *staged, struct court_original *o);
+
 /* In a transaction: the receipt's bytes become the record `id`, which its last line names. */
 enum gz_err court_receipt_record(const struct court *c, struct db *db, const struct filing_row *f,
-                                 const char *id, struct bytes receipt);
+                                 const char *id, struct court_original receipt);
 struct party_exhibit {
-    const char  *id, *file_name;
-    struct bytes file;
-    struct time  received_at;
+    const char           *id;
+    struct court_original file;
+    struct time           received_at;
 };
 /* In a transaction: a defendant's evidence becomes a record in the matter of the suit f. */
 enum gz_err party_exhibit_record(const struct court *c, struct db *db, const struct filing_row *f,
@@ -32,10 +46,10 @@ enum gz_err gate_report_record(const struct court *c, struct db *db, const struc
 enum gz_err gate_report_fingerprint(struct db *db, int64_t filing_id, struct time at,
                                     struct hash *out);
 struct court_decision {
-    const char   *kind;          /* 判决书, 裁定书 or 调解书 */
-    const json_t *line, *status; /* of its suit */
-    const char   *when;          /* RFC 3339 */
-    struct bytes  paper;         /* PDF */
+    const char           *kind;          /* 判决书, 裁定书 or 调解书 */
+    const json_t         *line, *status; /* of its suit */
+    const char           *when;          /* RFC 3339 */
+    struct court_original paper;
 };
 /* In a transaction: it becomes a record court.decision in the matter of its suit. */
 enum gz_err court_decision_record(const struct court *c, struct db *db, const struct filing_row *f,

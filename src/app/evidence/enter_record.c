@@ -10,6 +10,7 @@
 #include "app/record/correction_target.h"
 #include "app/record/make_record.h"
 #include "app/record/record_value.h"
+#include "app/record/staged_files.h"
 #include "base/beijing.h"
 #include "base/content_type.h"
 #include "base/wiped_buf.h"
@@ -31,11 +32,13 @@ struct entered_item {
     struct buf                     text;
     struct json_item_reader       *reader;
     struct intake_item             item;
+    struct item_disclosures        made;
     const struct entered_addition *addition; /* NULL: it is none */
 };
 
 static void entered_item_fini(struct entered_item *it)
 {
+    item_disclosures_fini(&it->made);
     json_item_close(&it->reader);
     wiped_buf_fini(&it->text);
     json_decref(it->json);
@@ -270,10 +273,25 @@ static enum gz_err read_item(const struct record_entering *x, struct entered_ite
 
 /* --- recording -------------------------------------------------------------------------------- */
 
-static enum gz_err record_item(const struct record_entering *x, const struct entered_item *it,
+/* The disclosures are made ahead too, because they check the signatures of a PDF. */
+static enum gz_err stage_item(const struct record_entering *x, struct entered_item *it,
+                              struct staged_files *staged)
+{
+    struct intake_item *item = &it->item;
+    if (json_array_size(json_object_get(it->json, "files")) == 0) return GZ_OK;
+    for (struct intake_value *v = item->values; v < item->values + item->values_n; v++)
+        if (v->field->type == FIELD_FILE)
+            TRY(staged_files_add_original(staged, x->bank, x->db, item, v));
+    return item_disclosures_make(x->bank, item, x->now, &it->made);
+}
+
+static enum gz_err record_item(const struct record_entering *x, struct entered_item *it,
                                struct intake_answer *out, struct buf *why)
 {
-    TRY(record_make(x->bank, x->db, &it->item, 0, x->now, out));
+    DEFER(matter_session_fini) struct matter_session matter = {0};
+    const struct record_help                         help = {.made = &it->made, .matter = &matter};
+    TRY(record_make_of(x->bank, x->db, &it->item, &help, 0, x->now, out));
+    TRY(matter_session_keep(x->db, &matter));
     if (out->result == INTAKE_ACCEPTED) return GZ_OK;
     return refuse_entry(why, GZ_CONFLICT,
                         out->result == INTAKE_REFUSED ? out->hint
@@ -290,13 +308,15 @@ static enum gz_err enter_items(const struct record_entering *x, struct entered_i
     if (!disk_has_room())
         return refuse_entry(why, GZ_BUSY, "磁盘空间不足，暂无法登记：请运维人员释放空间后重试");
     for (size_t i = 0; i < n; i++) TRY(read_item(x, &it[i], why));
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
+    DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(x->bank->gate);
+    DEFER(staged_files_fini) struct staged_files staged = {0};
+    for (size_t i = 0; i < n; i++) TRY(stage_item(x, &it[i], &staged));
     DB_BEGIN(x->db);
     TRY(record_item(x, it, &answer, why));
     for (size_t i = 1; i < n; i++) TRY(record_item(x, &it[i], &other, why));
     if (it->addition != NULL && it->addition->along != NULL)
         TRY(it->addition->along(it->addition->ctx, answer.record.uuid));
-    TRY(db_commit(x->db));
+    TRY(staged_files_commit(&staged, x->db));
     memcpy(id, answer.record.uuid, ENTRY_ID_SIZE + 1);
     return add_defects(it->kind, it->item.notices, it->item.notices_n, why);
 }

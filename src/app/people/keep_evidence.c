@@ -2,6 +2,7 @@
 
 #include "app/loan/own_records.h"
 #include "app/record/make_record.h"
+#include "app/record/staged_files.h"
 #include "app/people/sealed_file.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -85,13 +86,24 @@ static enum gz_err fill_kept_item(const struct keeping *k, size_t number, struct
     return GZ_OK;
 }
 
+/* A mistyped contract number in his record would lead to another loan. */
+static enum gz_err check_kept_loan(const struct keeping *k, const struct intake_item *item,
+                                   struct buf *why)
+{
+    struct matter_choice choice;
+    struct matter        matter;
+    int64_t              loan_id = 0;
+    TRY(matter_choose(k->bank, k->db, item, &choice, &matter));
+    if (choice.is_stored) TRY(joined_matter_loan(k->db, matter.id, &loan_id));
+    return loan_id == k->facts->matter_id ? GZ_OK : refuse_keeping(why, GZ_CONFLICT, NOT_KEPT);
+}
+
 static enum gz_err record_kept_item(const struct keeping *k, const char *event, size_t number,
                                     struct buf *why)
 {
-    DEFER(kept_item_fini) struct kept_item kept = {0};
-    DEFER(record_fini) struct record       made = {0};
-    struct intake_answer                   answer;
-    int64_t                                loan_id;
+    DEFER(kept_item_fini) struct kept_item       kept = {0};
+    DEFER(staged_files_fini) struct staged_files staged = {0};
+    struct intake_answer                         answer;
     TRY(fill_kept_item(k, number, &kept));
     const struct intake_item               item = {.source = BYTES_LIT("phone"),
                                                    .kind = kept.kind,
@@ -100,15 +112,13 @@ static enum gz_err record_kept_item(const struct keeping *k, const char *event, 
                                                    .values_n = kept.n,
                                                    .values = kept.values};
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(k->bank->gate);
+    TRY(check_kept_loan(k, &item, why));
+    TRY(staged_files_add_original(&staged, k->bank, k->db, &item, &kept.values[kept.n - 1]));
     DB_BEGIN(k->db);
     TRY(record_make(k->bank, k->db, &item, 0, clock_now(), &answer));
     if (answer.result != INTAKE_ACCEPTED) return refuse_keeping(why, GZ_CONFLICT, NOT_KEPT);
-    /* A mistyped contract number in his record would lead to another loan. */
-    TRY(record_get_head(k->db, answer.record_id, &made));
-    TRY(joined_matter_loan(k->db, made.matter_id, &loan_id));
-    if (loan_id != k->facts->matter_id) return refuse_keeping(why, GZ_CONFLICT, NOT_KEPT);
-    TRY(kept_evidence_add(k->db, answer.record.uuid, loan_id));
-    return db_commit(k->db);
+    TRY(kept_evidence_add(k->db, answer.record.uuid, k->facts->matter_id));
+    return staged_files_commit(&staged, k->db);
 }
 
 enum gz_err keep_evidence(const struct keeping *k, struct buf *why)

@@ -4,8 +4,11 @@
 
 #include "app/audit_note.h"
 #include "app/record/intake_closed.h"
+#include "app/record/record_value.h"
+#include "app/record/seal_originals.h"
 #include "base/content_type.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -47,7 +50,7 @@ struct procedure_turn {
     const struct procedure_user *u;
     struct buf                  *why;
     json_t                      *event;
-    struct bytes                 attachment;
+    struct intake_value         *attachment; /* NULL: there is none */
     struct procedure_file        file;
     struct procedure_event       e;
     struct procedure_acts        acts;
@@ -146,7 +149,7 @@ static enum gz_err check_turn(struct procedure_turn *t)
     if (refusal != STEP_ACCEPTED)
         return refuse_turn(t, refusal == STEP_ROLE ? GZ_DENIED : GZ_CONFLICT,
                            procedure_refusal_text(refusal));
-    if (json_member_is(t->event, "why", "mediation") && t->attachment.n == 0)
+    if (json_member_is(t->event, "why", "mediation") && t->attachment == NULL)
         return refuse_turn(t, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
     if (is_grievance && t->e.kind == GRIEVANCE_ADD && procedure_user_is_customer(t->u) &&
         json_array_size(t->file.events) >= CUSTOMER_STEPS_MAX)
@@ -188,7 +191,29 @@ static enum gz_err tell_customers_of_turn(const struct procedure_turn *t)
     return customer_message_add(t->u->db, person, kinds[row->kind], link, once, t->e.by.at);
 }
 
-static enum gz_err take_turn(struct procedure_turn *t)
+/* A phone that has lost the response sends the same addition again. */
+static enum gz_err find_repeated_addition(const struct procedure_turn *t, bool *is_repeat)
+{
+    const json_t *last = json_array_get(t->file.events, json_array_size(t->file.events) - 1);
+    DEFER(json_unref) json_t        *again = json_deep_copy(t->event);
+    DEFER(wiped_buf_fini) struct buf file = {0};
+    char                             hex[2 * HASH_SIZE + 1];
+    if (again == NULL) return GZ_MEMORY;
+    (void)json_object_set(again, "at", json_object_get(last, "at"));
+    (void)json_object_set(again, "record", json_object_get(last, "record"));
+    *is_repeat = t->file.row.kind == PROCEDURE_GRIEVANCE && t->e.kind == GRIEVANCE_ADD &&
+                 procedure_user_is_customer(t->u) && json_equal(again, last);
+    if (!*is_repeat || t->attachment == NULL) return GZ_OK;
+    const struct hash sm3 = original_hash(t->attachment, SUITE_GM);
+    text_to_hex(BYTES_OF(sm3.b), hex);
+    TRY(record_value_read(t->u->bank, t->u->db, json_integer_value(json_object_get(last, "record")),
+                          "file/1", &file));
+    *is_repeat = file.n > 0 && memmem(file.p, file.n, hex, strlen(hex)) != NULL;
+    return GZ_OK;
+}
+
+/* In a transaction: reads the case, and refuses an event that it cannot take. */
+static enum gz_err admit_turn(struct procedure_turn *t)
 {
     const struct account  *who = t->u->who;
     const struct time      now = clock_now();
@@ -204,7 +229,16 @@ static enum gz_err take_turn(struct procedure_turn *t)
     if (f->row.number[0] == 0) TRY(begin_case(t, date_in_beijing(now)));
     TRY(procedure_file_replay(t->u->bank, t->u->db, f));
     if (procedure_is_notice(f->row.kind, t->e.kind)) TRY(note_exit_notice(t));
-    TRY(check_turn(t));
+    return check_turn(t);
+}
+
+static enum gz_err take_turn(struct procedure_turn *t)
+{
+    struct procedure_file *f = &t->file;
+    bool                   is_repeat;
+    TRY(admit_turn(t));
+    TRY(find_repeated_addition(t, &is_repeat));
+    if (is_repeat) return GZ_OK;
     const int64_t fund_before = f->machine.compensation.fund_fen;
     t->acts = procedure_apply(&f->machine, &t->e);
     f->row.fund_fen += f->machine.compensation.fund_fen - fund_before;
@@ -231,7 +265,7 @@ static enum gz_err open_compensation_for(const struct procedure_turn *g)
 }
 
 static enum gz_err attach_to_turn(struct procedure_turn *t, const struct procedure_form *form,
-                                  struct bytes file)
+                                  struct bytes file, struct intake_value *out)
 {
     const char                    *slash = strchr(content_type_of(file), '/');
     const struct procedure_member *m = form->members;
@@ -239,10 +273,29 @@ static enum gz_err attach_to_turn(struct procedure_turn *t, const struct procedu
     if (m->field.key == NULL) return refuse_turn(t, GZ_MALFORMED, "此操作不能带附件");
     if (slash == NULL || file.n > ATTACHMENT_MAX)
         return refuse_turn(t, GZ_MALFORMED, "“附件”须为 20 MB 以内的 PDF、JPEG 或 PNG 文件");
-    t->attachment = file;
-    return json_object_set_new(t->event, "file", json_sprintf("attachment.%s", slash + 1)) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    if (json_object_set_new(t->event, "file", json_sprintf("attachment.%s", slash + 1)) != 0)
+        return GZ_MEMORY;
+    *out = (struct intake_value){.file_name = json_member_bytes(t->event, "file"),
+                                 .media_type = content_type_of(file),
+                                 .original = file};
+    t->attachment = out;
+    return GZ_OK;
+}
+
+/* The transaction is rolled back. */
+static enum gz_err rehearse_turn(struct procedure_turn *t)
+{
+    DB_BEGIN(t->u->db);
+    return admit_turn(t);
+}
+
+/* A rehearsal comes first, so that a refused step stores nothing. It also finds the case's loan. */
+static enum gz_err stage_attachment(const struct procedure_turn *t, struct staged_files *staged)
+{
+    DEFER(procedure_turn_fini) struct procedure_turn rehearsal = *t;
+    rehearsal.event = json_deep_copy(t->event);
+    TRY(rehearse_turn(&rehearsal));
+    return procedure_file_stage(t->u->bank, t->u->db, &rehearsal.file.row, staged, t->attachment);
 }
 
 enum gz_err procedure_act(const struct procedure_user *u, struct procedure_request *r,
@@ -250,20 +303,23 @@ enum gz_err procedure_act(const struct procedure_user *u, struct procedure_reque
 {
     const struct procedure_form *form = &procedure_tables[r->row.kind].forms[r->event];
     DEFER(procedure_turn_fini) struct procedure_turn t = {.u = u, .why = why, .file.row = r->row};
+    DEFER(staged_files_fini) struct staged_files     staged = {0};
+    struct intake_value                              attachment;
     t.event = json_pack("{ss ss}", "event", procedure_machines[r->row.kind]->rows[r->event].name,
                         "reason", form->label);
     TRY(procedure_entry_read(u, form, r->body, t.event, why));
-    if (r->attachment.n > 0) TRY(attach_to_turn(&t, form, r->attachment));
+    if (r->attachment.n > 0) TRY(attach_to_turn(&t, form, r->attachment, &attachment));
     if (form->act == ACT_EXIT_SIGN) json_object_set_new(t.event, "undone", json_integer(r->undone));
     if (!witness_clock_is_trusted(u->bank->clock))
         return refuse_turn(&t, GZ_BUSY, "暂时无法与法院核对时钟：请稍后重试");
 
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(u->bank->gate);
+    if (t.attachment != NULL) TRY(stage_attachment(&t, &staged));
     DB_BEGIN(u->db);
     TRY(take_turn(&t));
     audit_note_thing(bytes_str(t.file.row.number));
     if (turn_asks_for(&t, THEN_OPEN_COMPENSATION)) TRY(open_compensation_for(&t));
-    TRY(db_commit(u->db));
+    TRY(staged_files_commit(&staged, u->db));
     if (turn_asks_for(&t, THEN_CLOSE_INTAKE)) intake_close_for_good();
     r->row = t.file.row;
     return GZ_OK;

@@ -5,13 +5,13 @@
 #include "app/people/calc_people.h"
 #include "app/record/make_record.h"
 #include "app/record/record_value.h"
-#include "base/content_type.h"
 #include "base/wiped_buf.h"
 #include "compliance/permission.h"
 #include "core/json.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "intake/masked_text.h"
 #include "store/people/exit_customer.h"
 #include "store/operation/work_due.h"
 
@@ -99,7 +99,7 @@ static void step_values_fini(struct step_values *v)
 }
 
 static enum gz_err bind_step_values(const struct kind *kind, const struct procedure_file *f,
-                                    const json_t *event, struct bytes attachment,
+                                    const json_t *event, const struct intake_value *attachment,
                                     struct step_values *v)
 {
     DEFER(wiped_buf_fini) struct buf details = {0};
@@ -123,10 +123,8 @@ static enum gz_err bind_step_values(const struct kind *kind, const struct proced
             struct buf *json = &v->texts[v->n];
             TRY(json_add_string(bytes_str(json_string_value(text)), json));
             v->of[v->n++] = (struct intake_value){k, .json = buf_bytes(json)};
-        } else if (attachment.n > 0 && bytes_eq(k->name, BYTES_LIT("file/1"))) {
-            v->of[v->n++] = (struct intake_value){k, .file_name = json_member_bytes(event, "file"),
-                                                  .media_type = content_type_of(attachment),
-                                                  .original = attachment};
+        } else if (attachment != NULL && k == attachment->field) {
+            v->of[v->n++] = *attachment;
         }
     }
     return GZ_OK;
@@ -155,25 +153,47 @@ enum gz_err procedure_file_put_due(struct db *db, const struct procedure_file *f
     return work_due_put(db, &due);
 }
 
+/* Fills in what decides the matter of a step's record. The item borrows from *matter. */
+static enum gz_err begin_step_item(const struct bank *bank, struct db *db,
+                                   const struct procedure_row *row, struct matter *matter,
+                                   struct intake_item *out)
+{
+    *matter = (struct matter){.handle = "operation"};
+    if (row->matter_id != 0) TRY(matter_get_id(db, row->matter_id, matter));
+    *out = (struct intake_item){.source = BYTES_LIT("guzheng"),
+                                .kind = catalog_kind(bank->catalog, BYTES_LIT("operation.step")),
+                                .event_number = bytes_str(row->number),
+                                .matter = bytes_str(matter->handle),
+                                .is_typed = true};
+    return GZ_OK;
+}
+
+enum gz_err procedure_file_stage(const struct bank *bank, struct db *db,
+                                 const struct procedure_row *row, struct staged_files *staged,
+                                 struct intake_value *attachment)
+{
+    struct matter      matter;
+    struct intake_item item;
+    TRY(begin_step_item(bank, db, row, &matter, &item));
+    attachment->field = kind_field_named(item.kind, BYTES_LIT("file/1"));
+    return staged_files_add_original(staged, bank, db, &item, attachment);
+}
+
 enum gz_err procedure_file_append(const struct bank *bank, struct db *db, struct procedure_file *f,
-                                  json_t *event, struct bytes attachment)
+                                  json_t *event, const struct intake_value *attachment)
 {
     DEFER(step_values_fini) struct step_values v = {0};
     DEFER(buf_fini) struct buf                 number = {0};
-    const struct kind   *kind = catalog_kind(bank->catalog, BYTES_LIT("operation.step"));
-    const struct time    now = clock_now();
-    struct matter        matter = {.handle = "operation"};
-    struct intake_answer answer;
-    if (f->row.matter_id != 0) TRY(matter_get_id(db, f->row.matter_id, &matter));
-    TRY(bind_step_values(kind, f, event, attachment, &v));
+    const struct time                          now = clock_now();
+    struct matter                              matter;
+    struct intake_item                         item;
+    struct intake_answer                       answer;
+    TRY(begin_step_item(bank, db, &f->row, &matter, &item));
+    TRY(bind_step_values(item.kind, f, event, attachment, &v));
     TRY(buf_addf(&number, "%s-%lld-%d", f->row.number, (long long)now.s, now.ns));
-    const struct intake_item item = {.source = BYTES_LIT("guzheng"),
-                                     .kind = kind,
-                                     .event_number = buf_bytes(&number),
-                                     .matter = bytes_str(matter.handle),
-                                     .is_typed = true,
-                                     .values_n = v.n,
-                                     .values = v.of};
+    item.event_number = buf_bytes(&number);
+    item.values_n = v.n;
+    item.values = v.of;
     TRY(record_make(bank, db, &item, 0, now, &answer));
     if (answer.result != INTAKE_ACCEPTED) return GZ_CONFLICT;
     /* An exit has two such steps for each customer. exit_customer.h keeps what they change. */

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/bank.h"
 #include "app/procedure/procedure_forms.h"
+#include "app/record/staged_files.h"
 #include "store/people/procedure_row.h"
 
 #define FUND_NUMBER "fund"
@@ -18,10 +19,16 @@ void procedure_file_fini(struct procedure_file *f); /* for DEFER */
 enum gz_err procedure_file_read(const struct bank *bank, struct db *db, struct procedure_file *f);
 enum gz_err procedure_file_replay(const struct bank *bank, struct db *db, struct procedure_file *f);
 struct procedure_event procedure_file_event(const struct procedure_file *f, size_t i);
+
+/* Stores the attachment of the case's next step. Call it inside the key gate, before the
+ * transaction, with all of the value but its field. */
+enum gz_err procedure_file_stage(const struct bank *bank, struct db *db,
+                                 const struct procedure_row *row, struct staged_files *staged,
+                                 struct intake_value *attachment);
 /* Stores the record of an event that was applied, the case's row and its deadline. Call it inside
- * the key gate and a transaction. The attachment may be empty. */
+ * the key gate and a transaction. The attachment is NULL, or staged. */
 enum gz_err procedure_file_append(const struct bank *bank, struct db *db, struct procedure_file *f,
-                                  json_t *event, struct bytes attachment);
+                                  json_t *event, const struct intake_value *attachment);
 /* Stores the deadline alone, in a transaction. */
 enum gz_err procedure_file_put_due(struct db *db, const struct procedure_file *f);
 

@@ -33,5 +33,6 @@ app_sources += files(
   'retention.c',
   'running_contract.c',
   'seal_originals.c',
+  'staged_files.c',
   'stored_only.c',
 )

@@ -298,9 +298,9 @@ enum { FILE_NAME_MAX = 16 };
 
 /* Originals of a record, in the order of made->sm3. */
 struct stored_files {
-    size_t             n;
-    struct record_file list[ITEM_FILES_MAX];
-    bool               is_sealed[ITEM_FILES_MAX]; /* it was a draft */
+    size_t                   n;
+    struct record_file       list[ITEM_FILES_MAX];
+    const struct blob_draft *sealed[ITEM_FILES_MAX]; /* NULL: it was no draft */
 };
 
 static const struct stored_files *files_of(const struct record_draft *d)
@@ -322,7 +322,7 @@ static enum gz_err put_original(const struct record_draft *d, const struct intak
     if (sscanf(name, "file/%u", &n) != 1) return GZ_MALFORMED;
     *file =
         (struct record_file){.n = n, .size = original_size(v), .side = kind_field_side(v->field)};
-    files->is_sealed[files->n++] = v->sealed != NULL;
+    files->sealed[files->n++] = v->sealed;
     struct vault           *vault = bank_vault(d->bank, file->side);
     const struct vault_key *key = &d->matter->keys.key[file->side];
     if (v->sealed != NULL) return blob_draft_place(v->sealed, vault, key, file->blob);
@@ -384,7 +384,7 @@ static enum gz_err check_sealed(const struct record_draft *d, const struct recor
 }
 
 /* An object was opened again when it was sealed, and its store compares the sums of what it gets.
- * Fetching it would cost the transaction a round trip for each. */
+ * Fetching it would cost the transaction a round trip for each. A staged file was read back too. */
 static enum gz_err check_object_row(const struct record_file *row, const struct record_file *put)
 {
     const bool is_same = row->side == put->side && row->size == put->size;
@@ -397,7 +397,10 @@ static enum gz_err check_original(const struct record_draft *d, struct db *db,
     DEFER(buf_fini) struct buf plain = {0};
     struct record_file         file;
     TRY(record_get_file(db, d->record.id, files->list[i].n, &file));
-    if (files->is_sealed[i]) return check_sealed(d, &file, files->list[i].size);
+    if (files->sealed[i] != NULL)
+        return blob_draft_is_staged_as(files->sealed[i], files->list[i].blob)
+                   ? check_object_row(&file, &files->list[i])
+                   : check_sealed(d, &file, files->list[i].size);
     struct vault *vault = bank_vault(d->bank, file.side);
     if (vault_objects(vault) != NULL) return check_object_row(&file, &files->list[i]);
     TRY(blob_get(vault, &d->matter->keys.key[file.side], file.blob, &plain));

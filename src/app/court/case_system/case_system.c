@@ -190,7 +190,8 @@ static enum gz_err enter_paper(const struct case_news *n, const struct filing_ro
     const char *slot = json_string_value(json_object_get(n->rule, "paper"));
     if (n->paper.n == 0 || slot == NULL) return GZ_OK;
     if (strcmp(slot, "notice") == 0) TRY(notice_due_end(n->db, f->id));
-    return court_paper_give(n->court, n->db, f, buf_bytes(&n->paper), slot, accepted_name, files);
+    return court_paper_give(n->court, n->db, f, court_file_of(buf_bytes(&n->paper)), slot,
+                            accepted_name, files);
 }
 
 /* The case system may know a party by the name that was filed, or by what a clerk has made of it.

@@ -43,6 +43,7 @@ struct doing {
     struct buf               remark; /* what entry.text points to */
     struct buf               reason; /* likewise, of a correction */
     json_t                  *more;   /* likewise entry.more */
+    struct court_file        paper;  /* the order's */
 };
 static void doing_fini(struct doing *d)
 {
@@ -219,7 +220,7 @@ static bool has_paper(const struct doing *d)
 /* The filer gets what the clerk or judge has handed in. */
 static enum gz_err give_paper(struct doing *d, const char *slot, const char *name)
 {
-    return court_paper_give(d->desk->court, d->desk->db, d->f, d->order->paper, slot, name,
+    return court_paper_give(d->desk->court, d->desk->db, d->f, d->paper, slot, name,
                             &d->entry.files);
 }
 
@@ -461,8 +462,8 @@ static enum gz_err store_act(struct doing *d)
     return call_back_now(db, d->f, d->desk->now);
 }
 
-enum gz_err desk_act_store(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
-                           struct buf *why)
+static enum gz_err store_order(struct court_desk *d, const struct desk_order *o,
+                               struct court_file paper, struct filing_row *out, struct buf *why)
 {
     char text[DESK_TEXT_MAX + 1];
     if (o->text.n > DESK_TEXT_MAX) return desk_refuse(why, GZ_MALFORMED, "说明过长");
@@ -471,19 +472,33 @@ enum gz_err desk_act_store(struct court_desk *d, const struct desk_order *o, str
     TRY(check_unchanged(d, o, out, why));
     DEFER(json_unref) json_t *status = filing_status_load(out);
     DEFER(doing_fini)
-    struct doing x = {.desk = d, .order = o, .f = out, .status = status, .why = why};
+    struct doing x = {
+        .desk = d, .order = o, .f = out, .status = status, .why = why, .paper = paper};
     if (status == NULL) return GZ_CORRUPT;
     x.entry = (struct docket_draft){.at = d->now, .text = text[0] == 0 ? NULL : text};
     TRY(run_act(&x));
     return store_act(&x);
 }
 
+enum gz_err desk_act_store(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
+                           struct buf *why)
+{
+    return store_order(d, o, court_file_of(o->paper), out, why);
+}
+
 enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
                      struct buf *why)
 {
+    DEFER(staged_files_fini) struct staged_files staged = {0};
+    DEFER(filing_row_fini) struct filing_row     filed = {0};
+    struct court_file                            paper = court_file_of(o->paper);
+    if (desk_is_paper(o->paper)) {
+        TRY(desk_find(d, o->reference, &filed, why));
+        TRY(court_paper_stage(d->court, d->db, &filed, &staged, &paper));
+    }
     DB_BEGIN(d->db);
-    TRY(desk_act_store(d, o, out, why));
-    return db_commit(d->db);
+    TRY(store_order(d, o, paper, out, why));
+    return staged_files_commit(&staged, d->db);
 }
 
 /* --- looking ---------------------------------------------------------------------------------- */

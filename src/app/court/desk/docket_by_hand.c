@@ -27,6 +27,9 @@ struct entering {
     struct case_course       course;
     struct buf               text; /* what entry.text points to */
     struct docket_draft      entry;
+    struct staged_files      staged;
+    struct court_file        paper;    /* the order's, for the filer */
+    struct court_original    decision; /* the same for the chain */
 };
 static void entering_fini(struct entering *e)
 {
@@ -36,6 +39,7 @@ static void entering_fini(struct entering *e)
     json_decref(e->members);
     case_course_fini(&e->course);
     buf_fini(&e->text);
+    staged_files_fini(&e->staged);
 }
 
 static enum gz_err refuse_entering(const struct entering *e, enum gz_err code, const char *text)
@@ -127,10 +131,15 @@ static enum gz_err fill_force(struct entering *e)
 
 /* --- a step ----------------------------------------------------------------------------------- */
 
+static bool is_decision(const char *code)
+{
+    return strcmp(code, "decision") == 0 || strcmp(code, "dismissed") == 0;
+}
+
 static const char *decision_kind(const struct entering *e)
 {
+    if (!is_decision(e->entry.code)) return NULL;
     if (is_entering(e, "dismissed")) return "裁定书";
-    if (!is_entering(e, "decision")) return NULL;
     return json_member_is(e->members, "result", "judgment")    ? "判决书"
            : json_member_is(e->members, "result", "mediation") ? "调解书"
                                                                : "裁定书";
@@ -150,18 +159,17 @@ static enum gz_err give_paper(struct entering *e)
                                             .line = e->line,
                                             .status = e->status,
                                             .when = e->entry.when,
-                                            .paper = e->order->paper};
+                                            .paper = e->decision};
     if (kind != NULL) TRY(court_decision_record(c, e->desk->db, e->suit, &decision));
-    return court_paper_give(c, e->desk->db, e->suit, e->order->paper,
-                            kind != NULL ? "judgment" : "other", name, &e->entry.files);
+    return court_paper_give(c, e->desk->db, e->suit, e->paper, kind != NULL ? "judgment" : "other",
+                            name, &e->entry.files);
 }
 
 /* A case system tells of a judgment without bringing it: then the paper alone is new. */
 static enum gz_err enter_double(struct entering *e, const json_t *known)
 {
-    const struct hash sm3 = hash_of(SUITE_GM, e->order->paper);
-    char              hex[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(sm3.b), hex);
+    char hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(e->paper.sm3.b), hex);
     if (e->order->paper.n == 0 || json_object_get(known, "files") != NULL ||
         memmem(e->suit->status.p, e->suit->status.n, hex, strlen(hex)) != NULL)
         return refuse_entering(e, GZ_CONFLICT, "该节点已登记：如登记有误，请先撤销原记录");
@@ -310,10 +318,26 @@ static enum gz_err open_case(struct entering *e)
     return read_text(e);
 }
 
+/* Anything but a PDF is left for check_form to refuse. */
+static enum gz_err stage_paper(struct entering *e)
+{
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    const struct court_desk                 *d = e->desk;
+    const struct desk_order                 *o = e->order;
+    if (!desk_is_paper(o->paper)) return GZ_OK;
+    TRY(desk_find(d, o->reference, &suit, e->why));
+    e->paper = court_file_of(o->paper);
+    e->decision = court_original_of_decision(o->paper);
+    TRY(court_paper_stage(d->court, d->db, &suit, &e->staged, &e->paper));
+    if (!is_decision(json_member_str(o->said, "code"))) return GZ_OK;
+    return court_original_stage(d->court, d->db, &suit, &e->staged, &e->decision);
+}
+
 enum gz_err docket_by_hand(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
                            struct buf *why)
 {
     DEFER(entering_fini) struct entering e = {.desk = d, .order = o, .suit = out, .why = why};
+    TRY(stage_paper(&e));
     DB_BEGIN(d->db);
     TRY(open_case(&e));
     TRY(is_entering(&e, "struck") ? enter_strike(&e) : enter_step(&e));
@@ -322,7 +346,7 @@ enum gz_err docket_by_hand(struct court_desk *d, const struct desk_order *o, str
     if (is_entering(&e, "decision") && json_member_is(e.members, "result", "judgment"))
         TRY(findings_enter(d, out));
     TRY(call_back_now(d->db, out, d->now));
-    TRY(db_commit(d->db));
+    TRY(staged_files_commit(&e.staged, d->db));
     if (o->paper.n > 0) d->court->recorded(d->court->ctx);
     return GZ_OK;
 }

@@ -20,7 +20,8 @@ enum gz_err report_put(const struct court *c, struct db *db, const struct court_
     struct upload              paper;
     if (json_array_size(e->results) == 0) return GZ_OK;
     TRY(gate_report_write(c, filed, now, e, &text));
-    TRY(court_file_give(c, db, filer, buf_bytes(&text), &paper));
+    const struct court_file file = court_file_of(buf_bytes(&text));
+    TRY(court_file_give(c, db, filer, &file, &paper));
     TRY(upload_keep(db, paper.id, filed->id));
     TRY(gate_report_record(c, db, filed, report_result(worst), buf_bytes(&text), now));
     const struct docket_draft verified = {

@@ -144,8 +144,8 @@ static enum gz_err give_notice(const struct open_case *c, json_t **files)
 {
     DEFER(buf_fini) struct buf pdf = {0};
     TRY(sandbox_notice_draw(c->status, &pdf));
-    return court_paper_give(c->desk->court, c->desk->db, c->suit, buf_bytes(&pdf), "notice",
-                            SANDBOX_NOTICE_NAME, files);
+    return court_paper_give(c->desk->court, c->desk->db, c->suit, court_file_of(buf_bytes(&pdf)),
+                            "notice", SANDBOX_NOTICE_NAME, files);
 }
 
 /* GZ_CONFLICT: somebody has moved the suit elsewhere, and its fate is over. */

@@ -8,10 +8,22 @@
 #include "app/court/party/party_event.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/party_forward.h"
+#include "base/content_type.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/court/party_rows.h"
+
+enum { EXHIBIT_NAME_SIZE = 16 };
+
+/* What is stored of a new paper before its transaction. */
+struct new_paper {
+    struct submitted_paper paper;
+    struct buf             printed, signed_receipt;
+    struct court_file      file; /* the order's, or `printed` */
+    struct court_original  receipt, exhibit;
+    char                   exhibit_name[EXHIBIT_NAME_SIZE];
+};
 
 struct party_action {
     const struct court_desk  *desk;
@@ -22,10 +34,11 @@ struct party_action {
     struct case_defendant    *defendant; /* its `step` has the event; its `papers` do not */
     const struct party_agent *agent;
     struct court_filer        parties;
-    struct buf                printed;
-    struct bytes              file;   /* of a new paper: the order's, or `printed` */
-    int64_t                   number; /* of the new paper */
-    bool                      is_repeat;
+    struct staged_files       staged;
+    struct new_paper          fresh;
+    struct forwarded_files    forwarded;
+    int64_t                   number;    /* of the new paper */
+    bool                      is_repeat; /* The event changes nothing. */
 };
 
 static void party_action_fini(struct party_action *a)
@@ -33,7 +46,10 @@ static void party_action_fini(struct party_action *a)
     typed_party_event_fini(&a->typed);
     party_case_fini(&a->of);
     court_filer_fini(&a->parties);
-    wiped_buf_fini(&a->printed);
+    staged_files_fini(&a->staged);
+    wiped_buf_fini(&a->fresh.printed);
+    buf_fini(&a->fresh.signed_receipt);
+    forwarded_files_fini(&a->forwarded);
 }
 
 static bool brings_own_file(const struct party_action *a)
@@ -90,7 +106,7 @@ static enum gz_err check_new_paper(struct party_action *a)
     e->items = e->item; /* The plaintiff's numbers may have gaps. */
     if (!a->typed.paper.is_on_paper)
         return d->step.last_number < PARTY_PAPERS_MAX &&
-                       d->files_size + a->file.n <= PARTY_FILES_MAX
+                       d->files_size + a->fresh.file.content.n <= PARTY_FILES_MAX
                    ? GZ_OK
                    : desk_refuse(
                          a->why, GZ_LIMIT,
@@ -111,7 +127,10 @@ static enum gz_err try_event(struct party_action *a)
     TRY(check_agent(a));
     a->is_repeat = a->typed.content != NULL && repeats_last_paper(a);
     if (!a->is_repeat && a->typed.content != NULL) TRY(check_new_paper(a));
-    if (!a->is_repeat) TRY(party_event_apply(&a->defendant->step, &a->typed.event, a->why));
+    const struct party_event *e = &a->typed.event;
+    const enum online_way    *way = &a->defendant->step.ways[e->step], way_before = *way;
+    if (!a->is_repeat) TRY(party_event_apply(&a->defendant->step, e, a->why));
+    if (e->kind == PARTY_AGREE || e->kind == PARTY_DECLINE) a->is_repeat = *way == way_before;
     if (a->typed.content != NULL) a->number = a->defendant->step.last_number;
     return GZ_OK;
 }
@@ -125,15 +144,51 @@ static enum gz_err print_new_paper(struct party_action *a)
                                       .has_used_code = a->order->has_used_code,
                                       .at = a->desk->now};
     const enum gz_err           e =
-        party_paper_print(&a->of, a->defendant, &a->typed.paper, &by, &a->printed);
+        party_paper_print(&a->of, a->defendant, &a->typed.paper, &by, &a->fresh.printed);
     return e != GZ_MISSING
                ? e
                : desk_refuse(a->why, GZ_IO,
                              "法院的系统缺少字体，无法生成文书，材料未提交：请联系法院");
 }
 
-/* The slow work comes before the transaction. */
-static enum gz_err prepare_file(struct party_action *a)
+static enum gz_err sign_receipt(struct party_action *a)
+{
+    const struct filing_row *suit = &a->of.suit;
+    struct submitted_paper  *p = &a->fresh.paper;
+    char                     reference[FILING_RECEIPT_WORD_MAX];
+    uuid_v7(a->desk->now, p->receipt_id);
+    (void)snprintf(reference, sizeof reference, "%s/%d", suit->reference, a->order->place);
+    const struct filing_receipt says = {.court_code = bytes_str(suit->court),
+                                        .filer = BYTES_LIT("party"),
+                                        .reference = bytes_str(reference),
+                                        .sm3 = a->fresh.file.sm3,
+                                        .received_at = p->received_at,
+                                        .evidence_number = bytes_str(p->receipt_id)};
+    return court_receipt_sign(a->desk->court, says, &a->fresh.signed_receipt);
+}
+
+/* Stores the paper's file, its receipt, and for the chain the file of an exhibit. */
+static enum gz_err stage_new_paper(struct party_action *a)
+{
+    const struct court_desk *d = a->desk;
+    struct new_paper        *n = &a->fresh;
+    n->paper = a->typed.paper;
+    n->paper.received_at = court_time_of_ms(time_to_ms(d->now));
+    TRY(party_filer_open(d->court, d->db, &a->parties));
+    TRY(court_file_stage(d->court, d->db, &a->parties, &a->staged, &n->file));
+    TRY(sign_receipt(a));
+    n->receipt = court_original_of_receipt(buf_bytes(&n->signed_receipt));
+    TRY(court_original_stage(d->court, d->db, &a->of.suit, &a->staged, &n->receipt));
+    if (a->typed.event.kind != PARTY_HAND_IN) return GZ_OK;
+    uuid_v7(d->now, n->paper.exhibit_id);
+    (void)snprintf(n->exhibit_name, sizeof n->exhibit_name, "exhibit.%s",
+                   party_file_extension(content_type_of(n->file.content)));
+    n->exhibit = court_original_of_exhibit(n->exhibit_name, n->file.content);
+    return court_original_stage(d->court, d->db, &a->of.suit, &a->staged, &n->exhibit);
+}
+
+/* The slow work comes before the transaction, and a paper that is refused here stores nothing. */
+static enum gz_err prepare_new_paper(struct party_action *a)
 {
     if (!witness_clock_is_trusted(a->desk->court->records->clock))
         return desk_refuse(a->why, GZ_BUSY,
@@ -141,9 +196,18 @@ static enum gz_err prepare_file(struct party_action *a)
     if (!brings_own_file(a) && a->order->file.n > 0)
         return desk_refuse(a->why, GZ_MALFORMED, "该材料不能附带文件：请将文件作为证据另行提交");
     TRY(brings_own_file(a) ? party_file_admit(a->order->file, a->why) : print_new_paper(a));
-    a->file = brings_own_file(a) ? a->order->file : buf_bytes(&a->printed);
-    a->typed.event.sm3 = hash_of(SUITE_GM, a->file);
-    return party_filer_open(a->desk->court, a->desk->db, &a->parties);
+    a->fresh.file =
+        court_file_of(brings_own_file(a) ? a->order->file : buf_bytes(&a->fresh.printed));
+    a->typed.event.sm3 = a->fresh.file.sm3;
+    TRY(try_event(a));
+    return a->is_repeat ? GZ_OK : stage_new_paper(a);
+}
+
+static enum gz_err prepare_forwarding(struct party_action *a)
+{
+    TRY(try_event(a));
+    return party_forward_stage(&a->of, case_defendant_paper(a->defendant, a->typed.event.paper),
+                               &a->staged, &a->forwarded);
 }
 
 static enum gz_err store_paper(const struct party_action *a, const struct submitted_paper *p,
@@ -160,43 +224,29 @@ static enum gz_err store_paper(const struct party_action *a, const struct submit
     return party_paper_put(a->desk->db, (struct party_key){a->of.suit.id, a->order->place}, &row);
 }
 
-/* Signs the receipt, and queues its record and that of an exhibit for the chain. */
-static enum gz_err record_new_paper(const struct party_action *a, struct submitted_paper *p,
-                                    struct buf *receipt)
+/* Queues the records of the receipt and of an exhibit for the chain. */
+static enum gz_err record_new_paper(const struct party_action *a)
 {
     const struct court_desk *d = a->desk;
-    const struct filing_row *suit = &a->of.suit;
-    char                     text[FILING_RECEIPT_WORD_MAX];
-    uuid_v7(d->now, p->receipt_id);
-    (void)snprintf(text, sizeof text, "%s/%d", suit->reference, a->order->place);
-    const struct filing_receipt says = {.court_code = bytes_str(suit->court),
-                                        .filer = BYTES_LIT("party"),
-                                        .reference = bytes_str(text),
-                                        .sm3 = p->step.sm3,
-                                        .received_at = p->received_at,
-                                        .evidence_number = bytes_str(p->receipt_id)};
-    TRY(court_receipt_sign(d->court, says, receipt));
-    TRY(court_receipt_record(d->court, d->db, suit, p->receipt_id, buf_bytes(receipt)));
-    if (p->step.kind != PARTY_PAPER_EVIDENCE) return GZ_OK;
-    uuid_v7(d->now, p->exhibit_id);
-    (void)snprintf(text, sizeof text, "exhibit.%s", party_file_extension(p->file.media_type));
+    const struct new_paper  *n = &a->fresh;
+    TRY(court_receipt_record(d->court, d->db, &a->of.suit, n->paper.receipt_id, n->receipt));
+    if (a->typed.event.kind != PARTY_HAND_IN) return GZ_OK;
     return party_exhibit_record(
-        d->court, d->db, suit,
-        &(struct party_exhibit){p->exhibit_id, text, a->file, p->received_at});
+        d->court, d->db, &a->of.suit,
+        &(struct party_exhibit){n->paper.exhibit_id, n->exhibit, n->paper.received_at});
 }
 
 static enum gz_err add_new_paper(const struct party_action *a)
 {
-    const struct court_desk   *d = a->desk;
-    const struct defendant    *step = &a->defendant->step;
-    struct submitted_paper     p = a->typed.paper;
-    DEFER(buf_fini) struct buf receipt = {0};
+    const struct court_desk *d = a->desk;
+    const struct defendant  *step = &a->defendant->step;
+    const struct bytes       receipt = buf_bytes(&a->fresh.signed_receipt);
+    struct submitted_paper   p = a->fresh.paper;
     p.step = step->papers[step->papers_n - 1];
-    p.received_at = court_time_of_ms(time_to_ms(d->now));
     p.by = p.is_on_paper ? d->who.person : a->agent != NULL ? a->agent->name : a->defendant->name;
-    TRY(court_file_give(d->court, d->db, &a->parties, a->file, &p.file));
+    TRY(court_file_give(d->court, d->db, &a->parties, &a->fresh.file, &p.file));
     TRY(upload_keep(d->db, p.file.id, a->of.suit.id));
-    TRY(record_new_paper(a, &p, &receipt));
+    TRY(record_new_paper(a));
     DEFER(json_unref)
     json_t *stored = json_pack(
         "{s:O, s:b, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
@@ -219,7 +269,7 @@ static enum gz_err update_paper(struct party_action *a, struct submitted_paper *
     p->step = step->papers[i];
     if (a->typed.event.kind == PARTY_FORWARD) {
         p->sent_at = a->desk->now;
-        TRY(party_forward(&a->of, a->order->place, p));
+        TRY(party_forward(&a->of, a->order->place, p, &a->forwarded));
     } else if (json_object_set(p->stored, "reason",
                                a->typed.reason != NULL ? a->typed.reason : json_null()) != 0)
         return GZ_MEMORY;
@@ -250,7 +300,7 @@ static enum gz_err commit_event(struct party_action *a)
     for (size_t i = 0; i < a->defendant->papers_n; i++)
         TRY(update_paper(a, &a->defendant->papers[i]));
     if (a->typed.content != NULL) TRY(add_new_paper(a));
-    return db_commit(db);
+    return staged_files_commit(&a->staged, db);
 }
 
 enum gz_err party_act(const struct court_desk *d, const struct party_order *o, int64_t *paper,
@@ -258,8 +308,9 @@ enum gz_err party_act(const struct court_desk *d, const struct party_order *o, i
 {
     DEFER(party_action_fini) struct party_action a = {.desk = d, .order = o, .why = why};
     TRY(party_event_read(d, o->body, &a.typed, why));
-    if (a.typed.content != NULL) TRY(prepare_file(&a));
-    TRY(commit_event(&a));
+    if (a.typed.content != NULL) TRY(prepare_new_paper(&a));
+    if (a.typed.event.kind == PARTY_FORWARD) TRY(prepare_forwarding(&a));
+    if (!a.is_repeat) TRY(commit_event(&a));
     if (paper != NULL) *paper = a.number;
     if (a.typed.content != NULL) d->court->recorded(d->court->ctx);
     if (a.typed.event.kind == PARTY_FORWARD || a.typed.event.kind == PARTY_EXTEND)

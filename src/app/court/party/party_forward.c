@@ -14,8 +14,6 @@
 #include "store/court/call_back.h"
 #include "store/court/party_rows.h"
 
-enum { FILE_NAME_SIZE = 96 };
-
 static enum gz_err add_docket_entry(struct party_case *c, const struct docket_draft *entry)
 {
     TRY(filing_status_change(&c->suit, c->open.status, entry));
@@ -23,54 +21,95 @@ static enum gz_err add_docket_entry(struct party_case *c, const struct docket_dr
     return call_back_now(c->desk.db, &c->suit, c->desk.now);
 }
 
-static enum gz_err give_file(const struct party_case *c, struct bytes content, const char *slot,
-                             const char *name, json_t *files)
+void forwarded_files_fini(struct forwarded_files *f)
 {
-    DEFER(json_unref) json_t *one = NULL;
-    TRY(court_paper_give(c->desk.court, c->desk.db, &c->suit, content, slot, name, &one));
-    return json_array_extend(files, one) == 0 ? GZ_OK : GZ_MEMORY;
+    for (size_t i = 0; i < FORWARDED_FILES_MAX; i++) wiped_buf_fini(&f->list[i].content);
 }
 
-static enum gz_err give_certificate(const struct party_case *c, int64_t paper,
-                                    struct bytes certificate, json_t *files)
+static struct forwarded_file *add_file(struct forwarded_files *f, const char *slot)
 {
-    char name[FILE_NAME_SIZE];
-    (void)snprintf(name, sizeof name, "被告证据%lld.gzcert", (long long)paper);
-    return give_file(c, certificate, "party_certificate", name, files);
+    assert(f->n < FORWARDED_FILES_MAX);
+    f->list[f->n].slot = slot;
+    return &f->list[f->n++];
 }
 
-static enum gz_err give_kept_certificate(const struct party_case      *c,
-                                         const struct submitted_paper *p, json_t *files)
+/* GZ_CONFLICT: the record is not on the chain yet. */
+static enum gz_err add_certificate(const struct court_desk *d, int64_t paper, const char *record,
+                                   struct forwarded_files *files)
+{
+    DEFER(wiped_buf_fini) struct buf certificate = {0}, why = {0};
+    TRY(party_certificate_read(d, record, &certificate, &why));
+    struct forwarded_file *f = add_file(files, "party_certificate");
+    (void)snprintf(f->name, sizeof f->name, "被告证据%lld.gzcert", (long long)paper);
+    return buf_add(&f->content, buf_bytes(&certificate));
+}
+
+static enum gz_err add_kept_certificate(const struct court_desk *d, const struct submitted_paper *p,
+                                        struct forwarded_files *files)
 {
     DEFER(kept_exhibit_fini) struct kept_exhibit k = {0};
-    char                                         name[FILE_NAME_SIZE];
-    TRY(kept_exhibit_read(&c->desk, p->kept_id, &k));
-    (void)snprintf(name, sizeof name, "被告证据%lld留存证书.gzcert", (long long)p->step.number);
-    return give_file(c, buf_bytes(&k.certificate.wire), "party_kept", name, files);
+    TRY(kept_exhibit_read(d, p->kept_id, &k));
+    struct forwarded_file *f = add_file(files, "party_kept");
+    (void)snprintf(f->name, sizeof f->name, "被告证据%lld留存证书.gzcert",
+                   (long long)p->step.number);
+    return buf_add(&f->content, buf_bytes(&k.certificate.wire));
 }
 
 /* Forwarding has a deadline, so it does not wait for a certificate. */
-static enum gz_err give_files(const struct party_case *c, int place,
-                              const struct submitted_paper *p, json_t *files)
+static enum gz_err read_files(const struct court_desk *d, const struct submitted_paper *p,
+                              struct forwarded_files *out)
 {
-    DEFER(wiped_buf_fini) struct buf file = {0}, content = {0}, certificate = {0}, why = {0};
-    const bool                       is_evidence = p->step.kind == PARTY_PAPER_EVIDENCE;
-    const char                      *extension = party_file_extension(p->file.media_type);
-    const long long                  number = p->step.number;
-    char                             name[FILE_NAME_SIZE];
-    if (is_evidence) (void)snprintf(name, sizeof name, "被告证据%lld.%s", number, extension);
+    const bool             is_evidence = p->step.kind == PARTY_PAPER_EVIDENCE;
+    const char            *extension = party_file_extension(p->file.media_type);
+    const long long        number = p->step.number;
+    struct forwarded_file *f = add_file(out, "party_paper");
+    if (is_evidence) (void)snprintf(f->name, sizeof f->name, "被告证据%lld.%s", number, extension);
     else
-        (void)snprintf(name, sizeof name, "%s.%s", party_paper_kind_label(p->step.kind), extension);
-    TRY(party_file_read(&c->desk, p, &file));
-    TRY(give_file(c, buf_bytes(&file), "party_paper", name, files));
-    TRY(json_add_text(p->content.json, &content));
-    TRY(give_file(c, buf_bytes(&content), "party_content", "content.json", files));
+        (void)snprintf(f->name, sizeof f->name, "%s.%s", party_paper_kind_label(p->step.kind),
+                       extension);
+    TRY(party_file_read(d, p, &f->content));
+    f = add_file(out, "party_content");
+    (void)snprintf(f->name, sizeof f->name, "content.json");
+    TRY(json_add_text(p->content.json, &f->content));
     if (!is_evidence) return GZ_OK;
-    if (p->kept_id != 0) TRY(give_kept_certificate(c, p, files));
-    const enum gz_err e = party_certificate_read(&c->desk, p->exhibit_id, &certificate, &why);
-    if (e == GZ_OK) return give_certificate(c, number, buf_bytes(&certificate), files);
-    if (e != GZ_CONFLICT) return e;
-    struct certificate_due due = {.party = {c->suit.id, place}, .paper = number};
+    if (p->kept_id != 0) TRY(add_kept_certificate(d, p, out));
+    const enum gz_err e = add_certificate(d, number, p->exhibit_id, out);
+    out->lacks_certificate = e == GZ_CONFLICT;
+    return out->lacks_certificate ? GZ_OK : e;
+}
+
+static enum gz_err stage_files(const struct court_desk *d, const struct filing_row *suit,
+                               struct staged_files *staged, struct forwarded_files *files)
+{
+    for (struct forwarded_file *f = files->list; f < files->list + files->n; f++) {
+        f->file = court_file_of(buf_bytes(&f->content));
+        TRY(court_paper_stage(d->court, d->db, suit, staged, &f->file));
+    }
+    return GZ_OK;
+}
+
+enum gz_err party_forward_stage(const struct party_case *c, const struct submitted_paper *p,
+                                struct staged_files *staged, struct forwarded_files *out)
+{
+    TRY(read_files(&c->desk, p, out));
+    return stage_files(&c->desk, &c->suit, staged, out);
+}
+
+static enum gz_err give_files(const struct party_case *c, const struct forwarded_files *staged,
+                              json_t *files)
+{
+    for (const struct forwarded_file *f = staged->list; f < staged->list + staged->n; f++) {
+        DEFER(json_unref) json_t *one = NULL;
+        TRY(court_paper_give(c->desk.court, c->desk.db, &c->suit, f->file, f->slot, f->name, &one));
+        if (json_array_extend(files, one) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err note_certificate_due(const struct party_case *c, int place,
+                                        const struct submitted_paper *p)
+{
+    struct certificate_due due = {.party = {c->suit.id, place}, .paper = p->step.number};
     memcpy(due.record, p->exhibit_id, sizeof due.record);
     return certificate_due_add(c->desk.db, &due);
 }
@@ -101,7 +140,8 @@ static enum gz_err write_summary(const struct submitted_paper *p, struct buf *ou
     return out->n == 0 ? GZ_OK : buf_add_byte(out, 0);
 }
 
-enum gz_err party_forward(struct party_case *c, int place, const struct submitted_paper *p)
+enum gz_err party_forward(struct party_case *c, int place, const struct submitted_paper *p,
+                          const struct forwarded_files *staged)
 {
     static const enum docket_code codes[] = {[PARTY_PAPER_ANSWER] = DOCKET_DEFENCE,
                                              [PARTY_PAPER_CHALLENGE] =
@@ -113,7 +153,8 @@ enum gz_err party_forward(struct party_case *c, int place, const struct submitte
     DEFER(json_unref) json_t     *files = json_array(), *rows = json_array(), *more = NULL;
     DEFER(buf_fini) struct buf    summary = {0};
     char                          when[TIME_TEXT_SIZE];
-    TRY(give_files(c, place, p, files));
+    TRY(give_files(c, staged, files));
+    if (staged->lacks_certificate) TRY(note_certificate_due(c, place, p));
     TRY(list_rows(&p->content, rows));
     TRY(write_summary(p, &summary));
     more = json_pack("{s:i, s:I, s:o, s:o*, s:O*, s:o*, s:b}", "party", place, "paper",
@@ -136,15 +177,19 @@ enum gz_err party_forward(struct party_case *c, int place, const struct submitte
 /* GZ_CONFLICT: the record is not on the chain yet. */
 static enum gz_err send_certificate(const struct court_desk *d, const struct certificate_due *due)
 {
-    DEFER(party_case_fini) struct party_case c = {0};
-    DEFER(buf_fini) struct buf               certificate = {0}, why = {0};
-    DEFER(json_unref) json_t                *files = json_array(), *more = NULL;
-    TRY(party_certificate_read(d, due->record, &certificate, &why));
+    DEFER(party_case_fini) struct party_case           c = {0};
+    DEFER(filing_row_fini) struct filing_row           suit = {0};
+    DEFER(forwarded_files_fini) struct forwarded_files certificate = {0};
+    DEFER(staged_files_fini) struct staged_files       staged = {0};
+    DEFER(json_unref) json_t                          *files = json_array(), *more = NULL;
+    TRY(add_certificate(d, due->paper, due->record, &certificate));
+    TRY(filing_row_get_id(d->db, due->party.filed_id, &suit));
+    TRY(stage_files(d, &suit, &staged, &certificate));
     more = json_pack("{s:i, s:I}", "party", due->party.place, "paper", (json_int_t)due->paper);
     if (more == NULL) return GZ_MEMORY;
     DB_BEGIN(d->db);
     TRY(party_case_open(&c, d, due->party.filed_id));
-    TRY(give_certificate(&c, due->paper, buf_bytes(&certificate), files));
+    TRY(give_files(&c, &certificate, files));
     const struct docket_draft entry = {.by = BY_PLATFORM,
                                        .code = docket_code_name(DOCKET_PARTY_EVIDENCE),
                                        .at = clock_now(),
@@ -153,7 +198,7 @@ static enum gz_err send_certificate(const struct court_desk *d, const struct cer
                                        .more = more};
     TRY(add_docket_entry(&c, &entry));
     TRY(certificate_due_end(d->db, due));
-    return db_commit(d->db);
+    return staged_files_commit(&staged, d->db);
 }
 
 enum gz_err party_certificates_send(const struct court *court, struct db *db)

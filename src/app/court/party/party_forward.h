@@ -1,10 +1,30 @@
 /* Forwards a defendant's paper to the plaintiff as a docket entry. A status holds no personal data,
  * so his own words travel only in the entry's files (docs/api/filing.md). */
 #pragma once
+#include "app/court/court_files.h"
 #include "app/court/party/party_case.h"
 
+enum { FORWARDED_FILES_MAX = 4, FORWARDED_NAME_SIZE = 96 };
+
+/* What the plaintiff gets of one paper. */
+struct forwarded_files {
+    size_t n;
+    struct forwarded_file {
+        const char       *slot;
+        char              name[FORWARDED_NAME_SIZE];
+        struct buf        content;
+        struct court_file file;
+    } list[FORWARDED_FILES_MAX];
+    bool lacks_certificate; /* The evidence is not on the chain yet. */
+};
+void forwarded_files_fini(struct forwarded_files *f); /* for DEFER */
+
+/* Before the transaction: reads the paper, and stores its files for the plaintiff. */
+enum gz_err party_forward_stage(const struct party_case *c, const struct submitted_paper *p,
+                                struct staged_files *staged, struct forwarded_files *out);
 /* In a transaction. */
-enum gz_err party_forward(struct party_case *c, int place, const struct submitted_paper *p);
+enum gz_err party_forward(struct party_case *c, int place, const struct submitted_paper *p,
+                          const struct forwarded_files *staged);
 /* Sends the certificates that were not ready when their evidence was forwarded, and are now. One
  * that fails does not hold up the others. */
 enum gz_err party_certificates_send(const struct court *court, struct db *db);

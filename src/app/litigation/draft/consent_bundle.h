@@ -13,7 +13,7 @@ enum { CONSENT_BUNDLE_STANDING_MAX = 3 };
 
 struct consent_bundle {
     size_t                        n;
-    const struct voucher_record **records; /* grants, then withdrawals; the list is owned */
+    const struct voucher_record **records;   /* grants, then withdrawals; the list is owned */
     size_t                        omitted_n; /* records of the same people that are not listed */
     bool                          has_withdrawal;
     size_t doubtful_n; /* with a broken signature, or whose original was left out; set by drawing */

@@ -1,0 +1,65 @@
+#include "app/record/staged_files.h"
+
+#include "app/record/item_disclosures.h"
+#include "app/record/matter_session.h"
+
+static size_t staged_count(const struct staged_files *s)
+{
+    return s->drafts.n / sizeof(struct blob_draft *);
+}
+
+static struct blob_draft **staged_draft(const struct staged_files *s, size_t i)
+{
+    return (struct blob_draft **)(void *)s->drafts.p + i;
+}
+
+void staged_files_fini(struct staged_files *s)
+{
+    for (size_t i = 0; i < staged_count(s); i++) blob_draft_close(staged_draft(s, i));
+    buf_fini(&s->drafts);
+}
+
+enum gz_err staged_files_add(struct staged_files *s, struct vault *v, const struct vault_key *k,
+                             struct bytes content, struct blob_draft **out)
+{
+    DEFER(blob_draft_close) struct blob_draft *d = NULL;
+    TRY(blob_draft_open(v, &d));
+    TRY(blob_draft_add(d, content));
+    TRY(blob_draft_end(d));
+    TRY(blob_draft_stage(d, k));
+    TRY(buf_add(&s->drafts, (struct bytes){(const uint8_t *)&d, sizeof(struct blob_draft *)}));
+    *out = d;
+    d = NULL;
+    return GZ_OK;
+}
+
+/* The first complaint without a loan needs the key of a matter that has no record yet. */
+static enum gz_err begin_matter(const struct bank *bank, struct db *db,
+                                const struct intake_item *item, struct matter_session *m)
+{
+    DB_BEGIN(db);
+    TRY(matter_session_find(bank, db, item, m));
+    TRY(matter_session_complete(bank, db, m));
+    return db_commit(db);
+}
+
+enum gz_err staged_files_add_original(struct staged_files *s, const struct bank *bank,
+                                      struct db *db, const struct intake_item *item,
+                                      struct intake_value *v)
+{
+    DEFER(matter_session_fini) struct matter_session m = {0};
+    const enum vault_side                            side = kind_field_side(v->field);
+    TRY(matter_session_find(bank, db, item, &m));
+    if (m.keys.state[SIDE_BUSINESS] != GZ_OK || m.keys.state[SIDE_IDENTITY] != GZ_OK) return GZ_OK;
+    if (!m.choice.is_stored && loan_number_concerns(item->kind)) return GZ_OK;
+    if (!m.keys.has_identity) TRY(begin_matter(bank, db, item, &m));
+    TRY(staged_files_add(s, bank_vault(bank, side), &m.keys.key[side], v->original, &v->sealed));
+    v->original = (struct bytes){0};
+    return GZ_OK;
+}
+
+enum gz_err staged_files_commit(struct staged_files *s, struct db *db)
+{
+    for (size_t i = 0; i < staged_count(s); i++) blob_draft_keep(*staged_draft(s, i));
+    return db_commit(db);
+}
