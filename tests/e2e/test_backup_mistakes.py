@@ -161,12 +161,28 @@ def older_copy(chain, bank):
     shutil.rmtree(bank.home)
 
 
+def journal_forgotten(bank):
+    written = {path: path.read_bytes() for path in bank.far.iterdir()}
+    trial = bank.restore(bank.shelved()[-1], bank.home)
+    check("a restore without a word on the journal restores, and warns", trial.returncode == 0
+          and f"--journal {bank.far}" in said(trial) and "--without-journal" in said(trial),
+          said(trial))
+    keys = run("keepers", "recover", "--config", bank.config, "--key", bank.key("k1"))
+    checked = run("fsck", "--config", bank.config)
+    check("such a trial can be checked", (keys.returncode, checked.returncode) == (0, 0),
+          said(keys) + said(checked))
+    run("restore", "--old-is-off", bank.home)
+    for attempt in ("first", "second"):
+        refused = bank.start_refused()
+        check(f"its {attempt} start is refused with both ways on", all(
+            words in refused for words in ("journal_ahead", "restore --journal",
+                                           "restore --without-journal")), refused)
+    check("and the journal stays as it is",
+          written == {path: path.read_bytes() for path in bank.far.iterdir()})
+
+
 def restore_mistakes(chain, bank, ahead):
     right = bank.shelved()[-1]
-    forgotten = bank.restore(right, bank.home)
-    check("a restore that forgets the journal is refused", forgotten.returncode == 1
-          and f"--journal {bank.far}" in said(forgotten) and not bank.home.exists(),
-          said(forgotten))
     shutil.rmtree(bank.home, ignore_errors=True)
     ahead = ahead.rename(bank.shelf / ahead.name)
     for more in ([], ["--up-to-gap"]):
@@ -230,6 +246,7 @@ def main():
         changed_settings(chain, bank)
         older_database(chain, bank)
         older_copy(chain, bank)
+        journal_forgotten(bank)
         restore_mistakes(chain, bank, ahead)
         all_comes_back(chain, bank)
         journal_given_up(chain, bank)

@@ -211,8 +211,12 @@ def court_loses_its_disk(chain):
     for path in [*chain.place.rglob("*.sqlite*"), *chain.place.rglob("*master*.key")]:
         shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)
     forgotten = court.restore(backup, new)
-    check("court: a restore that forgets the journal is refused",
-          forgotten.returncode == 1 and "--without-journal" in said(forgotten), said(forgotten))
+    config = new / court.config.name
+    run("keepers", "recover", "--config", config, "--key", court.key("k2"), "--court")
+    refused = said(run("court", "--config", config, timeout=60))
+    check("court: a restore that forgets the journal succeeds, but does not start",
+          forgotten.returncode == 0 and "--without-journal" in refused, said(forgotten) + refused)
+    shutil.rmtree(new)
     court.come_back(backup, new)
     chain.place = new
     filer = chain.open_court()

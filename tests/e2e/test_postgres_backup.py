@@ -49,8 +49,10 @@ def main():
         aside = middle.rename(chain.folder / "aside")
         bank.check_refused("a segment is missing", "WAL 有缺口", "--journal", bank.far)
         aside.rename(middle)
-        bank.check_refused("the journal is forgotten", "--without-journal")
-        bank.check_refused("and for the files alone", "--without-journal", "--files-only")
+        for more in ([], ["--files-only"]):
+            trial = bank.restore(bank.file, chain.folder / f"trial-{len(more)}", *more)
+            check(f"a restore that forgets the journal warns {more}", trial.returncode == 0
+                  and "--without-journal" in said(trial), said(trial))
         bank.play("应用主机和数据库都损坏")
         bank.start_restored_server(bank.home)
         bank.play("启动前的步骤")

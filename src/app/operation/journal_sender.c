@@ -24,7 +24,7 @@ static const char anothers[] = "journal_folder 中是另一机构或进程的流
 static const char ahead[] =
     "journal_folder 中有本数据库没有的写入 (journal_ahead)：数据库是较旧的副本，或恢复时未加 "
     "--journal。请用 guzheng restore --journal 恢复到空目录；确要放弃这些已确认的写入的，"
-    "请运行 guzheng journal renew";
+    "请改用 guzheng restore --without-journal 重新恢复，或运行 guzheng journal renew";
 
 enum gz_err journal_sender_open(const struct db *db, const struct journal_options *o,
                                 struct journal_sender *s)

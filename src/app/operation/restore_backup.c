@@ -241,7 +241,8 @@ static enum gz_err lay_journal(const struct restore_order *o, const struct unwra
     TRY(take_mark(o->folder, &l.mark));
     r->has_journal = l.mark.first.number != 0;
     r->generation = r->backup.label.generation;
-    if (o->journal == NULL) return r->has_journal ? give_up_journal(o, r) : GZ_OK;
+    if (o->journal == NULL)
+        return r->has_journal && o->gives_up_journal ? give_up_journal(o, r) : GZ_OK;
     if (!r->has_journal) {
         TRY(refuse_wrong_backup(o, key, r->file, why));
         TRY(buf_addf(why, "%s：备份时未配置备份流水，请去掉 --journal", r->file));
@@ -290,20 +291,6 @@ static enum gz_err check_void(const struct restore_order *o, const struct restor
     return keeper_file_check(path, r->generation, why);
 }
 
-static enum gz_err check_journal_choice(const struct restore_order   *o,
-                                        const struct restored_backup *r, struct buf *why)
-{
-    if (!r->has_journal || o->journal != NULL || o->gives_up_journal) return GZ_OK;
-    if (!o->is_files_only) TRY(check_void(o, r, why)); /* --without-journal would not help then */
-    const json_t *stays = json_object_get(r->backup.manifest, "stays");
-    const char   *folder = json_string_value(json_object_get(stays, "journal_folder"));
-    TRY(buf_addf(why,
-                 "%s：备份之后受理的记录在备份流水中，请加上 --journal %s；"
-                 "流水已丢失或确要放弃这些记录的，请加上 --without-journal",
-                 r->file, folder != NULL ? folder : "目录"));
-    return GZ_DENIED;
-}
-
 /* --- all of it -------------------------------------------------------------------------------- */
 
 static enum gz_err open_key(const char *path, struct unwrap_key **out, struct buf *why)
@@ -347,7 +334,6 @@ enum gz_err restore_backup(const struct restore_order *o, struct restored_backup
     TRY(check_sum(o, &out->backup.sums, why));
     if (o->is_files_only) TRY(drop_cluster(o, out->backup.manifest, why));
     TRY(lay_journal(o, key, out, why));
-    TRY(check_journal_choice(o, out, why));
     if (!o->is_files_only) { /* Files hold no keys, so they alone bring no destroyed loan back. */
         if (backup_cluster_of(out->backup.manifest) != NULL) TRY(restore_cluster(o, out, why));
         TRY(check_void(o, out, why));

@@ -12,7 +12,7 @@ struct restore_order {
     enum journal_gap_rule gap_rule;
     const char           *keys_from;        /* another folder with the keepers' file; or NULL */
     bool                  is_files_only;    /* its PostgreSQL lives on */
-    bool                  gives_up_journal; /* required to restore without the backup's journal */
+    bool                  gives_up_journal; /* a process may start in spite of it */
 };
 struct restored_backup {
     char                  file[BACKUP_PATH_SIZE];
@@ -27,7 +27,8 @@ void restored_backup_fini(struct restored_backup *r); /* for DEFER */
 
 /* The folder is made where missing. After an error it is as it was, and *why has a sentence.
  * GZ_CONFLICT: it is not empty, or another user's; GZ_ERASED: a loan was destroyed since
- * (backup_void); GZ_DENIED: its journal is neither named nor given up; else as backup_opening.h and
- * journal_lay. A bank waits afterwards as log/comeback.h says. */
+ * (backup_void); else as backup_opening.h and journal_lay. A bank waits afterwards as
+ * log/comeback.h says. If the journal is neither named nor given up, the database knows none of its
+ * files, so journal_require_newest refuses every write while the journal's folder holds any. */
 enum gz_err restore_backup(const struct restore_order *o, struct restored_backup *out,
                            struct buf *why);

@@ -83,6 +83,20 @@ static void print_cluster(const struct restore_order *o, const struct restored_b
          "否则下面各步会写入它）");
 }
 
+static void print_journal_warning(const struct restore_order *o, const struct restored_backup *r)
+{
+    const json_t *stays = json_object_get(r->backup.manifest, "stays");
+    const char   *folder = member_text(stays, "journal_folder");
+    if (o->journal != NULL || !(r->has_journal || o->is_files_only)) return;
+    printf("注意：未加 --journal，%s。备份流水仍在的，请清空该目录，加上 --journal %s 重新恢复\n",
+           o->is_files_only ? "备份之后存在本机的原件都已丢失，guzheng fsck --config 逐条列出"
+                            : "备份之后受理的记录都不在其中",
+           folder[0] != 0 ? folder : "目录");
+    if (r->has_journal && !o->gives_up_journal)
+        puts("  备份流水未被放弃：其中有更晚的写入时，进程拒绝在该目录启动 (journal_ahead)。"
+             "确要放弃这些写入的，请清空该目录，加上 --without-journal 重新恢复");
+}
+
 static void print_next_steps(const struct restore_order *o, const struct restored_backup *r)
 {
     const enum backup_role role = r->backup.label.role;
@@ -118,13 +132,7 @@ enum gz_err restore_file(const struct restore_order *o, struct buf *why)
     if (strcmp(r.file, o->file) != 0) printf("  选用 %s\n", r.file);
     print_origin(&r.backup);
     stream_write(stdout, &r.journal_report);
-    if (o->is_files_only && o->journal == NULL)
-        puts("注意：未加 --journal，备份之后存在本机的原件都已丢失，"
-             "guzheng fsck --config 逐条列出。备份流水仍在的，请清空该目录，"
-             "加上 --journal 重新恢复");
-    else if (r.has_journal && o->journal == NULL)
-        puts("注意：未加 --journal，备份之后受理的记录都不在其中。备份流水仍在的，请清空该目录，"
-             "加上 --journal 重新恢复");
+    print_journal_warning(o, &r);
     print_next_steps(o, &r);
     return GZ_OK;
 }
