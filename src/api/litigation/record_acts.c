@@ -344,7 +344,8 @@ static struct record_entering entering_of(const struct litigation *l, struct pag
     return (struct record_entering){l->bank, l->db, &call->who, &call->permit, call->now};
 }
 
-/* Released programs name the buyer as the party. */
+/* The released form has no `buyer`: its callers name the buyer as the party, or not at all. Only a
+ * caller that sends the member must fill it in. */
 static enum gz_err ask_reviewer(const struct litigation *l, const struct loan_facts *f,
                                 struct page_call *call, struct record_outcome *out)
 {
@@ -353,7 +354,11 @@ static enum gz_err ask_reviewer(const struct litigation *l, const struct loan_fa
     const struct entered_form                       *form =
         entered_form_of_status(form_trim(json_member_bytes(body, "status")));
     if (form == NULL) return refuse_act(call, GZ_MALFORMED, "状态：请从列表中选择");
-    const char *buyer = json_object_get(body, "buyer") != NULL ? "buyer" : "party.name";
+    const bool  knows_buyer = json_object_get(body, "buyer") != NULL;
+    const char *buyer = knows_buyer ? "buyer" : "party.name";
+    if (knows_buyer && strcmp(form->event, "sold") == 0 &&
+        form_trim(json_member_bytes(body, buyer)).n == 0)
+        return refuse_act(call, GZ_MALFORMED, "“受让人”未填写");
     DEFER(json_unref)
     json_t *said = json_pack(
         "{s:s, s:s, s:s, s:s}", "event", form->event, "on", json_member_str(body, "occurred_at"),

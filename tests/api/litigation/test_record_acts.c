@@ -3,6 +3,7 @@
 #include "api/litigation/record_acts.h"
 
 #include "api/litigation/loan/loan_view.h"
+#include "api/litigation/progress/deadline_view.h"
 #include "app/litigation/board/duty_list.h"
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/deadline/enter_event.h"
@@ -158,7 +159,7 @@ static void a_sale_counts_once_a_second_person_agrees(void **state)
 {
     struct sued         *x = *state;
     const struct account reviewer = add_reviewer(x);
-    assert_int_equal(post_act(x, "{" STATUS "'status':'债权转让'}"), GZ_MALFORMED);
+    assert_int_equal(post_act(x, "{" STATUS "'status':'债权转让','buyer':' '}"), GZ_MALFORMED);
     assert_non_null(strstr(x->why, "受让人"));
     assert_ok(post_act(x, SALE));
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
@@ -176,6 +177,41 @@ static void a_sale_counts_once_a_second_person_agrees(void **state)
     assert_string_equal(page_says(x, "loan/owed/notified_on"), "2025-03-12");
     assert_int_equal(answer_request(x, &reviewer, confirm_waiver), GZ_CONFLICT);
     assert_int_equal(answer_request(x, &x->officer, take_back_event), GZ_CONFLICT);
+}
+
+/* Returns what the reviewer's page says of the request that was posted last. */
+static const char *review_says(struct sued *x, const struct account *who)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
+    const struct permit                              permit = account_permit(who, ACT_SUIT_CONFIRM);
+    assert_ok(
+        loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
+    DEFER(json_unref)
+    json_t *shown =
+        deadline_waiver_json(x->l.db, &(struct deadline_offer){.loan = &loan, .who = who},
+                             loan_deadlines_entry(&loan, last_record));
+    assert_null(json_path_get(shown, "entry/misfit"));
+    keep_words(x, json_member_bytes(json_object_get(shown, "entry"), "says"));
+    return x->why;
+}
+
+static void a_sale_from_the_released_form_needs_no_buyer(void **state)
+{
+    struct sued         *x = *state;
+    const struct account reviewer = add_reviewer(x);
+    assert_ok(post_act(x, "{" STATUS "'status':'债权转让','party.name':'青山资产公司'}"));
+    assert_string_equal(review_says(x, &reviewer), "受让人 青山资产公司");
+    assert_ok(answer_request(x, &reviewer, send_back_waiver));
+
+    assert_ok(post_act(x, "{" STATUS "'status':'债权转让'}"));
+    assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
+    assert_string_equal(review_says(x, &reviewer), "未写明受让人");
+    assert_ok(answer_request(x, &reviewer, confirm_waiver));
+    assert_string_equal(page_says(x, "loan/owed/is_sold"), "true");
+    assert_string_equal(page_says(x, "loan/owed/buyer"), "");
+
+    assert_ok(post_act(x, "{" STATUS "'status':'核销','buyer':''}"));
+    assert_string_equal(review_says(x, &reviewer), "");
 }
 
 static void no_clerk_writes_a_loan_off_alone(void **state)
@@ -263,6 +299,7 @@ int main(int argc, char **argv)
         SUED_TEST(a_waiver_of_principal_is_not_split_again),
         SUED_TEST(no_correction_of_a_buy_back_revives_the_sale),
         SUED_TEST(a_sale_waits_on_the_reviewer_s_page_of_today),
+        SUED_TEST(a_sale_from_the_released_form_needs_no_buyer),
         SUED_TEST(no_clerk_writes_a_loan_off_alone)};
     assert(argc > 1);
     if (!sued_prepare(argv)) return 1;

@@ -116,6 +116,8 @@ enum gz_err deadline_say_members(const struct loan_history *history, const json_
         const char               *key = at.member->key;
         DEFER(json_unref) json_t *words = entered_words(history, entry, at.member);
         const bool                is_suit = strcmp(key, "suit") == 0;
+        if (words == NULL && strcmp(key, "buyer") == 0)
+            TRY(buf_add_all(out, out->n == 0 ? "" : "，", "未写明受让人"));
         if (words == NULL || strcmp(key, "on") == 0 || strcmp(key, "code") == 0) continue;
         if (is_suit && history->suits.n < 2) continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "，", is_suit ? "诉讼" : at.label, " ",

@@ -65,7 +65,7 @@ static const struct entered_form row_forms[] = {
 };
 /* The title is the value of `status` in the loan.status record that a reviewer's consent makes. */
 static const struct entered_form status_forms[] = {
-    {"sold", "债权转让", "on=发生日 buyer until?=转让通知送达日", NULL, false},
+    {"sold", "债权转让", "on=发生日 buyer? until?=转让通知送达日", NULL, false},
     {"written_off", "核销", "on=发生日", NULL, false},
 };
 
