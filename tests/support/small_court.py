@@ -19,8 +19,9 @@ from urllib.parse import parse_qs, urlsplit
 
 CHINA = timezone(timedelta(hours=8))
 NAME = "court.test"
-POLICY = {"version": 1, "courts": [], "limits": {"batch_lines": 3, "batch_bytes": 1 << 24,
-                                                 "chunk_bytes": 1 << 16, "parallel_requests": 6}}
+POLICY = {"version": 1, "capabilities": ["day_fields"], "courts": [],
+          "limits": {"batch_lines": 3, "batch_bytes": 1 << 24, "chunk_bytes": 1 << 16,
+                     "parallel_requests": 6}}
 MANNERS = {"drop_request", "drop_answer", "busy", "unavailable", "defects", "wrong_receipt"}
 
 

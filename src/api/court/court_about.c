@@ -3,6 +3,7 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/host.h"
+#include "litigation/court_capability.h"
 
 enum { DOCUMENT, PAGE, VERSION_MAX = 999999 };
 
@@ -40,12 +41,22 @@ static enum gz_err add_directory_members(const json_t *directory, struct buf *ou
     return buf_add_str(out, ",");
 }
 
-/* The file as it is; the next version and what the configuration publishes are added in front. */
+static enum gz_err add_capabilities(struct buf *out)
+{
+    TRY(buf_add_str(out, "\"capabilities\":["));
+    for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
+        TRY(buf_add_all(out, c == 0 ? "\"" : ",\"", court_capability_name(c), "\""));
+    return buf_add_str(out, "],");
+}
+
+/* The file as it is. The program's capabilities, the next version and what the configuration
+ * publishes are added in front. */
 static enum gz_err write_policy(const struct court_policy *p, const struct court_policy *next,
                                 const struct court_options *o, struct http_reply *reply)
 {
     const size_t brace = bytes_find(p->text, '{') + 1;
     TRY(reply_with(reply, "application/json", bytes_slice(p->text, 0, brace)));
+    TRY(add_capabilities(&reply->body));
     TRY(add_directory_members(o->court->directory, &reply->body));
     if (next != NULL)
         TRY(buf_addf(&reply->body, "\"next_version\":%llu,", (unsigned long long)next->version));

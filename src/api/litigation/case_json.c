@@ -9,6 +9,7 @@
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/filing/draft_group.h"
+#include "app/litigation/filing/platform_capabilities.h"
 #include "app/litigation/draft/check_suit.h"
 #include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/correction/suit_changes.h"
@@ -108,6 +109,7 @@ enum gz_err case_show_json(const struct litigation *l, struct bytes reference, b
     json_object_set(answer, "findings", f.list);
     json_object_set(answer, "suit", suit);
     TRY(set_changes(l, &s, answer));
+    if (l->has_court) TRY(platform_capabilities_set_warnings(l->db, answer));
     if (with_papers) TRY(set_papers(l, suit, answer));
     *out = json_incref(answer);
     return GZ_OK;

@@ -46,6 +46,13 @@ static void print_changes(const json_t *of)
     }
 }
 
+static void print_court_warnings(const json_t *of)
+{
+    const json_t *list = json_object_get(of, "court_warnings");
+    for (size_t i = 0; i < json_array_size(list); i++)
+        printf("    注意  %s\n", json_string_value(json_array_get(list, i)));
+}
+
 static void print_suit(const json_t *s)
 {
     printf("  %-16s  %s  %s  %s  %s元  %s\n", json_member_str(s, "reference"),
@@ -53,6 +60,7 @@ static void print_suit(const json_t *s)
            json_member_str(s, "borrower"), json_member_str(s, "total"), json_member_str(s, "note"));
     print_changes(s);
     print_findings(s);
+    print_court_warnings(s);
 }
 
 /* What only the court knows comes first: its fees and supplements have a last day too. */

@@ -7,6 +7,7 @@
 #include "api/litigation/record_acts.h"
 #include "api/litigation/seal_json.h"
 #include "api/page_form.h"
+#include "app/litigation/filing/platform_capabilities.h"
 #include "app/loan/loan_reach.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -133,6 +134,7 @@ static enum gz_err get_motion(void *ctx, struct page_call *call, json_t **answer
     TRY(open_motions_suit(ctx, call, &c));
     TRY(read_named_motion(&c, call->names[1]));
     TRY(motion_json(&c.w, &c.basis, answer));
+    if (c.l->has_court) TRY(platform_capabilities_set_warnings(c.l->db, *answer));
     json_t *sheets = json_object_get(c.w.motion.text, "papers");
     return json_object_set(*answer, "sheets", sheets) == 0 ? GZ_OK : GZ_CORRUPT;
 }

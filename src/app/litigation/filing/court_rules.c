@@ -9,7 +9,7 @@
 
 enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
 
-static json_t *read_rules(const struct court_feed *f)
+json_t *court_rules_decode(const struct court_feed *f)
 {
     return f->policy.n == 0 ? NULL : json_loadb((const char *)f->policy.p, f->policy.n, 0, NULL);
 }
@@ -22,7 +22,7 @@ static size_t least_of(const json_t *limits, const char *member, size_t ours)
 
 struct court_limits court_limits_of(const struct court_feed *f)
 {
-    DEFER(json_unref) json_t *rules = read_rules(f);
+    DEFER(json_unref) json_t *rules = court_rules_decode(f);
     const json_t             *limits = json_object_get(rules, "limits");
     /* Half of them stay free for what staff ask the court meanwhile. */
     const json_int_t parallel = json_integer_value(json_object_get(limits, "parallel_requests"));
@@ -35,7 +35,7 @@ struct court_limits court_limits_of(const struct court_feed *f)
 enum gz_err court_code_of(const struct court_feed *f, struct bytes name,
                           char code[COURT_CODE_MAX + 1])
 {
-    DEFER(json_unref) json_t *rules = read_rules(f);
+    DEFER(json_unref) json_t *rules = court_rules_decode(f);
     const json_t             *courts = json_object_get(rules, "courts");
     if (rules == NULL) return GZ_BUSY;
     for (size_t i = 0; i < json_array_size(courts); i++) {
@@ -50,7 +50,7 @@ enum gz_err court_code_of(const struct court_feed *f, struct bytes name,
 
 uint64_t court_file_max(const struct court_feed *f, const char *member, struct bytes value)
 {
-    DEFER(json_unref) json_t *rules = read_rules(f);
+    DEFER(json_unref) json_t *rules = court_rules_decode(f);
     const json_t             *courts = json_object_get(rules, "courts");
     if (rules == NULL) return ORIGINAL_COURT_MAX;
     for (size_t i = 0; i < json_array_size(courts); i++) {

@@ -7,6 +7,9 @@
 
 enum { COURT_CODE_MAX = 16 };
 
+/* A new reference. NULL: the rules were not read yet. */
+json_t *court_rules_decode(const struct court_feed *f);
+
 /* How much a court takes at once; careful values where the rules are not known yet. */
 struct court_limits {
     size_t lines, batch, piece; /* bytes but for lines */

@@ -20,6 +20,7 @@ app_sources += files(
   'party_days.c',
   'party_debt.c',
   'party_news.c',
+  'platform_capabilities.c',
   'read_court_list.c',
   'review_suit.c',
   'seal_pile.c',

@@ -7,6 +7,7 @@
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/filing/platform_capabilities.h"
 #include "app/record/notice_lost_time.h"
 #include "base/text.h"
 #include "host/host.h"
@@ -15,6 +16,8 @@
 #include "store/litigation/site_filing.h"
 
 enum { DAY_MS = 24 * 3600 * 1000, PAGES_MAX = 100000, PAGE_STATUSES = 100 };
+/* How long the rules are kept. Their version does not change when the platform's program does. */
+enum { RULES_MS = 60 * 1000, OUTDATED_RULES_MS = 2000 };
 
 /* References that the whole list has shown, as names of an object. */
 struct reading {
@@ -40,9 +43,7 @@ static enum gz_err store_feed(struct db *db, const struct court_feed *feed)
 
 static bool has_rules(const struct court_feed *f, json_int_t newest)
 {
-    DEFER(json_unref)
-    json_t *rules =
-        f->policy.n == 0 ? NULL : json_loadb((const char *)f->policy.p, f->policy.n, 0, NULL);
+    DEFER(json_unref) json_t *rules = court_rules_decode(f);
     return rules != NULL && json_integer_value(json_object_get(rules, "version")) >= newest;
 }
 
@@ -51,7 +52,7 @@ enum gz_err court_rules_read(struct filing_sender *s, json_int_t newest)
     DEFER(court_answer_fini) struct court_answer a = {0};
     DEFER(court_feed_fini) struct court_feed     feed = {0};
     TRY(court_feed_get(s->db, &feed));
-    if (!s->has_rules || !has_rules(&feed, newest)) {
+    if (clock_monotonic_ms() >= s->rules_due_ms || !has_rules(&feed, newest)) {
         TRY(court_call(&s->client, "/v1/policy", NULL, (struct bytes){0}, &a));
         filing_sender_note(s, &a);
         if (a.outcome != COURT_DONE) return GZ_BUSY;
@@ -62,7 +63,9 @@ enum gz_err court_rules_read(struct filing_sender *s, json_int_t newest)
         free(text);
         TRY(e);
         TRY(store_feed(s->db, &feed));
-        s->has_rules = true;
+        const bool is_outdated =
+            platform_capabilities_set_alarms(platform_capabilities_decode(a.body));
+        s->rules_due_ms = clock_monotonic_ms() + (is_outdated ? OUTDATED_RULES_MS : RULES_MS);
     }
     s->limits = court_limits_of(&feed);
     return GZ_OK;

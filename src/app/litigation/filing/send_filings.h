@@ -16,9 +16,9 @@ struct filing_sender {
     struct litigation_pool *suits; /* to hold papers against new records; NULL: there is none */
     struct court_client     client;
     struct court_limits     limits;
-    bool                    has_rules; /* it has read them: a court may add to a version */
-    int64_t paused_until_ms;           /* clock_monotonic_ms; the court cannot or will not now */
-    bool    has_lost_answers;          /* the database may not have taken what the court said */
+    int64_t                 rules_due_ms;    /* clock_monotonic_ms; when the rules are read again */
+    int64_t                 paused_until_ms; /* likewise; the court cannot or will not now */
+    bool has_lost_answers; /* the database may not have taken what the court said */
     /* motion_let_go, which this folder may not name; set wherever suits is. */
     enum gz_err (*let_motion_go)(const struct litigation *l, const struct filing *f);
 };

@@ -6,6 +6,7 @@ import Changed from '../parts/Changed.vue'
 import { booksOf } from '../suit/books'
 import type { Finding } from '../suit/types'
 import type { Schemas } from '../today'
+import CourtWarnings from './CourtWarnings.vue'
 import type { Unusual } from './changes'
 
 /** What a reviewer reads first: what is not as usual, or not as in the version that was reviewed
@@ -38,6 +39,7 @@ const doubtful = computed(() => evidence.value.filter((item) => !item.is_intact)
       {{ title }}<template v-if="notices.length">，{{ notices.length }} 项提醒待确认</template>
       <span v-if="marks" class="note">{{ marks }}</span>
     </h2>
+    <CourtWarnings :warnings="review.page.court_warnings" />
     <dl v-if="notices.length">
       <template v-for="(notice, i) in notices" :key="i">
         <dt>

@@ -10,6 +10,7 @@ import Substance from '../motions/Substance.vue'
 import { actOn, paperUrl, type Motion } from '../motions/motions'
 import Acts from '../parts/Acts.vue'
 import type { Act, Values } from '../parts/types'
+import CourtWarnings from './CourtWarnings.vue'
 
 /** One motion before its reviewer. Nothing can be approved until its papers stand here. */
 const props = defineProps<{ motion: Motion }>()
@@ -58,6 +59,7 @@ useKeys({ a: pass, s: () => void (refusals.value[0] && acts.value?.start(refusal
       <p>{{ motion.says }}</p>
       <p v-if="asked" class="soft">{{ asked.by }}上次的修改意见：{{ asked.says }}</p>
       <Substance :motion="shown ?? motion" />
+      <CourtWarnings :warnings="shown?.court_warnings" />
       <Acts ref="acts" :acts="refusals" :run="run">
         <template v-if="approval">
           <el-button type="primary" :disabled="!shown" @click="pass">{{

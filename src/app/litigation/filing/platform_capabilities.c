@@ -1,0 +1,67 @@
+#include "app/litigation/filing/platform_capabilities.h"
+
+#include "app/litigation/filing/court_rules.h"
+#include "host/alarm.h"
+#include "host/json_ref.h"
+
+/* The last release without `capabilities` already reads day fields. It differs from earlier ones in
+ * the kind `settlement`, which a court may close, and in members that a court may configure. */
+static bool is_last_release_without_list(const json_t *rules)
+{
+    static const char *const members[] = {"party_page", "verify_page", "member_names"};
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (json_object_get(rules, members[i]) != NULL) return true;
+    return court_rules_have_kind(rules, "settlement");
+}
+
+struct court_capabilities platform_capabilities_decode(const json_t *rules)
+{
+    struct court_capabilities set = {0};
+    const json_t             *names = json_object_get(rules, "capabilities"), *name;
+    size_t                    i;
+    json_array_foreach(names, i, name)
+        if (json_is_string(name))
+            court_capabilities_add_named(&set, bytes_str(json_string_value(name)));
+    if (names == NULL && is_last_release_without_list(rules))
+        court_capabilities_add(&set, COURT_CAN_READ_DAY_FIELDS);
+    return set;
+}
+
+enum gz_err platform_capabilities_get(struct db *db, struct court_capabilities *out)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(db, &feed));
+    DEFER(json_unref) json_t *rules = court_rules_decode(&feed);
+    if (rules == NULL) return GZ_MISSING;
+    *out = platform_capabilities_decode(rules);
+    return GZ_OK;
+}
+
+static bool needs_warning(struct court_capabilities known, enum court_capability c)
+{
+    return !court_capabilities_have(known, c) && court_capability_warning(c) != NULL;
+}
+
+bool platform_capabilities_set_alarms(struct court_capabilities known)
+{
+    const char *lacking[COURT_CAPABILITIES] = {0};
+    size_t      n = 0;
+    for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
+        if (needs_warning(known, c)) lacking[n++] = court_capability_name(c);
+    alarm_set_only(ALARM_COURT_OUTDATED, lacking, n);
+    return n > 0;
+}
+
+enum gz_err platform_capabilities_set_warnings(struct db *db, json_t *answer)
+{
+    DEFER(json_unref) json_t *warnings = json_array();
+    struct court_capabilities known;
+    const enum gz_err         e = platform_capabilities_get(db, &known);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
+        if (needs_warning(known, c) &&
+            json_array_append_new(warnings, json_string(court_capability_warning(c))) != 0)
+            return GZ_MEMORY;
+    if (json_array_size(warnings) == 0) return GZ_OK;
+    return json_object_set(answer, "court_warnings", warnings) == 0 ? GZ_OK : GZ_MEMORY;
+}

@@ -1,0 +1,16 @@
+/* What the bank knows of the capabilities of the courts' platform, and its warnings about them. */
+#pragma once
+#include <jansson.h>
+
+#include "litigation/court_capability.h"
+#include "store/db/db.h"
+
+/* Decodes the court's rules, the answer of GET /v1/policy. */
+struct court_capabilities platform_capabilities_decode(const json_t *rules);
+/* Decodes the rules that were read last. GZ_MISSING: they were never read. */
+enum gz_err               platform_capabilities_get(struct db *db, struct court_capabilities *out);
+
+/* Raises or clears the alarm court_outdated for each capability. True: one of them is raised. */
+bool        platform_capabilities_set_alarms(struct court_capabilities known);
+/* Sets the member `court_warnings`, a list of sentences, if a reviewer must be warned. */
+enum gz_err platform_capabilities_set_warnings(struct db *db, json_t *answer);

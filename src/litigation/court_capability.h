@@ -1,0 +1,27 @@
+/* What a courts' platform understands beyond the first release of the filing API. The platform
+ * announces these names as `capabilities` in GET /v1/policy. They describe its program, so a court
+ * does not write them into its rules. Pure.
+ *
+ * To add one, add a value here and a row in court_capability.c, and list the name in
+ * docs/api/filing.md. A released name never changes. */
+#pragma once
+#include "base/bytes.h"
+
+enum court_capability {
+    COURT_CAN_READ_DAY_FIELDS, /* it finds late evidence by occurred_on, not only by occurred_at */
+    COURT_CAPABILITIES,
+};
+/* A set of them. {0} is empty. */
+struct court_capabilities {
+    uint32_t bits;
+};
+
+const char *court_capability_name(enum court_capability c);
+/* What a reviewer must know while the platform lacks it, in Chinese. The bank also raises the alarm
+ * court_outdated then. NULL: the bank only offers less, and warns nobody. */
+const char *court_capability_warning(enum court_capability c);
+
+bool court_capabilities_have(struct court_capabilities set, enum court_capability c);
+void court_capabilities_add(struct court_capabilities *set, enum court_capability c);
+/* Ignores an unknown name, which comes from a newer platform. */
+void court_capabilities_add_named(struct court_capabilities *set, struct bytes name);

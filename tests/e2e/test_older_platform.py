@@ -1,0 +1,97 @@
+#!/usr/bin/python3
+"""A bank learns from the court's rules what the platform understands. It warns the operator and the
+reviewer of an older platform, and stops by itself after the upgrade."""
+import json
+import urllib.request
+
+from support.bad_line import BadLine
+from support.bank_desk import PASSWORDS, Desk, typed
+from support.consortium import Checks, Consortium, free_ports, run
+from support.courts import Courts
+from support.page_client import PageClient
+from support.waiting import is_listening, until
+
+check = Checks()
+WARNING = "版本较旧"
+
+
+class Gateway(BadLine):
+    """Passes everything on to the platform, but serves `rules` in place of the platform's."""
+
+    def __init__(self, to_port):
+        self.rules = None
+        super().__init__(free_ports(1), to_port)
+
+    def pass_on(self, asked, port):
+        if asked.path != "/v1/policy":
+            super().pass_on(asked, port)
+            return
+        content = json.dumps(self.rules).encode()
+        asked.send_response(200)
+        asked.send_header("Content-Type", "application/json")
+        asked.send_header("Content-Length", str(len(content)))
+        asked.end_headers()
+        asked.wfile.write(content)
+
+
+def oldest_of(rules):
+    """The rules as a platform that cannot read day fields serves them."""
+    later = ("capabilities", "party_page", "seal_key", "verify_page", "member_names")
+    return {**{name: value for name, value in rules.items() if name not in later},
+            "kinds": [kind for kind in rules["kinds"] if kind["kind"] != "settlement"]}
+
+
+def main():
+    with Consortium() as chain, Gateway(chain.base_port + 5) as gateway:
+        courts, desk = Courts(chain, 0), Desk(chain)
+        desk.branch = "云汀分行"
+        platform = f"http://127.0.0.1:{chain.base_port + 5}"
+        desk.config.write_text(desk.config.read_text().replace(
+            platform, f"http://127.0.0.1:{gateway.port}"))
+        courts.start("court")
+        until(lambda: is_listening(chain.base_port + 5))
+        with urllib.request.urlopen(f"{platform}/v1/policy") as answer:
+            rules = json.load(answer)
+        check("the platform announces its capabilities",
+              "day_fields" in rules.get("capabilities", []))
+        gateway.rules = oldest = oldest_of(rules)
+        desk.set_up()
+        desk.ask("yu", "draft", "--all")
+        reviewer = PageClient(courts.pages_port)
+        reviewer.start_session(user="feng", password=PASSWORDS["feng"])
+        waiting = until(lambda: reviewer.call("GET", "reviews")[1]["close"]["rows"])
+        reference = waiting[0]["reference"]
+
+        def warnings():
+            status, review = reviewer.call("GET", f"reviews/{reference}")
+            assert status == 200, review
+            return review["page"].get("court_warnings")
+
+        chain.has_alarm("court_outdated")
+        check("the operator is warned", "code=court_outdated"
+              in run("status", "--socket", chain.socket).stdout, chain.status())
+        check("and the reviewer, on the page", WARNING in warnings()[0], warnings())
+        shown = typed(PASSWORDS["feng"], "case", "show", reference, "--user", "feng",
+                      "--socket", chain.socket).stdout
+        check("and on the command line", WARNING in shown, shown)
+
+        for what, newer in (
+                ("an upgrade", rules),
+                ("names of a later version", {**oldest, "capabilities": ["x", 1, "day_fields"]}),
+                ("the last release without the list", {**oldest, "kinds": rules["kinds"]}),
+                ("the same with closed kinds", {**oldest, "party_page": "https://court.example"})):
+            gateway.rules = newer
+            chain.has_no_alarm("court_outdated")
+            check(f"no warning after {what}, without a restart",
+                  until(lambda: warnings() is None))
+            chain.stop("bank")
+            gateway.rules = {**rules, "capabilities": []}  # a list counts more than any sign
+            chain.start("bank")
+            chain.wait_ready()
+            chain.has_alarm("court_outdated")
+            reviewer.start_session(user="feng", password=PASSWORDS["feng"])
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
