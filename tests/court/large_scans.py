@@ -5,7 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from support.court_client import PDF
+from support.evidence_client import PDF
 
 SIZE = 21 << 20
 

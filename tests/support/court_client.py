@@ -15,12 +15,13 @@ from typing import Any
 
 from support import schemas
 from support.consortium import Consortium, run
+from support.small_files import pdf
 
 ROOT = Path(__file__).resolve().parents[2]
 
 BASE = "https://court.example"
 COURT = "鲁9902"
-PDF = b"%PDF-1.4\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n%%EOF\n"
+PDF = pdf("a paper")
 ED25519, START_S, PUBLISHED_S = 1087, 30, 60
 
 

@@ -3,14 +3,13 @@ to what the push API takes and a suit needs. All people are invented."""
 import base64
 import http.client
 import json
-import struct
 import subprocess
-import zlib
 from pathlib import Path
 from typing import Any
 
 from support.branch import Branch
 from support.consortium import PROGRAM, ROOT
+from support.small_files import pdf, png
 
 from check_digits import id_number
 from suit_facts import suit_facts
@@ -33,26 +32,6 @@ PARTY = {"role": "小微企业主", "name": NAME, "id_type": "居民身份证", 
          "phone": "15430000000", "address": "山东省云汀市青棠区望海街1号",
          "service_address": "山东省云汀市青棠区望海街1号"}
 READ = {"algorithm": "FC-7", "algorithm_version": "5.0.4", "result": "通过"}
-
-
-def pdf(text: str) -> bytes:
-    parts = [b"<< /Type /Catalog /Pages 2 0 R >>", b"<< /Type /Pages /Kids [3 0 R] /Count 1 >>",
-             b"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 300 300] >>"]
-    out, table = b"%PDF-1.4\n% " + text.encode() + b"\n", b""
-    for n, part in enumerate(parts, 1):
-        table += b"%010d 00000 n \n" % len(out)
-        out += b"%d 0 obj\n%s\nendobj\n" % (n, part)
-    return (out + b"xref\n0 4\n0000000000 65535 f \n" + table
-            + b"trailer\n<< /Size 4 /Root 1 0 R >>\nstartxref\n%d\n%%%%EOF\n" % len(out))
-
-
-def png(text: str) -> bytes:
-    chunks = [(b"IHDR", struct.pack(">IIBBBBB", 8, 8, 8, 0, 0, 0, 0)),
-              (b"tEXt", b"Comment\0" + text.encode()),
-              (b"IDAT", zlib.compress((b"\0" + b"\xc0" * 8) * 8)), (b"IEND", b"")]
-    return b"\x89PNG\r\n\x1a\n" + b"".join(
-        struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
-        for kind, data in chunks)
 
 
 class EmptyBranch(Branch):

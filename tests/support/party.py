@@ -5,9 +5,10 @@ from datetime import datetime, timedelta
 from support.consortium import free_ports
 from support.court_client import Filer, Key, signed
 from support.page_client import PageClient
+from support.small_files import jpeg
 from support.waiting import is_listening, until
 
-PHOTO = b"\xff\xd8\xff\xe0 stands for a photograph of a transfer \xff\xd9"
+PHOTO = jpeg("a photograph of a transfer")
 
 
 class Visitor(PageClient):
