@@ -213,14 +213,16 @@ static uint64_t customer_refusal_key(const struct audit_entry *x, const struct h
 
 /* Reads, saved drafts, and requests to come back later or signed in are logged once an hour. The
  * calls of one page count as one read, but each download, each different search and each list of
- * another length counts by itself. */
+ * another length counts by itself. All views and pages of one file count as one download. */
 static uint64_t repeat_key(const struct audited_request *a, const struct audit_entry *x,
                            const struct http_request *r, const struct http_reply *reply)
 {
     const bool is_customer = (a->door & (AT_PHONE | AT_PARTY_PAGES)) != 0;
     const bool is_put_off =
         reply->status == 429 || reply->status == 503 || (reply->status == 401 && x->by[0] == 0);
-    const bool is_file = reply->content_type != NULL && strstr(reply->content_type, "json") == NULL;
+    const bool is_file =
+        budget_is_for_files(a->route->budget) ||
+        (reply->content_type != NULL && strstr(reply->content_type, "json") == NULL);
     const char *const texts[] = {x->by,     x->act,         x->door, is_customer ? "" : x->from,
                                  x->result, x->thing.number};
     struct hasher     h;

@@ -58,17 +58,28 @@ enum gz_err page_session_begin(struct db *db, enum route_door door, const struct
     return db_commit(db);
 }
 
-enum gz_err page_session_find(struct db *db, enum route_door door, struct bytes cookie,
-                              struct time now, struct page_session *out)
+static enum gz_err read_live_row(struct db *db, enum route_door door, struct time now,
+                                 struct session_row *row)
 {
-    struct session_row *row = &out->row;
-    if (!derive_tokens(cookie, out)) return GZ_MISSING;
     if (outage_stops_reading()) return GZ_BUSY;
     TRY(session_get(db, &row->token, row));
     if (row->door != door || now.s >= row->ends_s ||
         now.s - row->seen_s >= session_limits_at(door).idle_s)
         return GZ_MISSING;
     return row->is_replaced ? GZ_CONFLICT : GZ_OK;
+}
+
+enum gz_err page_session_find(struct db *db, enum route_door door, struct bytes cookie,
+                              struct time now, struct page_session *out)
+{
+    return derive_tokens(cookie, out) ? read_live_row(db, door, now, &out->row) : GZ_MISSING;
+}
+
+enum gz_err page_session_find_row(struct db *db, enum route_door door, struct hash token,
+                                  struct time now, struct page_session *out)
+{
+    *out = (struct page_session){.row.token = token};
+    return read_live_row(db, door, now, &out->row);
 }
 
 /* Nobody waits for the disk: after a crash the session only ends a little sooner. */

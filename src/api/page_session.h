@@ -22,6 +22,9 @@ enum gz_err page_session_begin(struct db *db, enum route_door door, const struct
 /* GZ_MISSING: the session is unknown or over. GZ_CONFLICT: a later sign-in has ended it. */
 enum gz_err page_session_find(struct db *db, enum route_door door, struct bytes cookie,
                               struct time now, struct page_session *out);
+/* The same by the token of the session's row. It leaves out->csrf empty. */
+enum gz_err page_session_find_row(struct db *db, enum route_door door, struct hash token,
+                                  struct time now, struct page_session *out);
 /* Notes that the person is active. A database that takes no writes does not fail the request. */
 void        page_session_keep_awake(struct db *db, const struct page_session *s, struct time now);
 enum gz_err page_session_end(struct db *db, struct bytes cookie);

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "api/audit_request.h"
+#include "api/file_token.h"
+#include "api/file_view.h"
 #include "api/page_budget.h"
 #include "api/page_files.h"
 #include "api/page_traffic.h"
@@ -296,6 +298,33 @@ static enum gz_err admit_caller(const struct page_site *s, struct page_call *cal
     return GZ_DENIED;
 }
 
+/* A download does not extend the session, because its address may be in other hands. */
+static enum gz_err identify_token_holder(const struct page_site *s, struct page_call *call,
+                                         struct page_session *session)
+{
+    struct hash token;
+    TRY(file_token_check(call->request, call->now, &token));
+    DB_SESSION(db, s->pool);
+    TRY(page_session_find_row(db, s->door, token, call->now, session));
+    TRY(s->people.get(s->people.ctx, session->row.who, &call->who));
+    return page_session_assurance(db, session, &call->who, &call->assurance);
+}
+
+/* GZ_DENIED: likewise. */
+static enum gz_err admit_token_holder(const struct page_site *s, struct page_call *call,
+                                      struct page_session *session)
+{
+    const enum gz_err e = identify_token_holder(s, call, session);
+    if (e != GZ_OK) {
+        TRY(e == GZ_BUSY ? refuse_in_outage(call->reply)
+                         : refuse_call(call->reply, 403, "token",
+                                       "这个下载地址已经失效。请回到原来的页面，再保存一次。"));
+        return GZ_DENIED;
+    }
+    audit_note_account(&call->who);
+    return GZ_OK;
+}
+
 /* GZ_DENIED: likewise. */
 static enum gz_err admit_role(const struct page_site *s, const struct route *route,
                               struct page_call *call)
@@ -380,9 +409,13 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
 {
     struct page_call call = {
         .request = r, .now = clock_now(), .names = found->names, .files = files, .reply = reply};
-    struct page_session session;
-    const bool          is_open = is_open_to_all(s, r);
-    if (!is_open) TRY(admit_caller(s, &call, &session));
+    struct page_session    session;
+    const bool             is_open = is_open_to_all(s, r);
+    const struct file_view view = {file_view_asked(s->door, r), s->door, is_open ? NULL : &session,
+                                   reply->fields.n};
+    if (!is_open)
+        TRY(view.kind == FILE_VIEW_DOWNLOAD ? admit_token_holder(s, &call, &session)
+                                            : admit_caller(s, &call, &session));
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     if (route_find(s->door, r, body, found) != GZ_OK)
         return refuse_call(reply, 404, "missing", "该地址不存在");
@@ -395,7 +428,8 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
     if (!is_open && found->route->act == ACT_SESSION)
         return write_session(s, &call.who, &session, call.now, reply);
     KEEP_OPENED_ROWS;
-    const enum gz_err e = run_handler(s, found->route, &call);
+    enum gz_err e = run_handler(s, found->route, &call);
+    if (e == GZ_OK) e = file_view_apply(&view, &call);
     buf_fini(&call.why);
     if (e == GZ_OK) page_budget_settle(&budget);
     return e;
@@ -424,5 +458,7 @@ enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct htt
     if (is_post && is_from_elsewhere(r)) return refuse_elsewhere(reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session"))) return sign_in(s, r, reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session/end"))) return sign_out(s, r, reply);
-    return page_site_run(s, r, NULL, reply);
+    const bool is_download = file_view_asked(s->door, r) == FILE_VIEW_DOWNLOAD;
+    TRY(page_site_run(s, r, NULL, reply));
+    return is_download ? file_view_spell_refusal(reply) : GZ_OK;
 }

@@ -13,7 +13,8 @@ static const struct budget budgets[BUDGET_KINDS] = {
     [BUDGET_SIGN_IN] = {"sign_in", "登录", HOUR_S, .requests = 60},
     [BUDGET_READ] = {"read", "查看页面", HOUR_S, .requests = 3000},
     [BUDGET_FILE] = {"file", "打开文件", HOUR_S, 1000, .at_once = 4, .held_bytes = MB(200)},
-    [BUDGET_ARCHIVE] = {"archive", "打包下载", HOUR_S, 10, .at_once = 2, .held_bytes = MB(200)},
+    [BUDGET_ARCHIVE] = {"archive", "打包下载", HOUR_S, 40, .at_once = 2, .held_bytes = MB(200)},
+    [BUDGET_PICTURE] = {"picture", "查看文件", HOUR_S, .at_once = 2, .held_bytes = MB(2048)},
     [BUDGET_DRAFT] = {"draft", "保存草稿", HOUR_S, 3000, .at_once = 4},
     [BUDGET_CHOICE] = {"choice", "办理授权或变更", HOUR_S, 200, .at_once = 4, .day.steps = 30,
                        .year.steps = 200},
@@ -31,4 +32,9 @@ static const struct budget budgets[BUDGET_KINDS] = {
 const struct budget *budget_of(enum budget_kind kind)
 {
     return &budgets[kind];
+}
+
+bool budget_is_for_files(enum budget_kind kind)
+{
+    return kind == BUDGET_FILE || kind == BUDGET_ARCHIVE || kind == BUDGET_STRANGER_FILE;
 }

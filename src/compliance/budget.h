@@ -2,6 +2,7 @@
  * names its budget in api/route_table.c, and docs/ops/limits.md lists the figures for operators.
  * Budgets are counted apart, so that whoever has used up one can still use the others. */
 #pragma once
+#include <stdbool.h>
 #include <stdint.h>
 
 enum budget_kind {
@@ -12,6 +13,7 @@ enum budget_kind {
     BUDGET_READ,
     BUDGET_FILE,
     BUDGET_ARCHIVE, /* a whole case or all of a customer's records in one file */
+    BUDGET_PICTURE, /* reading or drawing a PDF for a view, besides the file's own budget */
     BUDGET_DRAFT,
     BUDGET_CHOICE, /* authorisations, requests about data, ways of service and agents */
     BUDGET_OFFER,
@@ -41,3 +43,5 @@ struct budget {
 enum { BUDGET_YEAR_DAYS = 365 };
 
 const struct budget *budget_of(enum budget_kind kind);
+/* Whether a route with this budget answers with a file. */
+bool                 budget_is_for_files(enum budget_kind kind);

@@ -128,6 +128,8 @@ class Api:
         operation = self.operation(method, target.partition("?")[0])
         if operation is None and not may_be_unknown:
             return ["the route is not described"]
+        if operation and re.search("[?&]view=", target):
+            operation = file_view()
         responses = operation["responses"] if operation else self.refusals()
         response = responses.get(str(status), responses.get("default") if status >= 400 else None)
         if response is None:
@@ -198,6 +200,12 @@ class PageApi(Api):
 
 PROBLEM = {"content": {"application/problem+json": {
     "schema": {"$ref": "#/components/schemas/Problem"}}}}
+
+
+@functools.cache
+def file_view() -> Any:
+    """The operation that stands in for a file's own route when the query asks for a view."""
+    return json.loads((DOCUMENTS / "file-views.json").read_bytes())["paths"]["/{file}"]["get"]
 
 
 def media_type_of(headers: Any) -> str:

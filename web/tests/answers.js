@@ -26,11 +26,11 @@ const isPageApi = (url) => PAGE_API.test(new URL(url).pathname)
 const isJson = (contentType) => /json/.test(contentType ?? '')
 
 export const checkAnswer = (method, url, status, contentType, body) => {
-  const { origin, pathname: path } = new URL(url)
+  const { origin, pathname: path, searchParams } = new URL(url)
   const side = path.match(PAGE_API)[1] ?? (courts.has(origin) ? 'court' : 'bank')
   const type = (contentType ?? '').split(';')[0]
   const answer = { side, method, path, status, type, body, isUnknown: unknownPaths.has(path) }
-  const faults = faultsOf(answer)
+  const faults = faultsOf({ ...answer, isView: searchParams.has('view') })
   const log = process.env.GUZHENG_ANSWERS_LOG
   if (faults.length && log)
     appendFileSync(log, `${JSON.stringify({ test: process.argv[1], faults, ...answer })}\n`)

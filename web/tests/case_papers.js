@@ -21,7 +21,7 @@ after(() => closeBrowser(browser))
 test('a defendant saves the report and the file for his lawyer', async () => {
   const phone = await openPage(browser, ENTRY, 390)
   await tap(phone, '银行的证据')
-  assert.match(pdfText(await download(phone, '保存法院的核验报告')), /证据核验报告/)
+  assert.match(pdfText(await download(phone, '打开法院的核验报告')), /证据核验报告/)
   await checkPhone(phone, 'report')
   await phone.goBack()
   await tap(phone, '给律师一份')

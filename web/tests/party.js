@@ -17,11 +17,30 @@ export const identify = async (page, number) => {
   await tap(page, '确认是本人')
 }
 
+export const viewerOf = (page) => page.getByRole('dialog')
+export const closeViewer = async (page) => {
+  await tap(viewerOf(page), '关闭')
+  await viewerOf(page).waitFor({ state: 'detached' })
+}
+
+/** Saves a button's file: at once, or from the viewer if it is a paper or a photograph. */
 export const download = async (page, button) => {
-  const [file] = await Promise.all([page.waitForEvent('download'), tap(page, button)])
+  const saved = page.waitForEvent('download')
+  await tap(page, button)
+  await Promise.race([
+    saved,
+    viewerOf(page)
+      .waitFor()
+      .catch(() => undefined),
+  ])
+  const isShown = await viewerOf(page).isVisible()
+  if (isShown) await tap(viewerOf(page), '保存文件')
+  const file = await saved
   const { SHOTS } = process.env
   if (SHOTS) await file.saveAs(`${SHOTS}/${file.suggestedFilename()}`)
-  return readFileSync(await file.path())
+  const content = readFileSync(await file.path())
+  if (isShown) await closeViewer(page)
+  return content
 }
 /** Without blanks and line breaks. */
 export const pdfText = (input) =>

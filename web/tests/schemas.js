@@ -80,16 +80,19 @@ const PROBLEM = {
   content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } },
 }
 
+/** It stands in for a file's own route when the query asks for a view. */
+const FILE_VIEW = require('../../data/api/file-views.json').paths['/{file}'].get
+
 const describeError = ({ instancePath, message, params }) =>
   `${instancePath || '/'} ${message} ${params.additionalProperty ?? ''}`.trim()
 
 /** The ways in which an answer differs from its description; none if it conforms. Without `body`,
  * only route, status and media type are compared. `isUnknown` says that the test asked for a route
  * that does not exist on purpose: the answer must then be a refusal. */
-export const faultsOf = ({ side, method, path, status, type, body, isUnknown }) => {
+export const faultsOf = ({ side, method, path, status, type, body, isUnknown, isView }) => {
   const operation = operationOf(side, method, path)
   if (!operation && !(isUnknown && status >= 400)) return ['the route is not described']
-  const responses = operation?.responses ?? { default: PROBLEM }
+  const responses = (isView ? FILE_VIEW : operation)?.responses ?? { default: PROBLEM }
   const response = responses[status] ?? (status >= 400 ? responses.default : undefined)
   if (!response) return ['the status is not declared']
   if (!response.content) return body ? ['a body is not declared'] : []

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/attachment.h"
 #include "app/evidence/batch_report.h"
 #include "app/evidence/recognise_names.h"
 #include "base/beijing.h"
@@ -213,19 +214,11 @@ static enum gz_err get_rows(const struct intake_view *p, struct page_call *call,
 /* repayment_1.txt → repayment_1-待改.xlsx */
 static enum gz_err add_file_name(const char *name, struct buf *fields)
 {
-    const char  *dot = strrchr(name, '.');
-    const size_t stem = dot == NULL ? strlen(name) : (size_t)(dot - name);
-    TRY(buf_add_str(fields, "Content-Disposition: attachment; filename*=UTF-8''"));
-    struct buf  text = {0};
-    enum gz_err e = buf_addf(&text, "%.*s-待改.xlsx", (int)stem, name);
-    for (size_t i = 0; e == GZ_OK && i < text.n; i++) {
-        const uint8_t c = text.p[i];
-        const bool    is_plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
-                              (c >= 'A' && c <= 'Z') || c == '.' || c == '-' || c == '_';
-        e = is_plain ? buf_add_byte(fields, c) : buf_addf(fields, "%%%02X", c);
-    }
-    buf_fini(&text);
-    return e == GZ_OK ? buf_add_str(fields, "\r\n") : e;
+    const char                *dot = strrchr(name, '.');
+    const size_t               stem = dot == NULL ? strlen(name) : (size_t)(dot - name);
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(buf_addf(&text, "%.*s-待改.xlsx", (int)stem, name));
+    return attachment_add_field(buf_bytes(&text), fields);
 }
 
 static enum gz_err get_file(const struct intake_view *p, struct page_call *call,

@@ -17,25 +17,37 @@
 #include "host/host.h"
 
 enum {
-    FILE_FD = 3,            /* of the child */
-    CHILD_SECONDS_MAX = 60, /* of a core */
-    WAIT_SECONDS_MAX = 600, /* it may have a small share of a core for long */
-    CHILD_MEMORY_MAX = 1024 * 1024 * 1024,
+    FILE_FD = 3, /* of the child */
     NOT_FOUND = 127,
     PICTURE_HEAD_MAX = 64,
+    JPEG_BYTES_MAX = 4 * 1024 * 1024,
     TEXT_BYTES_MAX = 16 * 1024 * 1024,
     INFO_BYTES_MAX = 64 * 1024,
     COMPLAINTS_MAX = 64 * 1024, /* what a pipe holds */
     PIECE = 64 * 1024
 };
 
+struct tool_limits {
+    rlim_t  core_s, memory;
+    int64_t wait_s; /* the tool may have a small share of a core for long */
+};
+static const struct tool_limits for_jobs = {60, (rlim_t)1024 * 1024 * 1024, 600};
+static const struct tool_limits for_requests = {10, PDF_QUICK_MEMORY_MAX, 45};
+
+struct tool_order {
+    const char *const        *arguments;
+    const struct tool_limits *limits;
+    size_t                    output_max;
+};
+
 /* --- the child -------------------------------------------------------------------------------- */
 
 /* In the child, where only this may be called. */
-static void become_tool(char *const *arguments, int file, int out, int complaints, pid_t parent)
+static void become_tool(const struct tool_order *o, int file, int out, int complaints, pid_t parent)
 {
-    const struct rlimit seconds = {CHILD_SECONDS_MAX, CHILD_SECONDS_MAX + 1}; /* then SIGXCPU */
-    const struct rlimit memory = {CHILD_MEMORY_MAX, CHILD_MEMORY_MAX};
+    char *const        *arguments = (char *const *)(uintptr_t)o->arguments;
+    const struct rlimit seconds = {o->limits->core_s, o->limits->core_s + 1}; /* then SIGXCPU */
+    const struct rlimit memory = {o->limits->memory, o->limits->memory};
     const struct rlimit nothing = {0, 0};
     const int           none = open("/dev/null", O_RDWR);
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -56,14 +68,14 @@ static void become_tool(char *const *arguments, int file, int out, int complaint
     _exit(NOT_FOUND);
 }
 
-/* All that it writes until it ends; GZ_LIMIT: more than max; GZ_BUSY: not done in time. */
-static enum gz_err take_output(int from, size_t max, struct buf *out)
+/* All that it writes until it ends; GZ_LIMIT: too much; GZ_BUSY: not done in time. */
+static enum gz_err take_output(int from, const struct tool_order *o, struct buf *out)
 {
-    const int64_t until = clock_monotonic_ms() + (int64_t)WAIT_SECONDS_MAX * 1000;
+    const int64_t until = clock_monotonic_ms() + o->limits->wait_s * 1000;
     for (;;) {
         struct pollfd p = {.fd = from, .events = POLLIN};
         const int64_t left = until - clock_monotonic_ms();
-        if (out->n > max) return GZ_LIMIT;
+        if (out->n > o->output_max) return GZ_LIMIT;
         if (left <= 0) return GZ_BUSY;
         if (poll(&p, 1, (int)left) <= 0) continue;
         TRY(buf_reserve(out, PIECE));
@@ -109,8 +121,7 @@ static enum gz_err check_complaints(int from)
     return GZ_OK;
 }
 
-static enum gz_err tool_run(struct bytes file, const char *const *arguments, size_t max,
-                            struct buf *out)
+static enum gz_err tool_obey(struct bytes file, const struct tool_order *o, struct buf *out)
 {
     DEFER(file_close) int from = -1, to = -1, content = memfd_create("paper", MFD_CLOEXEC);
     DEFER(file_close) int heard = -1, complaints = -1;
@@ -123,26 +134,55 @@ static enum gz_err tool_run(struct bytes file, const char *const *arguments, siz
     heard = ends[0], complaints = ends[1];
     TRY(file_write_all(content, file.p, file.n, 0));
     const pid_t pid = fork();
-    if (pid == 0) become_tool((char *const *)(uintptr_t)arguments, content, to, complaints, parent);
+    if (pid == 0) become_tool(o, content, to, complaints, parent);
     if (pid < 0) return errno == ENOMEM ? GZ_MEMORY : GZ_IO;
     file_close(&to);
-    TRY(tool_end(pid, take_output(from, max, out)));
+    TRY(tool_end(pid, take_output(from, o, out)));
     return check_complaints(heard);
+}
+
+static enum gz_err tool_run(struct bytes file, const char *const *arguments, size_t max,
+                            struct buf *out)
+{
+    return tool_obey(file, &(struct tool_order){arguments, &for_jobs, max}, out);
 }
 
 /* --- what it is asked ------------------------------------------------------------------------- */
 
-enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n)
+static enum gz_err count_pdf_pages(struct bytes file, const struct tool_limits *limits, unsigned *n)
 {
+    static const char *const   arguments[] = {"pdfinfo", "/dev/fd/3", NULL};
     static const char          head[] = "\nPages:";
     DEFER(buf_fini) struct buf out = {0};
-    TRY(tool_run(file, (const char *const[]){"pdfinfo", "/dev/fd/3", NULL}, INFO_BYTES_MAX, &out));
+    TRY(tool_obey(file, &(struct tool_order){arguments, limits, INFO_BYTES_MAX}, &out));
     TRY(buf_add_byte(&out, 0));
     const char *at = strstr((const char *)out.p, head);
     const long  pages = at == NULL ? 0 : strtol(at + strlen(head), NULL, 10);
     if (pages < 1 || pages > INT32_MAX) return GZ_MALFORMED;
     *n = (unsigned)pages;
     return GZ_OK;
+}
+
+enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n)
+{
+    return count_pdf_pages(file, &for_jobs, n);
+}
+
+enum gz_err pdf_tool_count_pages_quickly(struct bytes file, unsigned *n)
+{
+    return count_pdf_pages(file, &for_requests, n);
+}
+
+enum gz_err pdf_tool_draw_quickly(struct bytes file, unsigned page, struct buf *jpeg)
+{
+    char number[16], pixels[16];
+    (void)snprintf(number, sizeof number, "%u", page + 1);
+    (void)snprintf(pixels, sizeof pixels, "%d", PDF_LONG_SIDE);
+    const char *const arguments[] = {"pdftoppm", "-f",        number, "-l",
+                                     number,     "-scale-to", pixels, "-cropbox",
+                                     "-jpeg",    "/dev/fd/3", NULL};
+    TRY(tool_obey(file, &(struct tool_order){arguments, &for_requests, JPEG_BYTES_MAX}, jpeg));
+    return jpeg->n == 0 ? GZ_MALFORMED : GZ_OK;
 }
 
 enum gz_err pdf_tool_draw(struct bytes file, unsigned page, struct picture *out)

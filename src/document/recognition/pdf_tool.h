@@ -13,6 +13,12 @@ enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n);
 enum gz_err pdf_tool_draw(struct bytes file, unsigned page, struct picture *out); /* from 0 */
 /* The same with so many pixels along its longer side. */
 enum gz_err pdf_tool_draw_at(struct bytes file, unsigned page, unsigned side, struct picture *out);
+/* For somebody who waits for the answer: these two stop after ten seconds of a core, and have less
+ * memory. The second fills an empty buffer with a JPEG picture, which this process never decodes.
+ */
+enum { PDF_QUICK_MEMORY_MAX = 512 * 1024 * 1024 };
+enum gz_err pdf_tool_count_pages_quickly(struct bytes file, unsigned *n);
+enum gz_err pdf_tool_draw_quickly(struct bytes file, unsigned page, struct buf *jpeg);
 /* Appends the text of all pages as lines, with a form feed behind each page. */
 enum gz_err pdf_tool_plain_text(struct bytes file, struct buf *out);
 /* The text that the file brings itself, its places in pixels of what pdf_tool_draw makes, unordered

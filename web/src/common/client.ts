@@ -73,11 +73,14 @@ export const makeClient = <Paths extends object>(): Client<Paths> =>
 
 /** Characters: browsers refuse to finish a body of more than 64 KiB by themselves. */
 const KEPT_ALIVE_MOST = 20_000
-const post = async (url: string, init: RequestInit) => {
-  const response = await fetchSignedIn(new Request(url, { method: 'POST', ...init }))
+const askJson = async (url: string, init?: RequestInit) => {
+  const response = await fetchSignedIn(new Request(url, init))
   const said: unknown = await response.json().catch(() => undefined)
   return { response, data: said, error: said }
 }
+const post = (url: string, init: RequestInit) => askJson(url, { method: 'POST', ...init })
+/** For an answer that the typed clients do not know. Throws a Refusal. */
+export const getJson = (url: string): Promise<unknown> => taken(askJson(url))
 /** A call that the browser finishes after the page is gone. Throws a Refusal. */
 export const postJson = (url: string, body: object): Promise<unknown> => {
   const headers = { 'Content-Type': 'application/json' }
@@ -88,24 +91,25 @@ export const postJson = (url: string, body: object): Promise<unknown> => {
 export const postForm = (url: string, body: FormData): Promise<unknown> =>
   taken(post(url, { body }))
 
-/** Has the browser save what a call answers, under this name or under one made from its media
- * type. Without a body, the call is a GET. Throws a Refusal. */
-export const saveAnswer = async (
-  url: string,
-  body: object | undefined,
-  name: string | ((type: string) => string),
-): Promise<void> => {
+/** The file that a call answers with. Throws a Refusal. */
+export const getBlob = (url: string, init?: RequestInit): Promise<Blob> => {
   const ask = async () => {
-    const init = body && {
-      method: 'POST',
-      body: body instanceof Blob ? body : JSON.stringify(body),
-    }
     const response = await fetchSignedIn(new Request(url, init))
     if (response.ok) return { response, data: await response.blob() }
     return { response, error: (await response.json().catch(() => undefined)) as unknown }
   }
-  const file = await taken(ask())
-  saveFile(file, typeof name === 'string' ? name : name(file.type))
+  return taken(ask())
+}
+
+/** Has the browser save what a call answers. Without a body, the call is a GET. Throws a Refusal.
+ * Only for the staff's pages: the web view of an app cannot save a `blob:` address. */
+export const saveAnswer = async (
+  url: string,
+  body: object | undefined,
+  name: string,
+): Promise<void> => {
+  const init = body && { method: 'POST', body: body instanceof Blob ? body : JSON.stringify(body) }
+  saveFile(await getBlob(url, init), name)
 }
 
 export const saveFile = (file: Blob, name: string): void => {

@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import type { components, paths } from '../api/bank'
 import Blank from '../common/Blank.vue'
 import { longDate, longTime, yuan } from '../common/format'
+import { downloadUrl } from '../common/file-view'
 import { useLoad } from '../common/load'
 
 /** What the bank has declared about this service, where to complain, and how it has run. */
@@ -84,9 +85,8 @@ const factsOf = (m: components['schemas']['MonthFigures']) => ({
           </div>
         </dl>
         <p v-if="m.record">
-          下载<a :href="`/api/about/${m.month}/report`" :download="`${m.month}.json`">月报</a>和<a
-            :href="`/api/about/${m.month}/certificate`"
-            :download="`${m.month}.gzcert`"
+          下载<a :href="downloadUrl(`/api/about/${m.month}/report`, `月报${m.month}.json`)">月报</a
+          >和<a :href="downloadUrl(`/api/about/${m.month}/certificate`, `月报${m.month}.gzcert`)"
             >存证证书</a
           >，即可<RouterLink to="/verify">核验</RouterLink>。
         </p>

@@ -167,6 +167,7 @@ if (props.given) void verify(props.given)
         </button>
       </section>
       <p v-if="judgement && embedded && embedded !== given" class="only">{{ t.onlyEmbedded }}</p>
+      <p v-if="judgement && embedded" class="note no-print">{{ t.saveInBrowser }}</p>
       <Results
         v-if="judgement && !one"
         :judgement="judgement"

@@ -129,6 +129,7 @@ const zh = {
   original: '原件',
   save: '保存',
   saveOriginal: (name: string) => `保存原件 ${name}`,
+  saveInBrowser: '微信和 App 内的页面无法保存原件。如需保存，请用手机或电脑的浏览器打开。',
   onlyEmbedded:
     '本页仅核验该文件内的证书和原件，不含其中的文书，也不含该文件自行显示的内容。请从本页保存原件后阅读。',
   severalLate: (n: number, mayBeMore: boolean) =>
@@ -444,6 +445,7 @@ const en: typeof zh = {
   original: 'Original',
   save: 'Save',
   saveOriginal: (name) => `Save the original ${name}`,
+  saveInBrowser: 'Pages inside WeChat or an app cannot save originals. Use a browser to save them.',
   onlyEmbedded:
     'This page verifies only the certificates and originals inside the file, not its other papers or what it displays. Save the originals from this page to read them.',
   severalLate: (n, mayBeMore) =>

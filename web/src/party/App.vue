@@ -47,7 +47,7 @@ const chapter = computed(() => (isEntering.value ? 'defendant.html#进入案件'
       <Unserved v-else-if="isLoaded" />
       <State v-else :error="loadError" @again="openCase($router, suit?.place)" />
     </div>
-    <a class="manual no-print" :href="`/help/${chapter}`" target="_blank">帮助</a>
+    <a class="manual no-print" :href="`/help/${chapter}`">帮助</a>
   </main>
   <footer class="paper">
     法院诉讼热线 12368，免费法律咨询 12348

@@ -20,7 +20,7 @@ import { evidenceSummary } from './words'
       <EvidenceMark :item="item" /> {{ item.is_disputed ? '您提过意见' : '' }}
     </Row>
     <div v-if="served.evidence.length > 0" class="body">
-      <Download :url="seatUrl('suit/report.pdf')" name="证据核验报告">保存法院的核验报告</Download>
+      <Download :url="seatUrl('suit/report.pdf')" name="证据核验报告">打开法院的核验报告</Download>
     </div>
   </section>
 </template>

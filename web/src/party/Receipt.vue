@@ -95,7 +95,7 @@ const takeBack = async () => {
         <p>回执有法院的电子签名。它证明您哪天交的，不证明内容属实。</p>
         <p class="small">编号 {{ paper.receipt_id }}</p>
         <pre class="paper">{{ paper.receipt }}</pre>
-        <Download :url="url('receipt.pdf')" :name="`收件回执${number}`">保存回执</Download>
+        <Download :url="url('receipt.pdf')" :name="`收件回执${number}`">打开回执</Download>
         <button type="button" class="button quiet" @click="print">打印本页</button>
       </div>
     </section>

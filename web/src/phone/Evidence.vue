@@ -11,6 +11,7 @@ import { session } from '../common/session'
 import Since from '../common/Since.vue'
 import { noteResult } from './checked'
 import { phone } from './client'
+import FileButton from './FileButton.vue'
 import State from './State.vue'
 import { CANNOT_CHECK, loadProof } from './verify'
 import { aboutOf, aimOf, nameOf } from './words'
@@ -34,7 +35,7 @@ const {
   reload: reloadFile,
 } = useLoad(() => loadProof(reference, number))
 
-/** A photograph is shown at once; a PDF opens by itself. */
+/** A photograph is shown at once; a PDF opens at a press. */
 const picture = ref('')
 watch(proof, (p) => {
   if (p?.original.type.startsWith('image/')) picture.value = URL.createObjectURL(p.original)
@@ -76,6 +77,7 @@ const fixed = computed(() => {
   return own.basis && told?.basis ? { ...own, basis: told.basis } : own
 })
 const fileWord = computed(() => (data.value?.item.is_copy ? '副本' : '原件'))
+const fileName = computed(() => `证据${number} ${data.value ? nameOf(data.value.item) : ''}`)
 const isAtOnce = computed(() => !!fixed.value && fixedWords(fixed.value).tone === 'ok')
 const axis = computed(() => axisOf([fixed.value], session.value?.today ?? ''))
 const verdict = computed(() => {
@@ -99,20 +101,22 @@ const verdict = computed(() => {
         }}。
       </p>
       <img v-if="picture" class="picture" :src="picture" :alt="nameOf(data.item)" />
-      <a class="thumb" :href="file" target="_blank" rel="noopener">
-        <span v-if="!picture" class="leaf" aria-hidden="true"
-          ><b>{{ nameOf(data.item) }}</b
-          ><i /><i /><i /><i
-        /></span>
-        <span class="open"
-          ><b>打开{{ fileWord }}</b
-          ><span class="small"
-            >{{ data.item.pages }} 页<template v-if="proof"
-              >，{{ sizeOf(proof.original.size) }}</template
+      <FileButton class="link line" :url="file" :name="fileName">
+        <span class="thumb">
+          <span v-if="!picture" class="leaf" aria-hidden="true"
+            ><b>{{ nameOf(data.item) }}</b
+            ><i /><i /><i /><i
+          /></span>
+          <span class="open"
+            ><b>打开{{ fileWord }}</b
+            ><span class="small"
+              >{{ data.item.pages }} 页<template v-if="proof"
+                >，{{ sizeOf(proof.original.size) }}</template
+              ></span
             ></span
-          ></span
-        >
-      </a>
+          >
+        </span>
+      </FileButton>
     </section>
 
     <section class="card check" aria-live="polite">
@@ -166,11 +170,14 @@ const verdict = computed(() => {
       <details v-if="report">
         <summary>不想只靠银行的页面？</summary>
         <p class="small">
-          这一页由银行提供。把<a :href="file" download>{{ fileWord }}</a
-          >和<a :href="certificate" :download="`证据${number}.gzcert`">证书</a
-          >保存下来，在法院网站的“核验”页再核对一次。那里显示的策略指纹应当也是
+          这一页由银行提供。打开{{
+            fileWord
+          }}并保存，再保存证书，在法院网站的“核验”页再核对一次。那里显示的策略指纹应当也是
           <span class="print">{{ proof?.fingerprint }}</span>
         </p>
+        <FileButton class="button quiet" :url="certificate" :name="`${fileName}.gzcert`"
+          >保存证书</FileButton
+        >
       </details>
     </section>
   </template>
@@ -196,11 +203,7 @@ const verdict = computed(() => {
   display: flex;
   gap: 16px;
   align-items: center;
-  min-height: var(--target);
-  padding: 12px 16px;
-  border-top: 1px solid var(--line);
-  background: var(--sunk);
-  text-decoration: none;
+  color: var(--brand);
 }
 .open {
   display: grid;
@@ -254,7 +257,8 @@ const verdict = computed(() => {
   display: flex;
   justify-content: space-between;
 }
-.check .button {
+.check :deep(.button),
+.check :deep(.saving) {
   margin-top: 12px;
 }
 .check ul {
@@ -300,7 +304,6 @@ summary {
   color: var(--bad);
 }
 @media print {
-  .thumb,
   details {
     display: none;
   }

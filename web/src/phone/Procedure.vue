@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { saveAnswer, taken } from '../common/client'
+import { computed } from 'vue'
+import { taken } from '../common/client'
 import { dayOf } from '../common/format'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
 import { phone } from './client'
+import FileButton from './FileButton.vue'
 import ProcedureActs from './ProcedureActs.vue'
 import State from './State.vue'
 
@@ -15,17 +16,6 @@ const path = `/phone/api/${props.list}` as const
 const { data, error, reload } = useLoad(() => taken(phone.GET(path)))
 const items = computed(() => data.value?.groups.flatMap((group) => group.items) ?? [])
 const day = (on: string) => dayOf(session.value?.today ?? on, on.slice(0, 10))
-
-const PREPARING = '正在准备，请稍等。'
-const saving = ref('')
-const savePackage = async () => {
-  if (saving.value === PREPARING) return
-  saving.value = PREPARING
-  saving.value = await saveAnswer('/phone/api/exit/package', undefined, '我的证据包.html').then(
-    () => '请在手机的下载内容里找“我的证据包”。找不到的，可以带身份证到支行领取。',
-    (refused: Error) => refused.message,
-  )
-}
 </script>
 
 <template>
@@ -66,10 +56,13 @@ const savePackage = async () => {
       <ProcedureActs :acts="item.acts" :url="`${path}/${item.key}/events`" @done="reload" />
     </section>
     <section v-if="list === 'exit' && items.length" class="card">
-      <button type="button" class="link" @click="savePackage">
-        <span>下载我的证据包<i class="small">用浏览器打开，没有网络也能核验</i></span>
-      </button>
-      <p v-if="saving" class="case" role="status">{{ saving }}</p>
+      <FileButton class="link" url="/phone/api/exit/package" name="我的证据包.html">
+        <span
+          >下载我的证据包<i class="small"
+            >用浏览器打开，没有网络也能核验。也可以带身份证到支行领取</i
+          ></span
+        >
+      </FileButton>
     </section>
     <section class="card">
       <h2>其他投诉渠道</h2>

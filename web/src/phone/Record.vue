@@ -5,6 +5,7 @@ import { fixedOf, fixedSentence } from '../common/fixed'
 import { longDate, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
+import FileButton from './FileButton.vue'
 import { fileNumbers, KEPT_KIND, loadChecker, loadRecords, recordUrl, verdicts } from './records'
 import State from './State.vue'
 import { BANK_PHONE } from './words'
@@ -40,6 +41,8 @@ const values = computed(() =>
   }),
 )
 const fileLabel = (n: string) => data.value?.fields.find((f) => f.name === `file/${n}`)?.label
+const fileName = (n: string) =>
+  `${data.value?.label}${n === '1' ? '' : `（${fileLabel(n) ?? n}）`}${data.value?.isKept ? '.sealed' : ''}`
 </script>
 
 <template>
@@ -62,20 +65,23 @@ const fileLabel = (n: string) => data.value?.fields.find((f) => f.name === `file
           </p>
         </template>
         <p v-else class="why">请保存证书和文件，再拨 {{ BANK_PHONE }} 告诉银行。</p>
-        <a
-          v-for="n in fileNumbers(data.report)"
-          :key="n"
-          class="button"
-          :class="{ quiet: data.isKept }"
-          :href="`${url}/files/${n}`"
-          :download="data.isKept ? 'evidence.sealed' : undefined"
-          target="_blank"
-          rel="noopener"
-          >{{ data.isKept ? '保存' : '打开' }}{{ fileLabel(n) }}</a
-        >
-        <a class="button quiet" :href="`${url}/certificate`" :download="`${data.label}.gzcert`"
-          >保存证书</a
-        >
+        <div v-for="n in fileNumbers(data.report)" :key="n" class="file">
+          <FileButton
+            class="button"
+            :class="{ quiet: data.isKept }"
+            :url="`${url}/files/${n}`"
+            :name="fileName(n)"
+            >{{ data.isKept ? '保存' : '打开' }}{{ fileLabel(n) }}</FileButton
+          >
+        </div>
+        <div class="file">
+          <FileButton
+            class="button quiet"
+            :url="`${url}/certificate`"
+            :name="`${data.label}.gzcert`"
+            >保存证书</FileButton
+          >
+        </div>
         <details>
           <summary>不想只靠银行的页面？</summary>
           <p class="small">

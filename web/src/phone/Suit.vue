@@ -10,6 +10,7 @@ import Amended from './Amended.vue'
 import { resultOf } from './checked'
 import { phone } from './client'
 import EvidenceMark from './EvidenceMark.vue'
+import FileButton from './FileButton.vue'
 import NoNews from './NoNews.vue'
 import Owed from './Owed.vue'
 import { isUndecided, nextOf } from './stage'
@@ -122,17 +123,16 @@ const print = () => window.print()
     </section>
 
     <nav class="card no-print" aria-label="文书和答复">
-      <a
+      <FileButton
         v-if="suit.has_decision_paper"
         class="link"
-        :href="`${papers}/decision`"
-        target="_blank"
-        rel="noopener"
+        :url="`${papers}/decision`"
+        :name="suit.standing.stage === 'mediated' ? '调解书' : '裁判文书'"
       >
         <span>{{ suit.standing.stage === 'mediated' ? '打开调解书' : '打开法院的裁判文书' }}</span>
-      </a>
-      <a class="link" :href="`${papers}/complaint`" target="_blank" rel="noopener"
-        ><span>打开起诉状</span></a
+      </FileButton>
+      <FileButton class="link" :url="`${papers}/complaint`" name="起诉状"
+        ><span>打开起诉状</span></FileButton
       >
       <a v-if="partyPage && !isOpen" class="link" :href="partyPage" rel="noreferrer"
         ><span>到法院的页面查看</span></a

@@ -182,7 +182,7 @@ step('unfit files are refused and the words stay; the photograph gets a receipt'
   await tap(phone, '送到法院')
   await sees(phone, '存证还没有完成')
   await sees(phone, '还过 5,000 元')
-  assert.match(pdfText(await download(phone, '保存回执')), /filing-receipt/)
+  assert.match(pdfText(await download(phone, '打开回执')), /filing-receipt/)
   await checkPhone(phone, 'receipt')
   await tap(phone, '接着办')
   await sees(phone, '已经交了：收条')

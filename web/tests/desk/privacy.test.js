@@ -2,9 +2,9 @@
 // consent, gives it again and asks for a correction. Staff answer, and work at the counter.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { fill } from '../forms.js'
+import { download } from '../party.js'
 import {
   BANK,
   FOLDER,
@@ -74,9 +74,11 @@ test('the borrower reads the agreed version, withdraws it and agrees to the new 
 test('the borrower takes a copy and asks for a correction, which staff answer', async () => {
   await phone.goto(`${BANK}/phone/data`)
   await press(phone, '下载我的信息')
-  const [file] = await Promise.all([phone.waitForEvent('download'), press(phone, '下载 PDF')])
-  scan = { name: 'scan.pdf', mimeType: 'application/pdf', buffer: readFileSync(await file.path()) }
-  if (process.env.SHOTS) await file.saveAs(`${process.env.SHOTS}/copy.pdf`)
+  scan = {
+    name: 'scan.pdf',
+    mimeType: 'application/pdf',
+    buffer: await download(phone, '打开 PDF'),
+  }
   await press(phone, '回到我的信息')
   await press(phone, '请更正')
   await phone.getByLabel('具体内容').fill('我的电话换成了 15430009999')

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/attachment.h"
 #include "api/litigation/board/board_json.h"
 #include "api/litigation/board/board_list.h"
 #include "api/litigation/filing_json.h"
@@ -111,19 +112,6 @@ static enum gz_err get_case(void *ctx, struct page_call *call, json_t **answer)
 
 /* --- papers ----------------------------------------------------------------------------------- */
 
-/* A name for a file in a header (RFC 6266, RFC 8187). */
-static enum gz_err add_file_name(const char *name, struct buf *fields)
-{
-    static const char plain[] =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
-    TRY(buf_add_str(fields, "Content-Disposition: attachment; filename*=UTF-8''"));
-    for (const char *c = name; *c != 0; c++) {
-        if (strchr(plain, *c) != NULL) TRY(buf_add_byte(fields, (uint8_t)*c));
-        else TRY(buf_addf(fields, "%%%02X", (unsigned)(uint8_t)*c));
-    }
-    return buf_add_str(fields, "\r\nX-Content-Type-Options: nosniff\r\n");
-}
-
 static enum gz_err admit_filing(const struct case_site *site, struct page_call *call,
                                 struct filing *out)
 {
@@ -150,7 +138,7 @@ static enum gz_err relay_court_pdf(const struct case_site *site, struct page_cal
     TRY(e);
     call->reply->content_type = "application/octet-stream";
     call->reply->status = 200;
-    return add_file_name(name, &call->reply->fields);
+    return attachment_add_field(bytes_str(name), &call->reply->fields);
 }
 
 static enum gz_err get_paper(void *ctx, struct page_call *call, json_t **answer)
@@ -171,7 +159,7 @@ static enum gz_err get_paper(void *ctx, struct page_call *call, json_t **answer)
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "文书不存在：请刷新页面后重新下载");
     TRY(e);
     call->reply->content_type = "application/octet-stream";
-    TRY(add_file_name(name, &call->reply->fields));
+    TRY(attachment_add_field(bytes_str(name), &call->reply->fields));
     call->reply->status = 200;
     return GZ_OK;
 }

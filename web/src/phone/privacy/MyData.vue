@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { useRoute } from 'vue-router'
-import { postJson, saveAnswer, taken } from '../../common/client'
+import { postJson, taken } from '../../common/client'
 import { longDate } from '../../common/format'
 import { useLoad } from '../../common/load'
 import { phone } from '../client'
+import FileButton from '../FileButton.vue'
 import State from '../State.vue'
 import { useScreens } from './shared'
 
@@ -21,7 +22,6 @@ const { data, error, reload } = useLoad(() =>
 const { screen, why, isBusy, go } = useScreens<keyof typeof WISHES | 'copy'>()
 const typed = reactive<Record<string, string>>({})
 const looksShown = ref(5)
-const saved = ref('')
 
 const ask = async () => {
   const what = screen.value
@@ -29,11 +29,6 @@ const ask = async () => {
   typed[what] = ''
   await reload()
 }
-const save = (format: string) =>
-  go('copy', async () => {
-    await saveAnswer(`/phone/api/loans/${id}/data/${format}`, undefined, `我的信息.${format}`)
-    saved.value = `请在手机的下载内容里找“我的信息.${format}”。`
-  })
 </script>
 
 <template>
@@ -41,14 +36,12 @@ const save = (format: string) =>
   <section v-else-if="screen === 'copy'" class="card privacy">
     <h2 tabindex="-1">下载我的信息</h2>
     <p>文件里有您的证件号码等信息，请不要发给陌生人。</p>
-    <button type="button" class="button" :disabled="isBusy" @click="save('pdf')">
-      下载 PDF（阅读、打印）
-    </button>
-    <button type="button" class="button quiet" :disabled="isBusy" @click="save('json')">
-      下载 JSON（给软件用）
-    </button>
-    <p v-if="why" class="why" role="alert">{{ why }}</p>
-    <p v-else role="status">{{ isBusy ? '正在准备，请稍等。' : saved }}</p>
+    <FileButton class="button" :url="`/phone/api/loans/${id}/data/pdf`" name="我的信息"
+      >打开 PDF（阅读、保存）</FileButton
+    >
+    <FileButton class="button quiet" :url="`/phone/api/loans/${id}/data/json`" name="我的信息.json"
+      >下载 JSON（给软件用）</FileButton
+    >
     <button type="button" class="button quiet" @click="go('')">回到我的信息</button>
   </section>
 

@@ -1,0 +1,65 @@
+#include "api/attachment.h"
+
+#include <string.h>
+
+#include "base/text.h"
+
+static const char *ending_of(struct bytes title, const char *media_type)
+{
+    static const char *const own[] = {".gzcert", ".html", ".json", ".sealed", ".txt", ".docx"};
+    if (strcmp(media_type, "application/pdf") == 0) return ".pdf";
+    if (strcmp(media_type, "image/jpeg") == 0) return ".jpg";
+    if (strcmp(media_type, "image/png") == 0) return ".png";
+    for (size_t i = 0; i < COUNT_OF(own); i++)
+        if (bytes_ends(title, bytes_str(own[i]))) return own[i];
+    return ".bin";
+}
+
+static bool is_unfit_for_names(uint32_t rune)
+{
+    return text_is_hidden_rune(rune) || (rune < 0x80 && strchr("/\\:*?\"<>|%", (int)rune) != NULL);
+}
+
+enum gz_err attachment_name(struct bytes title, const char *media_type, struct buf *name)
+{
+    const struct bytes ending = bytes_str(ending_of(title, media_type));
+    const size_t       before = name->n;
+    if (!text_is_utf8(title)) return GZ_MALFORMED;
+    if (bytes_ends(title, ending)) title.n -= ending.n;
+    for (size_t at = 0; at < title.n && name->n - before < ATTACHMENT_STEM_MAX;) {
+        const size_t   from = at;
+        const uint32_t rune = text_next_rune(title, &at);
+        if (name->n == before && (rune == '.' || rune == ' ')) continue; /* a dot would hide it */
+        TRY(buf_add(name,
+                    is_unfit_for_names(rune) ? BYTES_LIT("_") : bytes_slice(title, from, at)));
+    }
+    if (name->n == before) TRY(buf_add_str(name, "文件"));
+    return buf_add(name, ending);
+}
+
+static enum gz_err add_encoded_name(struct bytes name, struct buf *fields)
+{
+    static const struct bytes plain =
+        BYTES_LIT("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~");
+    TRY(buf_add_str(fields, "filename*=UTF-8''"));
+    for (size_t i = 0; i < name.n; i++) {
+        if (bytes_find(plain, name.p[i]) < plain.n) TRY(buf_add_byte(fields, name.p[i]));
+        else TRY(buf_addf(fields, "%%%02X", (unsigned)name.p[i]));
+    }
+    return buf_add_str(fields, "\r\n");
+}
+
+enum gz_err attachment_add_field(struct bytes name, struct buf *fields)
+{
+    TRY(buf_add_str(fields, "Content-Disposition: attachment; "));
+    return add_encoded_name(name, fields);
+}
+
+enum gz_err attachment_add_field_with_fallback(struct bytes name, struct buf *fields)
+{
+    const uint8_t *dot = memrchr(name.p, '.', name.n);
+    assert(dot != NULL);
+    TRY(buf_addf(fields, "Content-Disposition: attachment; filename=\"guzheng%.*s\"; ",
+                 (int)(name.p + name.n - dot), (const char *)dot));
+    return add_encoded_name(name, fields);
+}
