@@ -17,7 +17,7 @@ SCREENS = {"personal-data": BANK, "privacy": BANK,
            "officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
            "callers": BANK, "procedures": BANK,
            "borrower": ["web/src/phone", "src/app/procedure"],
-           "defendant": ["web/src/party"],
+           "defendant": ["web/src/party", "web/src/phone"],
            "accounts": BANK, "reports": BANK,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR}
