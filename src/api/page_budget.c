@@ -95,10 +95,38 @@ static enum gz_err check_spending(const struct page_budget *b)
     return refuse_budget(b, "too_many", DAY_S - of_day_s, &why);
 }
 
+/* Counts at least the members and elements of a JSON text, without parsing it. */
+static size_t count_json_values(struct bytes text)
+{
+    size_t n = 0;
+    bool   is_in_string = false;
+    for (size_t i = 0; i < text.n; i++) {
+        const uint8_t c = text.p[i];
+        if (c == '\\') i++;
+        else if (c == '"') is_in_string = !is_in_string;
+        else n += !is_in_string && (c == '{' || c == '[' || c == ',');
+    }
+    return n;
+}
+
+/* A parsed value takes about 200 bytes, so a megabyte of empty objects would take 80 MB. */
+static enum gz_err check_body(const struct page_budget *b)
+{
+    const struct bytes         body = b->call->request->body;
+    DEFER(buf_fini) struct buf why = {0};
+    if (b->call->who.name[0] == 0 ? body.n <= STRANGER_BODY_MAX
+                                  : count_json_values(body) <= BODY_VALUES_MAX)
+        return GZ_OK;
+    TRY(buf_add_all(&why, "填写的内容过多，本次没有办理。", other_way(b)));
+    TRY(page_write_error(b->call->reply, GZ_LIMIT, &why));
+    return GZ_DENIED;
+}
+
 enum gz_err page_budget_admit(struct page_budget *b)
 {
     if (b->kind == BUDGET_NONE) return GZ_OK;
     TRY(enter_meter(b));
+    TRY(check_body(b));
     return budget_of(b->kind)->day.steps == 0 ? GZ_OK : check_spending(b);
 }
 

@@ -4,6 +4,8 @@
 #include "api/budget_meter.h"
 #include "api/page_site.h"
 
+enum { STRANGER_BODY_MAX = 8 * 1024, BODY_VALUES_MAX = 10000 };
+
 /* One request's use of a budget. The caller fills the first five members. */
 struct page_budget {
     enum route_door   door;
@@ -15,7 +17,7 @@ struct page_budget {
     struct budget_pass pass;
 };
 
-/* Call this before the work. GZ_DENIED: the refusal is written to call->reply. */
+/* Call this before the body is parsed. GZ_DENIED: the refusal is written to call->reply. */
 enum gz_err page_budget_admit(struct page_budget *b);
 /* Call this once the reply is made. It counts an accepted step for the day, and keeps a download's
  * place and memory counted until the last byte is sent. */

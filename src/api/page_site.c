@@ -396,6 +396,14 @@ static bool is_open_to_all(const struct page_site *s, const struct http_request 
     return route_find(s->door, r, NULL, &found) == GZ_OK && found.route->act == ACT_OPEN;
 }
 
+/* The path alone decides, so that a body is parsed only within a budget. */
+static enum budget_kind budget_of_path(const struct page_site *s, const struct http_request *r)
+{
+    struct routed found;
+    if (route_find(s->door, r, NULL, &found) == GZ_OK) return found.route->budget;
+    return is_staff_site(s) ? BUDGET_NONE : BUDGET_READ;
+}
+
 static int64_t size_of_files(const struct multipart *files)
 {
     int64_t size = 0;
@@ -416,15 +424,15 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
     if (!is_open)
         TRY(view.kind == FILE_VIEW_DOWNLOAD ? admit_token_holder(s, &call, &session)
                                             : admit_caller(s, &call, &session));
+    DEFER(page_budget_fini)
+    struct page_budget budget = {s->door, s->pool, &call, budget_of_path(s, r),
+                                 .bytes = size_of_files(files)};
+    TRY(page_budget_admit(&budget));
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     if (route_find(s->door, r, body, found) != GZ_OK)
         return refuse_call(reply, 404, "missing", "该地址不存在");
     call.body = body;
     TRY(admit_role(s, found->route, &call));
-    DEFER(page_budget_fini)
-    struct page_budget budget = {s->door, s->pool, &call, found->route->budget,
-                                 .bytes = size_of_files(files)};
-    TRY(page_budget_admit(&budget));
     if (!is_open && found->route->act == ACT_SESSION)
         return write_session(s, &call.who, &session, call.now, reply);
     KEEP_OPENED_ROWS;

@@ -49,6 +49,9 @@ def check_table():
     unbounded = [route.name for route in public if route.budget and route.method == "POST"
                  and not route.path.endswith(stores_nothing) and not route.budget.year_steps]
     check("whatever is stored for good has a limit by day and year", not unbounded, unbounded)
+    paths = {(route.method, route.path) for route in public}
+    check("the body does not choose the budget",
+          len({(route.method, route.path, route.budget.name) for route in public}) == len(paths))
     rows = (ROOT / "docs/ops/limits.md").read_text("utf-8").splitlines()
     for name, b in BUDGETS.items():
         row = next((row for row in rows if f"`{name}`" in row), "")
@@ -98,6 +101,8 @@ def walk_person(client, sign_in_again):
               Flood(client).use_up(cheapest, budget.requests + 1))
     sign_in_again()
     check_refused(Flood(client), routes)
+    check(f"{client.side}: a route that does not exist counts as a read",
+          client.exchange("POST", "nothing", b"{}", is_unknown=True).status == 429)
 
 
 def walk_stranger(client, doors):
@@ -198,12 +203,24 @@ def check_downloads(keeper):
     until(lambda: keeper.get(path)[0] == 200)
 
 
+def check_bodies(keeper):
+    """A megabyte of empty objects takes 80 MB once it is parsed."""
+    swollen = {"draft": {}, "more": [{}] * 250_000}
+    status, said = keeper.call("POST", "draft", swollen)
+    check("a body of countless values is refused",
+          status == 413 and OTHER_WAY["party"] in said["detail"], (status, said))
+    check("a stranger's too", PageClient(keeper.port, "party").call("GET", "entry", swollen)[0] == 413)
+    text = {"draft": {"text": '\\",{[' * 20_000}}
+    check("commas and brackets in a text are no values", keeper.call("POST", "draft", text)[0] == 200)
+
+
 def check_court(chain):
     case = Case(chain)
     case.enter_step("clerk", "served", party=2)
     keeper = case.keeper()
     check_uploads([keeper], "papers")
     check_downloads(keeper)
+    check_bodies(keeper)
     walk_person(keeper, lambda: keeper.headers.update(case.keeper().headers))
     answer = case.act("clerk", 2, "hand_in", photo(0), name="收条", on=day(0))
     check("the clerk still enters what he hands in on paper", answer[0] == 200, answer)
