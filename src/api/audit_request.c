@@ -12,6 +12,8 @@
 #include "host/json_ref.h"
 #include "store/db/commit_hook.h"
 
+enum { CUSTOMER_DOORS = AT_PHONE | AT_PARTY_PAGES };
+
 struct audited_request {
     struct audit_note   note;
     const struct route *route; /* NULL: the request is no action */
@@ -82,12 +84,14 @@ static void note_event(const char *word, struct audit_entry *entry)
         audit_copy_text(bytes_str(word), entry->event, sizeof entry->event);
 }
 
+/* Customers and defendants name things only in the path. A reference that they add elsewhere would
+ * give each of their reads a line of its own. */
 static struct bytes named_thing(const struct http_request *r, const json_t *body,
                                 const struct routed *found)
 {
     const struct bytes in_path = found->names[strstr(found->route->name, "{organisation}") ? 1 : 0];
     const char        *in_query = http_query(r, "reference");
-    if (in_path.n > 0) return in_path;
+    if (in_path.n > 0 || (found->route->doors & CUSTOMER_DOORS) != 0) return in_path;
     return in_query != NULL ? bytes_str(in_query) : json_member_bytes(body, "reference");
 }
 
@@ -217,7 +221,7 @@ static uint64_t customer_refusal_key(const struct audit_entry *x, const struct h
 static uint64_t repeat_key(const struct audited_request *a, const struct audit_entry *x,
                            const struct http_request *r, const struct http_reply *reply)
 {
-    const bool is_customer = (a->door & (AT_PHONE | AT_PARTY_PAGES)) != 0;
+    const bool is_customer = (a->door & CUSTOMER_DOORS) != 0;
     const bool is_put_off =
         reply->status == 429 || reply->status == 503 || (reply->status == 401 && x->by[0] == 0);
     const bool is_file =

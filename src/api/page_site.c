@@ -433,7 +433,7 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
         return refuse_call(reply, 404, "missing", "该地址不存在");
     call.body = body;
     TRY(admit_role(s, found->route, &call));
-    if (!is_open && found->route->act == ACT_SESSION)
+    if (!is_open && found->route->act == ACT_SESSION && files == NULL)
         return write_session(s, &call.who, &session, call.now, reply);
     KEEP_OPENED_ROWS;
     enum gz_err e = run_handler(s, found->route, &call);

@@ -13,7 +13,7 @@ from support.audit_log import stored_lines
 from support.bank_desk import Desk
 from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.court_client import Platform
-from support.page_client import PageClient
+from support.page_client import BOUNDARY, PageClient, form_of
 from support.party_case import GUARANTOR, Case, day
 from support.route_table import BUDGETS, ROUTES
 from support.served_people import PASSWORD, Phone
@@ -214,6 +214,17 @@ def check_bodies(keeper):
     check("commas and brackets in a text are no values", keeper.call("POST", "draft", text)[0] == 200)
 
 
+def vary_accepted_requests(keeper):
+    """check_audit_lines counts what these leave behind."""
+    answers = {keeper.get(f"draft?reference={n}")[0] for n in range(50)}
+    answers |= {keeper.call("POST", "draft", {"draft": {}, "reference": str(n)})[0]
+                for n in range(50)}
+    check("a reference that no route reads is ignored", answers == {200}, answers)
+    form = form_of(b"{}", {}), f"multipart/form-data; boundary={BOUNDARY}"
+    check("a form is no way to log a sign-out that has not happened",
+          keeper.exchange("POST", "with-files/session/end", *form, is_unknown=True).status == 404)
+
+
 def check_court(chain):
     case = Case(chain)
     case.enter_step("clerk", "served", party=2)
@@ -221,6 +232,7 @@ def check_court(chain):
     check_uploads([keeper], "papers")
     check_downloads(keeper)
     check_bodies(keeper)
+    vary_accepted_requests(keeper)
     walk_person(keeper, lambda: keeper.headers.update(case.keeper().headers))
     answer = case.act("clerk", 2, "hand_in", photo(0), name="收条", on=day(0))
     check("the clerk still enters what he hands in on paper", answer[0] == 200, answer)
