@@ -12,14 +12,19 @@
 
 enum { MINUTE_S = 60, DAY_S = 86400, MB_SHIFT = 20 };
 
-static const char *other_way(const struct page_budget *b)
+const char *page_budget_other_way(enum route_door door)
 {
     /* LAW 民事诉讼法#85: a paper that is posted before the deadline is in time. */
-    if (b->door == AT_PARTY_PAGES)
+    if (door == AT_PARTY_PAGES)
         return "有期限的材料，请在期限届满前把纸质件交到法院窗口，或者邮寄给法院（以寄出日为准）。"
                "有疑问请拨打 12368。";
-    if (b->door == AT_PHONE) return "也可以拨打客服电话，或者到贷款的支行办理。";
-    return b->call->who.name[0] == 0 ? "也可以到法院或银行的窗口查询。" : "";
+    if (door == AT_PHONE) return "也可以拨打客服电话，或者到贷款的支行办理。";
+    return "也可以到法院或银行的窗口查询。";
+}
+
+static const char *other_way(const struct page_budget *b)
+{
+    return b->kind == BUDGET_STAFF_UPLOAD ? "" : page_budget_other_way(b->door);
 }
 
 /* Pages repeat a request by themselves if its code is "at_once". */

@@ -23,3 +23,6 @@ enum gz_err page_budget_admit(struct page_budget *b);
  * place and memory counted until the last byte is sent. */
 void        page_budget_settle(struct page_budget *b);
 void        page_budget_fini(struct page_budget *b); /* for DEFER */
+
+/* The sentence that ends a refusal to a customer, a defendant or a stranger. */
+const char *page_budget_other_way(enum route_door door);

@@ -1,15 +1,18 @@
 #include "process/public_listener.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "api/page_budget.h"
 #include "api/page_form.h"
 #include "api/problem.h"
+#include "app/outage.h"
 #include "host/host.h"
 #include "host/http_public.h"
 #include "process/pages.h"
 #include "process/process.h"
 
-enum { ABOUT_ROUTES = 3 };
+enum { ABOUT_ROUTES = 3, REFUSAL_SIZE = 512 };
 
 static enum gz_err open_public_form(void *ctx, const struct http_request *r,
                                     struct http_reply *reply, void **state)
@@ -56,6 +59,27 @@ static enum gz_err send_public_file(void *ctx, const struct http_request *r,
     return page_files_handle(&(struct page_entries){COUNT_OF(entries), entries}, r, reply);
 }
 
+/* The server itself answers 503 when unfinished bodies fill its memory. */
+static enum gz_err write_public_refusal(enum route_door door, struct http_refusal r,
+                                        struct buf *out)
+{
+    char detail[REFUSAL_SIZE];
+    (void)snprintf(detail, sizeof detail, "现在访问的人太多。请等一分钟再试。%s",
+                   page_budget_other_way(door));
+    if (r.status == 503 && !outage_is_on()) r.detail = detail;
+    return problem_write_refusal(&r, out);
+}
+
+static enum gz_err write_phone_refusal(const struct http_refusal *r, struct buf *out)
+{
+    return write_public_refusal(AT_PHONE, *r, out);
+}
+
+static enum gz_err write_party_refusal(const struct http_refusal *r, struct buf *out)
+{
+    return write_public_refusal(AT_PARTY_PAGES, *r, out);
+}
+
 /* Returns their number. */
 static size_t list_public_routes(struct public_listener *l)
 {
@@ -99,7 +123,7 @@ enum gz_err public_listener_open(struct public_listener *l, const char *process,
                                    .routes_n = list_public_routes(l),
                                    .uploads = &l->upload,
                                    .uploads_n = 1,
-                                   .write_refusal = problem_write_refusal};
+                                   .write_refusal = l->site->door == AT_PHONE ? write_phone_refusal : write_party_refusal};
     const enum gz_err         e = http_server_open(&o, &l->server);
     if (e != GZ_OK) process_say_not_listening(process, &o, e);
     TRY(e);

@@ -17,7 +17,7 @@ from support.page_client import BOUNDARY, PageClient, form_of
 from support.party_case import GUARANTOR, Case, day
 from support.route_table import BUDGETS, ROUTES
 from support.served_people import PASSWORD, Phone
-from support.uploads import MIB, begin_download, begin_upload
+from support.uploads import MIB, begin, begin_download, begin_upload
 from support.waiting import until
 from support.year_world import add_lines
 
@@ -214,6 +214,20 @@ def check_bodies(keeper):
     check("commas and brackets in a text are no values", keeper.call("POST", "draft", text)[0] == 200)
 
 
+def check_full_memory(keeper):
+    """Strangers' unfinished bodies leave no room for a long answer."""
+    stranger, long = PageClient(keeper.port, "party"), {"draft": {"text": "答" * 8000}}
+    links = [begin(stranger, "POST", "draft", f"Content-Length: {MIB}") for _ in range(16)]
+    for link in links:
+        link.sendall(b" " * (MIB - 1))
+    said = until(lambda: keeper.call("POST", "draft", long), lambda answer: answer[0] == 503)[1]
+    check("the server's own refusal names the paper too",
+          OTHER_WAY["party"] in said.get("detail", ""), said)
+    for link in links:
+        link.close()
+    until(lambda: keeper.call("POST", "draft", long)[0] == 200)
+
+
 def vary_accepted_requests(keeper):
     """check_audit_lines counts what these leave behind."""
     answers = {keeper.get(f"draft?reference={n}")[0] for n in range(50)}
@@ -232,6 +246,7 @@ def check_court(chain):
     check_uploads([keeper], "papers")
     check_downloads(keeper)
     check_bodies(keeper)
+    check_full_memory(keeper)
     vary_accepted_requests(keeper)
     walk_person(keeper, lambda: keeper.headers.update(case.keeper().headers))
     answer = case.act("clerk", 2, "hand_in", photo(0), name="收条", on=day(0))
