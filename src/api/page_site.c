@@ -167,26 +167,6 @@ static enum gz_err refuse_elsewhere(struct http_reply *reply)
     return refuse_call(reply, 403, "origin", "不接受其他网页发来的请求");
 }
 
-/* The gate writes its own refusals into the reply. */
-static enum gz_err check_credentials(const struct page_site *s, struct page_call *call)
-{
-    const struct http_request *r = call->request;
-    if (r->body.n > SIGN_IN_BODY_MAX) {
-        TRY(buf_add_str(&call->why, "填写的内容过长，请核对后重新登录。"));
-        return GZ_LIMIT;
-    }
-    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
-    struct sign_in_pass       pass = sign_in_pass_of(s->door, r, body, call->now);
-    if (s->takes_only_tickets && pass.way != WAY_PHONE_TICKET) {
-        TRY(buf_add_str(&call->why,
-                        "本页不能用密码登录。请从手机银行进入，或者到贷款的支行办理。"));
-        return GZ_DENIED;
-    }
-    TRY(sign_in_gate_enter(&pass, call->reply));
-    const enum gz_err e = s->people.sign_in(s->people.ctx, body, call->now, &call->who, &call->why);
-    return sign_in_gate_leave(&pass, e, call->reply);
-}
-
 /* Counts against the budget of the route: the person's, or the address's if `who` is NULL.
  * GZ_DENIED: the refusal is written. */
 static enum gz_err count_session_call(const struct page_site *s, const struct http_request *r,
@@ -204,6 +184,28 @@ static enum gz_err count_session_call(const struct page_site *s, const struct ht
     return page_budget_admit(&budget);
 }
 
+/* The gate writes its own refusals into the reply. */
+static enum gz_err check_credentials(const struct page_site *s, struct page_call *call)
+{
+    const struct http_request *r = call->request;
+    if (r->body.n > SIGN_IN_BODY_MAX) {
+        TRY(buf_add_str(&call->why, "填写的内容过长，请核对后重新登录。"));
+        return GZ_LIMIT;
+    }
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    struct sign_in_pass       pass = sign_in_pass_of(s->door, r, body, call->now);
+    if (s->takes_only_tickets && pass.way != WAY_PHONE_TICKET) {
+        TRY(buf_add_str(&call->why,
+                        "本页不能用密码登录。请从手机银行进入，或者到贷款的支行办理。"));
+        return GZ_DENIED;
+    }
+    TRY(sign_in_gate_enter(&pass, call->reply));
+    enum gz_err e = s->people.sign_in(s->people.ctx, body, call->now, &call->who, &call->why);
+    /* Beyond the budget, good credentials count as a failure, because their check writes. */
+    if (e == GZ_OK) e = count_session_call(s, r, &call->who, call->reply);
+    return sign_in_gate_leave(&pass, e, call->reply);
+}
+
 static enum gz_err sign_in(const struct page_site *s, const struct http_request *r,
                            struct http_reply *reply)
 {
@@ -216,7 +218,6 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     enum gz_err                e = check_credentials(s, &call);
     DEFER(buf_fini) struct buf why = call.why;
     const struct account       who = call.who;
-    if (e == GZ_OK) e = count_session_call(s, r, &who, reply);
     if (e == GZ_OK)
         e = page_session_begin(db, s->door, &who, cookie_of(r, s->cookie), now, cookie, &session);
     const bool is_answered = reply->status != 0;

@@ -239,6 +239,18 @@ def vary_accepted_requests(keeper):
           keeper.exchange("POST", "with-files/session/end", *form, is_unknown=True).status == 404)
 
 
+def check_endless_sign_ins(case):
+    """The guarantor has used up her sign-ins. Each check of her right code is still a write."""
+    case.enter_step("clerk", "served", party=3)
+    code = case.act("clerk", 3, "hand_out")[1]["code"]
+    client = PageClient(case.page.port, "party")
+    client.headers["X-Forwarded-For"] = next(ADDRESSES)
+    body = {"case_number": case.number, "number": GUARANTOR, "code": code}
+    codes = [client.call("POST", "session", body)[1].get("code") for _ in range(61)]
+    check("sign-ins beyond the budget count as failures of the address",
+          codes == ["too_many"] * 60 + ["limit"], codes[-2:])
+
+
 def check_court(chain):
     case = Case(chain)
     case.enter_step("clerk", "served", party=2)
@@ -255,6 +267,7 @@ def check_court(chain):
                for _ in range(BUDGETS["sign_in"].requests + 1)]
     check("sign-ins are limited too", {status for status, _ in entries[:-1]} == {200}
           and OTHER_WAY["party"] in entries[-1][1].get("detail", ""), entries[-1])
+    check_endless_sign_ins(case)
     walk_stranger(PageClient(keeper.port, "party"), ("party",))
     check_audit_lines(chain, "court", "party", 50)
 
