@@ -24,7 +24,8 @@ const char *page_budget_other_way(enum route_door door)
 
 static const char *other_way(const struct page_budget *b)
 {
-    return b->kind == BUDGET_STAFF_UPLOAD ? "" : page_budget_other_way(b->door);
+    const bool is_for_staff = b->kind == BUDGET_STAFF_UPLOAD || b->kind == BUDGET_INVITATION;
+    return is_for_staff ? "" : page_budget_other_way(b->door);
 }
 
 /* Pages repeat a request by themselves if its code is "at_once". */

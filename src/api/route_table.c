@@ -28,7 +28,7 @@ const struct route     route_table[] = {
     {PAGES, "GET /api/session", ACT_SESSION, ASKS_ROLE},
     {PAGES, "POST /api/session", ACT_SESSION, ASKS_ROLE},
     {PAGES, "POST /api/session/end", ACT_SESSION, ASKS_ROLE},
-    {PAGES, "POST /api/invitation", ACT_OPEN, ASKS_ROLE, BUDGET_STRANGER_READ},
+    {PAGES, "POST /api/invitation", ACT_OPEN, ASKS_ROLE, BUDGET_INVITATION},
     {PAGES, "GET /api/me", ACT_ACCOUNT_SELF, ASKS_ROLE},
     {PAGES, "POST /api/me", ACT_ACCOUNT_SELF, ASKS_ROLE},
     {PAGES, "POST /api/password", ACT_ACCOUNT_SELF, ASKS_ROLE},

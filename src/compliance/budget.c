@@ -10,6 +10,7 @@ static const struct budget budgets[BUDGET_KINDS] = {
     [BUDGET_STRANGER_READ] = {"stranger_read", "查询", MINUTE_S, 600, .requests_of_all = 6000},
     [BUDGET_STRANGER_FILE] = {"stranger_file", "下载文件", MINUTE_S, 30, .requests_of_all = 300,
                               .at_once = 4},
+    [BUDGET_INVITATION] = {"invitation", "激活账号", MINUTE_S, 120, .requests_of_all = 1200},
     [BUDGET_SIGN_IN] = {"sign_in", "登录", HOUR_S, .requests = 60},
     [BUDGET_READ] = {"read", "查看页面", HOUR_S, .requests = 3000},
     [BUDGET_FILE] = {"file", "打开文件", HOUR_S, 1000, .at_once = 4, .held_bytes = MB(200)},

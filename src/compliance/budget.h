@@ -9,6 +9,7 @@ enum budget_kind {
     BUDGET_NONE, /* routes of staff and of registered programs */
     BUDGET_STRANGER_READ,
     BUDGET_STRANGER_FILE,
+    BUDGET_INVITATION, /* apart, so that strangers on the Internet cannot keep new staff out */
     BUDGET_SIGN_IN, /* successful ones; failures are limited before the password is hashed */
     BUDGET_READ,
     BUDGET_FILE,

@@ -52,6 +52,9 @@ def check_table():
     paths = {(route.method, route.path) for route in public}
     check("the body does not choose the budget",
           len({(route.method, route.path, route.budget.name) for route in public}) == len(paths))
+    of_staff = {route.budget.name for route in public if route.path == "/api/invitation"}
+    check("strangers on the Internet cannot use up the budget for activating staff",
+          {route.path for route in public if route.budget.name in of_staff} == {"/api/invitation"})
     rows = (ROOT / "docs/ops/limits.md").read_text("utf-8").splitlines()
     for name, b in BUDGETS.items():
         row = next((row for row in rows if f"`{name}`" in row), "")
