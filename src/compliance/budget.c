@@ -4,7 +4,8 @@ enum { MINUTE_S = 60, HOUR_S = 3600 };
 #define MB(n) ((int64_t)(n) << 20)
 
 /* A defendant's papers have a lower limit of their own, PARTY_PAPERS_MAX and PARTY_FILES_MAX, so
- * BUDGET_PAPER never makes him wait for another day. */
+ * BUDGET_PAPER never makes him wait for another day. Giving or withdrawing an authorisation takes
+ * two steps of BUDGET_CHOICE, because showing its text or its effects is stored too. */
 static const struct budget budgets[BUDGET_KINDS] = {
     [BUDGET_NONE] = {.name = "none"},
     [BUDGET_STRANGER_READ] = {"stranger_read", "查询", MINUTE_S, 600, .requests_of_all = 6000},
@@ -17,8 +18,8 @@ static const struct budget budgets[BUDGET_KINDS] = {
     [BUDGET_ARCHIVE] = {"archive", "打包下载", HOUR_S, 40, .at_once = 2, .held_bytes = MB(200)},
     [BUDGET_PICTURE] = {"picture", "查看文件", HOUR_S, .at_once = 2, .held_bytes = MB(2048)},
     [BUDGET_DRAFT] = {"draft", "保存草稿", HOUR_S, 3000, .at_once = 4},
-    [BUDGET_CHOICE] = {"choice", "办理授权或变更", HOUR_S, 200, .at_once = 4, .day.steps = 30,
-                       .year.steps = 200},
+    [BUDGET_CHOICE] = {"choice", "办理授权或变更", HOUR_S, 200, .at_once = 4, .day.steps = 100,
+                       .year.steps = 400},
     [BUDGET_OFFER] = {"offer", "提出或答复还款方案", HOUR_S, 200, .at_once = 4, .day.steps = 10,
                       .year.steps = 100},
     [BUDGET_GRIEVANCE] = {"grievance", "提交投诉或申请", HOUR_S, 200, .at_once = 4,

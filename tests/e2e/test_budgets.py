@@ -172,6 +172,16 @@ def check_stored_budgets(chain, first, second):
     check("which ends after 365 days", complain(second, 102) is None)
 
 
+def check_many_consents(phone):
+    """Five authorisations for each of five loans take 50 steps: one to read and one to confirm."""
+    path = f"loans/{until(lambda: phone.ask('consents')['loans'])[0]['id']}/consents"
+    live = next(one for one in phone.ask(path)["authorisations"] if one["state"] == "live")
+    answers = [phone.call("POST", path, {"act": act, "agreement": live["key"]})
+               for act in ["foresee"] * 49 + ["withdraw"]]
+    check("a customer with several loans can withdraw all his authorisations in a day",
+          {status for status, _ in answers} == {200}, answers[-1])
+
+
 def check_audit_lines(chain, name, door, most):
     """Thousands of requests have named thousands of objects and addresses."""
     chain.stop(name)
@@ -189,6 +199,7 @@ def check_bank(chain):
     phones = [Phone(desk, port, number) for number in numbers[:3]]
     check_uploads(phones, "grievances")
     check_stored_budgets(chain, *phones[:2])
+    check_many_consents(phones[2])
     walk_person(phones[0], phones[0].sign_in)
     check("another customer is not affected", phones[2].call("GET", "home")[0] == 200)
     walk_stranger(PageClient(port, "open"), ("open", "bank"))
