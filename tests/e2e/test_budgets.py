@@ -6,6 +6,7 @@ import io
 import json
 import re
 from collections import Counter
+from contextlib import closing
 from itertools import count
 
 from PIL import Image
@@ -230,16 +231,25 @@ def check_bodies(keeper):
 
 def check_full_memory(keeper):
     """Strangers' unfinished bodies leave no room for a long answer."""
-    stranger, long = PageClient(keeper.port, "party"), {"draft": {"text": "答" * 8000}}
-    links = [begin(stranger, "POST", "draft", f"Content-Length: {MIB}") for _ in range(16)]
-    for link in links:
-        link.sendall(b" " * (MIB - 1))
-    said = until(lambda: keeper.call("POST", "draft", long), lambda answer: answer[0] == 503)[1]
-    check("the server's own refusal names the paper too",
-          OTHER_WAY["party"] in said.get("detail", ""), said)
+    stranger, links = PageClient(keeper.port, "party"), []
+    long = json.dumps({"draft": {"text": "答" * 8000}})
+
+    def save():
+        with closing(http.client.HTTPConnection("127.0.0.1", keeper.port, timeout=120)) as link:
+            link.request("POST", "/party/api/draft", long, keeper.headers)
+            answer = link.getresponse()
+            return answer.status, answer.read().decode()
+
+    def crowd_and_save():
+        links.append(begin(stranger, "POST", "draft", f"Content-Length: {MIB}"))
+        links[-1].sendall(b" " * (MIB - 1))
+        return save()
+
+    said = until(crowd_and_save, lambda answer: answer[0] == 503)[1]
+    check("the server's own refusal names the paper too", OTHER_WAY["party"] in said, said)
     for link in links:
         link.close()
-    until(lambda: keeper.call("POST", "draft", long)[0] == 200)
+    until(lambda: save()[0] == 200)
 
 
 def vary_accepted_requests(keeper):
