@@ -30,7 +30,8 @@ export const refusalOf = (status: number, error: unknown, otherwise: string): Re
 
 const WAITS_MOST = 10
 /** True, after a pause, if the server refused only because too many calls were running. */
-const waitForTurn = async (answer: Response): Promise<boolean> => {
+export const waitForTurn = async (answer: Response, earlierWaits: number): Promise<boolean> => {
+  if (earlierWaits >= WAITS_MOST) return false
   const said = (await answer
     .clone()
     .json()
@@ -57,7 +58,7 @@ const fetchInSession = async (
       const copy = answer.clone()
       if (await waitOutOutage(await copy.json().catch(() => undefined))) continue
     }
-    if (answer.status === 429 && waits++ < WAITS_MOST && (await waitForTurn(answer))) continue
+    if (answer.status === 429 && (await waitForTurn(answer, waits++))) continue
     if (answer.status !== 401) return answer
     signedOut.value = await answer.json().catch(() => ({}))
     await askToSignIn()

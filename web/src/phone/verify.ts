@@ -1,4 +1,5 @@
 import { Verifier, type Report } from 'verify-core'
+import { waitForTurn } from '../common/client'
 import { askToSignIn } from '../common/session'
 
 /** All that the check needs, on this phone: from then on no network is asked. */
@@ -13,11 +14,12 @@ export const CANNOT_CHECK = '这部手机的浏览器不能核对。请换一部
 const OFFLINE = '无法连接银行。请检查手机网络，再试一次。'
 
 export const fetchFile = async (path: string): Promise<Blob> => {
-  for (;;) {
+  for (let waits = 0; ; ) {
     const answer = await fetch(path).catch(() => {
       throw new Error(OFFLINE)
     })
     if (answer.ok) return answer.blob()
+    if (answer.status === 429 && (await waitForTurn(answer, waits++))) continue
     if (answer.status !== 401) throw new Error((await answer.json()).detail)
     await askToSignIn()
   }

@@ -1,6 +1,8 @@
 // How the pages call the server: held acts, refusals, an expired session, a database outage.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
+vi.mock('verify-core', () => ({}))
+
 const ACT = {
   says: 'register',
   name: '王五',
@@ -154,4 +156,14 @@ test('a 503 is repeated only if it says that nothing was done', async () => {
 test('a server that cannot be reached gives a refusal', async () => {
   fetch.mockRejectedValueOnce(new TypeError('Failed to fetch'))
   await expect(client.postJson(ACT.url, {})).rejects.toMatchObject({ status: 0, code: 'offline' })
+})
+
+test("a file for the phone's check waits for its turn, but not for a used-up budget", async () => {
+  const { fetchFile } = await import('../../src/phone/verify')
+  answerNext(429, { code: 'at_once', detail: '同时打开文件的人太多' })
+  const file = expect(fetchFile('/phone/api/file')).resolves.toBeInstanceOf(Blob)
+  await vi.waitFor(() => expect(fetch).toHaveBeenCalledTimes(2))
+  await file
+  answerNext(429, { code: 'too_many', detail: '打开文件的次数太多' })
+  await expect(fetchFile('/phone/api/file')).rejects.toThrow('次数太多')
 })
