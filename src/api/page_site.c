@@ -430,11 +430,12 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
                                  .bytes = size_of_files(files)};
     TRY(page_budget_admit(&budget));
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
-    if (route_find(s->door, r, body, found) != GZ_OK)
+    if (route_find(s->door, r, body, found) != GZ_OK ||
+        (files != NULL && found->route->act == ACT_SESSION))
         return refuse_call(reply, 404, "missing", "该地址不存在");
     call.body = body;
     TRY(admit_role(s, found->route, &call));
-    if (!is_open && found->route->act == ACT_SESSION && files == NULL)
+    if (!is_open && found->route->act == ACT_SESSION)
         return write_session(s, &call.who, &session, call.now, reply);
     KEEP_OPENED_ROWS;
     enum gz_err e = run_handler(s, found->route, &call);
