@@ -10,7 +10,7 @@ enum budget_kind {
     BUDGET_STRANGER_READ,
     BUDGET_STRANGER_FILE,
     BUDGET_INVITATION, /* apart, so that strangers on the Internet cannot keep new staff out */
-    BUDGET_SIGN_IN, /* successful ones; failures are limited before the password is hashed */
+    BUDGET_SIGN_IN,    /* successful ones; failures are limited before the password is hashed */
     BUDGET_READ,
     BUDGET_FILE,
     BUDGET_ARCHIVE, /* a whole case or all of a customer's records in one file */

@@ -113,18 +113,19 @@ enum gz_err public_listener_open(struct public_listener *l, const char *process,
                                      .open = open_public_form,
                                      .take = page_form_take,
                                      .close = page_form_close};
-    const struct http_options o = {.address = "127.0.0.1",
-                                   .port = port,
-                                   .threads = PUBLIC_THREADS,
-                                   .spares_gone = true,
-                                   .grace_ms = HTTP_GRACE_MS,
-                                   .ctx = l,
-                                   .routes = l->routes,
-                                   .routes_n = list_public_routes(l),
-                                   .uploads = &l->upload,
-                                   .uploads_n = 1,
-                                   .write_refusal = l->site->door == AT_PHONE ? write_phone_refusal : write_party_refusal};
-    const enum gz_err         e = http_server_open(&o, &l->server);
+    const struct http_options o = {
+        .address = "127.0.0.1",
+        .port = port,
+        .threads = PUBLIC_THREADS,
+        .spares_gone = true,
+        .grace_ms = HTTP_GRACE_MS,
+        .ctx = l,
+        .routes = l->routes,
+        .routes_n = list_public_routes(l),
+        .uploads = &l->upload,
+        .uploads_n = 1,
+        .write_refusal = l->site->door == AT_PHONE ? write_phone_refusal : write_party_refusal};
+    const enum gz_err e = http_server_open(&o, &l->server);
     if (e != GZ_OK) process_say_not_listening(process, &o, e);
     TRY(e);
     log_line(LOG_INFO, process, "%s page open port=%u", l->paths.page + 1, port);

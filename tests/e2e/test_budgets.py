@@ -224,9 +224,11 @@ def check_bodies(keeper):
     status, said = keeper.call("POST", "draft", swollen)
     check("a body of countless values is refused",
           status == 413 and OTHER_WAY["party"] in said["detail"], (status, said))
-    check("a stranger's too", PageClient(keeper.port, "party").call("GET", "entry", swollen)[0] == 413)
+    check("a stranger's too",
+          PageClient(keeper.port, "party").call("GET", "entry", swollen)[0] == 413)
     text = {"draft": {"text": '\\",{[' * 20_000}}
-    check("commas and brackets in a text are no values", keeper.call("POST", "draft", text)[0] == 200)
+    check("commas and brackets in a text are no values",
+          keeper.call("POST", "draft", text)[0] == 200)
 
 
 def check_full_memory(keeper):

@@ -14,7 +14,7 @@ export const CANNOT_CHECK = '这部手机的浏览器不能核对。请换一部
 const OFFLINE = '无法连接银行。请检查手机网络，再试一次。'
 
 export const fetchFile = async (path: string): Promise<Blob> => {
-  for (let waits = 0; ; ) {
+  for (let waits = 0; ;) {
     const answer = await fetch(path).catch(() => {
       throw new Error(OFFLINE)
     })
