@@ -2,15 +2,34 @@
 
 #include "base/err.h"
 
+static const char pdf_type[] = "application/pdf";
+
+struct bytes content_from_pdf_header(struct bytes file)
+{
+    const size_t n = file.n < CONTENT_FRONT_SIZE ? file.n : CONTENT_FRONT_SIZE;
+    for (size_t at = 0; at < n; at++)
+        if (bytes_starts(bytes_slice(file, at, n), BYTES_LIT("%PDF-")))
+            return bytes_slice(file, at, file.n);
+    return file;
+}
+
 const char *content_type_of(struct bytes front)
 {
+    /* An archive may hold an uncompressed PDF near its start. */
     static const struct {
         struct bytes front;
         const char  *type;
-    } rows[] = {{BYTES_LIT("%PDF-"), "application/pdf"},
-                {BYTES_LIT("\xff\xd8\xff"), "image/jpeg"},
-                {BYTES_LIT("\x89PNG\r\n\x1a\n"), "image/png"}};
+    } rows[] = {{BYTES_LIT("\xff\xd8\xff"), "image/jpeg"},
+                {BYTES_LIT("\x89PNG\r\n\x1a\n"), "image/png"},
+                {BYTES_LIT("PK\3\4"), ""},
+                {BYTES_LIT("Rar!"), ""},
+                {BYTES_LIT("7z\xbc\xaf"), ""}};
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         if (bytes_starts(front, rows[i].front)) return rows[i].type;
-    return "";
+    return bytes_starts(content_from_pdf_header(front), BYTES_LIT("%PDF-")) ? pdf_type : "";
+}
+
+bool content_is_pdf(struct bytes front)
+{
+    return content_type_of(front) == pdf_type;
 }

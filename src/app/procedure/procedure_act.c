@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/audit_note.h"
+#include "app/file_opens.h"
 #include "app/record/intake_closed.h"
 #include "app/record/record_value.h"
 #include "app/record/seal_originals.h"
@@ -273,6 +274,8 @@ static enum gz_err attach_to_turn(struct procedure_turn *t, const struct procedu
     if (m->field.key == NULL) return refuse_turn(t, GZ_MALFORMED, "此操作不能带附件");
     if (slash == NULL || file.n > ATTACHMENT_MAX)
         return refuse_turn(t, GZ_MALFORMED, "“附件”须为 20 MB 以内的 PDF、JPEG 或 PNG 文件");
+    if (t->file.row.kind == PROCEDURE_GRIEVANCE || t->file.row.kind == PROCEDURE_COMPENSATION)
+        TRY(file_opens_check(file, t->why));
     if (json_object_set_new(t->event, "file", json_sprintf("attachment.%s", slash + 1)) != 0)
         return GZ_MEMORY;
     *out = (struct intake_value){.file_name = json_member_bytes(t->event, "file"),

@@ -8,8 +8,6 @@
 #include "base/content_type.h"
 #include "intake/original.h"
 
-enum { FRONT_SIZE = 16 };
-
 static bool is_picture_type(struct bytes media_type)
 {
     return bytes_starts(media_type, BYTES_LIT("image/"));
@@ -33,7 +31,7 @@ struct given_format given_format_of_file(const char *path)
     struct given_format        f = given_format_of_name(path);
     struct stat                s;
     if (stat(path, &s) != 0 || !S_ISREG(s.st_mode)) return f;
-    if (input_read(path, FRONT_SIZE, &front) != GZ_OK) return f;
+    if (input_read(path, CONTENT_FRONT_SIZE, &front) != GZ_OK) return f;
     f.by_content = content_type_of(buf_bytes(&front));
     f.is_picture |= is_picture_type(bytes_str(f.by_content));
     return f;

@@ -13,6 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/content_type.h"
 #include "host/file.h"
 #include "host/host.h"
 
@@ -132,6 +133,7 @@ static enum gz_err tool_obey(struct bytes file, const struct tool_order *o, stru
     /* Read only at the end: what does not fit is lost, and never holds the tool up. */
     if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) return GZ_IO;
     heard = ends[0], complaints = ends[1];
+    file = content_from_pdf_header(file); /* Poppler searches a little less far than browsers. */
     TRY(file_write_all(content, file.p, file.n, 0));
     const pid_t pid = fork();
     if (pid == 0) become_tool(o, content, to, complaints, parent);
@@ -159,6 +161,9 @@ static enum gz_err count_pdf_pages(struct bytes file, const struct tool_limits *
     const char *at = strstr((const char *)out.p, head);
     const long  pages = at == NULL ? 0 : strtol(at + strlen(head), NULL, 10);
     if (pages < 1 || pages > INT32_MAX) return GZ_MALFORMED;
+    /* The count is what the file claims. A first page that is not there has no width. */
+    at = strstr(at, "\nPage size:");
+    if (at != NULL && strtol(strchr(at, ':') + 1, NULL, 10) == 0) return GZ_MALFORMED;
     *n = (unsigned)pages;
     return GZ_OK;
 }

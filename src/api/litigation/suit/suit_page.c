@@ -15,6 +15,7 @@
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/verify_evidence.h"
+#include "base/content_type.h"
 #include "base/text.h"
 #include "document/complaint_docx.h"
 #include "host/json_ref.h"
@@ -78,20 +79,6 @@ static enum gz_err send_archive(struct suit_call *c, json_t **answer)
     return GZ_OK;
 }
 
-/* A browser shows these by itself; whatever else it is, it is only ever saved. */
-static const char *type_of_original(struct bytes content)
-{
-    static const struct {
-        struct bytes begin;
-        const char  *type;
-    } types[] = {{BYTES_LIT("%PDF-"), "application/pdf"},
-                 {BYTES_LIT("\x89PNG"), "image/png"},
-                 {BYTES_LIT("\xff\xd8\xff"), "image/jpeg"}};
-    for (size_t i = 0; i < COUNT_OF(types); i++)
-        if (bytes_starts(content, types[i].begin)) return types[i].type;
-    return NULL;
-}
-
 static enum gz_err show_original(struct suit_call *c, json_t **answer)
 {
     struct http_reply *reply = c->page->reply;
@@ -105,8 +92,9 @@ static enum gz_err show_original(struct suit_call *c, json_t **answer)
         e = evidence_file(c->l->bank, c->l->db, c->page->names[1], (unsigned)n, &reply->body);
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "该笔贷款无此原件");
     TRY(e);
-    reply->content_type = type_of_original(buf_bytes(&reply->body));
-    if (reply->content_type == NULL) {
+    /* A browser shows the known types by itself. Any other file is only ever saved. */
+    reply->content_type = content_type_of(buf_bytes(&reply->body));
+    if (reply->content_type[0] == 0) {
         reply->content_type = "application/octet-stream";
         TRY(buf_add_str(&reply->fields, "Content-Disposition: attachment\r\n"));
     }

@@ -187,6 +187,14 @@ static enum gz_err stage_new_paper(struct party_action *a)
     return court_original_stage(d->court, d->db, &a->of.suit, &a->staged, &n->exhibit);
 }
 
+static enum gz_err admit_own_file(const struct party_action *a)
+{
+    const enum gz_err e = party_file_admit(a->order->file, a->why);
+    if (e == GZ_MALFORMED && a->order->kept_id != 0)
+        TRY(buf_add_str(a->why, "。留存的这一份不能提交，请改用您手里的原件"));
+    return e;
+}
+
 /* The slow work comes before the transaction, and a paper that is refused here stores nothing. */
 static enum gz_err prepare_new_paper(struct party_action *a)
 {
@@ -195,7 +203,7 @@ static enum gz_err prepare_new_paper(struct party_action *a)
                            "法院的系统正在校对时间，暂时无法出具回执：请稍后重新提交");
     if (!brings_own_file(a) && a->order->file.n > 0)
         return desk_refuse(a->why, GZ_MALFORMED, "该材料不能附带文件：请将文件作为证据另行提交");
-    TRY(brings_own_file(a) ? party_file_admit(a->order->file, a->why) : print_new_paper(a));
+    TRY(brings_own_file(a) ? admit_own_file(a) : print_new_paper(a));
     a->fresh.file =
         court_file_of(brings_own_file(a) ? a->order->file : buf_bytes(&a->fresh.printed));
     a->typed.event.sm3 = a->fresh.file.sm3;

@@ -2,6 +2,7 @@
 
 #include "app/court/filing/receipt_pdf.h"
 #include "app/court/party/party_kept.h"
+#include "app/file_opens.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
 #include "app/verify/report_fixing.h"
@@ -26,7 +27,7 @@ enum gz_err party_file_admit(struct bytes file, struct buf *why)
     if (file.n == 0)
         return desk_refuse(why, GZ_MALFORMED, "未附文件，或文件为空：请选择照片或 PDF");
     if (file.n > PARTY_FILE_MAX) return desk_refuse(why, GZ_LIMIT, PARTY_FILE_TOO_LARGE);
-    if (content_type_of(file)[0] != 0) return GZ_OK;
+    if (content_type_of(file)[0] != 0) return file_opens_check(file, why);
     TRY(buf_add_str(why, "只接收 JPG、PNG 照片和 PDF 文件："));
     return desk_refuse(why, GZ_MALFORMED,
                        is_iso_media(file)

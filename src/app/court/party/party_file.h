@@ -9,7 +9,8 @@ enum { PARTY_FILE_MAX = 20 * 1024 * 1024, PARTY_FILES_MAX = 200 * 1024 * 1024 };
 
 /* Opens the reserved filer. The first call creates it, and must be outside a transaction. */
 enum gz_err party_filer_open(const struct court *c, struct db *db, struct court_filer *out);
-/* Refuses a file that is empty, too large, or no JPEG, PNG or PDF. */
+/* Refuses a file that is empty, too large, no JPEG, PNG or PDF, or does not open. Call it outside a
+ * transaction. */
 enum gz_err party_file_admit(struct bytes file, struct buf *why);
 /* Appends the paper's file, whose type is p->file.media_type. */
 enum gz_err party_file_read(const struct court_desk *d, const struct submitted_paper *p,

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/verify_evidence.h"
+#include "base/content_type.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -120,7 +121,7 @@ static json_t *text_json(struct bytes text)
 
 const char *filing_file_ending(struct bytes content)
 {
-    if (bytes_starts(content, BYTES_LIT("%PDF-"))) return "pdf";
+    if (content_is_pdf(content)) return "pdf";
     return bytes_starts(content, BYTES_LIT("\xff\xd8\xff")) ? "jpg" : "png";
 }
 

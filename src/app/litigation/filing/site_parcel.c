@@ -7,6 +7,7 @@
 #include "app/litigation/filing/paper_seals.h"
 #include "app/litigation/filing/site_exhibits.h"
 #include "app/loan/verify_evidence.h"
+#include "base/content_type.h"
 #include "document/pdf_join.h"
 #include "document/signature/pdf_signature_find.h"
 
@@ -92,7 +93,7 @@ static enum gz_err add_exhibit(const struct litigation *l, const struct suit_exh
 {
     DEFER(buf_fini) struct buf original = {0}, page = {0};
     TRY(evidence_file(l->bank, l->db, e->id, e->file > 1 ? (unsigned)e->file : 1, &original));
-    const bool        is_pdf = bytes_starts(buf_bytes(&original), BYTES_LIT("%PDF-"));
+    const bool        is_pdf = content_is_pdf(buf_bytes(&original));
     const enum gz_err drawn = is_pdf ? GZ_OK : pdf_of_picture(buf_bytes(&original), &page);
     if (drawn == GZ_MALFORMED || drawn == GZ_LIMIT) {
         TRY(buf_addf(why, "证据 %llu 不是 PDF 或图片，网站不予接收：请到立案窗口提交",

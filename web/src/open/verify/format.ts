@@ -1,3 +1,4 @@
+import { contentTypeOf, frontOf } from '../../common/content-type'
 import type { Dropped } from './dropped'
 
 /** The format of a given file, as src/app/verify/given_format.c tells it: a file that fits no
@@ -15,24 +16,19 @@ const BY_NAME: [RegExp, string][] = [
   [/\.png$/i, 'image/png'],
   [/\.tiff?$/i, 'image/tiff'],
 ]
-const BY_CONTENT: [string, string][] = [
-  ['%PDF-', 'application/pdf'],
-  ['\xff\xd8\xff', 'image/jpeg'],
-  ['\x89PNG\r\n\x1a\n', 'image/png'],
-]
 const OTHER_PICTURES = /\.(heic|heif|webp|jfif|bmp|gif)$/i
 const isPictureType = (type: string) => type.startsWith('image/')
 
 export const formatOfName = (path: string, front = ''): Format => {
   const types = [
-    ...BY_NAME.filter(([suffix]) => suffix.test(path)),
-    ...BY_CONTENT.filter(([begin]) => front.startsWith(begin)),
-  ].map(([, type]) => type)
+    ...BY_NAME.filter(([suffix]) => suffix.test(path)).map(([, type]) => type),
+    contentTypeOf(front),
+  ].filter(Boolean)
   return { types, isPicture: OTHER_PICTURES.test(path) || types.some(isPictureType) }
 }
 
 export const formatOf = async ({ path, file }: Dropped): Promise<Format> =>
-  formatOfName(path, String.fromCharCode(...new Uint8Array(await file.slice(0, 16).arrayBuffer())))
+  formatOfName(path, await frontOf(file))
 
 /** Text and sound have no mark by which they are known: any unknown file may be one of them. */
 export const hasFormat = ({ types, isPicture }: Format, type: string): boolean =>

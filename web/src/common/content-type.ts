@@ -1,0 +1,19 @@
+/** What a file is by its first bytes, as in src/base/content_type.c. */
+const FRONT_SIZE = 1024 + 5
+
+const BEGINNINGS: [string, string][] = [
+  ['\xff\xd8\xff', 'image/jpeg'],
+  ['\x89PNG\r\n\x1a\n', 'image/png'],
+  ['PK\x03\x04', ''],
+  ['Rar!', ''],
+  ['7z\xbc\xaf', ''],
+]
+
+/** The first bytes, one character for each. */
+export const frontOf = async (file: Blob): Promise<string> =>
+  String.fromCharCode(...new Uint8Array(await file.slice(0, FRONT_SIZE).arrayBuffer()))
+
+/** Empty unless the file is a JPEG, PNG or PDF. */
+export const contentTypeOf = (front: string): string =>
+  BEGINNINGS.find(([begin]) => front.startsWith(begin))?.[1] ??
+  (front.includes('%PDF-') ? 'application/pdf' : '')
