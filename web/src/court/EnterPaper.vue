@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { postForm } from '../common/client'
 import DayField from '../common/DayField.vue'
 import { session } from '../common/session'
@@ -74,6 +74,7 @@ const members = () => {
   return act.value === 'request' ? { text, what } : { text }
 }
 const { isSending, refusal, attempt } = useSending()
+watch(scan, () => (refusal.value = ''))
 const send = () =>
   attempt(async () => {
     if (!scan.value) return

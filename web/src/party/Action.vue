@@ -1,9 +1,14 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { useAction } from './client'
 
-/** A button whose refusal appears right above it. */
-defineProps<{ does: () => Promise<unknown>; quiet?: boolean }>()
+/** A button whose refusal appears right above it, until its `subject` changes. */
+const props = defineProps<{ does: () => Promise<unknown>; quiet?: boolean; subject?: unknown }>()
 const { isBusy, error, run } = useAction()
+watch(
+  () => props.subject,
+  () => (error.value = ''),
+)
 </script>
 
 <template>

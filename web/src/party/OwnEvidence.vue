@@ -99,7 +99,7 @@ const send = async () => {
         ><span>这是什么</span><input v-model="typed.name" placeholder="例如 转账截图"
       /></label>
       <LongText v-model="typed.text" label="它证明什么" />
-      <Action :does="send">送到法院</Action>
+      <Action :does="send" :subject="file ?? keptId">送到法院</Action>
       <RouterLink v-if="next" class="button quiet" :to="String(next)"
         >先不交，回去接着写</RouterLink
       >

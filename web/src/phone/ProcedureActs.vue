@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
 import type { components } from '../api/phone'
 import { sendAct } from '../bank/parts/send'
+import { keepUnsent, readUnsent, unsentOwner } from './unsent'
 
-/** Buttons, of which one opens its form in place. A refusal keeps what was typed. */
+/** Buttons, of which one opens its form in place. A refusal or a reload keeps what was typed. */
 type Act = components['schemas']['Act']
 const props = defineProps<{ acts: Act[]; url: string; isOpen?: boolean; prefix?: string }>()
 const emit = defineEmits<{ done: [] }>()
@@ -21,7 +22,26 @@ const choose = (act?: Act) => {
   file = []
 }
 if (props.isOpen) choose(props.acts[0])
-const pick = (event: Event) => (file = [...((event.target as HTMLInputElement).files ?? [])])
+
+const isTyped = () => chosen.value?.fields.some((f) => values.value[f.key] !== (f.known ?? ''))
+const remember = () =>
+  keepUnsent(props.url, isTyped() ? { act: chosen.value?.key, values: values.value } : undefined)
+/** The session may arrive after the form, or begin anew while the form is open. */
+const recall = () => {
+  if (isTyped()) return remember()
+  const unsent = readUnsent<{ act: string; values: Record<string, string> }>(props.url)
+  const act = props.acts.find(({ key }) => key === unsent?.act)
+  if (!unsent || !act) return
+  choose(act)
+  Object.assign(values.value, unsent.values)
+}
+watch(unsentOwner, recall, { immediate: true })
+watch(values, remember, { deep: true })
+
+const pick = (event: Event) => {
+  file = [...((event.target as HTMLInputElement).files ?? [])]
+  why.value = ''
+}
 const send = async () => {
   isBusy.value = true
   try {

@@ -11,6 +11,7 @@ import { askHomeEarly } from './home-answer'
 import { privacyRoutes } from './privacy/routes'
 import { setSize, isLarge } from './size'
 import { presentTicket, ticketRefusal } from './ticket'
+import { eraseOthersUnsent } from './unsent'
 
 const router = createRouter({
   history: createWebHistory('/phone'),
@@ -74,6 +75,7 @@ router.afterEach((to, from) => {
   if (to.path !== from.path) scrollTo(0, 0)
 })
 setSize(isLarge.value)
+eraseOthersUnsent()
 void presentTicket().then(() => {
   // Whoever is not signed in meets the sign-in here: the call waits for it.
   if (ticketRefusal.value) void askToSignIn()

@@ -179,6 +179,7 @@ step('unfit files are refused and the words stay; the photograph gets a receipt'
   )
   await checkPhone(phone, 'own-evidence')
   await phone.setInputFiles('input[type=file]', PHOTO)
+  await phone.locator('.refusal').waitFor({ state: 'detached' })
   await tap(phone, '送到法院')
   await sees(phone, '存证还没有完成')
   await sees(phone, '还过 5,000 元')

@@ -48,6 +48,7 @@ export const enterPaperAnswer = async (clerk, reference, name, scan) => {
   await form.getByRole('alert').filter({ hasText: 'PDF' }).waitFor()
   await checkPage(clerk, 'court-paper')
   await form.getByLabel('扫描件').setInputFiles(scan)
+  await form.getByRole('alert').filter({ hasText: 'PDF' }).waitFor({ state: 'detached' })
   await press(form, '录入并出具回执')
   await region(clerk, name)
     .getByRole('row', { name: /答辩状.*纸质/ })
