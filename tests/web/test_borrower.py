@@ -16,6 +16,7 @@ from PIL import Image
 from support.bank_desk import typed
 from support.case_news import tell
 from support.consortium import ROOT, Checks, Consortium, free_ports
+from support.handed_in import BROKEN, samples
 from support.page_client import PageClient
 from support.party import PartyPage, Visitor
 from support.played_loan import PASSWORD, CourtStaff, PlayedLoan, Staff
@@ -253,6 +254,26 @@ def remind_later(s):
           not any(secret in str(messages) for secret in s.played.secrets() if secret), messages)
 
 
+def refuse_files_that_do_not_open(s):
+    """The phone gives the sentences that tests/court/test_file_opens.py expects of the court."""
+    files = samples(s.folder)
+    for name, _, content in files:
+        (s.folder / name).write_bytes(content)
+    s.play("files", loan=s.id, guarantor=s.numbers[GUARANTOR], samples=[f[:2] for f in files])
+    status, said = s.phone(SHOP).call(
+        "POST", "compensations", {"act": "claim", "loss": "50", "reason": "多收了罚息"},
+        {"file/1": ("file", (s.folder / "half a PNG").read_bytes())})
+    check("a claim's attachment is checked", (status, said.get("detail")) == (400, BROKEN), said)
+    s.clerk.sign_in()
+    owner = Visitor(s.party.port)
+    owner.start_session(case_number=s.case_number, number=s.loan.party.enterprise.credit_code,
+                        code=s.code(SHOP))
+    kept = until(lambda: get(owner, "kept")["kept"][3:])[0]["id"]
+    status, said = owner.submit("hand_in", kept=kept, name="账单", text="还过钱")
+    check("a cut-off file that was kept unchecked gets no receipt",
+          status == 400 and BROKEN in said["detail"] and "原件" in said["detail"], said)
+
+
 def serve_guarantor_ahead(s):
     s.clerk.sign_in()
     tell(s.world.case_port, s.case_number, "送达", "2026-11-03", who=s.loan.guarantor.name)
@@ -305,6 +326,7 @@ def complain_and_ask(s):
 with Consortium() as consortium:
     story = Story(consortium)
     for scene in (keep_in_march, fall_behind_in_may, sue_in_october, hand_in, remind_later,
-                  serve_guarantor_ahead, settle_and_judge, complain_and_ask):
+                  refuse_files_that_do_not_open, serve_guarantor_ahead, settle_and_judge,
+                  complain_and_ask):
         scene(story)
 check.finish()

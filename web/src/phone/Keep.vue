@@ -19,6 +19,7 @@ const preview = ref('')
 const title = ref('')
 const why = ref('')
 const isBusy = ref(false)
+const isChecking = ref(false)
 const isDone = ref(false)
 /** A second attempt sends the same bytes, which the bank records only once. */
 let sealed: Blob | undefined
@@ -35,17 +36,20 @@ onUnmounted(choose)
 const defectOf = async (chosen: File): Promise<string> => {
   const most = data.value?.sealing?.file_bytes ?? 0
   if (chosen.size > most) return `文件不能超过 ${most / 2 ** 20} MB。请截图，或者分成几份。`
-  const begin = String.fromCharCode(...new Uint8Array(await chosen.slice(0, 8).arrayBuffer()))
-  return ['\xff\xd8\xff', '\x89PNG\r\n\x1a\n', '%PDF-'].some((mark) => begin.startsWith(mark))
-    ? ''
-    : '只能留 JPG、PNG 照片和 PDF 文件。请把它打开，截一张图再留。'
+  return (await import('./file-opens')).defectOf(chosen)
 }
 const pick = async (event: Event) => {
   const input = event.target as HTMLInputElement
   const chosen = input.files?.[0]
   if (!chosen) return
   isDone.value = false
-  why.value = await defectOf(chosen).catch(() => '读不了这个文件。请重新选一次。')
+  why.value = ''
+  choose()
+  isChecking.value = true
+  why.value = await defectOf(chosen).catch(
+    () => '没能检查这个文件。请检查手机网络，刷新页面，再选一次。',
+  )
+  isChecking.value = false
   choose(why.value ? undefined : chosen)
   input.value = ''
 }
@@ -100,7 +104,7 @@ const keep = async () => {
             class="sr"
             type="file"
             accept="image/jpeg,image/png,application/pdf"
-            :disabled="isBusy"
+            :disabled="isBusy || isChecking"
             @change="pick"
           />
           {{ file ? '换一个文件' : isDone ? '再留一份' : '拍照，或选照片和文件' }}
@@ -114,6 +118,7 @@ const keep = async () => {
             <span class="small">可以不写。这个名字银行看得到。</span>
           </label>
         </template>
+        <p v-if="isChecking" role="status">正在检查文件能不能打开，请稍等。</p>
         <p v-if="why" class="why" role="alert">{{ why }}</p>
         <button v-if="file" class="button" :disabled="isBusy">
           {{ isBusy ? '正在留存，请不要关闭' : '锁好并留存' }}

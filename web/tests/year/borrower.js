@@ -105,6 +105,65 @@ const october = async (phone) => {
   writeFileSync(`${FOLDER}/october.gzcert`, await download(phone, '保存留存时的证书'))
 }
 
+const refuseWhatTheCourtRefuses = async (phone) => {
+  await phone.goto(`${BANK}/phone/loans/${story.loan}/keep`)
+  const verdicts = []
+  for (const [name] of story.samples) {
+    await phone.setInputFiles('[type=file]:enabled', `${FOLDER}/${name}`)
+    await phone.waitForFunction(() => document.querySelector('[type=file]').value === '')
+    const [sentence = ''] = await phone.getByRole('alert').allInnerTexts()
+    assert.equal(await phone.getByRole('button', { name: '锁好并留存' }).count(), sentence ? 0 : 1)
+    verdicts.push([name, sentence])
+  }
+  assert.deepEqual(verdicts, story.samples)
+  await look(phone, 'keep-refused')
+}
+
+/** Earlier releases kept such files. */
+const keepUnchecked = async (phone, file) => {
+  const body = 'export const defectOf = async () => ""'
+  await phone.route('**/file-opens-*.js', (r) =>
+    r.fulfill({ contentType: 'text/javascript', body }),
+  )
+  await phone.reload()
+  await phone.setInputFiles('[type=file]', file)
+  await tap(phone, '锁好并留存')
+  await sees(phone, '已经留好了')
+}
+
+const complainAcrossReloads = async (phone, cutOff) => {
+  const words = phone.locator('textarea')
+  const stored = () => phone.evaluate(() => JSON.stringify(sessionStorage))
+  await phone.goto(`${BANK}/phone/grievances`)
+  await words.fill('现金没有入账')
+  await phone.reload()
+  await phone.waitForFunction(() => document.querySelector('textarea')?.value === '现金没有入账')
+  await phone.setInputFiles('[type=file]', cutOff)
+  await tap(phone, '提交投诉')
+  await sees(phone, '文件不完整')
+  await look(phone, 'complaint-refused')
+  await phone.setInputFiles('[type=file]', SLIP)
+  await phone.getByRole('alert').waitFor({ state: 'detached' })
+  await tap(phone, '取消')
+  assert.doesNotMatch(await stored(), /现金/, 'what he cancels is forgotten')
+
+  await tap(phone, '提交投诉')
+  await words.fill('现金没有入账')
+  assert.match(await stored(), /现金/)
+  const another = { id_number: story.guarantor, password: story.password }
+  await phone.request.post(`${BANK}/phone/api/session`, { data: another })
+  await phone.reload()
+  await words.waitFor()
+  await phone.waitForFunction(() => !JSON.stringify(sessionStorage).includes('现金'))
+  assert.equal(await words.inputValue(), '', 'another person on this phone sees nothing')
+}
+
+const files = async (phone) => {
+  await refuseWhatTheCourtRefuses(phone)
+  await keepUnchecked(phone, `${FOLDER}/half a PDF`)
+  await complainAcrossReloads(phone, `${FOLDER}/half a JPEG`)
+}
+
 test(story.scene, async (t) => {
   const browser = await openBrowser()
   t.after(() => closeBrowser(browser))
@@ -116,5 +175,5 @@ test(story.scene, async (t) => {
   await look(phone, 'sign-in')
   await signInPhone(phone, story.number, story.password)
   await phone.locator('#first').waitFor()
-  await { march, october }[story.scene](phone)
+  await { march, october, files }[story.scene](phone)
 })

@@ -1,0 +1,31 @@
+/** A worker that gets the bytes of a PDF, says that it has started, and answers with a verdict. */
+import { ParseSpeeds, PDFDocument } from '@cantoo/pdf-lib'
+import type { Verdict } from './file-opens'
+
+const OBJECT = /\d obj/
+
+/** The signs that src/intake/pdf_end.c looks for: no end behind the last object, or less than the
+ * length that a linearised PDF states. */
+const isCutOff = (text: string): boolean => {
+  if (!OBJECT.test(text.slice(0, 4096))) return text.endsWith('\0'.repeat(64))
+  const end = text.lastIndexOf('%%EOF')
+  const stated = /\/Linearized[^>]*\/L (\d+)/.exec(text.slice(0, 1024))?.[1]
+  return end < 0 || OBJECT.test(text.slice(end)) || Number(stated) > text.length
+}
+
+const verdictOn = async (bytes: Uint8Array): Promise<Verdict> => {
+  const text = new TextDecoder('latin1').decode(bytes)
+  if (isCutOff(text)) return 'broken'
+  // The empty password opens a PDF that only forbids copying or printing.
+  const options = { password: '', updateMetadata: false, parseSpeed: ParseSpeeds.Fastest }
+  const pages = await PDFDocument.load(bytes, options)
+    .then((pdf) => pdf.getPageCount())
+    .catch(() => 0)
+  if (pages > 0) return 'opens'
+  return text.includes('/Encrypt') ? 'locked' : 'pageless'
+}
+
+onmessage = async ({ data }: MessageEvent<Uint8Array>) => {
+  postMessage('started')
+  postMessage(await verdictOn(data))
+}
