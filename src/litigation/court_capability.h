@@ -9,6 +9,7 @@
 
 enum court_capability {
     COURT_CAN_READ_DAY_FIELDS, /* it finds late evidence by occurred_on, not only by occurred_at */
+    COURT_CAN_TAKE_RESPONSES,  /* a filing may have `responses` to the defendants' papers */
     COURT_CAPABILITIES,
 };
 /* A set of them. {0} is empty. */

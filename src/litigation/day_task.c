@@ -81,6 +81,7 @@ static const struct {
     {FILING_TASK_STUCK, DAY_STUCK},
     {FILING_TASK_GATEWAY, DAY_STUCK},
     {FILING_TASK_PARTY_PAPER, DAY_PARTY_PAPER},
+    {FILING_TASK_RESPONSE_DUE, DAY_RESPONSE_DUE},
 };
 
 static uint32_t kinds_told(uint32_t told)
@@ -141,7 +142,7 @@ uint32_t day_case_needs(const struct day_case *c, enum day_person who, struct da
     if (c->suit == SUIT_DROPPED) needed &= ~(1u << DAY_STOPPED);
     if (c->motion_review_on.year != 0) needed |= 1u << DAY_MOTION_REVIEW;
     if (c->motion_work_on.year != 0) needed |= 1u << DAY_MOTION;
-    for (size_t k = 0; needed >> k != 0; k++)
+    for (size_t k = 0; k < DAY_TASK_KINDS && needed >> k != 0; k++)
         if ((kinds[k].whose & who) == 0) needed &= ~(1u << k);
     return needed;
 }
@@ -150,7 +151,7 @@ void day_add_case(const struct day_case *c, enum day_person who, struct date tod
                   struct day_list *out)
 {
     const uint32_t needed = day_case_needs(c, who, today);
-    for (size_t k = 0; needed >> k != 0; k++) {
+    for (size_t k = 0; k < DAY_TASK_KINDS && needed >> k != 0; k++) {
         if ((needed & 1u << k) == 0) continue;
         struct day_task t = day_task_of(c, (enum day_task_kind)k);
         t.group = group_of(t.due, today);

@@ -32,6 +32,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "未提供新地址的，法院须公告送达，案件将延误数月。", "核对地址")                              \
     X(PARTY_PAPER, "party_paper", DAY_OFFICER, "件案件收到被告的材料",                             \
       "请在举证期限内核对并准备回应。", "查阅材料")                                                \
+    X(RESPONSE_DUE, "response_due", DAY_OFFICER, "件案件待质证或答辩管辖权异议",                   \
+      "未发表意见的，法院可能仅依被告的材料作出认定。", "起草意见")                                \
     X(PART_DUE, "part_due", DAY_OFFICER, "件案件已裁判，判项待登记",                               \
       "未登记的，无法计算对方当前欠款，也不能申请执行。", "登记判项")                              \
     X(EFFECT_DUE, "effect_due", DAY_OFFICER, "件案件的调解书生效日待确认",                         \
@@ -74,4 +76,4 @@ enum day_task_kind {
 #undef DAY_TASK_ENUM
         DAY_TASK_KINDS
 };
-static_assert(DAY_TASK_KINDS <= 31, "a set of kinds is a uint32_t, and some are enum constants");
+static_assert(DAY_TASK_KINDS <= 32, "a set of kinds is a uint32_t");

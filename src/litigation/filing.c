@@ -234,6 +234,28 @@ static const struct field reply_fields[] = {
 static const struct fields replies = {reply_fields, COUNT_OF(reply_fields),
                                       sizeof(struct filing_reply), F(filing_reply, at)};
 
+#define RESPONSE_NUMBER_ROW(member)                                                                \
+    {                                                                                              \
+        .name = #member, .kind = NUMBER, .required = true, .at = F(filing_response, member),       \
+        .max = 9999, .hint = "请写流程记录所载的序号"                                   \
+    }
+#define STANCE_ROW(word, point)                                                                    \
+    {                                                                                              \
+        .name = word, .kind = WORD, .at = F(filing_response, stances[point]), .words = stances,    \
+        .hint = "可写 admitted、denied、unconfirmed"                                           \
+    }
+static const char *const  stances[] = {"admitted", "denied", "unconfirmed", NULL};
+static const struct field response_fields[] = {
+    RESPONSE_NUMBER_ROW(party),
+    RESPONSE_NUMBER_ROW(paper),
+    STANCE_ROW("authenticity", 0),
+    STANCE_ROW("legality", 1),
+    STANCE_ROW("relevance", 2),
+    TEXT_ROW("text", false, F(filing_response, text), 10000, LENGTH_HINT, NULL),
+};
+static const struct fields responses = {response_fields, COUNT_OF(response_fields),
+                                        sizeof(struct filing_response), F(filing_response, at)};
+
 static const struct field filing_fields[] = {
     TEXT_ROW("reference", true, F(filing, reference), FILING_REFERENCE_MAX, REFERENCE_HINT,
              filing_is_reference),
@@ -254,6 +276,8 @@ static const struct field filing_fields[] = {
     LIST_ROW("evidence", evidence, evidence, FILING_EVIDENCE_MAX, true, "至多 1000 件证据"),
     LIST_ROW("things", things, things, FILING_THINGS_MAX, false, "请列 1 至 100 项财产"),
     LIST_ROW("replies", replies, replies, FILING_REPLIES_MAX, false, "请列 1 至 100 项答复"),
+    LIST_ROW("responses", responses, responses, FILING_RESPONSES_MAX, false,
+             "请列 1 至 100 项意见"),
 };
 static const struct fields whole = {filing_fields, COUNT_OF(filing_fields), sizeof(struct filing),
                                     0};

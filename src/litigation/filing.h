@@ -16,6 +16,7 @@ enum {
     FILING_EVIDENCE_MAX = 1000,
     FILING_THINGS_MAX = 100,
     FILING_REPLIES_MAX = 100,
+    FILING_RESPONSES_MAX = 100,
     FILING_RECORDS_MAX = 1000, /* beneath one item of evidence */
 };
 
@@ -65,6 +66,14 @@ struct filing_reply {
     struct bytes code, text; /* code: of the reason for a supplement */
     size_t       at;
 };
+enum filing_stance { FILING_ADMITTED = 1, FILING_DENIED, FILING_UNCONFIRMED };
+/* What the plaintiff says about a defendant's paper that the court has forwarded. */
+struct filing_response {
+    uint64_t     party, paper;
+    uint64_t     stances[3]; /* filing_stance on its authenticity, legality and relevance */
+    struct bytes text;
+    size_t       at;
+};
 struct filing {
     struct bytes               reference, kind, court, about, batch, cause, earlier_suit, amount;
     size_t                     subjects_n, parties_n, documents_n, evidence_n, things_n, replies_n;
@@ -74,6 +83,8 @@ struct filing {
     const struct filing_evidence *evidence;
     const struct filing_thing    *things;
     const struct filing_reply    *replies;
+    const struct filing_response *responses;
+    size_t                        responses_n;
     const struct json_node       *elements, *root;
 };
 

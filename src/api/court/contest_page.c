@@ -2,6 +2,7 @@
 
 #include "api/court/contest_sum.h"
 #include "app/court/desk/findings.h"
+#include "app/court/plaintiff_response.h"
 #include "app/verify/report_fixing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -102,7 +103,8 @@ static json_t *opinion_json(const struct contest *c, const struct issue *issue,
 }
 
 /* A NULL issue stands for all evidence. */
-static json_t *exhibits_json(const struct contest_evidence *e, const struct issue *issue)
+static json_t *exhibits_json(const struct contest *c, const struct contest_evidence *e,
+                             const struct issue *issue)
 {
     json_t *list = json_array();
     for (const struct contest_exhibit *x = e->exhibits; x < e->exhibits + e->exhibits_n; x++) {
@@ -118,6 +120,10 @@ static json_t *exhibits_json(const struct contest_evidence *e, const struct issu
                                       json_pack("{s:i, s:s, s:b}", "place", x->defendant->place,
                                                 "name", x->defendant->name, "is_late",
                                                 x->paper->step.is_late));
+        if (x->defendant != NULL)
+            plaintiff_response_set(c->of.open.line,
+                                   (struct paper_key){x->defendant->place, x->paper->step.number},
+                                   one);
         (void)json_array_append_new(list, one);
     }
     return list;
@@ -139,11 +145,11 @@ static json_t *issue_json(const struct contest *c, const struct contest_evidence
     for (size_t i = 0; i < c->of.defendants_n; i++)
         if (contest_has_defendant(c, &c->of.defendants[i]))
             (void)json_array_append_new(opinions, opinion_json(c, issue, &c->of.defendants[i]));
-    return json_pack("{s:s, s:s, s:s, s:o, s:o, s:o, s:o, s:s*, s:O*}", "key", issue->key, "title",
-                     issue->title, "stance", stances[contest_joint_stance(c, issue)], "claims",
-                     claims_json(c, issue), "opinions", opinions, "evidence",
-                     exhibits_json(e, issue), "verification", contest_evidence_limits(c, e, issue),
-                     "adjusts", adjustment_of(issue), "finding", finding);
+    return json_pack(
+        "{s:s, s:s, s:s, s:o, s:o, s:o, s:o, s:s*, s:O*}", "key", issue->key, "title", issue->title,
+        "stance", stances[contest_joint_stance(c, issue)], "claims", claims_json(c, issue),
+        "opinions", opinions, "evidence", exhibits_json(c, e, issue), "verification",
+        contest_evidence_limits(c, e, issue), "adjusts", adjustment_of(issue), "finding", finding);
 }
 
 /* An item of evidence is listed as an issue only if it is disputed or has a finding. */
@@ -193,7 +199,7 @@ enum gz_err contest_page(const struct contest *c, json_t **out)
     json_t *members = json_pack(
         "{s:o, s:o*, s:s, s:o, s:O, s:[], s:[]}", "plaintiffs", plaintiffs_json(&c->of.open),
         "hearing_on", hearing.year == 0 ? NULL : open_case_day(hearing), "stage",
-        stages[findings_stage(c, &findings)], "evidence", exhibits_json(&evidence, NULL), "sum",
+        stages[findings_stage(c, &findings)], "evidence", exhibits_json(c, &evidence, NULL), "sum",
         sum, "issues", "liabilities");
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     TRY(add_issues(c, &evidence, &findings, page));

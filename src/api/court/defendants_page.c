@@ -2,6 +2,7 @@
 
 #include "app/court/desk/listed_work.h"
 #include "app/court/party/party_agent.h"
+#include "app/court/plaintiff_response.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -38,8 +39,12 @@ static json_t *agent_json(const struct party_case *c, const struct party_agent *
 static json_t *defendant_json(const struct party_case *c, const struct case_defendant *d)
 {
     json_t *papers = json_array(), *agents = json_array(), *ways = json_array();
-    for (size_t i = 0; i < d->papers_n; i++)
-        (void)json_array_append_new(papers, paper_json(&d->papers[i]));
+    for (size_t i = 0; i < d->papers_n; i++) {
+        json_t *paper = paper_json(&d->papers[i]);
+        plaintiff_response_set(c->open.line, (struct paper_key){d->place, d->papers[i].step.number},
+                               paper);
+        (void)json_array_append_new(papers, paper);
+    }
     for (size_t i = 0; i < d->agents_n; i++)
         (void)json_array_append_new(agents, agent_json(c, &d->agents[i]));
     for (enum online_step s = 0; s < ONLINE_STEPS; s++)

@@ -13,6 +13,7 @@
 #include "app/court/party/party_file.h"
 #include "app/court/party/party_kept.h"
 #include "app/court/party/served_papers.h"
+#include "app/court/plaintiff_response.h"
 #include "base/content_type.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -346,6 +347,8 @@ static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer
     for (size_t i = 0; i < p.defendant->papers_n; i++) {
         json_t *paper = NULL;
         TRY(party_checked_paper_json(&p.desk, &p.defendant->papers[i], &paper));
+        const struct paper_key key = {p.defendant->place, p.defendant->papers[i].step.number};
+        plaintiff_response_set(p.visit.of.open.line, key, paper);
         if (json_array_append_new(list, paper) != 0) return GZ_MEMORY;
     }
     *answer = json_pack("{s:O}", "papers", list);

@@ -88,8 +88,9 @@ static enum gz_err read_built_in(struct court_rules *r, struct buf *why)
  * get these kinds with their words, unless they say that their list is meant. */
 static enum gz_err add_later_kinds(struct buf *text)
 {
-    static const char *const  kinds[] = {"amendment", "evidence",    "preservation",
-                                         "appeal",    "enforcement", "settlement"};
+    static const char *const  kinds[] = {"amendment",        "evidence",          "preservation",
+                                         "appeal",           "enforcement",       "settlement",
+                                         "evidence_opinion", "jurisdiction_reply"};
     const struct bytes        newest = court_policies[court_policies_n - 1].content;
     DEFER(json_unref) json_t *ours = json_loadb((const char *)newest.p, newest.n, 0, NULL);
     DEFER(json_unref) json_t *own = json_loadb((const char *)text->p, text->n, 0, NULL);

@@ -7,6 +7,7 @@ import Since from '../common/Since.vue'
 import { paperAt } from './cases'
 import { exhibitMark, type Contest, type ContestExhibit } from './contest'
 import { defendantFileAt } from './defendants'
+import PlaintiffResponse from './PlaintiffResponse.vue'
 
 /** Evidence of both sides. All lists of a case share one time axis. */
 const props = defineProps<{ contest: Contest; exhibits: ContestExhibit[] }>()
@@ -35,6 +36,7 @@ const fileOf = (x: ContestExhibit) =>
             x.purpose && `，称：${x.purpose}`
           }}
         </p>
+        <PlaintiffResponse v-if="x.response" :one="contest" :response="x.response" />
       </div>
       <div><Since v-if="x.fixing" :of="x.fixing" v-bind="axis" /></div>
       <Mark :tone="exhibitMark(x).tone" plain>{{ exhibitMark(x).short }}</Mark>

@@ -25,7 +25,7 @@ const silent = computed(() => {
   return [...new Set(issues.map(silenceOf))].map((why) => `${titlesOf(why).join('、')}（${why}）`)
 })
 const cite = (x: ContestExhibit) =>
-  `${x.defendant ? '被告：' : `原告证据 ${x.number}：`}${x.name}（${exhibitMark(x).short}）`
+  `${x.defendant ? '被告：' : `原告证据 ${x.number}：`}${x.name}（${exhibitMark(x).short}${x.response ? `；原告质证：${x.response.stances}` : ''}）`
 const print = () => window.print()
 // A court's paper is printed without the desk's header.
 onMounted(() => document.querySelector('.desk > header')?.classList.add('no-print'))

@@ -6,6 +6,7 @@ import { may } from '../common/session'
 import { isStepHeld } from './cases'
 import { defendantFileAt, type Defendant, type Defendants } from './defendants'
 import OrderButton from './OrderButton.vue'
+import PlaintiffResponse from './PlaintiffResponse.vue'
 
 /** One defendant: his deadlines, papers and agents, and which steps take place online. */
 export type FormName = 'serve' | 'code' | 'paper' | 'agent' | 'extend'
@@ -76,6 +77,7 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
               >
             </p>
             <p class="soft">{{ p.text }}</p>
+            <PlaintiffResponse v-if="p.response" :one="one" :response="p.response" />
             <p v-if="p.ruling">{{ RULINGS[p.ruling] }}{{ p.reason && `：${p.reason}` }}</p>
           </td>
           <td>

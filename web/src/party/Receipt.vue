@@ -59,6 +59,29 @@ const takeBack = async () => {
       </div>
     </section>
 
+    <section v-if="paper.response" class="card">
+      <h2>银行的意见（{{ paper.response.stances ? '质证' : '答辩' }}）</h2>
+      <div class="body">
+        <p v-if="paper.response.stances">
+          这份证据是不是真的、来源是否合法、与本案有没有关系，银行的意见是：{{
+            paper.response.stances
+          }}。
+        </p>
+        <p v-if="paper.response.text" class="quote">
+          <small>银行说</small>{{ paper.response.text }}
+        </p>
+        <p class="small">
+          法院 {{ longDate(paper.response.came_on) }}收到。这只是银行的意见，结果由法官决定。
+        </p>
+        <Download
+          v-if="paper.response.sm3"
+          :url="seatUrl(`suit/papers/${paper.response.sm3}`)"
+          name="银行的意见"
+          >打开银行的意见</Download
+        >
+      </div>
+    </section>
+
     <section v-if="paper.check" class="card">
       <h2>存证</h2>
       <div v-if="isVerified(paper.check) && paper.check.fixed" class="body">

@@ -5,6 +5,7 @@
 #include "api/litigation/progress/deadline_view.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/board_value.h"
+#include "app/litigation/filing/filing_store.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/litigation/history/judgment.h"
@@ -25,10 +26,10 @@ static const struct {
     {"judgment", "decided decision decision_served finding effective concluded"},
     {"ended", SUIT_ENDS " withdrawal refusal"},
     {"hearing", "hearing proof_due evidence party_evidence objection mediation settlement_offer "
-                "party_request settlement amendment proof"},
+                "party_request settlement amendment proof evidence_opinion"},
     {"preservation", "preservation preserved released renew"},
     {"service", "served service_failed defence answered joined dropped jurisdiction_objection "
-                "jurisdiction_ruled"},
+                "jurisdiction_reply jurisdiction_ruled"},
     {"fee", "fee_due fee_paid fee_voucher refunded fee refund"},
 };
 
@@ -83,7 +84,7 @@ static json_t *entry_papers(const struct course_source *s, const struct docket_e
     const json_t *file;
     size_t        i;
     json_array_foreach(json_object_get(stored_entry(s, entry), "files"), i, file) {
-        if (json_member_is(file, "slot", COURSE_CONTENT_SLOT)) continue;
+        if (json_member_is(file, "slot", PARTY_CONTENT_SLOT)) continue;
         const json_int_t number =
             json_integer_value(json_object_get(s->papers, json_member_str(file, "sm3")));
         const char *name = json_member_str(file, "name");

@@ -5,9 +5,6 @@
 #include "app/docket.h"
 #include "store/litigation/hearing_goer.h"
 
-/* The slot of the JSON file with what a defendant has typed. Pages show its text, not a link. */
-#define COURSE_CONTENT_SLOT "party_content"
-
 /* All is borrowed, and what is JSON may be NULL. */
 struct course_source {
     struct deadline_offer offer;

@@ -3,33 +3,14 @@
 #include "app/court/answer/defence.h"
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/filing_store.h"
+#include "app/litigation/motion/motion.h"
+#include "app/response.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
-
-/* Reads what the defendant has typed. *out stays NULL until the bank has fetched that file. */
-static enum gz_err read_typed_content(const struct litigation *l, const struct filing *f,
-                                      const json_t *files, json_t **out)
-{
-    for (size_t i = 0; i < json_array_size(files) && *out == NULL; i++) {
-        DEFER(court_paper_fini) struct court_paper paper = {0};
-        DEFER(wiped_buf_fini) struct buf           text = {0};
-        const json_t                              *file = json_array_get(files, i);
-        struct hash                                digest;
-        if (!json_member_is(file, "slot", COURSE_CONTENT_SLOT) ||
-            text_from_hex(json_member_bytes(file, "sm3"), digest.b, HASH_SIZE) != GZ_OK)
-            continue;
-        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-        const enum gz_err                      e = court_paper_get(l->db, f->id, digest, &paper);
-        if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-        TRY(court_paper_open(l->bank, l->db, f, &paper, &text));
-        *out = json_loadb((const char *)text.p, text.n, 0, NULL);
-    }
-    return GZ_OK;
-}
 
 static void add_statement(json_t *list, const char *name, const char *says)
 {
@@ -98,33 +79,47 @@ static enum gz_err add_statements(const json_t *content, json_t *list)
     return add_answer_statements(json_object_get(content, "answer"), list);
 }
 
-static enum gz_err note_unread_papers(void *is_unread, const struct filing_todo *t)
+/* A new reference. NULL: the paper has no response, and allows none now. */
+static json_t *response_json(struct forwarded f, const json_t *given)
 {
-    *(bool *)is_unread |= t->task == FILING_TASK_PARTY_PAPER;
+    const enum response_kind kind = forwarded_response_kind(f);
+    const bool               is_given = paper_key_find(given, forwarded_key(f)) != NULL;
+    if (kind == RESPONSE_KINDS || (!is_given && !forwarded_is_open(f))) return NULL;
+    return json_pack("{s:s, s:b}", "kind", response_kind_code(kind), "is_given", is_given);
+}
+
+static enum gz_err note_paper_task(void *tasks, const struct filing_todo *t)
+{
+    *(uint32_t *)tasks |= 1u << t->task;
     return GZ_OK;
 }
 
-enum gz_err defendant_papers_json(const struct litigation *l, const struct course_source *s,
-                                  json_t **out)
+enum gz_err defendant_papers_json(const struct litigation *l, const struct suit *suit,
+                                  const struct course_source *s, json_t **out)
 {
     DEFER(filing_fini) struct filing f = {0};
-    DEFER(json_unref) json_t        *list = json_array();
-    bool                             is_unread = false;
+    DEFER(json_unref) json_t        *list = json_array(), *given = NULL;
+    uint32_t                         tasks = 0;
     DOCKET_EACH(e, &s->docket) {
         const json_t *status = json_object_get(s->held, "status");
         if (!filing_entry_is_party_paper(status, e)) continue;
         const json_t             *stored = docket_stored(status, e);
         DEFER(json_unref) json_t *content = NULL, *statements = json_array();
         if (f.id == 0) TRY(filing_get(l->db, bytes_str(s->reference), &f));
-        TRY(read_typed_content(l, &f, json_object_get(stored, "files"), &content));
+        TRY(court_paper_read_content(l->bank, l->db, &f, json_object_get(stored, "files"),
+                                     &content));
         TRY(add_statements(content, statements));
+        if (given == NULL) TRY(motion_responses_given(l, suit, &given));
         json_t *paper =
-            json_pack("{s:o, s:b, s:O}", "step", course_step_json(s, e), "is_late",
-                      json_is_true(json_object_get(stored, "late")), "statements", statements);
+            json_pack("{s:o, s:b, s:O, s:o*}", "step", course_step_json(s, e), "is_late",
+                      json_is_true(json_object_get(stored, "late")), "statements", statements,
+                      "response", response_json((struct forwarded){status, &s->docket, e}, given));
         if (json_array_insert_new(list, 0, paper) != 0) return GZ_MEMORY;
     }
     if (f.id == 0) return GZ_OK;
-    TRY(filing_todo_list(l->db, f.id, note_unread_papers, &is_unread));
-    *out = json_pack("{s:b, s:O}", "is_unread", is_unread, "papers", list);
+    TRY(filing_todo_list(l->db, f.id, note_paper_task, &tasks));
+    *out =
+        json_pack("{s:b, s:b, s:O}", "is_unread", (tasks >> FILING_TASK_PARTY_PAPER & 1) != 0,
+                  "is_response_due", (tasks >> FILING_TASK_RESPONSE_DUE & 1) != 0, "papers", list);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -10,6 +10,7 @@
 #include "app/court/filing/supplemented.h"
 #include "app/docket.h"
 #include "app/docket_roll.h"
+#include "app/response.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/suit_fact.h"
@@ -183,6 +184,7 @@ static const char *state_words(const struct filing_row *f)
     const bool is_registered = suit_request_is_registered(f);
     if (f->state == COURT_RECEIVED) return is_registered ? "待登记" : "待裁定";
     if (f->state == COURT_REFUSED) return is_registered ? "不予受理" : "不准许";
+    if (response_kind_of(bytes_str(f->kind)) != RESPONSE_KINDS) return "已入卷";
     return is_registered ? "已登记" : strcmp(f->kind, "evidence") == 0 ? "已入卷" : "已准许";
 }
 

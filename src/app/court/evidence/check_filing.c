@@ -6,6 +6,7 @@
 #include "app/court/filed_value.h"
 #include "app/court/filing_status.h"
 #include "app/court/evidence/gate_report.h"
+#include "app/court/plaintiff_response.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 
@@ -217,6 +218,7 @@ static enum gz_err check_course(struct checked_filing *f)
     if (f->about.id != 0) TRY(filing_status_course(status, NULL, &course));
     if (strcmp(kind, "supplement") == 0) return check_asked(course.state, f);
     if (strcmp(kind, "evidence") == 0) TRY(check_new_numbers(status, f));
+    TRY(plaintiff_responses_check_papers(&f->filing, status, &f->defects));
     const char *obstacle = case_course_obstacle(&course, kind);
     return obstacle == NULL ? GZ_OK : refuse_about(f, "too_late", obstacle);
 }
@@ -292,6 +294,7 @@ enum gz_err filing_check(const struct filing_batch *b, struct checked_filing *f)
     const struct court_policy *policy = court_rules_on(b->court->rules, date_in_beijing(b->now));
     if (f->filing.root == NULL) return GZ_OK; /* nothing of it can be read */
     TRY(court_policy_check(policy, &f->filing, &f->defects));
+    TRY(plaintiff_responses_check(&f->filing, &f->defects));
     TRY(check_files(b, policy, f));
     mark_all(b, f);
     return filing_check_again(b, f);

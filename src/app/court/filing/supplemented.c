@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/court/plaintiff_response.h"
 #include "app/docket.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing_status.h"
@@ -49,9 +50,15 @@ static int join_member(json_t *line, const char *member, json_t *value)
     return failed;
 }
 
+static bool is_response(const struct filing_row *later)
+{
+    return response_kind_of(bytes_str(later->kind)) != RESPONSE_KINDS;
+}
+
 bool supplemented_by(const struct filing_row *later)
 {
     return strcmp(later->kind, "supplement") == 0 || strcmp(later->kind, "evidence") == 0 ||
+           is_response(later) ||
            (strcmp(later->kind, "amendment") == 0 && later->state == COURT_ACCEPTED);
 }
 
@@ -74,6 +81,7 @@ static enum gz_err join_one(void *ctx, const struct filing_row *f)
     TRY(desk_read_line(j->desk, f, &later));
     json_object_foreach(later, member, value)
         if (may_bring(f, member) && join_member(j->line, member, value) != 0) return GZ_MEMORY;
+    if (is_response(f)) return plaintiff_responses_join(j->line, f, later);
     const json_t *amended = json_object_get(later, "participants");
     if (amended == NULL || strcmp(f->kind, "amendment") != 0) return GZ_OK;
     json_t *roll = docket_roll_amend(json_object_get(j->line, "participants"), amended);

@@ -1,6 +1,7 @@
 /* A suit as it stands after its supplements, further evidence and granted amendments: whatever one
  * gives replaces that of the suit; papers are added, evidence takes the place of its number. What a
- * clerk has corrected since counts too. */
+ * clerk has corrected since counts too. The plaintiff's responses (plaintiff_response.h) are added.
+ */
 #pragma once
 #include "app/court/court_desk.h"
 

@@ -10,6 +10,7 @@
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing/told_entries.h"
+#include "app/court/plaintiff_response.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -269,6 +270,7 @@ static enum gz_err change_suit(struct taking *t, struct time now)
         .by = BY_FILER, .code = t->filed.kind, .at = now, .text = t->filed.reference};
     TRY(apply_at_once(t, now, status));
     if (strcmp(t->filed.kind, "appeal") == 0) TRY(name_appellant(t, now, &more));
+    if (t->f.filing.responses_n > 0) more = plaintiff_responses_entry(&t->f.filing);
     e.more = more;
     /* Of one that we have taken before, the request may be lost. */
     if (is_supplement && suit->state == COURT_SUPPLEMENT_DUE) {

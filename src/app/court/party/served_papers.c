@@ -1,6 +1,7 @@
 #include "app/court/party/served_papers.h"
 
 #include "app/court/court_files.h"
+#include "app/response.h"
 #include "base/text.h"
 #include "core/verify.h"
 #include "host/json_member.h"
@@ -25,7 +26,7 @@ static bool is_served_slot(const json_t *document)
                                         "calculation", "evidence_list", "amendment_request"};
     for (size_t i = 0; i < COUNT_OF(slots); i++)
         if (json_member_is(document, "slot", slots[i])) return true;
-    return false;
+    return response_kind_of(json_member_bytes(document, "slot")) != RESPONSE_KINDS;
 }
 
 json_t *served_documents(const struct party_case *c, const struct case_defendant *d)

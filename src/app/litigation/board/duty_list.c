@@ -114,7 +114,7 @@ enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s)
     w.state.has_reason = c->reason_by != 0 && !duty_list_is_his(l, c->reason_by);
     if (account_may(l->who, ACT_SUIT_REVIEW))
         w.his_tasks = day_case_needs(&w.state, DAY_REVIEWER, l->today);
-    for (enum day_task_kind k = 0; w.tasks >> k != 0; k++)
+    for (enum day_task_kind k = 0; k < DAY_TASK_KINDS && w.tasks >> k != 0; k++)
         if ((w.tasks >> k & 1) != 0) TRY(add_suit_task(l, s, &w, k));
     return buf_add(&l->works, (struct bytes){(const uint8_t *)&w, sizeof w});
 }

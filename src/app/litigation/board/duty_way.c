@@ -70,6 +70,8 @@ static const struct duty_way task_ways[DAY_TASK_KINDS] = {
     [DAY_UNSERVED] = {"unserved", "法院文书未能送达被告。", "核对地址", PLACE_SUIT, NULL, "送达"},
     [DAY_PARTY_PAPER] = {"party_paper", "法院转来被告的答辩、证据或申请。", "查阅材料",
                          PLACE_COURSE, NULL, "被告材料"},
+    [DAY_RESPONSE_DUE] = {"response_due", "本行尚未对被告的证据或管辖权异议发表意见。", "起草意见",
+                          PLACE_COURSE, NULL, "质证、答辩"},
     [DAY_PART_DUE] = {"part_due", "法院平台不推送判决金额。", "登记判项", PLACE_COURSE, "/suits",
                       "判决"},
     [DAY_EFFECT_DUE] = {"effect_due", "法院未告知调解书的生效日。", "登记生效日", PLACE_SUIT,

@@ -8,8 +8,9 @@ enum {
     /* What keeps papers from the court. */
     OF_PAPERS = 1u << DAY_APPROVE | 1u << DAY_HAND_IN | 1u << DAY_REDRAFT | 1u << DAY_REVISE |
                 1u << DAY_COMPLETE,
-    OF_SENDING = 1u << DAY_UNTAKEN | 1u << DAY_STUCK | 1u << DAY_UNKNOWN,
 };
+/* Its highest bit does not fit into an enum constant. */
+#define OF_SENDING (1u << DAY_UNTAKEN | 1u << DAY_STUCK | 1u << DAY_UNKNOWN)
 
 static bool is_earlier(struct date a, struct date b)
 {

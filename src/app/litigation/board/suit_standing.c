@@ -145,8 +145,8 @@ void suit_standing_take_ruling(struct suit_standing *s, const json_t *brief)
                : strcmp(event, "decided") == 0 || strcmp(event, "effective") == 0 ? CASE_CONCLUDED
                                                                                   : CASE_STOPPED;
     s->change_due = (struct date){0};
-    s->told &=
-        ~(1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE | 1u << FILING_TASK_CHANGED);
+    s->told &= ~(1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE |
+                 1u << FILING_TASK_CHANGED | 1u << FILING_TASK_RESPONSE_DUE);
 }
 
 bool suit_wants_new_papers(const struct suit_standing *s)

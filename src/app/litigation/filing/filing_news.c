@@ -5,6 +5,7 @@
 
 #include "app/docket.h"
 #include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/filing/response_task.h"
 #include "base/money.h"
 #include "base/text.h"
 #include "core/receipt.h"
@@ -235,6 +236,7 @@ static enum gz_err tell_party_papers(struct db *db, const struct filing *f, cons
     if (docket_decode(status, &d) == GZ_MEMORY) return GZ_MEMORY;
     DOCKET_EACH(e, &d)
         if (filing_entry_is_party_paper(status, e)) newest = e;
+    if (strcmp(f->kind, "first_instance") == 0) TRY(response_task_follow(db, f, status, &d));
     if (newest == NULL) return GZ_OK;
     DEFER(json_unref) json_t *held = status_of(f);
     const bool is_new = newest->index >= json_array_size(json_object_get(held, "docket"));

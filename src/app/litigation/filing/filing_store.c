@@ -5,6 +5,8 @@
 #include "app/litigation/suit/suit_text.h"
 #include "app/record/loan_text.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
 
 enum { ABOUT_MAX = 160 };
 
@@ -83,6 +85,26 @@ enum gz_err court_paper_seal(const struct bank *bank, struct db *db, const struc
     p->content = hash_of(SUITE_GM, content);
     return loan_text_seal(bank, db, f->matter_id, about_file(f, p->content, about), content,
                           &p->sealed);
+}
+
+enum gz_err court_paper_read_content(const struct bank *bank, struct db *db, const struct filing *f,
+                                     const json_t *files, json_t **out)
+{
+    for (size_t i = 0; i < json_array_size(files) && *out == NULL; i++) {
+        DEFER(court_paper_fini) struct court_paper paper = {0};
+        DEFER(wiped_buf_fini) struct buf           text = {0};
+        const json_t                              *file = json_array_get(files, i);
+        struct hash                                digest;
+        if (!json_member_is(file, "slot", PARTY_CONTENT_SLOT) ||
+            text_from_hex(json_member_bytes(file, "sm3"), digest.b, HASH_SIZE) != GZ_OK)
+            continue;
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+        const enum gz_err                      e = court_paper_get(db, f->id, digest, &paper);
+        if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+        TRY(court_paper_open(bank, db, f, &paper, &text));
+        *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    }
+    return GZ_OK;
 }
 
 enum gz_err court_paper_open(const struct bank *bank, struct db *db, const struct filing *f,

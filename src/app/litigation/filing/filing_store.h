@@ -21,5 +21,11 @@ enum gz_err court_paper_seal(const struct bank *bank, struct db *db, const struc
                              struct bytes content, struct court_paper *p);
 enum gz_err court_paper_open(const struct bank *bank, struct db *db, const struct filing *f,
                              const struct court_paper *p, struct buf *content);
+/* The slot of the JSON file with what a defendant has typed. Pages show its text, not a link. */
+#define PARTY_CONTENT_SLOT "party_content"
+/* Reads that file among the files of a docket entry, outside of the key gate. *out must be NULL,
+ * and stays so until the bank has fetched the file. */
+enum gz_err court_paper_read_content(const struct bank *bank, struct db *db, const struct filing *f,
+                                     const json_t *files, json_t **out);
 enum gz_err filing_file_open(const struct bank *bank, struct db *db, const struct filing *f,
                              const struct filing_file *file, struct buf *content);

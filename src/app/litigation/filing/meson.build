@@ -22,6 +22,7 @@ app_sources += files(
   'party_news.c',
   'platform_capabilities.c',
   'read_court_list.c',
+  'response_task.c',
   'review_suit.c',
   'seal_pile.c',
   'seal_service.c',

@@ -1,6 +1,7 @@
 #include "app/litigation/filing/platform_capabilities.h"
 
 #include "app/litigation/filing/court_rules.h"
+#include "app/response.h"
 #include "host/alarm.h"
 #include "host/json_ref.h"
 
@@ -35,6 +36,13 @@ enum gz_err platform_capabilities_get(struct db *db, struct court_capabilities *
     if (rules == NULL) return GZ_MISSING;
     *out = platform_capabilities_decode(rules);
     return GZ_OK;
+}
+
+bool platform_takes_kind(const json_t *rules, const char *kind)
+{
+    if (!court_rules_have_kind(rules, kind)) return false;
+    return response_kind_of(bytes_str(kind)) == RESPONSE_KINDS ||
+           court_capabilities_have(platform_capabilities_decode(rules), COURT_CAN_TAKE_RESPONSES);
 }
 
 static bool needs_warning(struct court_capabilities known, enum court_capability c)

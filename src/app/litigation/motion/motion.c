@@ -6,6 +6,8 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
 #include "host/json_text.h"
 
 enum { ABOUT_MAX = 96 };
@@ -122,5 +124,20 @@ enum gz_err motions_of_suit(const struct litigation *l, const struct suit *s, mo
         TRY(motion_read(l, s, bytes_str(heads[i].reference), &m));
         TRY(visit(ctx, &m));
     }
+    return GZ_OK;
+}
+
+static enum gz_err add_given_responses(void *list, const struct motion *m)
+{
+    json_t *responses = json_path_get(m->text, "line/responses");
+    if (responses == NULL || !motion_state_is_at_court(m->state)) return GZ_OK;
+    return json_array_extend(list, responses) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err motion_responses_given(const struct litigation *l, const struct suit *s, json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    TRY(motions_of_suit(l, s, add_given_responses, list));
+    *out = json_incref(list);
     return GZ_OK;
 }

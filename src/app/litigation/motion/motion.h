@@ -27,6 +27,8 @@ typedef enum gz_err (*motion_visitor)(void *ctx, const struct motion *m);
 /* Oldest first. */
 enum gz_err motions_of_suit(const struct litigation *l, const struct suit *s, motion_visitor visit,
                             void *ctx);
+/* *out: a new list of the `responses` (app/response.h) of the suit's motions that the court has. */
+enum gz_err motion_responses_given(const struct litigation *l, const struct suit *s, json_t **out);
 /* The newest line of its story. Borrowed. */
 const json_t *motion_last_step(const struct motion *m);
 

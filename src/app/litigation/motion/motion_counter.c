@@ -1,9 +1,11 @@
 #include "app/litigation/motion/motion_turn.h"
 #include "app/litigation/deadline/enter_event.h"
+#include "app/litigation/filing/response_task.h"
 #include "app/litigation/history/entered_form.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_member.h"
+#include "host/json_path.h"
 #include "host/json_ref.h"
 
 /* Of the kinds that keep a last day: the event of entered_form.h that ends it. */
@@ -80,6 +82,8 @@ static enum gz_err store_counter(struct motion_work *w, const struct motion_turn
     TRY(motion_end_filing(w, &is_free));
     w->why->n = 0;
     TRY(motion_turn_put(w, turn));
+    TRY(response_task_cover(w->l->db, bytes_str(w->suit->reference),
+                            json_path_get(w->motion.text, "line/responses")));
     if (covered.reasons != 0) TRY(changed_filing_pass(w->l->db, w->suit, covered));
     return db_commit(w->l->db);
 }

@@ -6,6 +6,7 @@
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/found_filings.h"
+#include "app/litigation/filing/platform_capabilities.h"
 #include "app/litigation/motion/motion_turn.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/loan/verify_evidence.h"
@@ -44,10 +45,8 @@ static enum gz_err find_road(const struct motion_work *w, struct motion_road *ou
     e = site_filing_get(w->l->db, first.id, &out->site);
     if (e != GZ_MISSING) return e == GZ_OK ? find_site_road(w, out) : e;
     TRY(court_feed_get(w->l->db, &feed));
-    DEFER(json_unref)
-    json_t *rules =
-        feed.policy.n == 0 ? NULL : json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
-    if (w->l->has_court && court_rules_have_kind(rules, w->motion.row.kind))
+    DEFER(json_unref) json_t *rules = court_rules_decode(&feed);
+    if (w->l->has_court && platform_takes_kind(rules, w->motion.row.kind))
         out->way = MOTION_BY_INTERFACE;
     return GZ_OK;
 }
@@ -166,14 +165,15 @@ enum gz_err motion_check_sending(const struct litigation *l, int64_t filing_id, 
     return motion_basis_check(&w, &basis);
 }
 
-/* An appeal and a list of evidence say nothing that a payment makes untrue, and must not be late.
- */
+/* An appeal, a list of evidence and a response say nothing that a payment makes untrue, and must
+ * not be late. */
 enum gz_err motion_let_go(const struct litigation *l, const struct filing *f)
 {
     DEFER(buf_fini) struct buf why = {0};
     enum motion_kind           kind;
     if (!filing_is_unsent(f) || !motion_kind_read(bytes_str(f->kind), &kind) ||
-        kind == MOTION_APPEAL || kind == MOTION_EVIDENCE)
+        kind == MOTION_APPEAL || kind == MOTION_EVIDENCE || kind == MOTION_OPINION ||
+        kind == MOTION_REPLY)
         return GZ_OK;
     const enum gz_err e = motion_check_sending(l, f->id, &why);
     return e == GZ_CONFLICT ? changed_filing_hold(l->db, f->id) : e;

@@ -14,7 +14,8 @@ static const struct motion_rules *const kinds[MOTION_KINDS] = {
     [MOTION_AMENDMENT] = &amendment_rules,   [MOTION_EVIDENCE] = &evidence_rules,
     [MOTION_WITHDRAWAL] = &withdrawal_rules, [MOTION_PRESERVATION] = &preservation_rules,
     [MOTION_APPEAL] = &appeal_rules,         [MOTION_ENFORCEMENT] = &enforcement_rules,
-    [MOTION_SETTLEMENT] = &settlement_rules,
+    [MOTION_SETTLEMENT] = &settlement_rules, [MOTION_OPINION] = &opinion_rules,
+    [MOTION_REPLY] = &reply_rules,
 };
 
 const char *motion_kind_code(enum motion_kind kind)

@@ -16,6 +16,8 @@ enum motion_kind {
     MOTION_APPEAL,
     MOTION_ENFORCEMENT,
     MOTION_SETTLEMENT, /* the request for a 调解书 */
+    MOTION_OPINION,    /* 质证意见 on the defendants' exhibits */
+    MOTION_REPLY,      /* to a challenge of jurisdiction */
     MOTION_KINDS
 };
 /* The kind of its filing, "appeal"; and what people call its paper, 民事上诉状. */

@@ -5,21 +5,33 @@ import Mark from '../../common/Mark.vue'
 import { postJson } from '../../common/client'
 import { may } from '../../common/session'
 import Acts from '../parts/Acts.vue'
+import type { Act } from '../parts/types'
 import Steps from './Steps.vue'
 
 /** What the defendants have handed in, the newest first, with their own words. */
 const props = defineProps<{ reference: string; of: components['schemas']['DefendantPapers'] }>()
 const emit = defineEmits<{ changed: [] }>()
-const acts = computed(() =>
-  props.of.is_unread && may('task.done')
-    ? [{ key: 'read', name: '标记已查阅', done: '已移出待办事项。' }]
-    : [],
-)
-const markRead = async () => {
+const DONE = '已移出待办事项。'
+/** The key of each act is the task that it ends. */
+const acts = computed(() => [
+  ...(props.of.is_unread ? [{ key: 'party_paper', name: '标记已查阅', done: DONE }] : []),
+  ...(props.of.is_response_due
+    ? [
+        {
+          key: 'response_due',
+          name: '不提交书面意见',
+          says: '适用于当庭发表意见的情形。本项移出待办事项，此后仍可起草。',
+          done: DONE,
+        },
+      ]
+    : []),
+])
+const endTask = async ({ key }: Act) => {
   const { reference } = props
-  await postJson('/api/filings/done', { reference, filing: reference, task: 'party_paper' })
+  await postJson('/api/filings/done', { reference, filing: reference, task: key })
   emit('changed')
 }
+const RESPONSES = { evidence_opinion: '质证意见', jurisdiction_reply: '答辩意见' }
 </script>
 
 <template>
@@ -27,7 +39,7 @@ const markRead = async () => {
     <div class="bar">
       <h2>被告提交的材料 {{ of.papers.length }} 份</h2>
       <Mark v-if="of.is_unread" tone="warn">待查阅</Mark>
-      <Acts class="push" :acts="acts" small :run="markRead" />
+      <Acts v-if="may('task.done')" class="push" :acts="acts" small :run="endTask" />
     </div>
     <article v-for="(paper, i) in of.papers" :key="i">
       <Steps :steps="[paper.step]" />
@@ -38,6 +50,14 @@ const markRead = async () => {
           <dd>{{ statement.says }}</dd>
         </template>
       </dl>
+      <Mark v-if="paper.response?.is_given" tone="ok" plain
+        >本行已提交{{ RESPONSES[paper.response.kind] }}</Mark
+      >
+      <p v-else-if="paper.response && may('suit.draft')" class="no-print">
+        <RouterLink :to="`/suits/${reference}?motion=${paper.response.kind}`"
+          >起草{{ RESPONSES[paper.response.kind] }}</RouterLink
+        >
+      </p>
     </article>
   </section>
 </template>

@@ -107,15 +107,18 @@ defineExpose({ start })
   <div class="acts no-print" :class="{ quiet }" @keydown.esc.stop="close">
     <form v-if="open" ref="form" :aria-label="open.name" @submit.prevent="finish(open)">
       <p v-if="open.says" class="then">{{ open.says }}</p>
-      <FieldRow
-        v-for="field in fields"
-        :id="`${id}${field.key}`"
-        :key="field.key"
-        v-model="values[field.key]!"
-        :field="field"
-        :is-refused="refusal.includes(`“${field.label}”`)"
-        @files="(list) => (files[field.key] = list)"
-      />
+      <template v-for="field in fields" :key="field.key">
+        <p v-if="field.heading">
+          <b>{{ field.heading }}</b>
+        </p>
+        <FieldRow
+          :id="`${id}${field.key}`"
+          v-model="values[field.key]!"
+          :field="field"
+          :is-refused="refusal.includes(`“${field.label}”`)"
+          @files="(list) => (files[field.key] = list)"
+        />
+      </template>
       <p
         v-if="previewed && previewed.says !== refusal"
         class="foot"

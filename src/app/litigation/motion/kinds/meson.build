@@ -10,6 +10,7 @@ app_sources += files(
   'new_evidence.c',
   'preservation.c',
   'recounted_suit.c',
+  'response.c',
   'settlement.c',
   'withdrawal.c',
 )

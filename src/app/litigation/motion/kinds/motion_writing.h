@@ -33,7 +33,8 @@ struct motion_rules {
     enum gz_err (*write)(struct motion_writing *d);
 };
 extern const struct motion_rules amendment_rules, evidence_rules, withdrawal_rules,
-    preservation_rules, appeal_rules, enforcement_rules, settlement_rules;
+    preservation_rules, appeal_rules, enforcement_rules, settlement_rules, opinion_rules,
+    reply_rules;
 
 /* --- asking. Whatever is given as json_t * is taken over. ------------------------------------- */
 

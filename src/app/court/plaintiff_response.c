@@ -1,0 +1,145 @@
+#include "app/court/plaintiff_response.h"
+
+#include <stdio.h>
+
+#include "app/court/filed_value.h"
+#include "base/beijing.h"
+
+static const struct place responses_place = {
+    .name = {(const uint8_t *)"responses", sizeof "responses" - 1}};
+
+/* --- checking --------------------------------------------------------------------------------- */
+
+static enum gz_err refuse_response(struct filing_defects *d, const struct filing_response *r,
+                                   const char *member, const char *code, const char *detail)
+{
+    const struct place entry = {.up = &responses_place, .index = r->at};
+    const struct place at = {.up = &entry, .name = bytes_str(member)};
+    return filing_defects_add(d, &at, code, detail, HINDERS_RECEIPT);
+}
+
+static struct paper_key key_of_response(const struct filing_response *r)
+{
+    return (struct paper_key){(int)r->party, (int64_t)r->paper};
+}
+
+/* A value that breaks the schema is left out of the response, and must not count as missing too. */
+static bool breaks_schema(const struct filing_response *r, const struct filing_defects *defects)
+{
+    char         item[32];
+    const size_t n = (size_t)snprintf(item, sizeof item, "/responses/%zu", r->at);
+    for (const struct filing_defect *d = defects->first; d != NULL; d = d->next)
+        if (bytes_starts(d->pointer, bytes_str(item)) &&
+            (d->pointer.n == n || d->pointer.p[n] == '/'))
+            return true;
+    return false;
+}
+
+static enum gz_err check_response(enum response_kind kind, const struct filing_response *r,
+                                  struct filing_defects *d)
+{
+    bool needs_text = kind == RESPONSE_REPLY;
+    if (breaks_schema(r, d)) return GZ_OK;
+    for (size_t i = 0; i < OPINION_POINTS; i++) {
+        const char *member = opinion_points[i].code;
+        const bool  is_given = r->stances[i] != 0;
+        if (kind == RESPONSE_OPINION && !is_given)
+            TRY(refuse_response(d, r, member, "required",
+                                "须对真实性、合法性和关联性逐一表态：请补上"));
+        if (kind == RESPONSE_REPLY && is_given)
+            TRY(refuse_response(d, r, member, "unknown_member", "只有质证意见有这个成员：请删去"));
+        needs_text |= r->stances[i] > FILING_ADMITTED;
+    }
+    if (!needs_text || r->text.n > 0) return GZ_OK;
+    return refuse_response(d, r, "text", "required", "须写明理由：请补上");
+}
+
+static bool is_second_response(const struct filing *f, const struct filing_response *r)
+{
+    for (const struct filing_response *earlier = f->responses; earlier < r; earlier++)
+        if (r->paper != 0 && paper_key_eq(key_of_response(earlier), key_of_response(r)))
+            return true;
+    return false;
+}
+
+enum gz_err plaintiff_responses_check(const struct filing *f, struct filing_defects *d)
+{
+    const enum response_kind kind = response_kind_of(f->kind);
+    if (f->responses_n == 0) return GZ_OK;
+    if (kind == RESPONSE_KINDS)
+        return filing_defects_add(d, &responses_place, "unknown_member",
+                                  "这一种类的申请没有这个成员：请删去", HINDERS_RECEIPT);
+    for (size_t i = 0; i < f->responses_n; i++) {
+        TRY(check_response(kind, &f->responses[i], d));
+        if (is_second_response(f, &f->responses[i]))
+            TRY(refuse_response(d, &f->responses[i], "paper", "number_twice",
+                                "同一份材料出现两次：请合并为一项"));
+    }
+    if (f->evidence_n == 0) return GZ_OK;
+    return filing_defects_add(d, &(struct place){.name = BYTES_LIT("evidence")}, "unknown_member",
+                              "这一种类的申请不能附证据：请另行提交补充证据", HINDERS_RECEIPT);
+}
+
+/* Only the docket counts, so the filer cannot test for a paper that was not forwarded. */
+static bool was_forwarded(const json_t *status, const struct docket *docket,
+                          enum response_kind kind, struct paper_key key)
+{
+    DOCKET_EACH(e, docket) {
+        const struct forwarded f = {status, docket, e};
+        if (forwarded_response_kind(f) == kind && paper_key_eq(forwarded_key(f), key)) return true;
+    }
+    return false;
+}
+
+enum gz_err plaintiff_responses_check_papers(const struct filing *f, const json_t *suit_status,
+                                             struct filing_defects *d)
+{
+    DEFER(docket_fini) struct docket docket = {0};
+    const enum response_kind         kind = response_kind_of(f->kind);
+    if (kind == RESPONSE_KINDS) return GZ_OK;
+    TRY(docket_decode(suit_status, &docket));
+    for (size_t i = 0; i < f->responses_n; i++) {
+        const struct filing_response *r = &f->responses[i];
+        if (r->party != 0 && r->paper != 0 &&
+            !was_forwarded(suit_status, &docket, kind, key_of_response(r)))
+            TRY(refuse_response(d, r, "paper", "paper_unknown",
+                                "本案没有转送这份材料，或者其登记已撤销：请核对流程记录"));
+    }
+    return GZ_OK;
+}
+
+json_t *plaintiff_responses_entry(const struct filing *f)
+{
+    json_t *keys = json_array();
+    for (size_t i = 0; i < f->responses_n; i++)
+        (void)json_array_append_new(keys, paper_key_json(key_of_response(&f->responses[i])));
+    return json_pack("{s:o}", RESPONDS_TO, keys);
+}
+
+/* --- showing ---------------------------------------------------------------------------------- */
+
+enum gz_err plaintiff_responses_join(json_t *line, const struct filing_row *f, const json_t *later)
+{
+    const json_t *document = filed_row(json_object_get(later, "documents"), "slot", f->kind), *one;
+    char          came_on[DATE_TEXT_SIZE];
+    size_t        i;
+    (void)date_encode(date_in_beijing((struct time){f->received_ms / 1000, 0}), came_on);
+    if (json_object_get(line, "responses") == NULL)
+        (void)json_object_set_new(line, "responses", json_array());
+    json_array_foreach(json_object_get(later, "responses"), i, one) {
+        json_t *joined = paper_key_json(paper_key_decode(one));
+        (void)json_object_set_new(joined, "shown",
+                                  json_pack("{s:s, s:o, s:s, s:O*}", "came_on", came_on, "stances",
+                                            opinion_words(one), "text", filed_text(one, "text"),
+                                            "sm3", json_object_get(document, "sm3")));
+        if (json_array_append_new(json_object_get(line, "responses"), joined) != 0)
+            return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+void plaintiff_response_set(const json_t *line, struct paper_key key, json_t *shown)
+{
+    const json_t *joined = paper_key_find(json_object_get(line, "responses"), key);
+    if (joined != NULL) (void)json_object_set(shown, "response", json_object_get(joined, "shown"));
+}

@@ -1,0 +1,258 @@
+/* 质证意见 and 管辖权异议答辩意见. Each responds to all open papers of its kind.
+ * LAW 民事诉讼法#71, #130 */
+#include <stdio.h>
+
+#include "app/litigation/filing/court_rules.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/paper_seals.h"
+#include "app/litigation/filing/platform_capabilities.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
+#include "app/litigation/motion/motion.h"
+#include "app/litigation/suit/held_suit.h"
+#include "app/response.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+/* So many fit into one filing, each with the longest reasons. */
+enum { PAPERS_MAX = 20, REASONS_MAX = 3000, REASON_LINES_MAX = 40 };
+enum { WORDS_SIZE = 64 };
+
+static const struct response_words {
+    const char *papers, *none, *form;
+} response_words[RESPONSE_KINDS] = {
+    [RESPONSE_OPINION] = {"待质证的被告证据", "没有待质证的被告证据：法院转送后方可发表意见",
+                          "forms/motion-opinion"},
+    [RESPONSE_REPLY] = {"待答辩的管辖权异议", "没有待答辩的管辖权异议：法院尚未转送，或已作出裁定",
+                        "forms/motion-reply"}};
+
+/* --- the open papers -------------------------------------------------------------------------- */
+
+/* The defendant has typed the name. It must neither spoil the bank's paper nor attract its seal. */
+static bool is_fit_to_print(const struct motion_writing *d, const json_t *content)
+{
+    DEFER(form_fini) struct form form = {.body = content, .fonts = d->m->l->fonts};
+    form_read_field(&form, &(struct form_field){"name", "名称", TYPED_TEXT, .max = 200});
+    return json_object_get(form.values, "name") != NULL &&
+           strstr(json_member_str(content, "name"), SEAL_MARK) == NULL;
+}
+
+/* *out: a new string. The court's name for an exhibit's file tells two of one name apart. */
+static enum gz_err name_paper(const struct motion_writing *d, const struct filing *suit,
+                              struct forwarded f, json_t **out)
+{
+    DEFER(json_unref) json_t *held = NULL, *content = NULL;
+    const struct litigation  *l = d->m->l;
+    const json_t             *stored = docket_stored(f.status, f.entry);
+    const json_t             *files = json_object_get(stored, "files");
+    TRY(held_suit_read(l->bank, l->db, d->m->suit, &held));
+    const json_t *roll = json_object_get(held_suit_roll(held, stored), "participants");
+    const char   *who = json_member_str(json_array_get(roll, (size_t)f.entry->party - 1), "name");
+    if (forwarded_response_kind(f) == RESPONSE_REPLY) {
+        *out = json_sprintf("被告%s提出的管辖权异议", who);
+        return GZ_OK;
+    }
+    TRY(court_paper_read_content(l->bank, l->db, suit, files, &content));
+    const struct bytes file = json_member_bytes(json_array_get(files, 0), "name");
+    const int          stem = (int)bytes_find(file, '.');
+    *out = is_fit_to_print(d, content)
+               ? json_sprintf("被告%s提交的“%s”（%.*s）", who, json_member_str(content, "name"),
+                              stem, (const char *)file.p)
+               : json_sprintf("被告%s提交的证据（%.*s）", who, stem, (const char *)file.p);
+    return GZ_OK;
+}
+
+/* Fills d->found with the first PAPERS_MAX of them, each as its key with a "title". */
+static enum gz_err find_open_papers(struct motion_writing *d, enum response_kind kind)
+{
+    DEFER(filing_fini) struct filing suit = {0};
+    DEFER(docket_fini) struct docket docket = {0};
+    DEFER(json_unref) json_t        *given = NULL, *status = NULL;
+    const enum gz_err e = filing_get(d->m->l->db, bytes_str(d->m->suit->reference), &suit);
+    d->found = json_array();
+    if (e != GZ_OK || suit.status.n == 0) return e == GZ_MISSING ? GZ_OK : e;
+    status = json_loadb((const char *)suit.status.p, suit.status.n, 0, NULL);
+    TRY(docket_decode(status, &docket));
+    DOCKET_EACH(entry, &docket) {
+        const struct forwarded f = {status, &docket, entry};
+        json_t                *title = NULL;
+        if (json_array_size(d->found) == PAPERS_MAX) break;
+        if (forwarded_response_kind(f) != kind || !forwarded_is_open(f)) continue;
+        if (given == NULL) TRY(motion_responses_given(d->m->l, d->m->suit, &given));
+        if (paper_key_find(given, forwarded_key(f)) != NULL) continue;
+        TRY(name_paper(d, &suit, f, &title));
+        json_t   *paper = paper_key_json(forwarded_key(f));
+        const int failed = json_object_set_new(paper, "title", title);
+        if ((failed | json_array_append_new(d->found, paper)) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+/* Asks one field about the paper in this place of d->found, and copies the answer into that paper
+ * under the field's key. The form's own key names the paper, so a new draft keeps the answers. */
+static enum gz_err ask_about_paper(struct motion_writing *d, size_t place, struct form_field field)
+{
+    json_t                *paper = json_array_get(d->found, place);
+    const struct paper_key of = paper_key_decode(paper);
+    const char            *member = field.key;
+    char                   key[WORDS_SIZE], label[WORDS_SIZE];
+    (void)snprintf(key, sizeof key, "%s_%d_%lld", member, of.party, (long long)of.paper);
+    (void)snprintf(label, sizeof label, "第%zu项%s", place + 1, field.label);
+    field.key = key;
+    field.label = label;
+    TRY(motion_ask(d, &field, NULL));
+    if (json_object_get(d->values, key) != NULL)
+        json_object_set(paper, member, json_object_get(d->values, key));
+    return GZ_OK;
+}
+
+static enum gz_err ask_stances(struct motion_writing *d, size_t place)
+{
+    struct form_choice stances[OPINION_STANCES + 1] = {0};
+    for (size_t i = 0; i < OPINION_STANCES; i++)
+        stances[i] = (struct form_choice){opinion_stances[i].label, opinion_stances[i].code};
+    for (size_t i = 0; i < OPINION_POINTS; i++)
+        TRY(ask_about_paper(d, place,
+                            (struct form_field){opinion_points[i].code, opinion_points[i].label,
+                                                TYPED_CHOICE, .choices = stances}));
+    return GZ_OK;
+}
+
+static enum gz_err ask_paper(struct motion_writing *d, enum response_kind kind, size_t place)
+{
+    static const struct form_choice requests[] = {
+        {"请求驳回异议", NULL}, {"同意移送管辖", NULL}, {0}};
+    const json_t *paper = json_array_get(d->found, place);
+    const json_t *fields = json_object_get(d->form, "fields");
+    const size_t  first = json_array_size(fields);
+    const bool    is_opinion = kind == RESPONSE_OPINION;
+    TRY(is_opinion ? ask_stances(d, place)
+                   : ask_about_paper(d, place,
+                                     (struct form_field){"request", "答辩请求", TYPED_CHOICE,
+                                                         .choices = requests}));
+    json_object_set_new(json_array_get(fields, first), "heading",
+                        json_sprintf("第%zu项：%s", place + 1, json_member_str(paper, "title")));
+    return ask_about_paper(d, place,
+                           (struct form_field){"reasons", "理由", TYPED_LINES,
+                                               .is_optional = is_opinion && !opinion_objects(paper),
+                                               .hint = is_opinion
+                                                           ? "不认可或无法确认的，必须填写。"
+                                                           : "写明合同的管辖条款或其他管辖依据。",
+                                               .max = REASONS_MAX, .lines_max = REASON_LINES_MAX});
+}
+
+static enum gz_err say_way(struct motion_writing *d, enum response_kind kind)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(d->m->l->db, &feed));
+    DEFER(json_unref) json_t *rules = court_rules_decode(&feed);
+    json_object_set_new(
+        d->form, "says",
+        json_sprintf("请先查阅被告的材料，再逐项填写。%s%s",
+                     json_array_size(d->found) == PAPERS_MAX
+                         ? "每份意见至多 20 项，其余的请在提交后另行起草。"
+                         : "",
+                     platform_takes_kind(rules, response_kind_code(kind))
+                         ? "提交后，法官和各被告均可查阅。"
+                         : "该法院不在线接收此类意见：批准后请打印盖章，到法院窗口提交。"));
+    return GZ_OK;
+}
+
+static enum gz_err ask_response(struct motion_writing *d, enum response_kind kind)
+{
+    TRY(motion_check_alive(d));
+    if (motion_suit_is_decided(d))
+        return motion_refuse(d, GZ_CONFLICT, "法院已作出裁判或调解书，不再接收此类意见");
+    TRY(find_open_papers(d, kind));
+    if (json_array_size(d->found) == 0)
+        return motion_refuse(d, GZ_CONFLICT, response_words[kind].none);
+    json_t *keys = json_array();
+    motion_rest_on(d, response_words[kind].papers, keys);
+    for (size_t i = 0; i < json_array_size(d->found); i++) {
+        json_array_append_new(keys, paper_key_json(paper_key_decode(json_array_get(d->found, i))));
+        TRY(ask_paper(d, kind, i));
+    }
+    return say_way(d, kind);
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+/* A new array: the stances or the request, and then the reasons. */
+static json_t *paper_statement(const json_t *paper)
+{
+    DEFER(json_unref) json_t *stances = opinion_words(paper);
+    const char               *request = json_member_str(paper, "request");
+    json_t                   *lines = json_array();
+    const json_t             *reason;
+    size_t                    i;
+    json_array_append_new(
+        lines, json_sprintf("%s。", request[0] != 0 ? request : json_string_value(stances)));
+    json_array_foreach(json_object_get(paper, "reasons"), i, reason)
+        json_array_append_new(
+            lines, json_sprintf("%s%s", i == 0 ? "理由：" : "", json_string_value(reason)));
+    return lines;
+}
+
+/* A new item of the filing's `responses`. A reply has no stances, so its text has the request. */
+static json_t *paper_response(enum response_kind kind, const json_t *paper, const json_t *statement)
+{
+    json_t       *response = paper_key_json(paper_key_decode(paper));
+    const json_t *text = kind == RESPONSE_REPLY ? statement : json_object_get(paper, "reasons");
+    for (size_t i = 0; kind == RESPONSE_OPINION && i < OPINION_POINTS; i++)
+        json_object_set(response, opinion_points[i].code,
+                        json_object_get(paper, opinion_points[i].code));
+    if (json_array_size(text) > 0)
+        json_object_set_new(response, "text", motion_join(text, NULL, "\n"));
+    return response;
+}
+
+static enum gz_err write_response(struct motion_writing *d, enum response_kind kind)
+{
+    json_t       *responses = json_array(), *lines = json_array();
+    const json_t *paper;
+    size_t        i;
+    json_array_foreach(d->found, i, paper) {
+        DEFER(json_unref) json_t *statement = paper_statement(paper);
+        const char               *title = json_member_str(paper, "title");
+        json_array_append_new(responses, paper_response(kind, paper, statement));
+        json_array_append_new(lines, json_sprintf("%zu. 对%s的意见：", i + 1, title));
+        json_array_extend(lines, statement);
+        motion_add_figure(d, title, NULL, motion_join(statement, NULL, " "));
+    }
+    motion_set_line(d, "responses", responses);
+    return motion_add_letter(d, response_kind_code(kind), response_words[kind].form,
+                             json_pack("{s:o}", "reasons", lines));
+}
+
+/* --- the two kinds ---------------------------------------------------------------------------- */
+
+static enum gz_err ask_opinion(struct motion_writing *d)
+{
+    return ask_response(d, RESPONSE_OPINION);
+}
+
+static enum gz_err write_opinion(struct motion_writing *d)
+{
+    json_object_set_new(d->text, "says",
+                        json_sprintf("对被告的 %zu 份证据发表质证意见", json_array_size(d->found)));
+    motion_add_notice(d, json_string("已认可的事项，法院可以据此认定事实，此后一般不能反悔。"));
+    return write_response(d, RESPONSE_OPINION);
+}
+
+static enum gz_err ask_reply(struct motion_writing *d)
+{
+    return ask_response(d, RESPONSE_REPLY);
+}
+
+static enum gz_err write_reply(struct motion_writing *d)
+{
+    json_object_set_new(d->text, "says",
+                        json_sprintf("对 %zu 份管辖权异议提出答辩", json_array_size(d->found)));
+    return write_response(d, RESPONSE_REPLY);
+}
+
+const struct motion_rules opinion_rules = {RESPONSE_OPINION_CODE, "质证意见", "发表质证意见",
+                                           ask_opinion, write_opinion};
+const struct motion_rules reply_rules = {RESPONSE_REPLY_CODE, "对管辖权异议的答辩意见",
+                                         "答辩管辖权异议", ask_reply, write_reply};

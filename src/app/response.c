@@ -1,0 +1,101 @@
+#include "app/response.h"
+
+#include "base/buf.h"
+#include "host/json_member.h"
+
+const char *response_kind_code(enum response_kind kind)
+{
+    return kind == RESPONSE_OPINION ? RESPONSE_OPINION_CODE : RESPONSE_REPLY_CODE;
+}
+
+enum response_kind response_kind_of(struct bytes code)
+{
+    enum response_kind kind = 0;
+    while (kind < RESPONSE_KINDS && !bytes_eq(code, bytes_str(response_kind_code(kind)))) kind++;
+    return kind;
+}
+
+/* --- stances ---------------------------------------------------------------------------------- */
+
+/* LAW 最高人民法院关于适用民事诉讼法的解释#104 */
+const struct opinion_term opinion_points[OPINION_POINTS] = {
+    {"authenticity", "真实性"}, {"legality", "合法性"}, {"relevance", "关联性"}};
+const struct opinion_term opinion_stances[OPINION_STANCES] = {
+    {"admitted", "认可"}, {"denied", "不认可"}, {"unconfirmed", "无法确认"}};
+
+bool opinion_objects(const json_t *response)
+{
+    for (size_t i = 0; i < OPINION_POINTS; i++) {
+        const char *stance = json_member_str(response, opinion_points[i].code);
+        if (stance[0] != 0 && strcmp(stance, "admitted") != 0) return true;
+    }
+    return false;
+}
+
+json_t *opinion_words(const json_t *response)
+{
+    DEFER(buf_fini) struct buf words = {0};
+    for (const struct opinion_term *p = opinion_points; p < opinion_points + OPINION_POINTS; p++)
+        for (const struct opinion_term *s = opinion_stances; s < opinion_stances + OPINION_STANCES;
+             s++)
+            if (json_member_is(response, p->code, s->code) &&
+                buf_add_all(&words, words.n == 0 ? "" : "，", p->label, s->label) != GZ_OK)
+                return NULL;
+    return json_stringn(words.n == 0 ? "" : (const char *)words.p, words.n);
+}
+
+/* --- keys ------------------------------------------------------------------------------------- */
+
+struct paper_key paper_key_decode(const json_t *object)
+{
+    return (struct paper_key){(int)json_integer_value(json_object_get(object, "party")),
+                              json_integer_value(json_object_get(object, "paper"))};
+}
+
+json_t *paper_key_json(struct paper_key key)
+{
+    return json_pack("{s:i, s:I}", "party", key.party, "paper", (json_int_t)key.paper);
+}
+
+json_t *paper_key_find(const json_t *list, struct paper_key key)
+{
+    for (size_t i = json_array_size(list); i-- > 0;)
+        if (paper_key_eq(paper_key_decode(json_array_get(list, i)), key))
+            return json_array_get(list, i);
+    return NULL;
+}
+
+/* --- the docket ------------------------------------------------------------------------------- */
+
+struct paper_key forwarded_key(struct forwarded f)
+{
+    return paper_key_decode(docket_stored(f.status, f.entry));
+}
+
+/* The platform's own entry for an exhibit only brings a certificate that came late. */
+enum response_kind forwarded_response_kind(struct forwarded f)
+{
+    if (f.entry->by == BY_PLATFORM || f.entry->party < 1 || forwarded_key(f).paper < 1)
+        return RESPONSE_KINDS;
+    if (f.entry->code == DOCKET_PARTY_EVIDENCE) return RESPONSE_OPINION;
+    return f.entry->code == DOCKET_JURISDICTION_OBJECTION ? RESPONSE_REPLY : RESPONSE_KINDS;
+}
+
+/* Whether this later entry leaves nothing to respond to. */
+static bool settles_forwarded(struct forwarded f, const struct docket_entry *later)
+{
+    const json_t *keys = json_object_get(docket_stored(f.status, later), RESPONDS_TO);
+    if (paper_key_find(keys, forwarded_key(f)) != NULL) return true;
+    if (docket_decides(later) || later->code == DOCKET_DISMISSED) return true;
+    if (later->code == DOCKET_DROPPED) return later->party == f.entry->party;
+    return f.entry->code == DOCKET_JURISDICTION_OBJECTION &&
+           docket_is(later, DOCKET_BIT(JURISDICTION_RULED) | DOCKET_BIT(TRANSFERRED));
+}
+
+bool forwarded_is_open(struct forwarded f)
+{
+    if (forwarded_response_kind(f) == RESPONSE_KINDS) return false;
+    DOCKET_EACH(later, f.docket)
+        if (later > f.entry && settles_forwarded(f, later)) return false;
+    return json_member_is(f.status, "state", court_state_name(COURT_ACCEPTED));
+}
