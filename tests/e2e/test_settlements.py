@@ -266,13 +266,15 @@ def check_arrivals(w, loan, clerk):
     case = f"cases/ccb.sd/{loan.suit}/defendants"
     defendant = f"{case}/{clerk.ask(case)['parties'][0]['place']}"
 
+    def newest():
+        papers = w.officer.ask(f"suits/{loan.suit}/course")["defendant_papers"]["papers"]
+        return next(paper for paper in papers if "补送存证证书" not in str(paper["step"]))
+
     def forward(**paper):
         number = clerk.ask(defendant, {"on": w.day(0), **paper}, "paper/1")["paper"]
         clerk.ask(defendant, {"act": "forward", "paper": number})
         until(lambda: "party_paper" in loan.duties())
-        return until(
-            lambda: w.officer.ask(f"suits/{loan.suit}/course")["defendant_papers"]["papers"][0],
-            lambda shown: shown["statements"])
+        return until(newest, lambda shown: shown["statements"])
 
     shown = forward(act="answer", answer={"rows": {"D8": {
         "agrees": False, "text": REASON, "paid": [{"on": w.day(-20), "amount": "5000.00"}]}}})
