@@ -3,8 +3,6 @@ import io
 import struct
 import zlib
 
-from PIL import Image
-
 
 def pdf(text: str) -> bytes:
     parts = [b"<< /Type /Catalog /Pages 2 0 R >>", b"<< /Type /Pages /Kids [3 0 R] /Count 1 >>",
@@ -27,6 +25,8 @@ def png(text: str) -> bytes:
 
 
 def jpeg(text: str) -> bytes:
+    from PIL import Image  # noqa: PLC0415 (Schemathesis loads this file without it)
+
     file = io.BytesIO()
     Image.new("L", (8, 8), 192).save(file, "JPEG", comment=text.encode())
     return file.getvalue()
