@@ -3,6 +3,7 @@
 #include "base/wiped_buf.h"
 #include "document/package_write.h"
 #include "document/paper_parts.h"
+#include "document/printed_text.h"
 
 #define XML_HEAD   "<?xml version='1.0' encoding='UTF-8' standalone='yes'?>"
 #define OOXML      "http://schemas.openxmlformats.org/"
@@ -41,8 +42,11 @@ static const struct docx_style closing_style = {"宋体", 12, KEPT "<w:spacing w
 static const struct docx_style signature_style = {
     "宋体", 12, KEPT "<w:spacing w:before='480'/><w:jc w:val='right'/>"};
 
-static enum gz_err add_paragraphs(struct buf *xml, struct bytes text, const struct docx_style *s)
+static enum gz_err add_paragraphs(struct buf *xml, struct bytes typed, const struct docx_style *s)
 {
+    DEFER(wiped_buf_fini) struct buf printed = {0};
+    TRY(printed_text_add(NULL, typed, PRINTED_LINES, &printed));
+    struct bytes text = buf_bytes(&printed);
     if (text.n == 0) return buf_add_str(xml, "<w:p/>");
     for (struct bytes line; paper_take_line(&text, &line);) {
         TRY(buf_addf(xml,

@@ -1,16 +1,14 @@
 #include "document/font.h"
 
-#include <limits.h>
 #include <pango/pangocairo.h>
 #include <pango/pangofc-fontmap.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
 
 #include "base/text.h"
 #include "document/font_file.h"
 #include "document/glyph.h"
+#include "document/printed_text.h"
 
 #define REST_ROW(part)                                                                             \
     {                                                                                              \
@@ -33,34 +31,6 @@ struct fonts {
     unsigned       tiers; /* opened */
     struct glyphs *glyphs;
 };
-
-/* --- where they are --------------------------------------------------------------------------- */
-
-static bool has_fonts(const char *folder)
-{
-    char path[FONT_PATH_MAX + 32];
-    snprintf(path, sizeof path, "%s/%s", folder, files[0].name);
-    return access(path, R_OK) == 0;
-}
-
-static void find_folder(char out[FONT_PATH_MAX])
-{
-    static const char *const places[] = {"data/fonts", "../share/guzheng/fonts", "../data/fonts"};
-    const char              *given = getenv("GUZHENG_FONTS");
-    char                     program[PATH_MAX];
-    if (given != NULL) {
-        snprintf(out, FONT_PATH_MAX, "%s", given);
-        return;
-    }
-    const ssize_t n = readlink("/proc/self/exe", program, sizeof program - 1);
-    program[n < 0 ? 0 : n] = 0;
-    char *slash = strrchr(program, '/');
-    if (slash != NULL) *slash = 0;
-    for (size_t i = 0; i < COUNT_OF(places); i++) {
-        const int length = snprintf(out, FONT_PATH_MAX, "%s/%s", program, places[i]);
-        if (length > 0 && length < FONT_PATH_MAX && has_fonts(out)) return;
-    }
-}
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
@@ -114,7 +84,7 @@ enum gz_err fonts_open(const char *folder, struct fonts **out, struct buf *why)
 {
     DEFER(fonts_close) struct fonts *f = calloc(1, sizeof *f);
     if (f == NULL) return GZ_MEMORY;
-    if (folder == NULL) find_folder(f->folder);
+    if (folder == NULL) (void)font_folder_find(f->folder);
     else snprintf(f->folder, sizeof f->folder, "%s", folder);
     f->config = FcConfigCreate();
     if (f->config == NULL) return GZ_MEMORY;
@@ -163,8 +133,9 @@ static bool is_in_open_font(const struct fonts *f, uint32_t rune)
 }
 
 /* A file of rare characters that is not there costs those characters, not the page. */
-static bool is_printable(struct fonts *f, uint32_t rune)
+static bool is_printable(void *fonts, uint32_t rune)
 {
+    struct fonts *f = fonts;
     if (text_is_hidden_rune(rune)) return false;
     while (!is_in_open_font(f, rune)) {
         if (f->tiers == TIERS) return false;
@@ -175,11 +146,5 @@ static bool is_printable(struct fonts *f, uint32_t rune)
 
 enum gz_err fonts_add_text(struct fonts *f, struct bytes text, struct buf *out)
 {
-    for (size_t at = 0; at < text.n;) {
-        const size_t   from = at;
-        const uint32_t rune = text_next_rune(text, &at);
-        if (is_printable(f, rune)) TRY(buf_add(out, bytes_slice(text, from, at)));
-        else TRY(buf_addf(out, "\\u{%x}", (unsigned)rune));
-    }
-    return GZ_OK;
+    return printed_text_add(&(struct repertoire){is_printable, f}, text, PRINTED_RECORD, out);
 }

@@ -19,7 +19,7 @@ void           fonts_close(struct fonts **f); /* for DEFER */
 void          *fonts_map(const struct fonts *f);
 /* For lines that Pango does not set (text_lines.h). */
 struct glyphs *fonts_glyphs(const struct fonts *f);
-/* Append text (checked UTF-8) as it can be printed: what is invisible, turns the direction of text,
- * or stands in none of the fonts becomes \u{…}. The files of rare characters are opened when the
- * first text needs them. */
+/* Appends text (checked UTF-8) as evidence is printed: see PRINTED_RECORD in printed_text.h. The
+ * files of rare characters are opened when the first text needs them, so every text of a sheet must
+ * pass through this function. */
 enum gz_err    fonts_add_text(struct fonts *f, struct bytes text, struct buf *out);

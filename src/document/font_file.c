@@ -3,9 +3,12 @@
 #include <cairo-ft.h>
 #include <ft2build.h>
 #include FT_ADVANCES_H
+#include <limits.h>
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 struct font_file {
     struct font_file    *next;
@@ -80,4 +83,33 @@ bool font_file_glyph(struct font_file *f, uint32_t rune, struct glyph *out)
     out->index = index;
     out->advance = (int32_t)(advance * GLYPH_EM / f->asked->units_per_EM);
     return true;
+}
+
+/* --- the folder ------------------------------------------------------------------------------- */
+
+static bool has_fonts(const char *folder)
+{
+    char path[FONT_PATH_MAX + 32];
+    snprintf(path, sizeof path, "%s/serif.otf", folder);
+    return access(path, R_OK) == 0;
+}
+
+bool font_folder_find(char out[FONT_PATH_MAX])
+{
+    static const char *const places[] = {"data/fonts", "../share/guzheng/fonts", "../data/fonts"};
+    const char              *given = getenv("GUZHENG_FONTS");
+    char                     program[PATH_MAX];
+    if (given != NULL) {
+        snprintf(out, FONT_PATH_MAX, "%s", given);
+        return has_fonts(out);
+    }
+    const ssize_t n = readlink("/proc/self/exe", program, sizeof program - 1);
+    program[n < 0 ? 0 : n] = 0;
+    char *slash = strrchr(program, '/');
+    if (slash != NULL) *slash = 0;
+    for (size_t i = 0; i < COUNT_OF(places); i++) {
+        const int length = snprintf(out, FONT_PATH_MAX, "%s/%s", program, places[i]);
+        if (length > 0 && length < FONT_PATH_MAX && has_fonts(out)) return true;
+    }
+    return false;
 }

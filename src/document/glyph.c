@@ -42,9 +42,11 @@ struct glyphs {
 
 enum gz_err glyphs_new(const char *folder, struct glyphs **out)
 {
+    char installed[FONT_PATH_MAX];
+    if (folder == NULL && !font_folder_find(installed)) return GZ_MISSING;
     struct glyphs *g = calloc(1, sizeof *g);
     if (g == NULL) return GZ_MEMORY;
-    snprintf(g->folder, sizeof g->folder, "%s", folder);
+    snprintf(g->folder, sizeof g->folder, "%s", folder == NULL ? installed : folder);
     *out = g;
     return GZ_OK;
 }

@@ -22,7 +22,7 @@ struct glyph {
 };
 struct glyphs;
 
-/* folder: where data/fonts stand. */
+/* folder: where data/fonts stand. NULL: the installed ones, and GZ_MISSING if there are none. */
 enum gz_err glyphs_new(const char *folder, struct glyphs **out);
 void        glyphs_free(struct glyphs **g); /* for DEFER */
 /* GZ_MISSING: it may not be shown (text_is_hidden_rune), or no font has it. */

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/base32.h"
+#include "document/printed_text.h"
 #include "host/json_member.h"
 
 struct bytes directory_name(const json_t *directory, struct bytes organisation)
@@ -67,7 +68,7 @@ enum gz_err write_paper_head(struct writing *w, const struct paper_head *head)
 enum gz_err write_text_value(struct writing *w, const char *label, struct bytes text)
 {
     DEFER(buf_fini) struct buf safe = {0};
-    TRY(fonts_add_text(w->fonts, text, &safe));
+    TRY(printed_text_add_typed(w->fonts, text, &safe));
     return write_value(w, label, buf_bytes(&safe), PAGE_BODY);
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "document/printed_text.h"
 #include "document/text_ties.h"
 
 enum {
@@ -25,7 +26,7 @@ bool paper_ends(struct bytes text, const char *words)
 bool paper_take_line(struct bytes *rest, struct bytes *line)
 {
     if (rest->p == NULL) return false;
-    if (bytes_take_line(rest, line)) return true;
+    if (printed_take_line(rest, line)) return true;
     *line = *rest;
     *rest = (struct bytes){0};
     return true;

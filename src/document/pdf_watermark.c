@@ -20,11 +20,8 @@ static void draw_watermark_lines(const struct text_lines *lines, cairo_t *cr, in
 
 enum gz_err pdf_watermark_draw(struct fonts *fonts, struct bytes text, struct buf *out)
 {
-    DEFER(buf_fini) struct buf               printable = {0};
     DEFER(text_lines_fini) struct text_lines lines = {.glyphs = fonts_glyphs(fonts)};
-    TRY(fonts_add_text(fonts, text, &printable));
-    const struct paragraph words = {
-        .text = buf_bytes(&printable), .style = LINE_SMALL, .align = LINE_CENTER};
+    const struct paragraph words = {.text = text, .style = LINE_SMALL, .align = LINE_CENTER};
     TRY(text_lines_add(&lines, &words, PAGE_TEXT_PT * PT));
     cairo_surface_t *page = pdf_surface_new(out, PAGE_WIDTH_PT, PAGE_HEIGHT_PT);
     cairo_t         *cr = cairo_create(page);

@@ -1,8 +1,8 @@
 #include "document/text_lines.h"
 
-#include <stdio.h>
-
 #include "base/text.h"
+#include "base/wiped_buf.h"
+#include "document/printed_text.h"
 #include "document/text_ties.h"
 
 enum { WIDE_BLANK = 0x3000 };
@@ -83,24 +83,16 @@ static enum gz_err add_glyph(struct text_lines *t, enum line_style style, uint32
     return buf_add(&t->slots, (struct bytes){(uint8_t *)&s, sizeof s});
 }
 
-/* What cannot be shown is written out, as on every printed page (fonts_add_text). */
-static enum gz_err add_written_out(struct text_lines *t, enum line_style style, uint32_t rune)
+static enum gz_err add_characters(struct text_lines *t, enum line_style style, struct bytes typed)
 {
-    char      out[16];
-    const int n = snprintf(out, sizeof out, "\\u{%x}", (unsigned)rune);
-    for (int i = 0; i < n; i++)
-        TRY(add_glyph(t, style, (uint8_t)out[i], (struct bytes){(uint8_t *)&out[i], 1}));
-    return GZ_OK;
-}
-
-static enum gz_err add_characters(struct text_lines *t, enum line_style style, struct bytes text)
-{
+    DEFER(wiped_buf_fini) struct buf printed = {0};
+    const struct repertoire          fonts = printed_repertoire(t->glyphs);
+    TRY(printed_text_add(&fonts, typed, PRINTED_LINE, &printed));
+    const struct bytes text = buf_bytes(&printed);
     for (size_t at = 0; at < text.n;) {
         const size_t   from = at;
         const uint32_t rune = text_next_rune(text, &at);
-        enum gz_err    e = add_glyph(t, style, rune, bytes_slice(text, from, at));
-        if (e == GZ_MISSING) e = add_written_out(t, style, rune);
-        TRY(e);
+        TRY(add_glyph(t, style, rune, bytes_slice(text, from, at)));
     }
     return GZ_OK;
 }

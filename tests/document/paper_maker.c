@@ -1,10 +1,11 @@
 /* A paper of a suit as PDF, for the scripts: `paper_maker OUT.pdf ROWS.txt [HEAD [FOOT]]`.
  * paper_rows.h says what stands in ROWS.txt. It is made twice: the second time all fonts and glyphs
- * are known, and the bytes must be the same. */
+ * are known, and the bytes must be the same. OUT.docx gives a Word file. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "document/complaint_docx.h"
 #include "document/paper_page.h"
 #include "host/file.h"
 #include "paper_rows.h"
@@ -25,6 +26,9 @@ int main(int argc, char **argv)
     p.head = argument(argc, argv, 3);
     p.foot = argument(argc, argv, 4);
     if (fonts_open(getenv("GUZHENG_FONTS"), &fonts, &why) != GZ_OK) return 1;
+    if (strstr(argv[1], ".docx") != NULL)
+        return complaint_docx(&p, &pdf) != GZ_OK ||
+               file_replace(argv[1], buf_bytes(&pdf), 0644) != GZ_OK;
     enum gz_err e = paper_pdf(fonts, &p, &pdf);
     if (e == GZ_OK) e = paper_pdf(fonts, &p, &again);
     if (e != GZ_OK) fprintf(stderr, "%s\n", err_name(e));

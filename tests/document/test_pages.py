@@ -48,10 +48,11 @@ def characters(folder):
 
 def what_could_deceive(folder):
     out = folder / "page.pdf"
-    for what, text, shown in [("a turned direction", "a\u202e001", "a\\u{202e}001"),
-                              ("nothing to see", "a\u200bb", "a\\u{200b}b"),
-                              ("a control character", "a\u0085b", "a\\u{85}b"),
-                              ("in no font", "a\U00012000b", "a\\u{12000}b"),
+    for what, text, shown in [("a turned direction", "a\u202e001", "a〔无法打印：U+202E〕001"),
+                              ("nothing to see", "a\u200bb", "a〔无法打印：U+200B〕b"),
+                              ("a control character", "a\x1bb", "a〔无法打印：U+001B〕b"),
+                              ("a line end", "a\r\nb\x85c", "a↵b↵c"),
+                              ("in no font", "a\U00012000b", "a〔无法打印：U+12000〕b"),
                               ("markup", "<b>&amp;</b>", "<b>&amp;</b>")]:
         make(out, text)
         check(what + " is written out", shown in text_of(out), text_of(out))
@@ -103,7 +104,7 @@ def fonts_are_missing(folder):
         (some / name).symlink_to(Path(FONTS) / name)
     out = folder / "page.pdf"
     check("made without rare characters", make(out, "甲𠮷", fonts=some) == 0)
-    check("they are written out", "甲\\u{20bb7}" in text_of(out), text_of(out))
+    check("they are written out", "甲〔无法打印：U+20BB7〕" in text_of(out), text_of(out))
     check("no font at all: refused", make(out, "甲", fonts=folder / "none") == 1)
 
 

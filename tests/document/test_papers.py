@@ -7,7 +7,11 @@ import re
 import subprocess
 import sys
 import tempfile
+import zipfile
 from pathlib import Path
+from xml.etree import ElementTree
+
+from support.typed_text import SAMPLES, misprinted, pdf_text
 
 MAKER, FONTS, VECTORS = sys.argv[1], sys.argv[2], Path(sys.argv[3]) / "papers"
 NOTES = (VECTORS / "notes-2025-07.txt").read_text("utf-8").strip().replace("\n", "⏎")
@@ -208,7 +212,20 @@ def any_text(folder: Path) -> None:
               paper.text)
     paper = Paper(folder, "complaint", [["T1", "", "a\u202e001"], ["A1", "甲", "\U00012000"]])
     check("what deceives or has no glyph is written out",
-          "a\\u{202e}001" in paper.text and "\\u{12000}" in paper.text, paper.text)
+          "a〔无法打印：U+202E〕001" in paper.text and "甲〔无法打印：U+12000〕" in paper.text,
+          paper.text)
+
+
+def separators(folder: Path) -> None:
+    text = "⏎".join(SAMPLES).replace("x\ny", "x⏎y").replace("\r\n", "\r⏎")
+    rows = [["T1", "", "民事起诉状"], ["D1", "事实", text]]
+    wrong = misprinted(pdf_text(Paper(folder, "complaint", rows).pdf.read_bytes()))
+    check("separators separate, and marks leave nothing", not wrong, wrong)
+    run(MAKER, folder / "a.docx", folder / "a.complaint.txt")
+    with zipfile.ZipFile(folder / "a.docx") as file:
+        body = ElementTree.fromstring(file.read("word/document.xml"))
+    wrong = misprinted("\n".join("".join(p.itertext()) for p in body.iterfind(".//{*}p")))
+    check("so it is in Word", not wrong, wrong)
 
 
 def refusals(folder: Path) -> None:
@@ -226,7 +243,7 @@ def refusals(folder: Path) -> None:
 def main() -> int:
     with tempfile.TemporaryDirectory() as name:
         for test in (complaints, rows_and_frames, titles_of_sections, end_of_complaint, boxes,
-                     annexed_list, lists, letters, any_text, refusals):
+                     annexed_list, lists, letters, any_text, separators, refusals):
             test(Path(name))
     return 1 if failed else 0
 

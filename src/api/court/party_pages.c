@@ -261,18 +261,22 @@ static enum gz_err post_agent(void *ctx, struct page_call *call, json_t **answer
 static enum gz_err get_draft(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    json_t *draft = NULL;
+    DEFER(json_unref) json_t *draft = NULL, *unprintable = NULL;
     TRY(party_draft_read(&p.visit.of, p.defendant->place, &draft));
-    *answer = json_pack("{s:o}", "draft", draft);
+    TRY(party_draft_unprintable(draft, &unprintable));
+    *answer = json_pack("{s:O, s:O*}", "draft", draft, "unprintable", unprintable);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    (void)answer;
-    return party_draft_save(&p.visit.of, p.defendant->place, json_object_get(call->body, "draft"),
-                            &call->why);
+    const json_t *draft = json_object_get(call->body, "draft");
+    json_t       *unprintable = NULL;
+    TRY(party_draft_save(&p.visit.of, p.defendant->place, draft, &call->why));
+    TRY(party_draft_unprintable(draft, &unprintable));
+    *answer = json_pack("{s:o*}", "unprintable", unprintable);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 static enum gz_err get_preview(void *ctx, struct page_call *call, json_t **answer)
@@ -281,7 +285,8 @@ static enum gz_err get_preview(void *ctx, struct page_call *call, json_t **answe
     DEFER(json_unref) json_t *draft = NULL, *typed = NULL;
     const struct party_case  *c = &p.visit.of;
     TRY(party_draft_read(c, p.defendant->place, &draft));
-    TRY(party_answer_read(json_object_get(draft, "answer"), c->open.today, &typed, &call->why));
+    TRY(party_answer_read(json_object_get(draft, "answer"), c->open.today, FORM_BY_PARTY, &typed,
+                          &call->why));
     const struct submitted_paper paper = {.step.kind = PARTY_PAPER_ANSWER, .content.answer = typed};
     TRY(party_paper_print(c, p.defendant, &paper, NULL, &call->reply->body));
     return send_body(call, answer);

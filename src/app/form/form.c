@@ -5,6 +5,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/font.h"
+#include "document/glyph.h"
+#include "document/printed_text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "intake/field_value.h"
@@ -12,6 +14,7 @@
 #include "litigation/suit_read.h"
 
 enum { TEXT_MAX = 100, LONG_MAX_CHARACTERS = 1000, LINES_MAX = 20, FIGURES_SIZE = 64 };
+enum { NAMED_MAX = 8 };
 
 /* --- blanks ----------------------------------------------------------------------------------- */
 
@@ -101,13 +104,50 @@ enum gz_err form_check_length(struct form_value *v, unsigned max)
     return check_limit(v, characters, max, "个字");
 }
 
-static enum gz_err check_printable(struct form_value *v, struct bytes text)
+/* Names each unprintable character once, and only the first few. A suit also reserves some. */
+static enum gz_err name_unprintable(const struct form_value *v, struct glyphs *g, struct buf *out)
 {
-    DEFER(wiped_buf_fini) struct buf printed = {0};
-    if (v->form->fonts == NULL) return GZ_OK;
-    TRY(fonts_add_text(v->form->fonts, text, &printed));
-    if (suit_text_is_printable(text) && bytes_eq(buf_bytes(&printed), text)) return GZ_OK;
-    return form_refuse(v, "含有无法打印的字符，如表情、竖线、换行：请删除或重新输入");
+    const struct repertoire fonts = printed_repertoire(g);
+    size_t                  named = 0;
+    for (size_t at = 0, before = 0; at < v->text.n; before = at) {
+        const uint32_t     rune = text_next_rune(v->text, &at);
+        const struct bytes one = bytes_slice(v->text, before, at);
+        const bool is_reserved = v->form->author == FORM_BY_STAFF && !text_is_hidden_rune(rune) &&
+                                 !suit_text_is_printable(one);
+        if (!is_reserved && !printed_lacks(&fonts, rune)) continue;
+        if (memmem(v->text.p, before, one.p, one.n) != NULL) continue;
+        if (named++ == NAMED_MAX) return buf_add_str(out, "等");
+        TRY(buf_add_str(out, "“"));
+        TRY(printed_add_name(rune, out));
+        TRY(buf_add_str(out, "”"));
+    }
+    return GZ_OK;
+}
+
+/* Without installed fonts nothing is refused here, because printing then reports the true cause. */
+static enum gz_err check_printable(struct form_value *v)
+{
+    DEFER(glyphs_free) struct glyphs *own = NULL;
+    DEFER(wiped_buf_fini) struct buf  names = {0};
+    const enum gz_err                 e = v->form->fonts != NULL ? GZ_OK : glyphs_new(NULL, &own);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(name_unprintable(v, own != NULL ? own : fonts_glyphs(v->form->fonts), &names));
+    if (names.n == 0) return GZ_OK;
+    TRY(buf_addf(&v->wrong, "含有无法打印的字符%.*s：请删除或改用常用字", (int)names.n,
+                 (const char *)names.p));
+    return form_refuse(v, v->form->author == FORM_BY_STAFF
+                              ? ""
+                              : "。要用维吾尔文、藏文、蒙古文等文字陈述，请写在纸上，"
+                                "拍照后作为证据提交，或把纸质件交给法院");
+}
+
+/* Replaces the text by what the paper will say, so that later checks and readers see the same. */
+static enum gz_err take_as_printed(struct form_value *v, enum printed_as as)
+{
+    TRY(check_printable(v));
+    TRY(printed_text_add(NULL, v->text, as, &v->printed));
+    v->text = form_trim(buf_bytes(&v->printed));
+    return v->text.n > 0 ? GZ_OK : form_refuse(v, "未填写");
 }
 
 static enum gz_err check_line_count(struct form_value *v, size_t n)
@@ -121,13 +161,12 @@ static enum gz_err read_text(struct form_value *v)
     const bool           is_long = type == TYPED_LONG || type == TYPED_LINES;
     const unsigned       usual = is_long ? LONG_MAX_CHARACTERS : TEXT_MAX;
     TRY(form_check_length(v, v->field->max != 0 ? v->field->max : usual));
-    TRY(form_set(v, type == TYPED_LINES ? json_array() : string_of(v->text)));
-    if (!is_long) return check_printable(v, v->text);
-    for (struct bytes rest = v->text, line; form_next_line(&rest, &line);) {
-        TRY(check_printable(v, line));
-        if (type == TYPED_LINES && json_array_append_new(v->json, string_of(line)) != 0)
-            return GZ_MEMORY;
-    }
+    if (type != TYPED_PARTY && (v->form->fonts != NULL || v->form->author == FORM_BY_PARTY))
+        TRY(take_as_printed(v, is_long ? PRINTED_LINES : PRINTED_LINE));
+    if (type != TYPED_LINES) return form_set(v, string_of(v->text));
+    TRY(form_set(v, json_array()));
+    for (struct bytes rest = v->text, line; form_next_line(&rest, &line);)
+        if (json_array_append_new(v->json, string_of(line)) != 0) return GZ_MEMORY;
     return check_line_count(v, json_array_size(v->json));
 }
 
@@ -240,13 +279,9 @@ static enum gz_err read_rows(struct form_value *v, json_t *given)
     TRY(check_line_count(v, json_array_size(rows)));
     TRY(form_set(v, json_array()));
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        DEFER(buf_fini) struct buf why = {0};
-        DEFER(form_fini)
-        struct form       row = {.body = json_array_get(rows, i),
-                                 .today = v->form->today,
-                                 .fonts = v->form->fonts,
-                                 .ctx = v->form->ctx};
-        const enum gz_err e = form_read(&row, v->field->columns, &why);
+        DEFER(buf_fini) struct buf   why = {0};
+        DEFER(form_fini) struct form row = form_part(v->form, json_array_get(rows, i));
+        const enum gz_err            e = form_read(&row, v->field->columns, &why);
         if (e != GZ_MALFORMED) TRY(e);
         else
             TRY(buf_addf(&v->wrong, "%s第 %zu 行的%.*s", v->wrong.n > 0 ? "。" : "", i + 1,
@@ -316,6 +351,7 @@ void form_read_field(struct form *form, const struct form_field *f)
     if (e != GZ_OK) form->failure = e;
     json_decref(v.json);
     wiped_buf_fini(&v.wrong);
+    wiped_buf_fini(&v.printed);
 }
 
 enum gz_err form_finish(const struct form *form, struct buf *why)
@@ -358,6 +394,15 @@ void form_ask(struct form *form, const struct form_field *f, const char *known)
     if (json_array_append_new(form->fields, form_field_json(f, known)) != 0)
         form->failure = GZ_MEMORY;
     form_read_field(form, f);
+}
+
+struct form form_part(const struct form *whole, const json_t *body)
+{
+    return (struct form){.body = body,
+                         .today = whole->today,
+                         .author = whole->author,
+                         .fonts = whole->fonts,
+                         .ctx = whole->ctx};
 }
 
 void form_fini(struct form *form)

@@ -59,22 +59,29 @@ struct form_field {
     enum gz_err (*check)(struct form_value *v);
 };
 
+/* A party signs his texts on a court paper, so each must be printable. Where staff enter the same
+ * form from his paper, anything is accepted, and documents print a substitute (printed_text.h). */
+enum form_author { FORM_BY_STAFF, FORM_BY_PARTY };
+
 struct fonts;
 struct form {
     /* The caller sets these, which are borrowed. */
-    const json_t *body; /* the answers by key; other members are ignored */
-    struct date   today;
-    struct fonts *fonts;         /* if set, texts must be printable on a court paper */
-    void         *ctx;           /* for the `check` functions */
-    bool          takes_numbers; /* a JSON integer counts as its digits in every field */
-    bool          is_stored;     /* the body was stored earlier: a TYPED_TEXT is taken unchecked */
+    const json_t    *body; /* the answers by key; other members are ignored */
+    struct date      today;
+    enum form_author author;
+    struct fonts    *fonts;         /* if set, texts must be printable in a suit's papers */
+    void            *ctx;           /* for the `check` functions */
+    bool             takes_numbers; /* a JSON integer counts as its digits in every field */
+    bool             is_stored; /* the body was stored earlier: a TYPED_TEXT is taken unchecked */
     /* The results, each NULL until it is first used. form_fini releases them. */
-    json_t       *fields;  /* what form_ask offered */
-    json_t       *values;  /* by key; a field that is empty or wrong has none */
-    json_t       *errors;  /* by key: a Chinese sentence that begins with the field's label */
-    enum gz_err   failure; /* GZ_MEMORY, kept for form_finish */
+    json_t          *fields;  /* what form_ask offered */
+    json_t          *values;  /* by key; a field that is empty or wrong has none */
+    json_t          *errors;  /* by key: a Chinese sentence that begins with the field's label */
+    enum gz_err      failure; /* GZ_MEMORY, kept for form_finish */
 };
-void form_fini(struct form *form);
+void        form_fini(struct form *form);
+/* An empty form for a part of the answers, which is read by the rules of the whole. */
+struct form form_part(const struct form *whole, const json_t *body);
 
 /* Reads all fields, then returns form_finish. */
 enum gz_err form_read(struct form *form, const struct form_field *fields, struct buf *why);
@@ -96,6 +103,7 @@ struct form_value {
     json_t                  *json;   /* the value so far */
     int64_t                  number; /* fen, a whole number, date_to_days, or a choice's index */
     struct buf               wrong;
+    struct buf               printed; /* owns the text of a form that is printed */
 };
 /* Returns GZ_MALFORMED. The sentence follows the label: “金额” + "多于欠款：请核对". */
 enum gz_err form_refuse(struct form_value *v, const char *sentence);

@@ -4,6 +4,7 @@
 #include "base/wiped_buf.h"
 #include "document/page_text.h"
 #include "document/pdf_archive.h"
+#include "document/printed_text.h"
 #include "host/json_member.h"
 #include "host/json_text.h"
 
@@ -18,7 +19,7 @@ static enum gz_err print_privacy_text(struct writing *w, const char *label, stru
 {
     DEFER(wiped_buf_fini) struct buf safe = {0};
     if (text.n == 0) return GZ_OK;
-    TRY(fonts_add_text(w->fonts, text, &safe));
+    TRY(printed_text_add_typed(w->fonts, text, &safe));
     if (label != NULL) return write_value(w, label, buf_bytes(&safe), PAGE_BODY);
     TRY(buf_add_byte(&safe, 0));
     return write_paragraph(w, PAGE_BODY, (const char *)safe.p);

@@ -7,6 +7,7 @@ import type { Schemas } from './client'
 import Download from './Download.vue'
 import { useTyped } from './draft'
 import { loadedSuit, seatUrl, served, suit } from './suit'
+import Unprintable from './Unprintable.vue'
 
 const POWERS = [
   { key: 'general', says: '一般授权', note: '替您答复、交证据、开庭' },
@@ -53,12 +54,14 @@ const appoint = async () => {
       <label class="field"
         ><span>代理人的姓名</span><input v-model="typed.name" autocomplete="off"
       /></label>
+      <Unprintable :text="typed.name" />
       <label class="field"
         ><span>代理人的身份证号码</span><input v-model="typed.number" autocomplete="off"
       /></label>
       <label class="field"
         ><span>和您的关系</span><input v-model="typed.relation" placeholder="例如 律师、配偶"
       /></label>
+      <Unprintable :text="typed.relation" />
       <label class="field"
         ><span>委托到哪天</span><input v-model="typed.until" type="date" :min="suit.today"
       /></label>

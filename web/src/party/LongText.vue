@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import Unprintable from './Unprintable.vue'
 
 /** A `maxlength` would cut a pasted text without a word, so the field only warns. */
 const MOST = 2000
@@ -13,5 +14,6 @@ const excess = computed(() => [...text.value].length - MOST)
     ><span>{{ label }}</span
     ><textarea v-model="text" />
   </label>
+  <Unprintable :text="text" />
   <p v-if="excess > 0" class="refusal">最多写 {{ MOST }} 个字，请删掉 {{ excess }} 个字。</p>
 </template>

@@ -12,6 +12,7 @@ import { useTyped } from './draft'
 import LongText from './LongText.vue'
 import PaperList from './PaperList.vue'
 import { forSeat, papersOf, served, submit } from './suit'
+import Unprintable from './Unprintable.vue'
 
 const router = useRouter()
 /** A question or an objection that leads here says what the evidence concerns. */
@@ -98,6 +99,7 @@ const send = async () => {
       <label class="field"
         ><span>这是什么</span><input v-model="typed.name" placeholder="例如 转账截图"
       /></label>
+      <Unprintable :text="typed.name" />
       <LongText v-model="typed.text" label="它证明什么" />
       <Action :does="send" :subject="file ?? keptId">送到法院</Action>
       <RouterLink v-if="next" class="button quiet" :to="String(next)"

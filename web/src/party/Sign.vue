@@ -10,6 +10,7 @@ import { draft, saveDraft, useTyped } from './draft'
 import LongText from './LongText.vue'
 import { CHOICES, claimedPayments, composeAnswer, replyTo } from './replies'
 import { papersOf, seatUrl, submit, suit } from './suit'
+import Unprintable from './Unprintable.vue'
 
 const { questions } = defineProps<{ questions: Schemas['Question'][] }>()
 const router = useRouter()
@@ -75,6 +76,7 @@ const send = async () => {
   <p v-if="suit.state === 'answered'" class="partial">
     法院已经有您的一份答辩状。再交一份，请把仍然坚持的意见都写上，不要只写改动的。
   </p>
+  <Unprintable :text="JSON.stringify(answer)" />
   <Download :url="seatUrl('draft/answer')" name="民事答辩状（草稿）" :first="preparePreview"
     >先看看答辩状</Download
   >

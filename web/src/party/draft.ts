@@ -9,6 +9,8 @@ const SAVE_AFTER_MS = 800
 export type Draft = Record<string, unknown>
 export const draft = ref<Draft>({})
 export const saveError = ref('')
+/** The characters of the saved draft that the court cannot print. */
+export const unprintable = ref<string[]>([])
 let saved = '{}'
 let timer = 0
 let queue: Promise<unknown> = Promise.resolve()
@@ -18,7 +20,10 @@ export const isUnsaved = () => JSON.stringify(draft.value) !== saved
 const saveIfChanged = async () => {
   const text = JSON.stringify(draft.value)
   try {
-    if (text !== saved) await postJson(seatUrl('draft'), { draft: draft.value })
+    if (text !== saved) {
+      const answer = await postJson(seatUrl('draft'), { draft: draft.value })
+      unprintable.value = (answer as { unprintable?: string[] }).unprintable ?? []
+    }
     saved = text
     saveError.value = ''
   } catch (refused) {
@@ -35,7 +40,9 @@ export const forgetDraft = () => {
   saved = '{}'
 }
 export const loadDraft = async () => {
-  draft.value = (await taken(party.GET('/party/api/draft', forSeat()))).draft
+  const answer = await taken(party.GET('/party/api/draft', forSeat()))
+  draft.value = answer.draft
+  unprintable.value = answer.unprintable ?? []
   saved = JSON.stringify(draft.value)
 }
 

@@ -237,6 +237,11 @@ step('the borrower objects to evidence, makes a request and an offer, and choose
 
   await fromHome('向法院申请')
   await choose('请法院调查取证')
+  await type('具体要求', '请调取👍 رەھمەت')
+  await refusal(phone, '印不出“👍”“ر”')
+  await phone.reload()
+  await sees(phone, '拍照交给法院')
+  await checkPhone(phone, 'unprintable')
   await phone.context().setOffline(true)
   await type('具体要求', '请调取支行的收款记录')
   await refusal(phone, '还没有存到法院')

@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/form/form.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -151,10 +150,10 @@ static const struct form_field payments_field = {"paid",
                                                  .columns = payment_columns};
 
 /* Sets the row's member of `to` to the validated reply. A bare denial needs no reason. */
-static enum gz_err read_reply(const json_t *typed, const struct defence_row *row, struct date today,
-                              json_t *to, struct buf *why)
+static enum gz_err read_reply(const json_t *typed, const struct defence_row *row,
+                              const struct form *whole, json_t *to, struct buf *why)
 {
-    DEFER(form_fini) struct form form = {.body = typed, .today = today};
+    DEFER(form_fini) struct form form = form_part(whole, typed);
     json_t                      *agrees = json_object_get(typed, "agrees");
     char                         label[64];
     if (is_absent(typed)) return GZ_OK;
@@ -173,8 +172,8 @@ static enum gz_err read_reply(const json_t *typed, const struct defence_row *row
     return json_object_set(to, row->key, form.values) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err defence_read(const json_t *typed, struct date today, struct defence *out,
-                         struct buf *why)
+enum gz_err defence_read(const json_t *typed, struct date today, enum form_author author,
+                         struct defence *out, struct buf *why)
 {
     static const struct defence_row other = {.key = "other", .what = "其他免责、减责事由"};
     static const struct form_field  fields[] = {
@@ -182,7 +181,7 @@ enum gz_err defence_read(const json_t *typed, struct date today, struct defence 
          {"remarks", "其他说明", .type = TYPED_LONG, .is_optional = true, .max = DEFENCE_TEXT_MAX},
          {"mediation", "调解意愿", .type = TYPED_CHOICE, .is_optional = true, .choices = mediations},
          {0}};
-    DEFER(form_fini) struct form form = {.body = typed, .today = today};
+    DEFER(form_fini) struct form form = {.body = typed, .today = today, .author = author};
     json_t                      *rows = json_object_get(typed, "rows"), *reply;
     const char                  *key;
     if (!json_is_object(typed) || !(is_absent(rows) || json_is_object(rows)))
@@ -193,9 +192,9 @@ enum gz_err defence_read(const json_t *typed, struct date today, struct defence 
         const int row = defence_row_find(key);
         if (row < 0)
             return refuse_part("答辩内容", "含有起诉状中没有的项目：请刷新页面后重试", why);
-        TRY(read_reply(reply, &defence_rows[row], today, json_object_get(form.values, "rows"),
+        TRY(read_reply(reply, &defence_rows[row], &form, json_object_get(form.values, "rows"),
                        why));
     }
-    TRY(read_reply(json_object_get(typed, "other"), &other, today, form.values, why));
+    TRY(read_reply(json_object_get(typed, "other"), &other, &form, form.values, why));
     return defence_decode(form.values, out);
 }

@@ -9,6 +9,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/form/form.h"
 #include "base/date.h"
 #include "base/money.h"
 #include "litigation/pool.h"
@@ -60,8 +61,8 @@ void defence_fini(struct defence *d); /* for DEFER */
 
 /* Reads and validates what a defendant or clerk has typed into *out, which starts as {0}.
  * GZ_MALFORMED: Chinese sentences that name the wrong fields are appended to why. */
-enum gz_err defence_read(const json_t *typed, struct date today, struct defence *out,
-                         struct buf *why);
+enum gz_err defence_read(const json_t *typed, struct date today, enum form_author author,
+                         struct defence *out, struct buf *why);
 /* The normal form for storing and forwarding, without silent rows. NULL: out of memory. */
 json_t     *defence_encode(const struct defence *d);
 /* Reads what defence_encode wrote, without validating it again. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "document/printed_text.h"
 #include "host/host.h"
 #include "host/memory.h"
 #include "litigation/paper_make.h"
@@ -99,18 +100,6 @@ static enum gz_err keep_text(struct laying *l, struct bytes text, struct bytes *
     return GZ_OK;
 }
 
-/* Signs that are not seen could part lines or mislead whoever reads. */
-static enum gz_err add_seen(struct bytes text, struct buf *out)
-{
-    for (size_t at = 0; at < text.n;) {
-        const size_t   from = at;
-        const uint32_t rune = text_next_rune(text, &at);
-        if (rune == '\n' || !text_is_hidden_rune(rune))
-            TRY(buf_add(out, bytes_slice(text, from, at)));
-    }
-    return GZ_OK;
-}
-
 /* As the bank's paper has it: 240,000.00, 2026年9月1日. */
 static enum gz_err write_value(struct bytes type, struct bytes text, struct buf *out)
 {
@@ -120,7 +109,7 @@ static enum gz_err write_value(struct bytes type, struct bytes text, struct buf 
         return money_add_grouped(m, out);
     if (bytes_eq(type, BYTES_LIT("date")) && date_decode(text, &d) == GZ_OK)
         return fact_add_date(d, out);
-    return add_seen(text, out);
+    return printed_text_add(NULL, text, PRINTED_LINES, out);
 }
 
 static enum gz_err take_value(struct laying *l, struct bytes type, const json_t *value,

@@ -5,6 +5,7 @@
 #include "core/json.h"
 #include "core/wording.h"
 #include "document/paper_head.h"
+#include "document/printed_text.h"
 
 enum { RECORDS_NAMED_MAX = 20 };
 
@@ -19,9 +20,10 @@ static enum gz_err add_time(int64_t s, struct buf *out)
 static enum gz_err add_shown(struct bytes text, struct buf *out)
 {
     for (size_t at = 0; at < text.n;) {
-        const size_t from = at;
-        if (!text_is_hidden_rune(text_next_rune(text, &at)))
-            TRY(buf_add(out, bytes_slice(text, from, at)));
+        const size_t   from = at;
+        const uint32_t rune = text_next_rune(text, &at), printed = printed_rune(rune);
+        if (!text_is_hidden_rune(rune)) TRY(buf_add(out, bytes_slice(text, from, at)));
+        else if (rune == '\t' || printed == '\n') TRY(buf_add_byte(out, ' '));
     }
     return GZ_OK;
 }

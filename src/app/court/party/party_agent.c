@@ -85,7 +85,9 @@ static enum gz_err appoint_party_agent(const struct party_case *c, const struct 
         {"until", "委托期限", .type = TYPED_ANY_DAY},
         {"powers", "代理权限", .type = TYPED_CHOICE, .choices = powers},
         {0}};
-    DEFER(form_fini) struct form form = {.body = body, .today = c->open.today};
+    const enum form_author author =
+        account_may(&c->desk.who, ACT_PARTY_ACT) ? FORM_BY_PARTY : FORM_BY_STAFF;
+    DEFER(form_fini) struct form form = {.body = body, .today = c->open.today, .author = author};
     DEFER(buf_fini) struct buf   sealed = {0};
     TRY(form_read(&form, fields, why));
     struct entry_event e = {ENTRY_APPOINT, .number = json_member_bytes(form.values, "number")};
@@ -97,7 +99,7 @@ static enum gz_err appoint_party_agent(const struct party_case *c, const struct 
         return desk_refuse(why, GZ_MALFORMED, "这是被告本人的证件号码：请填写代理人的号码");
     if (d->agents_n == PARTY_AGENTS_MAX)
         return desk_refuse(why, GZ_CONFLICT, "最多可以委托两名代理人：请先解除其中一人的委托");
-    if (!account_may(&c->desk.who, ACT_PARTY_ACT))
+    if (author == FORM_BY_STAFF)
         json_member_set(form.values, "appointed_by", bytes_str(c->desk.who.name));
     TRY(party_case_seal(c, "agent", d->place, form.values, &sealed));
     const struct hash person = party_person_hash(c->desk.court, e.number);

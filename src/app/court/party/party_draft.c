@@ -1,7 +1,12 @@
 #include "app/court/party/party_draft.h"
 
+#include "base/text.h"
 #include "base/wiped_buf.h"
+#include "document/glyph.h"
+#include "document/printed_text.h"
 #include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
 #include "store/court/party_rows.h"
 
 enum gz_err party_draft_read(const struct party_case *c, int place, json_t **out)
@@ -29,12 +34,36 @@ enum gz_err party_draft_save(const struct party_case *c, int place, const json_t
     return db_commit(c->desk.db);
 }
 
-enum gz_err party_answer_read(const json_t *typed, struct date today, json_t **out, struct buf *why)
+enum gz_err party_draft_unprintable(const json_t *draft, json_t **out)
+{
+    DEFER(glyphs_free) struct glyphs *glyphs = NULL;
+    DEFER(wiped_buf_fini) struct buf  json = {0};
+    DEFER(json_unref) json_t         *list = json_array(), *seen = json_object();
+    const enum gz_err                 e = glyphs_new(NULL, &glyphs);
+    if (e != GZ_MISSING) TRY(e);
+    if (list == NULL || seen == NULL) return GZ_MEMORY;
+    if (glyphs != NULL) TRY(json_add_text(draft, &json));
+    const struct repertoire fonts = printed_repertoire(glyphs);
+    const struct bytes      text = buf_bytes(&json);
+    for (size_t at = 0, before = 0; at < text.n; before = at) {
+        const char *one = (const char *)text.p + before;
+        if (!printed_lacks(&fonts, text_next_rune(text, &at))) continue;
+        if (json_object_getn(seen, one, at - before) != NULL) continue;
+        if (json_object_setn_new(seen, one, at - before, json_true()) != 0 ||
+            json_array_append_new(list, json_stringn(one, at - before)) != 0)
+            return GZ_MEMORY;
+    }
+    *out = json_array_size(list) == 0 ? NULL : json_incref(list);
+    return GZ_OK;
+}
+
+enum gz_err party_answer_read(const json_t *typed, struct date today, enum form_author author,
+                              json_t **out, struct buf *why)
 {
     DEFER(defence_fini) struct defence answer = {0};
     if (!json_is_object(typed))
         return desk_refuse(why, GZ_MALFORMED, "尚未填写答辩内容：请先回答问题");
-    TRY(defence_read(typed, today, &answer, why));
+    TRY(defence_read(typed, today, author, &answer, why));
     *out = defence_encode(&answer);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -36,13 +36,14 @@ static enum gz_err read_new_paper(const struct court_desk *d, struct form *form,
     const json_t           *typed = json_object_get(form->body, "answer");
     p->step.kind = kinds[e->kind];
     p->is_on_paper = !account_may(&d->who, ACT_PARTY_ACT);
+    form->author = p->is_on_paper ? FORM_BY_STAFF : FORM_BY_PARTY;
     if (p->is_on_paper)
         e->day = date_of_days(READ_NUMBER(form, "on", "收到日期", .type = TYPED_DAY));
     TRY(form_finish(form, why));
     TRY(paper_content_read(p->step.kind, form->body, p->is_on_paper, &t->content, why));
     if (e->kind == PARTY_ANSWER && (typed != NULL || !p->is_on_paper)) {
         json_t *answer = NULL;
-        TRY(party_answer_read(typed, form->today, &answer, why));
+        TRY(party_answer_read(typed, form->today, form->author, &answer, why));
         if (json_object_set_new(t->content, "answer", answer) != 0) return GZ_MEMORY;
     }
     p->content = paper_content_decode(t->content);

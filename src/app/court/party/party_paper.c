@@ -121,9 +121,10 @@ static void read_paper_fields(enum party_paper_kind kind, bool is_on_paper, stru
 enum gz_err paper_content_read(enum party_paper_kind kind, const json_t *body, bool is_on_paper,
                                json_t **out, struct buf *why)
 {
-    DEFER(form_fini) struct form form = {.body = body};
-    json_t *denied = kind == PARTY_PAPER_DISPUTE ? json_object_get(body, "points") : NULL;
-    json_t *rows = kind == PARTY_PAPER_EVIDENCE ? json_object_get(body, "rows") : NULL;
+    DEFER(form_fini)
+    struct form form = {.body = body, .author = is_on_paper ? FORM_BY_STAFF : FORM_BY_PARTY};
+    json_t     *denied = kind == PARTY_PAPER_DISPUTE ? json_object_get(body, "points") : NULL;
+    json_t     *rows = kind == PARTY_PAPER_EVIDENCE ? json_object_get(body, "rows") : NULL;
     if (json_is_null(rows) || (json_is_array(rows) && json_array_size(rows) == 0)) rows = NULL;
     read_paper_fields(kind, is_on_paper, &form);
     TRY(form_finish(&form, why));

@@ -4,6 +4,7 @@
 #include "app/litigation/judged/judged_orders.h"
 #include "base/wiped_buf.h"
 #include "document/page_text.h"
+#include "document/printed_text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -27,9 +28,9 @@ static enum gz_err write_recovery(struct writing *w, const json_t *row)
     json_array_foreach(booked, i, one) in_books += judgment_fen(one, "amount");
     TRY(money_add_grouped(money_of_fen(judgment_fen(row, "amount")), &text));
     TRY(buf_add_str(&text, " 元　"));
-    TRY(fonts_add_text(w->fonts, json_member_bytes(row, "way"), &text));
+    TRY(printed_text_add_typed(w->fonts, json_member_bytes(row, "way"), &text));
     if (payer.n > 0) TRY(buf_add_str(&text, "，付款人"));
-    TRY(fonts_add_text(w->fonts, payer, &text));
+    TRY(printed_text_add_typed(w->fonts, payer, &text));
     if (in_books > 0) TRY(judged_say_yuan("，账面已记", in_books, &text));
     else TRY(buf_add_str(&text, booked == NULL ? "，账面已记" : "，账面未记"));
     TRY(buf_add_all(&text, "\n证据编号 ", json_member_str(row, "record")));
@@ -48,7 +49,7 @@ static enum gz_err write_recoveries(struct writing *w, const struct history_suit
         w, PAGE_BODY,
         "本笔贷款已经裁判。以上是账面记录，其余额不是当前欠款。以下按本行的全部登记计算，"
         "含账面未记的法院执行款；同一笔款项只计一次。"));
-    TRY(fonts_add_text(w->fonts, bytes_str(suit->case_number), &number));
+    TRY(printed_text_add_typed(w->fonts, bytes_str(suit->case_number), &number));
     if (number.n > 0) TRY(write_value(w, "案号", buf_bytes(&number), PAGE_BODY));
     json_array_foreach(json_object_get(suit->judged, "came_in"), i, row) {
         if (judgment_day(row, "on") > date_to_days(today)) continue;

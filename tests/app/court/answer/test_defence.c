@@ -40,7 +40,7 @@ static void typed_answer_is_stored_in_normal_form(void **state)
                            "'paid':[{'on':'2026-10-28','amount':'5000.00'}]}},"
                            "'other':{'agrees':false},'mediation':'unsure'}");
     (void)state;
-    assert_ok(defence_read(typed, today, &d, &why));
+    assert_ok(defence_read(typed, today, FORM_BY_PARTY, &d, &why));
     DEFER(json_unref) json_t *stored = defence_encode(&d);
     assert_true(json_equal(stored, normal));
     assert_ok(defence_decode(stored, &again));
@@ -64,7 +64,7 @@ static void wrong_answers_name_their_cause(void **state)
         DEFER(defence_fini) struct defence d = {0};
         DEFER(buf_fini) struct buf         why = {0};
         DEFER(json_unref) json_t          *typed = parse(cases[i][0]);
-        assert_int_equal(defence_read(typed, today, &d, &why), GZ_MALFORMED);
+        assert_int_equal(defence_read(typed, today, FORM_BY_PARTY, &d, &why), GZ_MALFORMED);
         assert_ok(buf_add_byte(&why, 0));
         assert_non_null(strstr((const char *)why.p, cases[i][1]));
     }

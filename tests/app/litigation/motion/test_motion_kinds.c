@@ -76,6 +76,11 @@ static void a_withdrawal_takes_words_of_ones_own_as_text(void **state)
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':'其他原因'}", "写明");
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':7,'words':'a|b'}", "须为文本。“理由表述");
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'甲（盖章）：'}", "落款");
+    assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'（盖\u200d章）：'}",
+                       "落款");
+    assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'a|👍'}", "“|”“👍”：");
+    compose_motion(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'已还3000\\t200\ufe0f元'}");
+    assert_says(text_at(x, LETTER), "因已还3000　200元，");
     compose_motion(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'{court}[另行: 起诉]。'}");
     assert_says(text_at(x, LETTER), "金融借款合同纠纷一案，因{court}[另行: 起诉]，依照");
     court_accepts(x, "ordinary");

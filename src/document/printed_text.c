@@ -1,0 +1,125 @@
+#include "document/printed_text.h"
+
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "document/font.h"
+#include "document/glyph.h"
+
+enum {
+    EN_SPACE = 0x2002, /* the fonts have these two, and the no-break space */
+    EM_SPACE = 0x2003,
+    REVERSAL = 0x202e, /* the screen shows what follows backwards, so a paper would differ */
+    RETURN_ARROW = 0x21b5,
+    WIDE_BLANK = 0x3000,
+};
+
+/* The first range that holds a character decides. */
+static const struct {
+    uint32_t first, last, printed;
+} ranges[] = {
+    {'\t', '\t', WIDE_BLANK}, {'\n', '\r', '\n'},
+    {0x1c, 0x1e, '\n'}, /* file, group and record separators */
+    {0x85, 0x85, '\n'},       {0x2028, 0x2029, '\n'},
+    {0, 0x1f, ' '}, /* programs end cells and fields with other control characters too */
+    {0x7f, 0x9f, ' '},        {0x115f, 0x1160, ' '},
+    {0x1680, 0x1680, ' '},    {0x2000, 0x200a, ' '},
+    {0x202f, 0x202f, ' '},    {0x205f, 0x205f, ' '},
+    {0x20e3, 0x20e3, ' '}, /* the keycap around a digit parts it from the next one */
+    {0x2800, 0x2800, ' '},    {0x3164, 0x3164, ' '},
+    {0xffa0, 0xffa0, ' '},    {0x34f, 0x34f, 0}, /* a joiner, and the variation selectors */
+    {0x180b, 0x180f, 0},      {0xfe00, 0xfe0f, 0},
+    {0xe0100, 0xe01ef, 0},
+};
+
+uint32_t printed_rune(uint32_t r)
+{
+    const bool is_common = (r >= ' ' && r <= '~') || (r >= 0x3200 && r < 0xfe00);
+    if (is_common || r == EN_SPACE || r == EM_SPACE || r == REVERSAL) return r;
+    for (size_t i = 0; i < COUNT_OF(ranges); i++)
+        if (r >= ranges[i].first && r <= ranges[i].last) return ranges[i].printed;
+    return text_is_hidden_rune(r) ? 0 : r;
+}
+
+/* CR LF counts as one character. */
+static uint32_t next_typed_rune(struct bytes text, size_t *at)
+{
+    const uint32_t rune = text_next_rune(text, at);
+    if (rune == '\r' && *at < text.n && text.p[*at] == '\n') ++*at;
+    return rune;
+}
+
+bool printed_take_line(struct bytes *rest, struct bytes *line)
+{
+    for (size_t at = 0, before = 0; at < rest->n; before = at) {
+        if (printed_rune(next_typed_rune(*rest, &at)) != '\n') continue;
+        *line = bytes_slice(*rest, 0, before);
+        *rest = bytes_slice(*rest, at, rest->n);
+        return true;
+    }
+    return false;
+}
+
+static bool has_glyph(void *glyphs, uint32_t rune)
+{
+    return glyphs_find(glyphs, TYPEFACE_SONG, rune, &(struct glyph){0}) != GZ_MISSING;
+}
+
+struct repertoire printed_repertoire(struct glyphs *g)
+{
+    return (struct repertoire){has_glyph, g};
+}
+
+bool printed_lacks(const struct repertoire *r, uint32_t rune)
+{
+    return rune != '\n' && rune != 0 && printed_rune(rune) == rune && !r->has(r->fonts, rune);
+}
+
+static enum gz_err add_printed_rune(uint32_t rune, struct buf *out)
+{
+    uint8_t utf8[4];
+    return buf_add(out, (struct bytes){utf8, text_put_rune(rune, utf8)});
+}
+
+enum gz_err printed_add_name(uint32_t rune, struct buf *out)
+{
+    return text_is_hidden_rune(rune) ? buf_addf(out, "U+%04X", (unsigned)rune)
+                                     : add_printed_rune(rune, out);
+}
+
+static uint32_t line_end_of(const struct repertoire *r, enum printed_as as)
+{
+    if (as == PRINTED_LINES) return '\n';
+    const bool has_arrow = as == PRINTED_RECORD && (r == NULL || r->has(r->fonts, RETURN_ARROW));
+    return has_arrow ? RETURN_ARROW : WIDE_BLANK;
+}
+
+enum gz_err printed_text_add(const struct repertoire *r, struct bytes text, enum printed_as as,
+                             struct buf *out)
+{
+    bool is_in_run = false;
+    for (size_t at = 0; at < text.n;) {
+        const uint32_t typed = next_typed_rune(text, &at), rune = printed_rune(typed);
+        const bool     hides = text_is_hidden_rune(typed) && rune != '\n' && typed != '\t';
+        if ((as == PRINTED_RECORD && hides) || (r != NULL && printed_lacks(r, typed))) {
+            TRY(buf_addf(out, "%sU+%04X", is_in_run ? " " : "〔无法打印：", (unsigned)typed));
+            is_in_run = true;
+        } else if (rune != 0 && rune != REVERSAL) {
+            if (is_in_run) TRY(buf_add_str(out, "〕"));
+            TRY(add_printed_rune(rune == '\n' ? line_end_of(r, as) : rune, out));
+            is_in_run = false;
+        }
+    }
+    return is_in_run ? buf_add_str(out, "〕") : GZ_OK;
+}
+
+enum gz_err printed_text_add_typed(struct fonts *f, struct bytes text, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf plain = {0};
+    TRY(printed_text_add(NULL, text, PRINTED_LINES, &plain));
+    struct bytes rest = buf_bytes(&plain);
+    for (struct bytes line; bytes_take_line(&rest, &line);) {
+        TRY(fonts_add_text(f, line, out));
+        TRY(buf_add_byte(out, '\n'));
+    }
+    return fonts_add_text(f, rest, out);
+}

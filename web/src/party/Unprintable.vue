@@ -1,0 +1,28 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { unprintable } from './draft'
+
+/** Names the characters of a typed text for which the court would refuse the paper. */
+const NAMED_MOST = 8
+const props = defineProps<{ text: string }>()
+const found = computed(() => unprintable.value.filter((one) => props.text.includes(one)))
+const nameOf = (one: string) =>
+  /\p{Cf}/u.test(one) ? `U+${one.codePointAt(0)!.toString(16).toUpperCase()}` : one
+const names = computed(() => found.value.slice(0, NAMED_MOST).map(nameOf))
+const hasLetters = computed(() => found.value.some((one) => /\p{L}/u.test(one)))
+</script>
+
+<template>
+  <p v-if="found.length" class="refusal" role="alert">
+    法院的文书印不出<template v-for="name in names" :key="name"
+      >“<bdi>{{ name }}</bdi
+      >”</template
+    >{{ found.length > NAMED_MOST ? '等字符' : '' }}。请删掉，或者换成常用字。<template
+      v-if="hasLetters"
+      >想用这种文字说，请写在纸上，<RouterLink to="/mine">拍照交给法院</RouterLink>，或者<RouterLink
+        to="/paper"
+        >用纸办</RouterLink
+      >。</template
+    >
+  </p>
+</template>
