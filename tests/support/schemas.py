@@ -128,7 +128,7 @@ class Api:
         operation = self.operation(method, target.partition("?")[0])
         if operation is None and not may_be_unknown:
             return ["the route is not described"]
-        if operation and re.search("[?&]view=", target):
+        if operation and re.search("[?&]view=(facts|page|download)(&|$)", target):
             operation = file_view()
         responses = operation["responses"] if operation else self.refusals()
         response = responses.get(str(status), responses.get("default") if status >= 400 else None)

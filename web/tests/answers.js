@@ -30,7 +30,8 @@ export const checkAnswer = (method, url, status, contentType, body) => {
   const side = path.match(PAGE_API)[1] ?? (courts.has(origin) ? 'court' : 'bank')
   const type = (contentType ?? '').split(';')[0]
   const answer = { side, method, path, status, type, body, isUnknown: unknownPaths.has(path) }
-  const faults = faultsOf({ ...answer, isView: searchParams.has('view') })
+  const isView = ['facts', 'page', 'download'].includes(searchParams.get('view'))
+  const faults = faultsOf({ ...answer, isView })
   const log = process.env.GUZHENG_ANSWERS_LOG
   if (faults.length && log)
     appendFileSync(log, `${JSON.stringify({ test: process.argv[1], faults, ...answer })}\n`)
