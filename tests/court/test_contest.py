@@ -170,7 +170,7 @@ def clerks_work(case):
           and not case.entries("defence"), rows)
     for row in rows:
         case.act("clerk", row["place"], "forward", paper=row["paper"])
-    check("each is forwarded once", case.act("clerk", place, "forward", paper=1)[0] == 409
+    check("each is forwarded once", case.act("clerk", place, "forward", paper=1)[0] == 200
           and not case.work("papers") and len(case.entries("defence")) == 3)
     docket = case.staff["clerk"].call("GET", f"cases/ccb.sd/{case.reference}")[1]["docket"]
     check("the desk's docket links the paper, but not its typed content",

@@ -265,8 +265,7 @@ def check_forwarding(case, keeper):
                                    for file in entries[0]["files"])
     check("the plaintiff fetches file, words and certificate", photo == PHOTO
           and json.loads(content)["text"] == WORDS and "entry" in json.loads(certificate))
-    refused("a paper is forwarded once", case.act("clerk", 2, "forward", paper=1), 409, "已转送")
-    refused("and then stays", keeper.call("POST", "papers/1/take-back"), 409, "已转送")
+    refused("a forwarded paper stays", keeper.call("POST", "papers/1/take-back"), 409, "已转送")
 
 
 def check_judge(case, keeper):

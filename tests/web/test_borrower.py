@@ -220,6 +220,8 @@ def hand_in(s):
     s.kept = until(lambda: get(owner, "kept")["kept"], lambda kept: len(kept) == 3)
     check("he opens his own identity papers, but not the guarantor's, whatever they are called",
           closed_to(owner) >= {"照片"} and "经营者身份证件" not in closed_to(owner))
+    check("the bundle of authorisations begins with his own, but holds the guarantor's too",
+          "服务协议及授权书" in closed_to(owner))
     check("the judge sees nothing of what is only kept",
           "收据" not in json.dumps(s.judge.ask(f"{s.case}/contest"), ensure_ascii=False))
     status, said = owner.submit("hand_in", kept=s.kept[1]["id"], name="收据", text="还过钱")
@@ -289,6 +291,12 @@ def serve_guarantor_ahead(s):
     closed = closed_to(visitor)
     check("he opens that photograph, but not the owner's card or identity check",
           "照片" not in closed and closed >= {"经营者身份证件", "签约身份核验记录"}, closed)
+    check("nor the owner's authorisations", "服务协议及授权书" in closed, closed)
+    at_court = get(visitor, "suit")["served"]["evidence"]
+    opened = [phone.call("GET", f"{s.suit}/evidence/{one['number']}/certificate")[0] != 403
+              for one in at_court]
+    check("his phone withholds the same exhibits",
+          opened == [not one["is_private"] for one in at_court], (opened, at_court))
     kept = s.kept[0]["id"]
     check("at the court, too, the owner's files are not the guarantor's",
           get(visitor, "kept")["kept"] == [] and visitor.get(f"kept/{kept}/certificate")[0] == 404

@@ -74,7 +74,7 @@ test("a case's page leads to its report and its receipt", async () => {
   const page = await openPage(browser, `${COURT}/cases/ccb.sd/${SUIT}`)
   await signIn(page, 'judge', PASSWORD)
   for (const name of ['证据核验报告', '收件回执']) {
-    const href = await page.getByRole('link', { name, exact: true }).getAttribute('href')
+    const href = await page.getByRole('link', { name, exact: true }).last().getAttribute('href')
     const paper = await page.request.get(COURT + href)
     assert.ok(pdfText(await paper.body()).includes(name))
   }

@@ -170,11 +170,11 @@ test('an act is taken back with Z, and given again ends in a case number', async
   for (const [name, words] of [
     ['收件回执', '%PDF-'],
     ['证据核验报告', '%PDF-'],
-    ['核验报告.txt', '证据 1'],
   ]) {
     const path = await page.getByRole('link', { name }).first().getAttribute('href')
     assert.ok((await (await page.request.get(COURT + path)).text()).includes(words), name)
   }
+  assert.equal(await page.getByRole('link', { name: '核验报告.txt' }).count(), 0)
 })
 
 test('somebody else has decided meanwhile: refused in words', async () => {

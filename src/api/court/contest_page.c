@@ -117,7 +117,8 @@ static json_t *exhibits_json(const struct contest *c, const struct contest_evide
         if (x->is_kept) (void)json_object_set_new(one, "is_kept", json_true());
         if (x->defendant != NULL)
             (void)json_object_set_new(one, "defendant",
-                                      json_pack("{s:i, s:s, s:b}", "place", x->defendant->place,
+                                      json_pack("{s:s, s:i, s:s, s:b}", "exhibit",
+                                                x->paper->exhibit, "place", x->defendant->place,
                                                 "name", x->defendant->name, "is_late",
                                                 x->paper->step.is_late));
         if (x->defendant != NULL)

@@ -4,7 +4,7 @@
 #include "api/court/court_operations.h"
 #include "api/media_type.h"
 #include "app/court/filing/receipt_pdf.h"
-#include "app/court/filing/report_pdf.h"
+#include "app/court/party/report_pdf.h"
 #include "app/court/filing/take_filing.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
@@ -235,7 +235,13 @@ enum gz_err court_get_receipt_pdf(void *ctx, const struct http_request *r, struc
     return send_filing_pdf(ctx, r, "/receipt.pdf", filing_receipt_pdf, reply);
 }
 
+static enum gz_err print_plaintiffs_report(const struct court_desk *d, const struct filing_row *f,
+                                           struct buf *out)
+{
+    return report_pdf(d, f, (struct paper_reader){READER_PLAINTIFF, 0}, out);
+}
+
 enum gz_err court_get_report_pdf(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    return send_filing_pdf(ctx, r, "/report.pdf", report_pdf, reply);
+    return send_filing_pdf(ctx, r, "/report.pdf", print_plaintiffs_report, reply);
 }

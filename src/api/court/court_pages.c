@@ -21,6 +21,7 @@
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_entry.h"
 #include "app/court/party/party_file.h"
+#include "app/court/party/shared_papers.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -246,6 +247,20 @@ static enum gz_err get_forwards(void *ctx, struct page_call *call, json_t **answ
     return defendants_forward_list(&d, list_rows_wanted(call, CASE_LIST_GROUP_MAX), answer);
 }
 
+static enum gz_err post_forwards(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk   d = desk_of(s, db, call);
+    DEFER(json_unref) json_t *refusals = json_array();
+    int64_t                   suit_id = 0;
+    TRY(find_suit_id(&d, call, &suit_id));
+    TRY(party_forward_all(&d, suit_id, json_object_get(call->body, "papers"), refusals,
+                          &call->why));
+    *answer = json_pack("{s:O}", "refusals", refusals);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
 static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site *s = ctx;
@@ -259,6 +274,8 @@ static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **an
     if (json_member_is(call->body, "act", "hand_out")) {
         o.agent_id = json_integer_value(json_object_get(call->body, "agent"));
         TRY(party_code_hand_out(&d, &o, code, &call->why));
+    } else if (json_member_is(call->body, "act", "share")) {
+        TRY(shared_paper_change(&d, &o, &call->why));
     } else if (call->permit.act == ACT_AGENT_ENTER || call->permit.act == ACT_AGENT_ALLOW) {
         TRY(party_agent_act(&d, &o, &call->why));
     } else {
@@ -371,6 +388,7 @@ const struct page_route court_page_routes[] = {
     {"GET /api/cases/{organisation}/{reference}/contest", get_contest},
     {"POST /api/cases/{organisation}/{reference}/findings", post_findings},
     {"GET /api/cases/{organisation}/{reference}/defendants", get_defendants},
+    {"POST /api/cases/{organisation}/{reference}/forwards", post_forwards},
     {"POST /api/cases/{organisation}/{reference}/defendants/{place}", post_defendant},
     {"GET /api/cases/{organisation}/{reference}/defendants/{place}/file", get_defendant_file},
     {"GET /api/cases", get_cases},

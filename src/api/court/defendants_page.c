@@ -2,6 +2,7 @@
 
 #include "app/court/desk/listed_work.h"
 #include "app/court/party/party_agent.h"
+#include "app/court/party/shared_papers.h"
 #include "app/court/plaintiff_response.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -13,19 +14,28 @@ static json_t *optional_day(struct date day)
 
 /* --- one case --------------------------------------------------------------------------------- */
 
-static json_t *paper_json(const struct submitted_paper *p)
+static json_t *sharing_json(const struct submitted_paper *p)
+{
+    const struct sharing_advice advice = shared_paper_advice(p);
+    return json_pack("{s:b, s:b, s:s*}", "is_allowed", advice.sharing != SHARING_NEVER, "is_shared",
+                     p->step.is_sent ? p->is_shared : advice.sharing == SHARING_USUAL, "note",
+                     advice.why);
+}
+
+static json_t *paper_json(const struct party_case *c, const struct submitted_paper *p)
 {
     static const char *const rulings[] = {
         [PARTY_UNRULED] = "open", [PARTY_GRANTED] = "granted", [PARTY_REFUSED] = "refused"};
     const struct party_paper *step = &p->step;
-    return json_pack("{s:I, s:s, s:o, s:s, s:s, s:o, s:b, s:b, s:b, s:o*, s:s*, s:s*}", "number",
-                     (json_int_t)step->number, "kind", party_paper_kind_name(step->kind), "title",
-                     submitted_paper_title(p), "text", p->content.text, "by", p->by, "came_on",
-                     open_case_day(step->came_on), "is_on_paper", p->is_on_paper, "is_late",
-                     step->is_late, "is_after_answer", step->is_after_answer, "forward_by",
-                     step->is_sent ? NULL : open_case_day(submitted_paper_forward_by(p)), "ruling",
-                     step->kind == PARTY_PAPER_REQUEST ? rulings[step->ruling] : NULL, "reason",
-                     p->reason);
+    return json_pack(
+        "{s:I, s:s, s:o, s:s, s:s, s:o, s:b, s:b, s:b, s:o*, s:s*, s:s*, s:o, s:o*}", "number",
+        (json_int_t)step->number, "kind", party_paper_kind_name(step->kind), "title",
+        submitted_paper_title(p), "text", p->content.text, "by", p->by, "came_on",
+        open_case_day(step->came_on), "is_on_paper", p->is_on_paper, "is_late", step->is_late,
+        "is_after_answer", step->is_after_answer, "forward_by",
+        step->is_sent ? NULL : open_case_day(submitted_paper_forward_by(p)), "ruling",
+        step->kind == PARTY_PAPER_REQUEST ? rulings[step->ruling] : NULL, "reason", p->reason,
+        "label", submitted_paper_label(p), "sharing", c->defendants_n > 1 ? sharing_json(p) : NULL);
 }
 
 static json_t *agent_json(const struct party_case *c, const struct party_agent *a)
@@ -40,7 +50,7 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
 {
     json_t *papers = json_array(), *agents = json_array(), *ways = json_array();
     for (size_t i = 0; i < d->papers_n; i++) {
-        json_t *paper = paper_json(&d->papers[i]);
+        json_t *paper = paper_json(c, &d->papers[i]);
         plaintiff_response_set(c->open.line, (struct paper_key){d->place, d->papers[i].step.number},
                                paper);
         (void)json_array_append_new(papers, paper);

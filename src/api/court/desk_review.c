@@ -8,7 +8,7 @@
 #include "app/court/answer/filed_complaint.h"
 #include "app/court/evidence/filed_evidence.h"
 #include "app/court/filing/receipt_pdf.h"
-#include "app/court/filing/report_pdf.h"
+#include "app/court/party/report_pdf.h"
 #include "app/court/filing/stored_reports.h"
 #include "app/court/filing_status.h"
 #include "api/court/review_heading.h"
@@ -384,7 +384,8 @@ enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, s
     TRY(desk_find(d, reference, &f, why));
     *type = "application/pdf";
     if (bytes_eq(sm3, BYTES_LIT("receipt.pdf"))) return filing_receipt_pdf(d, &f, out);
-    if (bytes_eq(sm3, BYTES_LIT("report.pdf"))) return report_pdf(d, &f, out);
+    if (bytes_eq(sm3, BYTES_LIT("report.pdf")))
+        return report_pdf(d, &f, (struct paper_reader){READER_COURT, 0}, out);
     if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
         DEFER(json_unref) json_t *status = filing_status_load(&f);
         *type = desk_shown_type("");

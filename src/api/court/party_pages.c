@@ -6,13 +6,14 @@
 #include "api/court/party_suit.h"
 #include "api/page_form.h"
 #include "app/court/answer/defence_questions.h"
-#include "app/court/filing/report_pdf.h"
+#include "app/court/party/report_pdf.h"
 #include "app/court/party/party_actor.h"
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_draft.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/party_kept.h"
 #include "app/court/party/served_papers.h"
+#include "app/court/party/shared_papers.h"
 #include "app/court/plaintiff_response.h"
 #include "base/content_type.h"
 #include "base/text.h"
@@ -220,7 +221,9 @@ static enum gz_err get_evidence_certificate(void *ctx, struct page_call *call, j
 static enum gz_err get_report(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    const enum gz_err e = report_pdf(&p.desk, &p.visit.of.suit, &call->reply->body);
+    const enum gz_err e =
+        report_pdf(&p.desk, &p.visit.of.suit,
+                   (struct paper_reader){READER_DEFENDANT, p.defendant->place}, &call->reply->body);
     TRY(e == GZ_MISSING ? desk_refuse(&call->why, e, REPORT_PDF_MISSING) : e);
     return send_body(call, answer);
 }
@@ -441,6 +444,41 @@ static enum gz_err get_paper_certificate(void *ctx, struct page_call *call, json
     return send_paper_part(ctx, call, PART_CERTIFICATE, answer);
 }
 
+/* --- the co-defendants' papers ---------------------------------------------------------------- */
+
+static enum gz_err get_others(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    return party_others_json(&p.visit.of, p.defendant, answer);
+}
+
+static enum gz_err send_shared_part(void *ctx, struct page_call *call, enum paper_part part,
+                                    json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    const struct paper_reader reader = {READER_DEFENDANT, p.defendant->place};
+    uint64_t                  number = 0;
+    (void)!text_to_u64(call->names[1], INT32_MAX, &number);
+    const struct case_defendant  *author = party_case_defendant(&p.visit.of, number_in_path(call));
+    const struct submitted_paper *paper =
+        author == NULL ? NULL : case_defendant_paper(author, (int64_t)number);
+    if (paper == NULL || !shared_paper_reaches(&p.visit.of, author, paper, reader))
+        return desk_refuse(&call->why, GZ_MISSING, "法院转给您的材料中没有该文件");
+    if (part == PART_FILE) TRY(party_file_read(&p.desk, paper, &call->reply->body));
+    else TRY(party_certificate_read(&p.desk, paper->exhibit_id, &call->reply->body, &call->why));
+    return send_body(call, answer);
+}
+
+static enum gz_err get_shared_file(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_shared_part(ctx, call, PART_FILE, answer);
+}
+
+static enum gz_err get_shared_certificate(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_shared_part(ctx, call, PART_CERTIFICATE, answer);
+}
+
 const struct page_route party_page_routes[] = {
     {"GET /party/api/entry", get_entry},
     {"GET /party/api/entry/forms/{name}", get_blank_form},
@@ -457,6 +495,9 @@ const struct page_route party_page_routes[] = {
     {"GET /party/api/draft", get_draft},
     {"POST /party/api/draft", post_draft},
     {"GET /party/api/draft/answer", get_preview},
+    {"GET /party/api/others", get_others},
+    {"GET /party/api/others/{party}/{number}/file", get_shared_file},
+    {"GET /party/api/others/{party}/{number}/certificate", get_shared_certificate},
     {"GET /party/api/kept", get_kept},
     {"GET /party/api/kept/{number}/certificate", get_kept_certificate},
     {"GET /party/api/papers", get_papers},

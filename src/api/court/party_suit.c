@@ -5,6 +5,7 @@
 #include "app/court/party/party_draft.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/served_papers.h"
+#include "app/court/party/shared_papers.h"
 #include "app/loan/loan_claim.h"
 #include "host/json_ref.h"
 #include "litigation/input_value.h"
@@ -155,6 +156,43 @@ static json_t *his_judgment_json(const struct party_case *c, const struct case_d
 static json_t *place_json(const struct case_defendant *d)
 {
     return json_pack("{s:i, s:s}", "place", d->place, "name", d->name);
+}
+
+/* A receipt, an agent's name and the judge's reasons are between its author and the court. */
+static enum gz_err add_shared_paper(const struct party_case *c, const struct submitted_paper *p,
+                                    json_t *list)
+{
+    const bool           is_evidence = p->step.kind == PARTY_PAPER_EVIDENCE;
+    struct exhibit_check check = {0};
+    if (is_evidence) TRY(party_exhibit_check(&c->desk, p, &check));
+    json_t *paper = json_pack(
+        "{s:I, s:s, s:o, s:s, s:o, s:b, s:s*, s:s*, s:o*}", "number", (json_int_t)p->step.number,
+        "kind", party_paper_kind_name(p->step.kind), "label", submitted_paper_label(p), "text",
+        p->content.text, "came_on", json_day(p->step.came_on), "is_late", p->step.is_late, "result",
+        is_evidence ? gate_result_name(check.result) : NULL, "result_label",
+        is_evidence ? gate_result_word(check.result) : NULL, "fixed", day_if_set(check.fixed_on));
+    return json_array_append_new(list, paper) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err party_others_json(const struct party_case *c, const struct case_defendant *d,
+                              json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    const struct paper_reader reader = {READER_DEFENDANT, d->place};
+    for (const struct case_defendant *o = c->defendants; o < c->defendants + c->defendants_n; o++) {
+        DEFER(json_unref) json_t *papers = json_array();
+        int                       withheld = 0;
+        if (o == d) continue;
+        for (const struct submitted_paper *p = o->papers; p < o->papers + o->papers_n; p++) {
+            if (shared_paper_reaches(c, o, p, reader)) TRY(add_shared_paper(c, p, papers));
+            withheld += shared_paper_is_withheld(c, o, p, d->place);
+        }
+        json_t *one = json_pack("{s:i, s:s, s:s, s:O, s:i}", "place", o->place, "name", o->name,
+                                "ordinal", o->ordinal, "papers", papers, "withheld", withheld);
+        if (json_array_append_new(list, one) != 0) return GZ_MEMORY;
+    }
+    *out = json_pack("{s:O}", "defendants", list);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 static enum gz_err served_suit_json(const struct party_case *c, const struct case_defendant *d,

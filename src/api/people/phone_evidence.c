@@ -8,18 +8,73 @@
 #include "base/content_type.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/personal_paper.h"
+
+/* Who only acts for a firm has no personal papers in the loan. */
+static struct personal_reader reader_of_phone(const struct phone_suit *p)
+{
+    static const char *const fields[] = {"name", "person.name", "enterprise.name"};
+    struct personal_reader   reader = {.number = p->me.id_number};
+    for (size_t i = 0; i < COUNT_OF(fields) && reader.number.n > 0 && p->me.party != NULL; i++)
+        reader.names[i] = loan_fact(&p->facts, p->me.party, fields[i]);
+    return reader;
+}
+
+/* The name that the evidence list gives the item, where that name bears on the rule. */
+static struct bytes listed_name(const struct phone_suit *p, const json_t *item)
+{
+    const struct bytes called = json_member_bytes(item, "called");
+    const json_t      *d;
+    size_t             i;
+    if (called.n > 0) return called;
+    json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
+        if (!bytes_eq(json_member_bytes(d, "name"), json_member_bytes(item, "about"))) continue;
+        if (json_member_is(item, "kind", "identity") && !json_member_is(d, "kind", "person") &&
+            !json_member_is(item, "annex", "operator"))
+            return BYTES_LIT("营业执照");
+        if (json_member_is(item, "kind", "succession") &&
+            json_member_is(json_object_get(d, "stands_for"), "why", "died"))
+            return BYTES_LIT("继承人身份材料");
+    }
+    const bool is_identity =
+        json_member_is(item, "kind", "identity") || json_member_is(item, "kind", "check");
+    return is_identity ? BYTES_LIT("身份材料") : called;
+}
+
+/* r is the item's own record, or one that it cites. Both are NULL if the loan lacks the record. */
+static bool shows_another(const struct phone_suit *p, const json_t *item,
+                          const struct voucher_record *paper, const struct voucher_record *r)
+{
+    const struct loan_facts     *f = &p->facts;
+    const struct personal_reader reader = reader_of_phone(p);
+    struct personal_record       stated = {.listed_as = listed_name(p, item)};
+    if (r != NULL)
+        stated = (struct personal_record){r->kind,
+                                          loan_fact(f, r, "image_kind"),
+                                          loan_fact(f, paper, "title"),
+                                          stated.listed_as,
+                                          loan_fact(f, r, "subject.name"),
+                                          loan_fact(f, r, "subject.id_number")};
+    if (personal_paper_owner(&stated, &reader) == PERSONAL_UNNAMED) {
+        stated.subject_name = json_member_bytes(item, "about");
+        if (stated.subject_name.n == 0 && reader.number.n > 0)
+            return json_array_size(json_object_get(p->served.suit, "defendants")) > 1;
+    }
+    const enum personal_owner owner = personal_paper_owner(&stated, &reader);
+    return owner == PERSONAL_ANOTHER || owner == PERSONAL_UNNAMED;
+}
 
 bool phone_is_of_another(const struct phone_suit *p, const json_t *item)
 {
-    static const char *const own[] = {"name", "person.name", "enterprise.name"};
-    const struct bytes       kind = json_member_bytes(item, "kind"),
-                       about = json_member_bytes(item, "about");
-    if (!bytes_eq(kind, BYTES_LIT("identity")) && !bytes_eq(kind, BYTES_LIT("check"))) return false;
-    if (p->me.id_number.n == 0) return true; /* he only acts for a firm */
-    if (about.n == 0) return json_array_size(json_object_get(p->served.suit, "defendants")) > 1;
-    for (size_t i = 0; i < COUNT_OF(own); i++)
-        if (bytes_eq(about, loan_fact(&p->facts, p->me.party, own[i]))) return false;
-    return true;
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    const struct voucher_record *paper = cited_record_of(&p->facts, json_member_bytes(item, "id"));
+    if (paper != NULL && cited_records_find(&p->facts, paper, &cited) != GZ_OK) return true;
+    if (cited.n == 0) return shows_another(p, item, paper, paper);
+    for (size_t i = 0; i < cited.n; i++)
+        if (!bytes_eq(cited.rows[i]->kind, BYTES_LIT("evidence.correction")) &&
+            shows_another(p, item, paper, cited.rows[i]))
+            return true;
+    return false;
 }
 
 /* The court's word, where its status has one. Else the bank's own, which may warn a defendant but

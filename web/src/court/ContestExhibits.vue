@@ -29,7 +29,7 @@ const fileOf = (x: ContestExhibit) =>
       <span class="soft">{{ x.defendant ? '被告' : '原告' }}</span>
       <div>
         <a :href="fileOf(x)" target="_blank" rel="noopener">{{
-          x.defendant ? x.name : `证据 ${x.number}：${x.name}`
+          `${x.defendant?.exhibit ?? `证据 ${x.number}`}：${x.name}`
         }}</a>
         <p v-if="x.defendant" class="soft">
           {{ x.defendant.name }}{{ x.defendant.is_late ? '逾期' : '' }}提交{{

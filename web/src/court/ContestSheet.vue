@@ -5,6 +5,7 @@ import { longDate } from '../common/format'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
 import { caseAt } from './cases'
+import { joinClauses } from './clauses'
 import {
   exhibitMark,
   issuesWith,
@@ -25,7 +26,7 @@ const silent = computed(() => {
   return [...new Set(issues.map(silenceOf))].map((why) => `${titlesOf(why).join('、')}（${why}）`)
 })
 const cite = (x: ContestExhibit) =>
-  `${x.defendant ? '被告：' : `原告证据 ${x.number}：`}${x.name}（${exhibitMark(x).short}${x.response ? `；原告质证：${x.response.stances}` : ''}）`
+  `${x.defendant?.exhibit ?? `原告证据 ${x.number}`}：${x.name}（${exhibitMark(x).short}${x.response ? `；原告质证：${x.response.stances}` : ''}）`
 const print = () => window.print()
 // A court's paper is printed without the desk's header.
 onMounted(() => document.querySelector('.desk > header')?.classList.add('no-print'))
@@ -71,7 +72,7 @@ onUnmounted(() => document.querySelector('.desk > header')?.classList.remove('no
             <td>{{ issue.claims.map((claim) => claim.text).join('') }}</td>
             <td>
               <p v-for="opinion in issue.opinions" :key="opinion.place">
-                <b>{{ opinion.name }}</b> {{ opinionLines(opinion).join('；') }}
+                <b>{{ opinion.name }}</b> {{ joinClauses(opinionLines(opinion)) }}
               </p>
             </td>
             <td rowspan="2"></td>

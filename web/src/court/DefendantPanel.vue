@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { isHeld } from '../common/acts'
 import { monthDay } from '../common/format'
 import Mark from '../common/Mark.vue'
 import { may } from '../common/session'
 import { isStepHeld } from './cases'
-import { defendantFileAt, type Defendant, type Defendants } from './defendants'
+import { defendantFileAt, defendantsAt, type Defendant, type Defendants } from './defendants'
 import OrderButton from './OrderButton.vue'
 import PlaintiffResponse from './PlaintiffResponse.vue'
 
 /** One defendant: his deadlines, papers and agents, and which steps take place online. */
-export type FormName = 'serve' | 'code' | 'paper' | 'agent' | 'extend'
+export type FormName = 'serve' | 'code' | 'paper' | 'agent' | 'extend' | 'forward'
 const props = defineProps<{ one: Defendants; who: Defendant }>()
 defineEmits<{ open: [form: FormName, agent?: Defendant['agents'][number]] }>()
 const RULINGS = { open: '待法官决定', granted: '已准许', refused: '不准许' }
@@ -60,19 +61,19 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
         <tr>
           <th scope="col">材料</th>
           <th scope="col">收到日期</th>
-          <th scope="col">转送原告</th>
+          <th scope="col">转送</th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="p in who.papers" :key="p.number">
           <td>
             <p class="line">
-              <a :href="fileAt(p.number)" target="_blank" rel="noopener">{{ p.title }}</a>
+              <a :href="fileAt(p.number)" target="_blank" rel="noopener">{{ p.label }}</a>
               <a :href="fileAt(p.number, 'receipt.pdf')" target="_blank" rel="noopener">回执</a>
               <a
                 v-if="p.kind === 'evidence'"
                 :href="fileAt(p.number, 'certificate')"
-                :download="`被告证据${p.number}.gzcert`"
+                :download="`${p.label}.gzcert`"
                 >存证证书</a
               >
             </p>
@@ -88,14 +89,24 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
           </td>
           <td v-if="p.forward_by">
             截止 {{ monthDay(p.forward_by) }}
-            <OrderButton
+            <el-button
               v-if="can('desk.pass')"
-              v-bind="props"
-              says="转送原告"
-              :order="{ act: 'forward', paper: p.number }"
-            />
+              size="small"
+              :disabled="isHeld(defendantsAt(one))"
+              @click="$emit('open', 'forward')"
+              >转送本案材料</el-button
+            >
           </td>
-          <td v-else>已转送</td>
+          <td v-else>
+            已转送原告{{ p.sharing?.is_shared ? '和其他被告' : '' }}
+            <OrderButton
+              v-if="p.sharing?.is_allowed && may('desk.pass')"
+              v-bind="props"
+              :says="p.sharing.is_shared ? '停止向其他被告提供' : '发送其他被告'"
+              :order="{ act: 'share', paper: p.number, is_shared: !p.sharing.is_shared }"
+            />
+            <p v-if="!p.sharing?.is_shared" class="note">{{ p.sharing?.note }}</p>
+          </td>
         </tr>
       </tbody>
     </table>

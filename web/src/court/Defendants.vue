@@ -13,6 +13,7 @@ import EnterAgent from './EnterAgent.vue'
 import EnterPaper from './EnterPaper.vue'
 import EnterService from './EnterService.vue'
 import ExtendDeadline from './ExtendDeadline.vue'
+import ForwardPapers from './ForwardPapers.vue'
 import HandOutCode from './HandOutCode.vue'
 
 /** The defendants of a case, with what the clerk and the judge do for each. */
@@ -25,6 +26,7 @@ const FORMS = {
   paper: EnterPaper,
   agent: EnterAgent,
   extend: ExtendDeadline,
+  forward: ForwardPapers,
 }
 const form = shallowRef<{ name: FormName; who: Defendant; agent?: Defendant['agents'][number] }>()
 const close = () => {

@@ -2,6 +2,7 @@
 import { computed, watchEffect } from 'vue'
 import Mark from '../common/Mark.vue'
 import { left, longDate, monthDay, yuan } from '../common/format'
+import { joinClauses } from './clauses'
 import DocketList from './DocketList.vue'
 import type { Review } from './linked'
 
@@ -72,7 +73,7 @@ watchEffect((onCleanup) => {
     <DocketList :filing="filing" />
   </div>
   <p v-if="filing.supplement" class="asked">
-    补正事项：{{ filing.supplement.reasons.map((reason) => reason.detail).join('；') }}
+    补正事项：{{ joinClauses(filing.supplement.reasons.map((reason) => reason.detail)) }}
   </p>
 </template>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
 import type { components } from '../api/court'
-import { sentTimes } from '../common/acts'
+import { isHeld, sentTimes } from '../common/acts'
 import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import { dayOf, daysBetween, left } from '../common/format'
@@ -15,12 +15,13 @@ import { isStepHeld } from './cases'
 import { court } from './client'
 import { defendantFileAt, defendantsAt } from './defendants'
 import EnterService from './EnterService.vue'
-import OrderButton from './OrderButton.vue'
+import ForwardPapers from './ForwardPapers.vue'
 
 /** What the clerk must pass on to the other side, the earliest deadline first. */
 const { data, error, isLoading, reload } = useLoad(() => taken(court.GET('/api/forwards')), 60)
 watch(sentTimes, reload)
 const serving = shallowRef<components['schemas']['ForwardRow']>()
+const forwarding = shallowRef<components['schemas']['ForwardRow']>()
 const today = computed(() => session.value?.today ?? '')
 const groups = computed(() =>
   [
@@ -41,7 +42,7 @@ const heading = computed(() => {
     .filter(Boolean)
     .join('，')
 })
-useKeys({ Escape: () => (serving.value = undefined) })
+useKeys({ Escape: () => (serving.value = forwarding.value = undefined) })
 
 const fetchAll = async () => {
   const all = await taken(court.GET('/api/forwards', { params: { query: { rows: 'all' } } }))
@@ -49,7 +50,7 @@ const fetchAll = async () => {
 }
 const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
   ['截止日期', (row) => row.on, 'date'],
-  ['材料', (row) => row.title],
+  ['材料', (row) => row.label ?? row.title],
   ['被告', (row) => row.name],
   ['案号', (row) => row.case_number ?? row.reference],
 ]
@@ -109,7 +110,7 @@ const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
                 :href="defendantFileAt(row, row, row.paper)"
                 target="_blank"
                 rel="noopener"
-                >{{ row.title }}</a
+                >{{ row.label }}</a
               >
               <template v-else>{{ row.title }}</template>
             </td>
@@ -129,18 +130,24 @@ const COLUMNS: Column<components['schemas']['ForwardRow']>[] = [
               <RouterLink v-else-if="row.act === 'allow'" :to="defendantsAt(row)"
                 >审核委托</RouterLink
               >
-              <OrderButton
+              <el-button
                 v-else-if="may('desk.pass')"
-                :one="row"
-                :who="row"
-                says="转送原告"
-                :order="{ act: 'forward', paper: row.paper }"
-              />
+                size="small"
+                :disabled="isHeld(defendantsAt(row))"
+                @click="forwarding = row"
+                >转送本案材料</el-button
+              >
             </td>
           </tr>
         </tbody>
       </table>
     </template>
+    <ForwardPapers
+      v-if="forwarding"
+      :key="defendantsAt(forwarding)"
+      :one="forwarding"
+      @close="forwarding = undefined"
+    />
     <EnterService
       v-if="serving"
       :key="defendantsAt(serving) + serving.place"

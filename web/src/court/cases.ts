@@ -15,10 +15,16 @@ export const caseAt = (one: { organisation: string; reference: string }): string
 export const paperAt = (one: { organisation: string; reference: string }, sm3: string): string =>
   `/api${placeOf(one)}/files/${sm3}`
 
-/** The papers of a docket's entry. The receipt belongs to the first. */
-export const papersOf = (entry: { files?: { name: string; sm3: string }[] }, isFirst: boolean) => [
+interface EntryFile {
+  name: string
+  sm3: string
+  slot?: string
+}
+const REPORT: EntryFile = { name: '证据核验报告', sm3: 'report.pdf' }
+/** The papers of a docket's entry. The receipt belongs to the first. A report opens as its PDF. */
+export const papersOf = (entry: { files?: EntryFile[] }, isFirst: boolean): EntryFile[] => [
   ...(isFirst ? [{ name: '收件回执', sm3: 'receipt.pdf' }] : []),
-  ...(entry.files ?? []),
+  ...(entry.files ?? []).map((file) => (file.slot === 'report' ? REPORT : file)),
 ]
 
 const actOn = (one: SeenCase, says: string, url: string, body: object) => ({

@@ -3,6 +3,7 @@ import { held, hold } from '../common/acts'
 import { taken } from '../common/client'
 import { caseAt } from './cases'
 import { court } from './client'
+import { nameOf } from './queue'
 
 /** What the desk reads and does about a case's defendants. */
 type Schemas = components['schemas']
@@ -53,3 +54,19 @@ export const isDefendantOrderHeld = (one: CasePath, who: Who, order: DefendantOr
         ([name, value]) => (act.body as Record<string, unknown>)[name] === value,
       ),
   )
+
+/** Forwards these papers of a case together, after ten seconds. */
+export const holdForwards = (one: Defendants, papers: Schemas['ForwardOrder']['papers']): void =>
+  hold({
+    says: `转送 ${papers.length} 份材料`,
+    name: nameOf(one.defendants),
+    page: defendantsAt(one),
+    url: `/api${caseAt(one)}/forwards`,
+    body: { papers },
+    refusalsIn: (done: Schemas['ForwardDone']) =>
+      done.refusals.map(({ place, paper, why }) => {
+        const who = one.parties.find((party) => party.place === place)
+        return `${who?.name}的${who?.papers.find((p) => p.number === paper)?.label}：${why}`
+      }),
+    before: { url: `/api${defendantsAt(one)}`, says: { changes: one.changes } },
+  })

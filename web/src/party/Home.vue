@@ -56,6 +56,9 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
   <section class="card">
     <Row title="起诉状和金额" to="/claim">银行要什么，这笔钱是怎么算的</Row>
     <Row title="银行的证据" to="/evidence">{{ evidenceSummary(served.evidence) }}</Row>
+    <Row v-if="served.defendants.length > 1" title="其他被告交的" to="/others"
+      >法院转来的答复和证据</Row
+    >
     <template v-if="isOpen">
       <Row title="交我的证据" to="/mine">转账截图、收据、聊天记录</Row>
       <Row title="想分期还" to="/offer">提出还款方案，请法院调解</Row>

@@ -105,6 +105,9 @@ const send = async () => {
       <RouterLink v-if="next" class="button quiet" :to="String(next)"
         >先不交，回去接着写</RouterLink
       >
+      <p v-if="served.defendants.length > 1" class="small">
+        法院也会转给其他被告。交身份证、户口簿的，请在“这是什么”里写明，这类材料不转给他们。
+      </p>
       <p class="small">法院转给银行以后，银行才看得到。请把原件和原来的手机留好，开庭带来。</p>
     </div>
   </section>

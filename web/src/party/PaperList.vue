@@ -13,7 +13,7 @@ defineProps<{ title: string; papers: Schemas['Paper'][] }>()
     <Row
       v-for="one in [...papers].reverse()"
       :key="one.number"
-      :title="one.title"
+      :title="one.label"
       :to="`/sent/${one.number}`"
     >
       {{ monthDay(one.came_on) }}收到，{{ paperState(one) }}

@@ -34,7 +34,7 @@ const takeBack = async () => {
       <h2 class="title"><Mark tone="ok" plain>法院收到了</Mark></h2>
       <dl class="facts">
         <dt>材料</dt>
-        <dd>{{ paper.title }}</dd>
+        <dd>{{ paper.label }}</dd>
         <dt>时间</dt>
         <dd>
           {{ paper.is_on_paper ? `${longDate(paper.came_on)}，纸质` : minuteOf(paper.received_at) }}
@@ -55,7 +55,7 @@ const takeBack = async () => {
         <RouterLink class="button" :to="String(query.next ?? '/')">{{
           query.next ? '接着办' : '回到我的案件'
         }}</RouterLink>
-        <Download :url="url('file')" :name="paper.title">打开交的文件</Download>
+        <Download :url="url('file')" :name="paper.label">打开交的文件</Download>
       </div>
     </section>
 
@@ -89,7 +89,7 @@ const takeBack = async () => {
           <p>这是您 {{ longDate(paper.check.fixed) }}留存的。法院打开核对过，从那天起没有改过。</p>
           <Download
             :url="seatUrl(`kept/${paper.check.kept}/certificate`)"
-            :name="`被告证据${number}留存证书.gzcert`"
+            :name="`${paper.label}（留存证书）.gzcert`"
             >保存留存时的证书</Download
           >
         </template>
@@ -99,9 +99,7 @@ const takeBack = async () => {
             longDate(paper.check.fixed)
           }}为它留下了记录，以后改动能查出来。在这以前有没有改过，记录说明不了。
         </p>
-        <Download :url="url('certificate')" :name="`被告证据${number}.gzcert`"
-          >保存存证证书</Download
-        >
+        <Download :url="url('certificate')" :name="`${paper.label}.gzcert`">保存存证证书</Download>
       </div>
       <div v-else class="body">
         <p v-if="paper.check.result === 'pending'">

@@ -20,7 +20,7 @@ const BORROWER = { name: '林晓蓝', number: new Loan('0').item('loan.party').f
 const GUARANTOR = { name: '冯远山', number: '379999197403180179' }
 const LAWYER = { name: '韩律', number: '379999199001010010' }
 const PHOTO = `${FOLDER}/photo.jpg`
-const REASON = '交给了客户经理 <b>{name}</b>，有收条'
+const REASON = '交给了客户经理 <b>{name}</b>，有收条。'
 
 const { sued: loan } = playRows([], ['sued'], ({ sued }) => guaranteed(sued, GUARANTEE))
 let browser, clerk, judge, phone, claimed
@@ -355,6 +355,20 @@ step(
     )
   },
 )
+
+step('the guarantor reads what the clerk has shared', async () => {
+  const page = await openPage(browser, `${PARTY}?case=${encodeURIComponent(loan.number)}`, 360)
+  await identify(page, GUARANTOR.number)
+  const change = page.getByRole('button', { name: '改办' })
+  if ((await change.innerText()).includes(GUARANTOR.name)) await change.click()
+  await sees(page, '您是担保人')
+  await tap(page, '其他被告交的')
+  await sees(page, '被告一证据1：收条')
+  await sees(page, '有 1 份材料没有在网上转给您')
+  assert.doesNotMatch(await page.innerText('main'), /调解方案|调查取证/)
+  await checkPhone(page, 'others')
+  await page.context().close()
+})
 
 step('the judge finds the repayment, and the borrower reads the lower sum', async () => {
   await court.decideRequests(judge, loan.reference)

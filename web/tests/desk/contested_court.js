@@ -79,8 +79,20 @@ export const forwardAll = async (clerk, reference) => {
   await clerk.goto(`${COURT}/forwards`)
   await heading(clerk, /件待送达或转送/)
   await checkPage(clerk, 'court-forwards')
-  const buttons = clerk.getByRole('table').getByRole('button', { name: '转送原告' })
-  await sendNow(clerk, () => buttons.evaluateAll((all) => all.forEach((button) => button.click())))
+  const buttons = clerk.getByRole('table').getByRole('button', { name: '转送本案材料' })
+  await buttons.first().click()
+  const sharing = sheet(clerk).getByRole('checkbox', { name: /^发送其他被告/ })
+  await sharing.first().waitFor()
+  assert.deepEqual(
+    await sharing.evaluateAll((all) => all.map((box) => box.checked)),
+    [true, true, true, true, false],
+    'the offer cannot be shared, and the scan waits for a choice',
+  )
+  await sheet(clerk)
+    .getByLabel(/^发送其他被告.*申请调查取证/)
+    .uncheck()
+  await checkPage(clerk, 'court-forward-papers')
+  await sendNow(clerk, () => press(sheet(clerk), '转送 6 份材料'))
   await buttons.first().waitFor({ state: 'detached' })
   await open(clerk, reference, '/defendants')
   await heading(clerk, /均已转送$/)
@@ -107,6 +119,8 @@ const printSheet = async (judge, secret) => {
   await press(judge, '打印争议焦点整理表')
   await heading(judge, '争议焦点整理表')
   await checkPage(judge, 'court-sheet')
+  assert.doesNotMatch(await judge.locator('article').innerText(), /。；/)
+  await judge.getByText('被告一证据1：收条').first().waitFor()
   assert.equal(await judge.getByText(secret).count(), 0, 'the parties see no finding')
   const path = process.env.SHOTS && `${process.env.SHOTS}/court-sheet.pdf`
   const pdf = await judge.pdf({ path, preferCSSPageSize: true })

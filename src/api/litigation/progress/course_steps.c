@@ -91,8 +91,12 @@ static json_t *entry_papers(const struct course_source *s, const struct docket_e
         json_t     *href = number == 0 ? NULL
                                        : json_sprintf("/api/filings/papers/%s/%lld", s->reference,
                                                       (long long)number);
-        json_array_append_new(
-            list, json_pack("{s:s, s:o*}", "name", name[0] == 0 ? "文书" : name, "href", href));
+        json_t     *pdf = json_member_is(file, "slot", "report")
+                              ? json_sprintf("/api/filings/papers/%s/report.pdf", s->reference)
+                              : NULL;
+        json_array_append_new(list,
+                              json_pack("{s:s, s:o*, s:o*}", "name", name[0] == 0 ? "文书" : name,
+                                        "href", href, "report_pdf", pdf));
     }
     return list;
 }

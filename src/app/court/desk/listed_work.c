@@ -51,9 +51,9 @@ static json_t *clerk_work_json(const struct party_work *w)
     if (w->kind == WORK_ALLOW_AGENT)
         return json_pack("{s:s, s:s+}", "act", "allow", "title", "委托诉讼代理人：",
                          w->agent->name);
-    return json_pack("{s:s, s:o, s:o, s:I}", "act", "forward", "title",
-                     submitted_paper_title(w->paper), "on",
-                     open_case_day(submitted_paper_forward_by(w->paper)), "paper",
+    return json_pack("{s:s, s:o, s:o, s:o, s:I}", "act", "forward", "label",
+                     submitted_paper_label(w->paper), "title", submitted_paper_title(w->paper),
+                     "on", open_case_day(submitted_paper_forward_by(w->paper)), "paper",
                      (json_int_t)w->paper->step.number);
 }
 

@@ -1,6 +1,6 @@
 /* A PDF/A that the court prints about a suit, with the court, case number and parties at its head.
- * It is made on request, because the case number comes after the receipt and the report. Its bytes
- * depend neither on the reader nor on the time. */
+ * It is made on request, because the case number comes after the receipt and the report. Its head
+ * depends neither on the reader nor on the time. */
 #pragma once
 #include "app/court/court_desk.h"
 #include "document/paper_head.h"

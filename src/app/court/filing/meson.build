@@ -3,7 +3,6 @@ app_sources += files(
   'open_case.c',
   'receipt_pdf.c',
   'registration.c',
-  'report_pdf.c',
   'review_points.c',
   'sandbox_notice.c',
   'sandbox_script.c',

@@ -1,11 +1,14 @@
 #include "app/court/party/case_file.h"
 
+#include <stdio.h>
+
 #include "app/court/evidence/gate_report.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing/case_sheet.h"
-#include "app/court/filing/report_pdf.h"
+#include "app/court/party/report_pdf.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/served_papers.h"
+#include "app/court/party/shared_papers.h"
 #include "app/verify/policy_history.h"
 #include "base/content_type.h"
 #include "base/text.h"
@@ -104,13 +107,14 @@ static enum gz_err add_plaintiff_item(struct case_file *f, const json_t *filed)
     return add_case_item(f, &item);
 }
 
-static enum gz_err add_defendant_item(struct case_file *f, const struct submitted_paper *p)
+static enum gz_err add_defendant_item(struct case_file *f, const char *group,
+                                      const struct submitted_paper *p)
 {
-    DEFER(json_unref) json_t  *title = submitted_paper_title(p);
+    DEFER(json_unref) json_t  *title = submitted_paper_label(p);
     DEFER(buf_fini) struct buf why = {0};
     if (title == NULL) return GZ_MEMORY;
     DEFER(case_item_fini)
-    struct case_item item = {"被告材料", p->step.number, .title = json_string_value(title)};
+    struct case_item item = {group, p->step.number, .title = json_string_value(title)};
     TRY(party_file_read(&f->of->desk, p, &item.content));
     if (p->exhibit_id[0] != 0) {
         const enum gz_err e =
@@ -120,12 +124,43 @@ static enum gz_err add_defendant_item(struct case_file *f, const struct submitte
     return add_case_item(f, &item);
 }
 
+static struct paper_reader case_file_reader(const struct case_file *f)
+{
+    return f->defendant == NULL ? (struct paper_reader){READER_COURT, 0}
+                                : (struct paper_reader){READER_DEFENDANT, f->defendant->place};
+}
+
+static enum gz_err add_papers_of(struct case_file *f, const struct case_defendant *author)
+{
+    char group[PARTY_ORDINAL_SIZE + sizeof "材料"];
+    int  withheld = 0;
+    (void)snprintf(group, sizeof group, "%s材料",
+                   author == f->defendant ? "被告" : author->ordinal);
+    for (size_t i = 0; i < author->papers_n; i++) {
+        const struct submitted_paper *p = &author->papers[i];
+        if (shared_paper_reaches(f->of, author, p, case_file_reader(f)))
+            TRY(add_defendant_item(f, group, p));
+        withheld += shared_paper_is_withheld(f->of, author, p, f->defendant->place);
+    }
+    if (withheld == 0) return GZ_OK;
+    return buf_addf(&f->left_out, "%s %d 份：法院未向您发送，请到法院查阅。\n", group, withheld);
+}
+
+/* His own papers come first, so that those of others cannot take their room. */
+static enum gz_err add_defendants_papers(struct case_file *f)
+{
+    TRY(add_papers_of(f, f->defendant));
+    for (size_t i = 0; i < f->of->defendants_n; i++)
+        if (&f->of->defendants[i] != f->defendant) TRY(add_papers_of(f, &f->of->defendants[i]));
+    return GZ_OK;
+}
+
 static enum gz_err add_case_report(struct case_file *f)
 {
     DEFER(buf_fini) struct buf pdf = {0}, text = {0};
     const json_t              *results = json_object_get(f->of->open.status, "evidence");
     if (json_array_size(results) == 0) return GZ_OK;
-    TRY(report_pdf(&f->of->desk, &f->of->suit, &pdf));
+    TRY(report_pdf(&f->of->desk, &f->of->suit, case_file_reader(f), &pdf));
     TRY(self_checking_add_paper(&f->page, "证据核验报告.pdf", buf_bytes(&pdf)));
     TRY(buf_add_str(&text, "原告提交 "));
     TRY(gate_report_add_verdict(results, "", &text));
@@ -172,7 +207,7 @@ enum gz_err case_file_write(const struct party_case *c, const struct case_defend
     TRY(add_case_documents(&f));
     json_array_foreach(json_object_get(c->open.line, "evidence"), i, item)
         TRY(add_plaintiff_item(&f, item));
-    for (i = 0; d != NULL && i < d->papers_n; i++) TRY(add_defendant_item(&f, &d->papers[i]));
+    if (d != NULL) TRY(add_defendants_papers(&f));
     if (f.left_out.n > 0)
         TRY(self_checking_add_section(&f.page, "未收入的材料", buf_bytes(&f.left_out)));
     TRY(policy_of_log_write(records->log, records->origin, records->policy_text, &policy));

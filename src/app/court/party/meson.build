@@ -12,5 +12,7 @@ app_sources += files(
   'party_kept.c',
   'party_paper.c',
   'party_work.c',
+  'report_pdf.c',
   'served_papers.c',
+  'shared_papers.c',
 )

@@ -9,6 +9,7 @@
 #include "app/court/party/party_file.h"
 #include "app/court/party/party_forward.h"
 #include "base/content_type.h"
+#include "app/court/party/shared_papers.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -84,6 +85,13 @@ static bool repeats_last_paper(const struct party_action *a)
            (!brings_own_file(a) || hash_eq(last->step.sm3, a->typed.event.sm3));
 }
 
+/* Two clerks, or two clicks, may forward the same paper. */
+static bool repeats_forwarding(const struct party_action *a)
+{
+    const struct submitted_paper *p = case_defendant_paper(a->defendant, a->typed.event.paper);
+    return a->typed.event.kind == PARTY_FORWARD && p != NULL && p->step.is_sent;
+}
+
 static enum gz_err check_agent(struct party_action *a)
 {
     const enum party_event_kind kind = a->typed.event.kind;
@@ -125,7 +133,7 @@ static enum gz_err try_event(struct party_action *a)
     party_case_fini(&a->of);
     TRY(party_order_open(a->desk, a->order, &a->of, &a->defendant, a->why));
     TRY(check_agent(a));
-    a->is_repeat = a->typed.content != NULL && repeats_last_paper(a);
+    a->is_repeat = a->typed.content != NULL ? repeats_last_paper(a) : repeats_forwarding(a);
     if (!a->is_repeat && a->typed.content != NULL) TRY(check_new_paper(a));
     const struct party_event *e = &a->typed.event;
     const enum online_way    *way = &a->defendant->step.ways[e->step], way_before = *way;
@@ -214,22 +222,9 @@ static enum gz_err prepare_new_paper(struct party_action *a)
 static enum gz_err prepare_forwarding(struct party_action *a)
 {
     TRY(try_event(a));
+    if (a->is_repeat) return GZ_OK;
     return party_forward_stage(&a->of, case_defendant_paper(a->defendant, a->typed.event.paper),
                                &a->staged, &a->forwarded);
-}
-
-static enum gz_err store_paper(const struct party_action *a, const struct submitted_paper *p,
-                               int64_t removed_ms)
-{
-    DEFER(buf_fini) struct buf sealed = {0};
-    TRY(party_case_seal(&a->of, "paper", a->order->place, p->stored, &sealed));
-    const struct party_paper_row row = {.paper = p->step,
-                                        .upload_id = p->file.id,
-                                        .received_ms = time_to_ms(p->received_at),
-                                        .sent_ms = time_to_ms(p->sent_at),
-                                        .removed_ms = removed_ms,
-                                        .sealed = buf_bytes(&sealed)};
-    return party_paper_put(a->desk->db, (struct party_key){a->of.suit.id, a->order->place}, &row);
 }
 
 /* Queues the records of the receipt and of an exhibit for the chain. */
@@ -263,7 +258,7 @@ static enum gz_err add_new_paper(const struct party_action *a)
     if (json_object_set_new(stored, "kept_id", json_integer(a->order->kept_id)) != 0)
         return GZ_MEMORY;
     p.stored = stored;
-    return store_paper(a, &p, 0);
+    return party_case_put_paper(&a->of, a->order->place, &p, 0);
 }
 
 /* Stores what the event has done to an earlier paper: removed, forwarded or decided it. */
@@ -272,16 +267,18 @@ static enum gz_err update_paper(struct party_action *a, struct submitted_paper *
     const struct defendant *step = &a->defendant->step;
     size_t                  i = 0;
     while (i < step->papers_n && step->papers[i].number != p->step.number) i++;
-    if (i == step->papers_n) return store_paper(a, p, time_to_ms(a->desk->now));
+    if (i == step->papers_n)
+        return party_case_put_paper(&a->of, a->order->place, p, time_to_ms(a->desk->now));
     if (p->step.number != a->typed.event.paper) return GZ_OK;
     p->step = step->papers[i];
     if (a->typed.event.kind == PARTY_FORWARD) {
         p->sent_at = a->desk->now;
+        TRY(shared_paper_mark(&a->of, p, json_object_get(a->order->body, "is_shared"), a->why));
         TRY(party_forward(&a->of, a->order->place, p, &a->forwarded));
     } else if (json_object_set(p->stored, "reason",
                                a->typed.reason != NULL ? a->typed.reason : json_null()) != 0)
         return GZ_MEMORY;
-    return store_paper(a, p, 0);
+    return party_case_put_paper(&a->of, a->order->place, p, 0);
 }
 
 static enum gz_err store_extension(struct party_action *a)
@@ -323,6 +320,39 @@ enum gz_err party_act(const struct court_desk *d, const struct party_order *o, i
     if (a.typed.content != NULL) d->court->recorded(d->court->ctx);
     if (a.typed.event.kind == PARTY_FORWARD || a.typed.event.kind == PARTY_EXTEND)
         d->court->changed(d->court->ctx);
+    return GZ_OK;
+}
+
+/* Appends the reason to refusals if the paper cannot be forwarded. */
+static enum gz_err forward_listed_paper(const struct court_desk *d, int64_t suit_id, json_t *listed,
+                                        json_t *refusals)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t  *body = json_copy(listed);
+    if (json_object_set_new(body, "act", json_string("forward")) != 0) return GZ_MEMORY;
+    const struct party_order o = {suit_id, (int)json_integer_value(json_object_get(body, "place")),
+                                  .body = body};
+    const enum gz_err        e = party_act(d, &o, NULL, &why);
+    if (e != GZ_MISSING && e != GZ_CONFLICT && e != GZ_MALFORMED) return e;
+    json_t *refusal =
+        json_pack("{s:i, s:O, s:s%}", "place", o.place, "paper", json_object_get(body, "paper"),
+                  "why", why.n == 0 ? "" : (const char *)why.p, why.n);
+    return json_array_append_new(refusals, refusal) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err party_forward_all(const struct court_desk *d, int64_t suit_id, const json_t *papers,
+                              json_t *refusals, struct buf *why)
+{
+    json_t *one;
+    size_t  i;
+    bool    is_valid = json_array_size(papers) > 0 && json_array_size(papers) <= PARTY_PAPERS_MAX;
+    json_array_foreach(papers, i, one) {
+        const json_int_t place = json_integer_value(json_object_get(one, "place"));
+        is_valid &=
+            place > 0 && place <= PARTY_PLACE_MAX && json_is_integer(json_object_get(one, "paper"));
+    }
+    if (!is_valid) return desk_refuse(why, GZ_MALFORMED, "请选择要转送的材料，一次至多 500 份");
+    json_array_foreach(papers, i, one) TRY(forward_listed_paper(d, suit_id, one, refusals));
     return GZ_OK;
 }
 

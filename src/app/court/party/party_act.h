@@ -10,7 +10,7 @@
  *   request    party, clerk  what, text
  *   agree, decline    party  step
  *   take_back  party         paper
- *   forward    clerk         paper
+ *   forward    clerk         paper, is_shared? (shared_papers.h); a repeat changes nothing
  *   begin      clerk         step
  *   extend     judge         what (answer or proof), until
  *   way        judge         step, way (on or off)
@@ -34,6 +34,10 @@ struct party_order {
  * Chinese sentence in *why. The caller needs no lock and wakes no job. */
 enum gz_err party_act(const struct court_desk *d, const struct party_order *o, int64_t *paper,
                       struct buf *why);
+/* Forwards each of a list of {"place", "paper", "is_shared"?}, in a transaction of its own. One
+ * that is refused is appended to refusals as {"place", "paper", "why"} and holds up no other. */
+enum gz_err party_forward_all(const struct court_desk *d, int64_t suit_id, const json_t *papers,
+                              json_t *refusals, struct buf *why);
 /* Opens the order's case and finds its defendant. A suit without a case number is refused. */
 enum gz_err party_order_open(const struct court_desk *d, const struct party_order *o,
                              struct party_case *c, struct case_defendant **defendant,

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/filing/review_points.h"
 #include "app/court/make_receipt.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
@@ -40,6 +41,20 @@ enum gz_err party_case_unseal(const struct party_case *c, const char *use, int p
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
+enum gz_err party_case_put_paper(const struct party_case *c, int place,
+                                 const struct submitted_paper *p, int64_t removed_ms)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    TRY(party_case_seal(c, "paper", place, p->stored, &sealed));
+    const struct party_paper_row row = {.paper = p->step,
+                                        .upload_id = p->file.id,
+                                        .received_ms = time_to_ms(p->received_at),
+                                        .sent_ms = time_to_ms(p->sent_at),
+                                        .removed_ms = removed_ms,
+                                        .sealed = buf_bytes(&sealed)};
+    return party_paper_put(c->desk.db, (struct party_key){c->suit.id, place}, &row);
+}
+
 struct defendant_loading {
     const struct party_case *of;
     struct case_defendant   *defendant;
@@ -55,6 +70,8 @@ static enum gz_err load_paper(void *ctx, const struct party_paper_row *row)
     TRY(upload_get_id(l->of->desk.db, row->upload_id, &p.file));
     d->files_size += p.file.size;
     d->step.last_number = p.step.number;
+    if (p.step.kind == PARTY_PAPER_EVIDENCE)
+        (void)snprintf(p.exhibit, sizeof p.exhibit, "%s证据%d", d->ordinal, ++d->exhibits_n);
     if (row->removed_ms != 0) return GZ_OK;
     if (d->papers_n == PARTY_PAPERS_MAX) return GZ_CORRUPT;
     struct submitted_paper *grown = realloc(d->papers, (d->papers_n + 1) * sizeof *grown);
@@ -65,6 +82,7 @@ static enum gz_err load_paper(void *ctx, const struct party_paper_row *row)
     p.content = paper_content_decode(json_object_get(p.stored, "content"));
     p.is_on_paper = json_is_true(json_object_get(p.stored, "is_on_paper"));
     p.is_by_general_agent = json_is_true(json_object_get(p.stored, "is_by_general_agent"));
+    p.is_shared = json_is_true(json_object_get(p.stored, "is_shared"));
     p.kept_id = json_integer_value(json_object_get(p.stored, "kept_id"));
     p.by = json_member_str(p.stored, "by");
     p.receipt = json_member_str(p.stored, "receipt");
@@ -129,6 +147,8 @@ static enum gz_err load_defendant(const struct party_case *c, struct case_defend
     d->participant = json_array_get(c->open.roll, (size_t)d->place - 1);
     d->name = json_member_str(d->participant, "name");
     d->number = json_member_str(d->participant, "id_number");
+    review_name_party("被告", (size_t)(d - c->defendants) + 1, c->defendants_n, d->ordinal,
+                      sizeof d->ordinal);
     const enum gz_err e = party_state_get(c->desk.db, key, &d->step);
     if (e != GZ_MISSING) {
         TRY(e);

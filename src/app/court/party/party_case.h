@@ -8,7 +8,7 @@
 #include "compliance/entry_step.h"
 
 enum { PARTY_AGENTS_MAX = 2 }; /* LAW 民事诉讼法#61 */
-enum { PARTY_COURT_NAME_SIZE = 256 };
+enum { PARTY_COURT_NAME_SIZE = 256, PARTY_ORDINAL_SIZE = 32 };
 
 /* An appointment that is not revoked. It may have expired. */
 struct party_agent {
@@ -22,15 +22,17 @@ struct party_agent {
 };
 
 struct case_defendant {
-    int                     place; /* among the participants, from 1 */
-    const json_t           *participant;
-    const char             *name, *number;
-    bool                    is_served;
-    struct party_standing   standing; /* only with is_served */
-    struct defendant        step;     /* state, last days and ways */
-    struct submitted_paper *papers;   /* oldest first, without replaced and withdrawn ones */
+    int                   place; /* among the participants, from 1 */
+    const json_t         *participant;
+    const char           *name, *number;
+    char                  ordinal[PARTY_ORDINAL_SIZE]; /* 被告二; 被告 if he is the only one */
+    bool                  is_served;
+    struct party_standing standing; /* only with is_served */
+    struct defendant      step;     /* state, last days and ways */
+    struct submitted_paper *papers; /* oldest first, without replaced and withdrawn ones */
     size_t                  papers_n;
     uint64_t                files_size; /* of every file that he has ever submitted */
+    int                     exhibits_n; /* including those that he has taken back */
     struct party_agent      agents[PARTY_AGENTS_MAX];
     size_t                  agents_n;
 };
@@ -65,6 +67,10 @@ struct filed_suit party_case_filed(const struct party_case *c, int place);
 /* In a transaction: stores his ways, counts a change, and adds the act to the audit trail. */
 enum gz_err       party_case_note(const struct party_case *c, const struct case_defendant *d,
                                   const char *act);
+
+/* In a transaction: adds or updates his paper. removed_ms is 0 unless the paper goes. */
+enum gz_err party_case_put_paper(const struct party_case *c, int place,
+                                 const struct submitted_paper *p, int64_t removed_ms);
 
 /* Encrypt and decrypt a JSON value under the suit's key, bound to the suit, to a word for its use
  * and to a place. */

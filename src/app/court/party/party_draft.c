@@ -77,7 +77,8 @@ static enum gz_err print_answer(const struct filed_suit *suit, const struct case
     TRY(defence_decode(stored, &answer));
     for (size_t i = 0; i < d->papers_n; i++)
         if (d->papers[i].step.kind == PARTY_PAPER_EVIDENCE)
-            TRY(buf_add_all(&exhibits, exhibits.n > 0 ? "\n" : "", d->papers[i].content.name));
+            TRY(buf_add_all(&exhibits, exhibits.n > 0 ? "\n" : "", d->papers[i].exhibit, "：",
+                            d->papers[i].content.name));
     if (exhibits.n > 0) TRY(buf_add_byte(&exhibits, 0));
     return defence_pdf(suit, &answer, (const char *)exhibits.p, by, out);
 }

@@ -121,7 +121,7 @@ static const char *refusal_sentence(enum step_refusal refusal, const struct defe
         return e->kind == PARTY_CHALLENGE ? "已提出过管辖权异议，不能重复提出"
                                           : "该文件已经提交过，无需重复提交";
     case STEP_UNKNOWN: return "该材料不存在，或已被撤回、替换：请刷新页面";
-    case STEP_SENT: return "该材料已转送原告，不能撤回或再次转送";
+    case STEP_SENT: return "该材料已转送原告，不能撤回";
     case STEP_LIMIT: return "该被告的材料已达 500 份，不能再登记";
     default: return "填写的内容有误：请核对后重新提交";
     }

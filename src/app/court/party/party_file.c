@@ -72,7 +72,7 @@ enum gz_err party_certificate_read(const struct court_desk *d, const char *recor
 enum gz_err party_receipt_pdf(const struct party_case *c, const struct case_defendant *d,
                               const struct submitted_paper *p, struct buf *out)
 {
-    DEFER(json_unref) json_t  *title = submitted_paper_title(p);
+    DEFER(json_unref) json_t  *title = submitted_paper_label(p);
     DEFER(buf_fini) struct buf from = {0};
     if (title == NULL) return GZ_MEMORY;
     TRY(buf_add_str(&from, d->name));

@@ -34,13 +34,13 @@ static struct forwarded_file *add_file(struct forwarded_files *f, const char *sl
 }
 
 /* GZ_CONFLICT: the record is not on the chain yet. */
-static enum gz_err add_certificate(const struct court_desk *d, int64_t paper, const char *record,
-                                   struct forwarded_files *files)
+static enum gz_err add_certificate(const struct court_desk *d, const char *exhibit,
+                                   const char *record, struct forwarded_files *files)
 {
     DEFER(wiped_buf_fini) struct buf certificate = {0}, why = {0};
     TRY(party_certificate_read(d, record, &certificate, &why));
     struct forwarded_file *f = add_file(files, "party_certificate");
-    (void)snprintf(f->name, sizeof f->name, "被告证据%lld.gzcert", (long long)paper);
+    (void)snprintf(f->name, sizeof f->name, "%s.gzcert", exhibit);
     return buf_add(&f->content, buf_bytes(&certificate));
 }
 
@@ -50,8 +50,7 @@ static enum gz_err add_kept_certificate(const struct court_desk *d, const struct
     DEFER(kept_exhibit_fini) struct kept_exhibit k = {0};
     TRY(kept_exhibit_read(d, p->kept_id, &k));
     struct forwarded_file *f = add_file(files, "party_kept");
-    (void)snprintf(f->name, sizeof f->name, "被告证据%lld留存证书.gzcert",
-                   (long long)p->step.number);
+    (void)snprintf(f->name, sizeof f->name, "%s留存证书.gzcert", p->exhibit);
     return buf_add(&f->content, buf_bytes(&k.certificate.wire));
 }
 
@@ -61,19 +60,16 @@ static enum gz_err read_files(const struct court_desk *d, const struct submitted
 {
     const bool             is_evidence = p->step.kind == PARTY_PAPER_EVIDENCE;
     const char            *extension = party_file_extension(p->file.media_type);
-    const long long        number = p->step.number;
     struct forwarded_file *f = add_file(out, "party_paper");
-    if (is_evidence) (void)snprintf(f->name, sizeof f->name, "被告证据%lld.%s", number, extension);
-    else
-        (void)snprintf(f->name, sizeof f->name, "%s.%s", party_paper_kind_label(p->step.kind),
-                       extension);
+    (void)snprintf(f->name, sizeof f->name, "%s.%s",
+                   is_evidence ? p->exhibit : party_paper_kind_label(p->step.kind), extension);
     TRY(party_file_read(d, p, &f->content));
     f = add_file(out, "party_content");
     (void)snprintf(f->name, sizeof f->name, "content.json");
     TRY(json_add_text(p->content.json, &f->content));
     if (!is_evidence) return GZ_OK;
     if (p->kept_id != 0) TRY(add_kept_certificate(d, p, out));
-    const enum gz_err e = add_certificate(d, number, p->exhibit_id, out);
+    const enum gz_err e = add_certificate(d, p->exhibit, p->exhibit_id, out);
     out->lacks_certificate = e == GZ_CONFLICT;
     return out->lacks_certificate ? GZ_OK : e;
 }
@@ -178,13 +174,15 @@ enum gz_err party_forward(struct party_case *c, int place, const struct submitte
 static enum gz_err send_certificate(const struct court_desk *d, const struct certificate_due *due)
 {
     DEFER(party_case_fini) struct party_case           c = {0};
-    DEFER(filing_row_fini) struct filing_row           suit = {0};
     DEFER(forwarded_files_fini) struct forwarded_files certificate = {0};
     DEFER(staged_files_fini) struct staged_files       staged = {0};
     DEFER(json_unref) json_t                          *files = json_array(), *more = NULL;
-    TRY(add_certificate(d, due->paper, due->record, &certificate));
-    TRY(filing_row_get_id(d->db, due->party.filed_id, &suit));
-    TRY(stage_files(d, &suit, &staged, &certificate));
+    TRY(party_case_open(&c, d, due->party.filed_id));
+    const struct case_defendant  *his = party_case_defendant(&c, due->party.place);
+    const struct submitted_paper *p = his == NULL ? NULL : case_defendant_paper(his, due->paper);
+    TRY(add_certificate(d, p != NULL ? p->exhibit : "被告证据", due->record, &certificate));
+    TRY(stage_files(d, &c.suit, &staged, &certificate));
+    party_case_fini(&c);
     more = json_pack("{s:i, s:I}", "party", due->party.place, "paper", (json_int_t)due->paper);
     if (more == NULL) return GZ_MEMORY;
     DB_BEGIN(d->db);

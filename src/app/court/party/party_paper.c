@@ -173,6 +173,13 @@ json_t *submitted_paper_title(const struct submitted_paper *p)
     }
 }
 
+json_t *submitted_paper_label(const struct submitted_paper *p)
+{
+    return p->step.kind == PARTY_PAPER_EVIDENCE
+               ? json_sprintf("%s：%s", p->exhibit, p->content.name)
+               : submitted_paper_title(p);
+}
+
 json_t *submitted_paper_json(const struct submitted_paper *p)
 {
     static const char *const rulings[] = {[PARTY_GRANTED] = "granted", [PARTY_REFUSED] = "refused"};
@@ -181,7 +188,7 @@ json_t *submitted_paper_json(const struct submitted_paper *p)
     text_to_hex(BYTES_OF(s->sm3.b), sm3);
     return json_pack(
         "{s:I, s:s, s:o, s:O, s:s, s:b, s:o, s:s, s:b, s:b, s:s*, s:o*, s:s*, s:s*, s:s, s:s, s:I,"
-        " s:s, s:s}",
+        " s:s, s:s, s:o, s:b}",
         "number", (json_int_t)s->number, "kind", party_paper_kind_name(s->kind), "title",
         submitted_paper_title(p), "content", p->content.json, "by", p->by, "is_on_paper",
         p->is_on_paper, "came_on", open_case_day(s->came_on), "received_at",
@@ -191,5 +198,5 @@ json_t *submitted_paper_json(const struct submitted_paper *p)
         s->is_sent ? NULL : open_case_day(submitted_paper_forward_by(p)), "ruling",
         rulings[s->ruling], "reason", p->reason[0] == 0 ? NULL : p->reason, "sm3", sm3,
         "media_type", p->file.media_type, "size", (json_int_t)p->file.size, "receipt", p->receipt,
-        "receipt_id", p->receipt_id);
+        "receipt_id", p->receipt_id, "label", submitted_paper_label(p), "is_shared", p->is_shared);
 }

@@ -30,16 +30,20 @@ struct paper_content {
     struct money       monthly;
 };
 
+enum { EXHIBIT_LABEL_SIZE = 64 };
+
 struct submitted_paper {
     struct party_paper   step; /* number, kind, SM3, day and marks */
     struct paper_content content;
     struct upload        file;
-    struct time          received_at, sent_at; /* sent_at only with step.is_sent */
-    bool                 is_on_paper;          /* the clerk has entered it */
-    bool                 is_by_general_agent;  /* he has no power to admit */
-    const char          *by;                   /* the name of the defendant, agent or clerk */
-    const char          *receipt;              /* the court's signed note */
-    const char          *reason;               /* the judge's, for a decided request */
+    struct time          received_at, sent_at;        /* sent_at only with step.is_sent */
+    char                 exhibit[EXHIBIT_LABEL_SIZE]; /* of evidence: 被告二证据1 */
+    bool                 is_shared;           /* the clerk has passed it to the co-defendants */
+    bool                 is_on_paper;         /* the clerk has entered it */
+    bool                 is_by_general_agent; /* he has no power to admit */
+    const char          *by;                  /* the name of the defendant, agent or clerk */
+    const char          *receipt;             /* the court's signed note */
+    const char          *reason;              /* the judge's, for a decided request */
     char                 receipt_id[ENTRY_ID_SIZE + 1]; /* of the record court.receipt */
     char                 exhibit_id[ENTRY_ID_SIZE + 1]; /* of the record party.exhibit, or "" */
     int64_t              kept_id;                       /* party_kept.h, or 0 */
@@ -67,5 +71,7 @@ struct paper_content paper_content_decode(const json_t *json);
 struct date submitted_paper_forward_by(const struct submitted_paper *p);
 /* A new string such as 对证据3的质证意见 or 证据：转账截图. */
 json_t     *submitted_paper_title(const struct submitted_paper *p);
+/* The same as people read it, with the number of an exhibit: 被告二证据1：转账截图. */
+json_t     *submitted_paper_label(const struct submitted_paper *p);
 /* A new Paper of data/api/pages/party/papers.json, without `check`. */
 json_t     *submitted_paper_json(const struct submitted_paper *p);

@@ -6,7 +6,7 @@
 #include "core/verify.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/same_text.h"
+#include "litigation/personal_paper.h"
 
 const struct docket_entry *served_decision(const struct party_case     *c,
                                            const struct case_defendant *d)
@@ -95,33 +95,6 @@ static enum gz_err read_stated_record(const struct party_case *c, const json_t *
     return GZ_OK;
 }
 
-/* A reduced copy or a printed sheet is of the sort of the first record that it cites. */
-static enum gz_err read_item_record(const struct party_case *c, const json_t *item, json_t *out)
-{
-    TRY(read_stated_record(c, json_object_get(item, "certificate"), out));
-    if (!json_member_is(out, "kind", "case.exhibit")) return GZ_OK;
-    return read_stated_record(c, json_array_get(json_object_get(item, "records"), 0), out);
-}
-
-static bool has_personal_word(const char *text)
-{
-    static const char *const personal[] = {"身份", "护照", "通行证", "居住证", "户口", "信用报告"};
-    for (size_t i = 0; i < COUNT_OF(personal); i++)
-        if (strstr(text, personal[i]) != NULL) return true;
-    return false;
-}
-
-/* A file that staff have uploaded is recorded under the title of its sort, whatever the list calls
- * it. One title stands for licences and identity cards alike, and a licence is public. */
-static bool is_personal_record(const json_t *record, const json_t *item)
-{
-    return json_member_is(record, "kind", "identity.check") ||
-           json_member_is(record, "kind", "credit.personal_inquiry") ||
-           has_personal_word(json_member_str(record, "image_kind")) ||
-           (has_personal_word(json_member_str(record, "title")) &&
-            strstr(json_member_str(item, "name"), "营业执照") == NULL);
-}
-
 /* The person behind a defendant: himself, or the head of a firm. */
 static const char *person_of_defendant(const struct case_defendant *d)
 {
@@ -147,23 +120,53 @@ static bool is_own_by_wording(const struct party_case *c, const struct case_defe
     return item_mentions(item, own) || item_mentions(item, d->name);
 }
 
-/* A filing has the name of a firm's head, but not his number. */
-static bool is_own_by_record(const struct case_defendant *d, const json_t *record)
+/* A filing has the name of a firm's head, but not his number. A name that two persons among the
+ * defendants share identifies neither. */
+static struct personal_reader reader_of_defendant(const struct party_case     *c,
+                                                  const struct case_defendant *d)
 {
-    if (json_member_is(d->participant, "type", "person"))
-        return numbers_are_same(json_member_bytes(record, "subject.id_number"),
-                                bytes_str(d->number));
-    return json_member_is(record, "subject.name", person_of_defendant(d)) ||
-           json_member_is(record, "subject.name", d->name);
+    if (!json_member_is(d->participant, "type", "person"))
+        return (struct personal_reader){
+            .names = {bytes_str(d->name), bytes_str(person_of_defendant(d))}};
+    struct personal_reader reader = {bytes_str(d->number), {bytes_str(d->name)}};
+    for (const struct case_defendant *o = c->defendants; o < c->defendants + c->defendants_n; o++)
+        if (o != d && strcmp(o->name, d->name) == 0) reader.names[0] = (struct bytes){0};
+    return reader;
 }
 
+static enum personal_owner owner_of_record(const struct party_case     *c,
+                                           const struct case_defendant *d, const json_t *item,
+                                           const json_t *record)
+{
+    const struct personal_reader reader = reader_of_defendant(c, d);
+    const struct personal_record stated = {
+        json_member_bytes(record, "kind"),         json_member_bytes(record, "image_kind"),
+        json_member_bytes(record, "title"),        json_member_bytes(item, "name"),
+        json_member_bytes(record, "subject.name"), json_member_bytes(record, "subject.id_number")};
+    const enum personal_owner owner = personal_paper_owner(&stated, &reader);
+    if (owner != PERSONAL_UNNAMED) return owner;
+    return is_own_by_wording(c, d, item) ? PERSONAL_READER : PERSONAL_ANOTHER;
+}
+
+/* A reduced copy or a printed sheet shows the records that it cites. They are all of one sort, so
+ * the hundreds of certificates beneath a list of repayments need not be read. */
 bool served_evidence_is_private(const struct party_case *c, const struct case_defendant *d,
                                 const json_t *item)
 {
-    DEFER(json_unref) json_t *record = json_object();
-    if (record == NULL || read_item_record(c, item, record) != GZ_OK) return true;
-    if (!is_personal_record(record, item) && !has_personal_word(json_member_str(item, "name")))
-        return false;
-    const bool has_subject = json_member_bytes(record, "subject.id_number").n > 0;
-    return !(has_subject ? is_own_by_record(d, record) : is_own_by_wording(c, d, item));
+    DEFER(json_unref) json_t *paper = json_object();
+    const json_t             *cited = json_object_get(item, "records");
+    if (paper == NULL ||
+        read_stated_record(c, json_object_get(item, "certificate"), paper) != GZ_OK)
+        return true;
+    if (!json_member_is(paper, "kind", "case.exhibit") || json_array_size(cited) == 0)
+        return owner_of_record(c, d, item, paper) == PERSONAL_ANOTHER;
+    for (size_t i = 0; i < json_array_size(cited); i++) {
+        DEFER(json_unref) json_t *record = json_copy(paper);
+        if (record == NULL || read_stated_record(c, json_array_get(cited, i), record) != GZ_OK)
+            return true;
+        if (json_member_is(record, "kind", "evidence.correction")) continue;
+        const enum personal_owner owner = owner_of_record(c, d, item, record);
+        if (owner != PERSONAL_READER) return owner == PERSONAL_ANOTHER;
+    }
+    return false;
 }

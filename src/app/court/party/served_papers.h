@@ -8,8 +8,8 @@ json_t *served_documents(const struct party_case *c, const struct case_defendant
 /* The newest decision, once he may read it. Otherwise NULL. */
 const struct docket_entry *served_decision(const struct party_case     *c,
                                            const struct case_defendant *d);
-/* Whether an item of the plaintiff's evidence is an identity paper that is not clearly his own.
- * Its record says what it is and whose; the list's wording counts where the record is silent. An
+/* Whether an item of the plaintiff's evidence holds a personal paper that is not clearly his own
+ * (litigation/personal_paper.h). The list's wording counts where the records are silent. An
  * item whose certificate cannot be read from the vault stays closed. */
 bool        served_evidence_is_private(const struct party_case *c, const struct case_defendant *d,
                                        const json_t *item);

@@ -21,7 +21,8 @@ const shown = computed(() =>
         <span v-if="step.says" class="note">{{ step.says }}</span>
         <span v-if="step.is_entered" class="note">本行登记</span>
         <template v-for="(paper, k) in step.papers" :key="k">
-          <a v-if="paper.href" :href="paper.href" download>{{ paper.name }}</a>
+          <a v-if="paper.report_pdf" :href="paper.report_pdf" download>证据核验报告</a>
+          <a v-else-if="paper.href" :href="paper.href" download>{{ paper.name }}</a>
           <span v-else class="note">{{ paper.name }}（尚未从法院取回）</span>
         </template>
       </p>

@@ -1,4 +1,4 @@
-#include "app/court/filing/report_pdf.h"
+#include "app/court/party/report_pdf.h"
 
 #include "app/court/evidence/gate_report.h"
 #include "app/court/filed_value.h"
@@ -7,13 +7,15 @@
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing_status.h"
 #include "app/court/make_receipt.h"
+#include "app/court/party/party_file.h"
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "store/court/party_rows.h"
 
-enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5 };
+enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5, EXHIBIT_COLUMNS = 5 };
 
 /* The ends that the lines of all items share, as date_to_days. */
 struct report_axis {
@@ -126,6 +128,74 @@ static enum gz_err write_item_table(struct writing *w, const json_t *items, cons
                            "点线：无法证明的期间。细线：所依据的原始记录已存证的期间。");
 }
 
+/* --- the defendants' exhibits ----------------------------------------------------------------- */
+
+static struct page_row exhibit_row(const struct bytes texts[EXHIBIT_COLUMNS], enum page_style style)
+{
+    static const int widths_pt[EXHIBIT_COLUMNS] = {72, 0, 78, 78, 112};
+    struct page_row  row = {.cells_n = EXHIBIT_COLUMNS};
+    for (size_t i = 0; i < EXHIBIT_COLUMNS; i++)
+        row.cells[i] = (struct page_cell){texts[i], style, PAGE_LEFT, widths_pt[i]};
+    return row;
+}
+
+static enum gz_err write_exhibit_head(struct writing *w)
+{
+    const struct bytes titles[] = {BYTES_LIT("编号"), BYTES_LIT("证据（提交人）"),
+                                   BYTES_LIT("法院收到"), BYTES_LIT("存证"), BYTES_LIT("核验结果")};
+    struct page_row    head = exhibit_row(titles, PAGE_LABEL);
+    head.tinted = head.kept = true;
+    TRY(write_heading(w, "被告提交的证据"));
+    return sheet_add(w->sheet, &head);
+}
+
+static enum gz_err write_exhibit_row(struct case_sheet *s, const struct case_defendant *author,
+                                     const struct submitted_paper *p)
+{
+    DEFER(buf_fini) struct buf name = {0}, came = {0}, fixed = {0};
+    struct exhibit_check       check;
+    TRY(party_exhibit_check(s->desk, p, &check));
+    TRY(fonts_add_text(s->w.fonts, bytes_str(p->content.name), &name));
+    TRY(buf_add_str(&name, "（"));
+    TRY(fonts_add_text(s->w.fonts, bytes_str(author->name), &name));
+    TRY(buf_add_str(&name, "）"));
+    TRY(add_day_or_dash(p->step.came_on, &came));
+    TRY(add_day_or_dash(check.fixed_on, &fixed));
+    const bool is_proved = gate_result_proves(check.result);
+    const char *unaltered = check.is_kept ? "诉前留存后未改动" : "提交后存证，此后未改动";
+    const struct bytes texts[] = {
+        bytes_str(p->exhibit), buf_bytes(&name), buf_bytes(&came), buf_bytes(&fixed),
+        bytes_str(is_proved ? unaltered : gate_result_word(check.result))};
+    struct page_row row = exhibit_row(texts, PAGE_BODY);
+    row.ruled = row.under = true;
+    if (!is_proved) row.cells[EXHIBIT_COLUMNS - 1].style = PAGE_STRONG;
+    return sheet_add(s->w.sheet, &row);
+}
+
+static enum gz_err write_exhibit_table(struct case_sheet *s, const struct filing_row *f,
+                                       struct paper_reader reader)
+{
+    DEFER(party_case_fini) struct party_case c = {0};
+    int64_t                                  changes = 0, rows = 0;
+    TRY(party_state_changes(s->desk->db, f->id, &changes));
+    if (changes == 0) return GZ_OK;
+    TRY(party_case_open(&c, s->desk, f->id));
+    for (const struct case_defendant *d = c.defendants; d < c.defendants + c.defendants_n; d++)
+        for (const struct submitted_paper *p = d->papers; p < d->papers + d->papers_n; p++) {
+            if (p->step.kind != PARTY_PAPER_EVIDENCE || !shared_paper_reaches(&c, d, p, reader))
+                continue;
+            if (rows++ == 0) TRY(write_exhibit_head(&s->w));
+            TRY(write_exhibit_row(s, d, p));
+        }
+    if (rows == 0) return GZ_OK;
+    return write_paragraph(
+        &s->w, PAGE_SMALL,
+        "本表只列下载人可以查阅的被告证据，于下载时核验，不在二维码所指的记录之内。"
+        "无法证明存证前是否改动。编号不连续的，所缺证据已撤回或未向下载人发送。");
+}
+
+/* --- the whole report ------------------------------------------------------------------------- */
+
 static enum gz_err write_report_method(struct case_sheet *s, struct time at)
 {
     DEFER(buf_fini) struct buf text = {0};
@@ -137,7 +207,7 @@ static enum gz_err write_report_method(struct case_sheet *s, struct time at)
     return write_text_value(
         &s->w, "核验不能证明的事项",
         BYTES_LIT("内容在存证前是否真实；签署人是否为本人；是否另有约定、还款或更正。"
-                  "本报告由系统生成，各方所见相同，不构成法官的认定。"));
+                  "本报告由系统生成，不构成法官的认定。"));
 }
 
 /* Joins the indented lines of a section to the line above them, to save paper. */
@@ -177,7 +247,8 @@ static enum gz_err write_report_annex(struct writing *w, const struct filing_row
     return GZ_OK;
 }
 
-enum gz_err report_pdf(const struct court_desk *d, const struct filing_row *f, struct buf *out)
+enum gz_err report_pdf(const struct court_desk *d, const struct filing_row *f,
+                       struct paper_reader reader, struct buf *out)
 {
     DEFER(stored_reports_fini) struct stored_reports reports = {0};
     DEFER(case_sheet_fini) struct case_sheet         s = {0};
@@ -199,6 +270,7 @@ enum gz_err report_pdf(const struct court_desk *d, const struct filing_row *f, s
     TRY(case_sheet_write_parties(&s));
     TRY(write_report_method(&s, reports.newest_at));
     TRY(write_item_table(&s.w, json_object_get(line, "evidence"), results, reports.newest_at));
+    TRY(write_exhibit_table(&s, f, reader));
     TRY(write_report_annex(&s.w, f, json_object_get(line, "evidence"), reports.sections));
     const struct pdf_attachment attached = {"verification-report.txt", "text/plain",
                                             "最近一次核验的报告原文", buf_bytes(&reports.newest),

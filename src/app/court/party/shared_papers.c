@@ -1,0 +1,108 @@
+#include "app/court/party/shared_papers.h"
+
+#include "litigation/personal_paper.h"
+
+/* A kind that is not named here reaches no co-defendant, so a new kind is private too.
+ * LAW 最高人民法院关于适用民事诉讼法的解释#107: what he offers in order to settle is no evidence.
+ */
+static bool is_exchanged_kind(enum party_paper_kind kind)
+{
+    return kind == PARTY_PAPER_ANSWER || kind == PARTY_PAPER_CHALLENGE ||
+           kind == PARTY_PAPER_DISPUTE || kind == PARTY_PAPER_EVIDENCE ||
+           kind == PARTY_PAPER_REQUEST;
+}
+
+/* A mobile number has 11 digits, and an identity number 18, or 17 and an X. */
+static bool text_has_personal_number(const char *text)
+{
+    for (const char *at = text; *at != 0;) {
+        const size_t n = strspn(at, "0123456789");
+        if ((n == 11 && *at == '1') || n == 18 || (n == 17 && (at[n] == 'X' || at[n] == 'x')))
+            return true;
+        at += n > 0 ? n : 1;
+    }
+    return false;
+}
+
+static bool has_personal_number(const json_t *typed)
+{
+    const char *key;
+    json_t     *member;
+    if (json_is_string(typed)) return text_has_personal_number(json_string_value(typed));
+    json_object_foreach((json_t *)(uintptr_t)typed, key, member)
+        if (has_personal_number(member)) return true;
+    return false;
+}
+
+struct sharing_advice shared_paper_advice(const struct submitted_paper *p)
+{
+    if (!is_exchanged_kind(p->step.kind))
+        return (struct sharing_advice){SHARING_NEVER, "此类材料不发送其他被告"};
+    if (personal_paper_is_named(bytes_str(p->content.name)))
+        return (struct sharing_advice){SHARING_NEVER, "身份材料不发送其他被告"};
+    if (p->is_on_paper)
+        return (struct sharing_advice){SHARING_ON_REVIEW,
+                                       "扫描件可能含有身份证件、住址或电话，请查阅后决定"};
+    if (has_personal_number(p->content.json))
+        return (struct sharing_advice){SHARING_ON_REVIEW,
+                                       "文字中可能含有手机号码或身份证号码，请查阅后决定"};
+    return (struct sharing_advice){SHARING_USUAL, NULL};
+}
+
+static bool is_served_co_defendant(const struct party_case *c, const struct case_defendant *author,
+                                   int place)
+{
+    const struct case_defendant *d = party_case_defendant(c, place);
+    return d != NULL && d != author && d->is_served &&
+           case_course_has_party(&c->open.course, place);
+}
+
+bool shared_paper_reaches(const struct party_case *c, const struct case_defendant *author,
+                          const struct submitted_paper *p, struct paper_reader reader)
+{
+    if (reader.side == READER_COURT) return true;
+    if (reader.side == READER_PLAINTIFF) return p->step.is_sent;
+    return reader.place == author->place ||
+           (p->is_shared && is_served_co_defendant(c, author, reader.place));
+}
+
+bool shared_paper_is_withheld(const struct party_case *c, const struct case_defendant *author,
+                              const struct submitted_paper *p, int reader_place)
+{
+    return p->step.is_sent && !p->is_shared && is_exchanged_kind(p->step.kind) &&
+           is_served_co_defendant(c, author, reader_place);
+}
+
+/* Nobody has reviewed the papers of a sole defendant for one who is joined later. */
+enum gz_err shared_paper_mark(const struct party_case *c, struct submitted_paper *p,
+                              const json_t *is_shared, struct buf *why)
+{
+    const struct sharing_advice advice = shared_paper_advice(p);
+    if (is_shared != NULL && !json_is_boolean(is_shared))
+        return desk_refuse(why, GZ_MALFORMED, "请选择是否发送其他被告");
+    if (json_is_true(is_shared) && advice.sharing == SHARING_NEVER)
+        return desk_refuse(why, GZ_CONFLICT, advice.why);
+    p->is_shared = is_shared != NULL ? json_is_true(is_shared)
+                                     : advice.sharing == SHARING_USUAL && c->defendants_n > 1;
+    return json_object_set_new(p->stored, "is_shared", json_boolean(p->is_shared)) == 0 ? GZ_OK
+                                                                                        : GZ_MEMORY;
+}
+
+enum gz_err shared_paper_change(const struct court_desk *d, const struct party_order *o,
+                                struct buf *why)
+{
+    DEFER(party_case_fini) struct party_case c = {0};
+    const json_t                            *is_shared = json_object_get(o->body, "is_shared");
+    struct case_defendant                   *author;
+    DB_BEGIN(d->db);
+    TRY(party_order_open(d, o, &c, &author, why));
+    const struct submitted_paper *found =
+        case_defendant_paper(author, json_integer_value(json_object_get(o->body, "paper")));
+    if (found == NULL) return desk_refuse(why, GZ_MISSING, "无此材料，或被告已撤回");
+    if (!found->step.is_sent) return desk_refuse(why, GZ_CONFLICT, "该材料尚未转送：请先转送");
+    struct submitted_paper p = *found;
+    TRY(shared_paper_mark(&c, &p, is_shared != NULL ? is_shared : json_null(), why));
+    TRY(party_case_put_paper(&c, o->place, &p, 0));
+    TRY(party_case_note(&c, author, p.is_shared ? "share" : "withhold"));
+    return db_commit(d->db);
+}

@@ -1,0 +1,45 @@
+#include "litigation/personal_paper.h"
+
+#include "litigation/same_text.h"
+#include "litigation/suit_fact.h"
+
+static bool name_contains(struct bytes name, const char *word)
+{
+    for (size_t at = 0; at < name.n; at++)
+        if (bytes_starts(bytes_slice(name, at, name.n), bytes_str(word))) return true;
+    return false;
+}
+
+bool personal_paper_is_named(struct bytes name)
+{
+    static const char *const words[] = {"身份", "护照",     "通行证",   "居住证",
+                                        "户口", "信用报告", "征信报告", "授权书"};
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (name_contains(name, words[i])) return true;
+    return false;
+}
+
+/* A firm's authorisation carries the number of the person who signed it. A file that staff have
+ * uploaded is recorded under the title of its sort, whatever the list calls it. One such title
+ * stands for licences and identity cards alike, and a licence is public. */
+static bool is_personal_record(const struct personal_record *r)
+{
+    const struct bytes kinds =
+        BYTES_LIT("identity.check credit.personal_inquiry consent.grant consent.withdrawal");
+    return (r->kind.n > 0 && fact_has_word(kinds, r->kind)) ||
+           personal_paper_is_named(r->image_kind) || personal_paper_is_named(r->listed_as) ||
+           (personal_paper_is_named(r->title) && !name_contains(r->listed_as, "营业执照"));
+}
+
+enum personal_owner personal_paper_owner(const struct personal_record *r,
+                                         const struct personal_reader *reader)
+{
+    if (!is_personal_record(r)) return PERSONAL_NOBODY;
+    if (r->subject_number.n > 0 && reader->number.n > 0)
+        return numbers_are_same(r->subject_number, reader->number) ? PERSONAL_READER
+                                                                   : PERSONAL_ANOTHER;
+    if (r->subject_name.n == 0) return PERSONAL_UNNAMED;
+    for (size_t i = 0; i < COUNT_OF(reader->names); i++)
+        if (bytes_eq(r->subject_name, reader->names[i])) return PERSONAL_READER;
+    return PERSONAL_ANOTHER;
+}

@@ -1,0 +1,162 @@
+#!/usr/bin/python3
+"""What each side reads of a defendant's papers, and how they are numbered and forwarded. All
+people are invented."""
+import json
+import subprocess
+
+from support.consortium import Checks
+from support.court_client import PDF, Platform
+from support.court_desk import status
+from support.party_case import GUARANTOR, LAWYER, Case, day
+from support.self_checking import archive_of
+from support.small_files import jpeg
+from support.waiting import until
+
+SHOP, SURETY = 2, 3
+MOBILE = "15430000001"
+ANSWER = {"rows": {"D8": {"agrees": False, "text": "还过两万元"}}}
+check = Checks()
+
+
+def text_of(pdf):
+    text = subprocess.check_output(["pdftotext", "-raw", "-", "-"], input=pdf)
+    return "".join(text.decode().split())
+
+
+def hand_in(visitor, name):
+    code, paper = visitor.submit("hand_in", jpeg(name), name=name, text="还过钱")
+    assert code == 200, paper
+    return paper["number"]
+
+
+def forward(case, *papers, user="clerk"):
+    return case.desk(user, "forwards", {"papers": list(papers)}, None)
+
+
+def shown_to(visitor):
+    [other] = visitor.get("others")[1]["defendants"]
+    return [paper["label"] for paper in other["papers"]], other["withheld"]
+
+
+def forwarded_names(case):
+    return [file["name"] for entry in status(case.filer, "S")["docket"]
+            for file in entry.get("files", []) if file["slot"] == "party_paper"]
+
+
+def write_papers(case):
+    """Returns the numbers of the shop's papers."""
+    case.enter_step("clerk", "served", party=SHOP)
+    keeper = case.keeper()
+    case.act("clerk", SHOP, "appoint", name="顾明", number=LAWYER, relation="律师", until=day(90),
+             powers="special")
+    case.act("second", SHOP, "allow", agent=1)
+    lawyer = case.page.visitor(case.number, LAWYER)
+    n = {"replaced": keeper.submit("answer", answer={"remarks": "初稿"})[1]["number"]}
+    n |= {name: hand_in(keeper, name) for name in ("收条", "错图", "居民身份证", "病历")}
+    keeper.call("POST", f"papers/{n['错图']}/take-back")
+    n["answer"] = lawyer.submit("answer", answer=ANSWER)[1]["number"]
+    n["offer"] = keeper.submit("propose", months=12, monthly="20,000")[1]["number"]
+    n["request"] = keeper.submit("request", what="witness", text=f"证人电话{MOBILE}")[1]["number"]
+    n["scan"] = case.act("clerk", SHOP, "challenge", PDF + b"%scan", on=day(0))[1]["paper"]
+    n["账本"] = hand_in(keeper, "账本")
+    labels = [p.get("label") for p in keeper.get("papers")[1]["papers"] if p["kind"] == "evidence"]
+    check("exhibits count from 1, and one that is taken back leaves a gap", labels == [
+        "被告一证据1：收条", "被告一证据3：居民身份证", "被告一证据4：病历",
+        "被告一证据5：账本"], labels)
+    return keeper, n
+
+
+def check_forwarding(case, n):
+    def paper(name, **more):
+        return {"place": SHOP, "paper": n[name], **more}
+
+    check("a judge does not forward", forward(case, paper("收条"), user="judge")[0] == 403)
+    check("a list without papers is refused",
+          [forward(case, *papers)[0] for papers in ([], [1], [{"place": SHOP}])] == [400] * 3)
+    code, done = forward(case, paper("offer", is_shared=True), paper("居民身份证", is_shared=True),
+                         paper("收条", is_shared="yes"))
+    check("not even the clerk can share an offer or an identity card",
+          code == 200 and len(done["refusals"]) == 3 and not forwarded_names(case), done)
+    listed = [*map(paper, ("replaced", "收条", "错图", "居民身份证", "answer", "offer", "request",
+                           "scan")), paper("病历", is_shared=False)]
+    done = forward(case, *listed)[1]
+    names = forwarded_names(case)
+    check("one action forwards the papers, and names those that are gone", len(names) == 7
+          and [r["paper"] for r in done["refusals"]] == [n["replaced"], n["错图"]], (done, names))
+    check("the bank gets the same numbers",
+          {"被告一证据1.jpg", "被告一证据3.jpg", "被告一证据4.jpg"} <= set(names), names)
+    check("a repeat is no error, and changes nothing",
+          forward(case, paper("病历", is_shared=True)) == (200, {"refusals": []})
+          and case.act("clerk", SHOP, "forward", paper=n["收条"])[0] == 200
+          and forwarded_names(case) == names)
+
+
+def check_reading(case, keeper, n):
+    surety = case.page.visitor(case.number, GUARANTOR)
+    check("an unserved defendant reads nothing", {surety.get(path)[0] for path in (
+        "others", f"others/{SHOP}/{n['收条']}/file")} == {409})
+    case.enter_step("clerk", "served", party=SURETY)
+    check("once served, he sees the answer and the receipt, and that four papers are withheld",
+          shown_to(surety) == (["被告一证据1：收条", "答辩状"], 4), surety.get("others"))
+    opened = {name for name, number in n.items() for part in ("file", "certificate")
+              if surety.get(f"others/{SHOP}/{number}/{part}")[0] != 404}
+    check("no other paper opens", opened == {"收条", "answer"}, opened)
+    answer = text_of(surety.get(f"others/{SHOP}/{n['answer']}/file")[1])
+    check("the answer numbers the exhibits, and names the agent without his number",
+          "被告一证据1：收条" in answer and "顾明" in answer and LAWYER not in answer, answer)
+    paths = [case.chain.folder / name for name in ("shared.gzcert", "shared")]
+    for path, part in zip(paths, ("certificate", "file"), strict=True):
+        path.write_bytes(until(lambda part=part: surety.get(f"others/{SHOP}/{n['收条']}/{part}"),
+                               lambda got: got[0] == 200)[1])
+    check("he verifies the exhibit", case.chain.verify(*paths)[0] == 0)
+    archive = archive_of(surety.get("suit/case.html")[1])
+    held = list(map(archive.read, archive.namelist()))
+    check("his case file holds the same papers, and tells of the withheld ones",
+          {name for name, number in n.items() if keeper.get(f"papers/{number}/file")[1] in held}
+          == {"收条", "answer"} and "被告一材料 4 份" in archive.read("说明.txt").decode(),
+          archive.namelist())
+    return surety
+
+
+def check_reports(case, keeper, surety):
+    hand_in(surety, "笔迹样本")
+    clerk = case.staff["clerk"]
+    reports = [clerk.call("GET", "filings/ccb.sd/S/files/report.pdf")[1],
+               case.filer.get("/v1/filings/S/report.pdf")[2],
+               keeper.get("suit/report.pdf")[1], surety.get("suit/report.pdf")[1]]
+    exhibits = ["被告一证据1收条", *(f"被告一证据{n}" for n in (3, 4, 5)), "被告二证据1", "错图"]
+    listed = [[i for i, name in enumerate(exhibits) if name in text_of(pdf)] for pdf in reports]
+    check("each reader's report lists the exhibits that he may open",
+          listed == [[0, 1, 2, 3, 4], [0, 1, 2], [0, 1, 2, 3], [0, 4]], listed)
+    check("with the result", "提交后存证，此后未改动" in text_of(reports[3]))
+    contest = json.dumps(clerk.call("GET", "cases/ccb.sd/S/contest")[1], ensure_ascii=False)
+    check("the judge's page has the same numbers",
+          '"被告一证据5"' in contest and '"被告二证据1"' in contest, contest)
+
+
+def check_later_choice(case, surety, n):
+    def share(name, is_shared=True, user="clerk"):
+        return case.act(user, SHOP, "share", paper=n[name], is_shared=is_shared)[0]
+
+    codes = [share("offer"), share("居民身份证"), share("账本"), share("错图"), share("scan", None),
+             share("scan", user="judge"), share("scan"), share("收条", False)]
+    check("the clerk shares a reviewed scan later, or withholds a shared paper",
+          codes == [409, 409, 409, 404, 400, 403, 200, 200]
+          and shown_to(surety) == (["答辩状", "管辖权异议申请书"], 4), codes)
+    case.enter_step("judge", "dropped", PDF + b"%dropped", party=SURETY)
+    check("a dropped defendant reads no more", shown_to(surety) == ([], 0))
+
+
+def main():
+    with Platform() as chain:
+        case = Case(chain)
+        keeper, n = write_papers(case)
+        check_forwarding(case, n)
+        surety = check_reading(case, keeper, n)
+        check_reports(case, keeper, surety)
+        check_later_choice(case, surety, n)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

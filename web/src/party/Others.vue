@@ -1,0 +1,55 @@
+<script setup lang="ts">
+import { taken } from '../common/client'
+import { longDate } from '../common/format'
+import { useLoad } from '../common/load'
+import State from '../phone/State.vue'
+import { party } from './client'
+import Download from './Download.vue'
+import { forSeat, seatUrl } from './suit'
+
+/** The co-defendants' papers that the court has passed on. */
+const { data, error, reload } = useLoad(() => taken(party.GET('/party/api/others', forSeat())))
+</script>
+
+<template>
+  <State v-if="!data" :error="error" @again="reload" />
+  <section v-for="who in data?.defendants" :key="who.place" class="card">
+    <h2 class="title">{{ who.name }}（{{ who.ordinal }}）</h2>
+    <p v-if="!who.papers.length && !who.withheld" class="body">法院还没有转来这名被告的材料。</p>
+    <div v-for="paper in who.papers" :key="paper.number" class="body paper-row">
+      <h3>{{ paper.label }}</h3>
+      <p class="small">
+        法院 {{ longDate(paper.came_on) }}收到{{ paper.is_late ? '，是过了期限交的' : '' }}。
+        <template v-if="paper.fixed"
+          >法院核对过，从 {{ longDate(paper.fixed) }}起没有改过。</template
+        >
+        <template v-else-if="paper.result">法院核验的结果：{{ paper.result_label }}。</template>
+      </p>
+      <p v-if="paper.text" class="quote">
+        <small>{{ who.ordinal }}写的</small>{{ paper.text }}
+      </p>
+      <Download :url="seatUrl(`others/${who.place}/${paper.number}/file`)" :name="paper.label"
+        >打开文件</Download
+      >
+      <Download
+        v-if="paper.fixed"
+        :url="seatUrl(`others/${who.place}/${paper.number}/certificate`)"
+        :name="`${paper.label}.gzcert`"
+        >保存存证证书</Download
+      >
+    </div>
+    <p v-if="who.withheld" class="body paper-row">
+      这名被告有 {{ who.withheld }} 份材料没有在网上转给您，比如身份材料。想看的话，请联系法院。
+    </p>
+  </section>
+</template>
+
+<style scoped>
+.paper-row {
+  border-top: 1px solid var(--line);
+}
+h3 {
+  font-size: inherit;
+  overflow-wrap: anywhere;
+}
+</style>
