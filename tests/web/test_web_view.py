@@ -13,7 +13,7 @@ from PIL import Image
 from support.audit_log import stored_lines
 from support.bank_desk import Desk
 from support.consortium import ROOT, Checks, Consortium, free_ports
-from support.court_client import Platform
+from support.court_client import COURT, PDF, Platform, document, item
 from support.page_client import PageClient
 from support.party import Visitor
 from support.party_case import GUARANTOR, KEEPER, SHOP, Case
@@ -93,10 +93,19 @@ def check_pictures(case, keeper, ledger):
                  (keeper, "suit/evidence/3?place=2")]
         codes = [who.get(f"{path}&view={view}")[0] for who, path in asked]
         check(f"view={view} has the route's own access check", codes == [401, 404, 403], codes)
-    damaged = f"suit/papers/{keeper.get('suit')[1]['served']['documents'][0]['sm3']}"
+
+
+def check_damaged(case, keeper):
+    cut_off = LEDGER[:40]
+    case.filer.put(cut_off)
+    case.filer.post({"reference": "MORE", "kind": "evidence", "court": COURT, "about": "S",
+                     "documents": [document("evidence_list", PDF)],
+                     "evidence": [item(90, cut_off)]})
+    path = "suit/evidence/90"
+    status, facts = keeper.get(f"{path}?view=facts")
     check("a PDF that cannot be read has no pages, and can be saved",
-          "pages" not in keeper.get(f"{damaged}?view=facts")[1]
-          and download(keeper, address_of(keeper, damaged)).body == keeper.get(damaged)[1])
+          status == 200 and "pages" not in facts
+          and download(keeper, address_of(keeper, path)).body == cut_off, facts)
 
 
 def check_names(keeper, ledger):
@@ -190,6 +199,7 @@ def check_court(chain):
     hand_in(keeper, photo(), "收条")
     until(lambda: keeper.get("papers/1/certificate")[0] == 200)
     check_pictures(case, keeper, ledger)
+    check_damaged(case, keeper)
     check_names(keeper, ledger)
     token = check_tokens(case, keeper, ledger)
     play("defendant", ENTRY=f"{case.page.url}#t={case.page.ticket(case.number, KEEPER, [SHOP])}")
