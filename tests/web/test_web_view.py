@@ -6,7 +6,6 @@ import os
 import subprocess
 import urllib.request
 import zlib
-from unittest.mock import patch
 from urllib.parse import quote, unquote
 
 from PIL import Image
@@ -190,9 +189,7 @@ def play(scene, **given):
 
 
 def check_court(chain):
-    # The court refuses a defendant's damaged PDF, so the damaged one is the bank's.
-    with patch("support.party_case.COMPLAINT", b"%PDF-1.4\n"):
-        case = Case(chain)
+    case = Case(chain)
     case.enter_step("clerk", "served", party=2)
     keeper = case.keeper()
     ledger = hand_in(keeper, LEDGER, "账本")
