@@ -4,6 +4,7 @@ import { session } from '../common/session'
 import { Kept } from '../common/Kept'
 import { stageOf, type Facts } from './stage'
 import { preservedWords } from './sums'
+import { payerOf } from './words'
 
 /** The answer of this stage, and the days that he must not miss. */
 const props = defineProps<{ facts: Facts }>()
@@ -24,7 +25,7 @@ const frozen = computed(() => props.facts.standing.preserved.filter((p) => !p.re
       ><small v-if="must.where">{{ must.where }}</small>
     </p>
     <p v-for="(p, i) in frozen" :key="i" class="frozen">
-      <Kept>{{ preservedWords(p, today) }}</Kept>
+      <Kept>{{ preservedWords(p, today, payerOf(facts)) }}</Kept>
     </p>
   </div>
 </template>

@@ -17,7 +17,7 @@ import { isUndecided, nextOf } from './stage'
 import Stage from './Stage.vue'
 import State from './State.vue'
 import { isFreed, preservedWords } from './sums'
-import { aboutOf, isRoutineAnnex, nameOf, newsOf, partsOf, type Suit } from './words'
+import { aboutOf, isRoutineAnnex, nameOf, newsOf, partsOf, payerOf, type Suit } from './words'
 
 const Steps = defineAsyncComponent(() => import('./Steps.vue'))
 const SHOWN = 4
@@ -67,12 +67,15 @@ const objectBy = (s: Suit): string => {
 }
 const paidOf = (s: Suit): string =>
   s.claim.payments.map((p) => `${monthDay(p.on)}还的 ${yuan(p.amount)} 元`).join('、')
-const rowsOf = ({ standing }: Suit): [what: string, says: string][] => [
-  ...nextOf(standing),
-  ...standing.preserved
-    .filter((p) => p.released_on)
-    .map((p): [string, string] => ['保全', preservedWords(p, session.value?.today ?? '')]),
-]
+const rowsOf = (s: Suit): [what: string, says: string][] => {
+  const who = payerOf(factsOf(s))
+  return [
+    ...nextOf(s.standing, who),
+    ...s.standing.preserved
+      .filter((p) => p.released_on)
+      .map((p): [string, string] => ['保全', preservedWords(p, session.value?.today ?? '', who)]),
+  ]
+}
 const print = () => window.print()
 </script>
 

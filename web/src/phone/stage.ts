@@ -1,6 +1,6 @@
 import { dayOf, left, monthDay } from '../common/format'
 import { askedWords, isFinal, isFreed, isPaidUp, isQuit, judgedWords, owedWords } from './sums'
-import { guaranteeWords, suedWords, type MySuit, type Standing } from './words'
+import { guaranteeWords, payerOf, suedWords, type MySuit, type Standing } from './words'
 
 /** What must not be missed, with its day. */
 export interface Must {
@@ -49,7 +49,7 @@ const DUTIES: Record<LastDay['code'], string> = {
   jurisdiction_appeal: '对由哪家法院审理的裁定不服，请在这天以前上诉',
   appeal: '如果不服，请在这天以前上诉',
   appeal_answer: '有人上诉了。您如果有意见，请在这天以前书面答复法院',
-  perform: '判决要您还的，请在这天以前还',
+  perform: '请在这天以前还',
 }
 
 /** An older court does not say whom it has served. Then the list has no row of his, and the day
@@ -82,7 +82,8 @@ const mustsOf = (f: Facts, today: string): Must[] => {
   for (const { code, last } of days) {
     if (code === 'jurisdiction' && isOneDay) continue
     const isAgreed = code === 'perform' && stage === 'mediated'
-    const must = by(isAgreed ? '调解书要还的下一笔，请在这天以前还' : DUTIES[code], last)
+    const duty = code === 'perform' ? `判决要${payerOf(f)}还的，${DUTIES[code]}` : DUTIES[code]
+    const must = by(isAgreed ? `调解书要还的下一笔，${DUTIES.perform}` : duty, last)
     if (code === 'answer' && isOneDay) must.where = '认为不该由这家法院审理，也请在这天以前提出'
     musts.push(must)
   }
@@ -127,11 +128,11 @@ const appellantsOf = (s: Standing): string =>
   s.appealed_by.map((who) => APPELLANTS[who]).join('和') || '有人'
 
 /** The day for paying stands in a box while it runs (民事诉讼法 264). */
-const delayWords = (s: Standing, today: string): string => {
+const delayWords = (s: Standing, today: string, who: string): string => {
   if (isQuit(s)) return ''
   const by = s.judged?.pay_by ?? s.until
   const follows = '每天另加万分之一点七五的利息，银行可以申请强制执行。'
-  if (!s.judged && (!by || by >= today)) return `如果判决要您还，过了期限不还，${follows}`
+  if (!s.judged && (!by || by >= today)) return `如果判决要${who}还，过了期限不还，${follows}`
   if (!by || by >= today) return `过了期限不还，${follows}`
   // After a bankruptcy nothing is added any more.
   const grows = !s.judged || s.owed?.today !== s.owed?.tomorrow
@@ -139,21 +140,22 @@ const delayWords = (s: Standing, today: string): string => {
 }
 
 /** Whatever then happens to the others does not frighten him. */
-const freedWords = (s: Standing): Words => {
+const freedWords = (s: Standing, who: string): Words => {
   const source = '这是银行按法院的文书录入的，以您收到的文书为准。'
-  if (s.stage === 'mediated') return ['已经在法院达成调解，调解书没有要求您还', source]
-  if (isFinal(s)) return ['法院判您不用还', source]
+  if (s.stage === 'mediated') return [`已经在法院达成调解，调解书没有要求${who}还`, source]
+  if (isFinal(s)) return [`法院判${who}不用还`, source]
   const open =
     s.appealed_by.length || s.stage === 'appealed' || s.hearing
       ? `${appellantsOf(s)}上诉了，判决还没有生效，上级法院可能改判。`
       : '这里还没有判决生效的消息。有人上诉的，结果还可能变。'
-  return ['法院判您不用还', open, source]
+  return [`法院判${who}不用还`, open, source]
 }
 
 /** Of a judgment that has not reached him he learns that there is one, and no more. */
 const decidedWords = (f: Facts, today: string): Words => {
   const s = f.standing
-  const judged = s.has_decision ? judgedWords(s, f.debtor ?? '借款人') : ''
+  const who = payerOf(f)
+  const judged = s.has_decision ? judgedWords(s, f.debtor ?? '借款人', who) : ''
   const appeal = s.appealed_by.length ? `${appellantsOf(s)}已经上诉，判决还没有生效。` : ''
   const unserved = '法院把文书送给您以后，这里才显示结果。'
   const ownDays = `${unserved}如果不服，请在收到判决书以后 15 天以内上诉。`
@@ -168,8 +170,8 @@ const decidedWords = (f: Facts, today: string): Words => {
     past_appeal: [
       '法院已经判决',
       judged || unserved,
-      '按法院的记录，您已经不能上诉；有疑问请咨询法院。',
-      isFinal(s) ? owedWords(s) + delayWords(s, today) : '',
+      `按法院的记录，${who}已经不能上诉；有疑问请咨询法院。`,
+      isFinal(s) ? owedWords(s) + delayWords(s, today, who) : '',
     ],
     appealed: [
       `${appellantsOf(s)}上诉了，判决还没有生效`,
@@ -182,7 +184,7 @@ const decidedWords = (f: Facts, today: string): Words => {
       s.judged ? judged : '',
       isPaidUp(s) ? owedWords(s) : '请按调解书写的日期和金额还款。不按时还，银行可以申请强制执行。',
     ],
-    in_force: ['裁判已经生效', judged, owedWords(s), delayWords(s, today)],
+    in_force: ['裁判已经生效', judged, owedWords(s), delayWords(s, today, who)],
     enforced: [
       '法院正在强制执行',
       s.judged?.part === 'debtor' ? '' : judged,
@@ -197,7 +199,7 @@ const decidedWords = (f: Facts, today: string): Words => {
 }
 
 /** Of a suit that has ended without a judgment; null: this is none. */
-const endedWords = (s: Standing): Words | null => {
+const endedWords = (s: Standing, who: string): Words | null => {
   const on = s.since ? ` ${monthDay(s.since)}` : ''
   const again = isPaidUp(s)
     ? owedWords(s)
@@ -206,7 +208,7 @@ const endedWords = (s: Standing): Words | null => {
     concluded: ['法院登记了结案', '结果请看法院的文书，或者拨 12368 咨询。'],
     withdrawn: ['银行撤诉了', `法院${on}准许。`, again],
     deemed_withdrawn: ['法院按撤诉处理了', again],
-    dropped: ['银行在这个案件里不再起诉您', again],
+    dropped: [`银行在这个案件里不再起诉${who}`, again],
     dismissed: ['法院驳回了银行的起诉', '这不表示不用还。银行可以上诉，或者再起诉。'],
   }
   return words[s.stage] ?? null
@@ -214,8 +216,10 @@ const endedWords = (s: Standing): Words | null => {
 
 const wordsOf = (f: Facts, today: string): Words => {
   if (isUndecided(f.standing)) return openWords(f, today)
-  const ended = endedWords(f.standing)
-  return ended ?? (isFreed(f.standing) ? freedWords(f.standing) : decidedWords(f, today))
+  const ended = endedWords(f.standing, payerOf(f))
+  return (
+    ended ?? (isFreed(f.standing) ? freedWords(f.standing, payerOf(f)) : decidedWords(f, today))
+  )
 }
 
 export const stageOf = (f: Facts, today: string): Stage => {
@@ -224,20 +228,22 @@ export const stageOf = (f: Facts, today: string): Stage => {
 }
 
 /** What he can do, and what comes next, once a judgment that he has asks something of somebody. */
-export const nextOf = (s: Standing): [what: string, says: string][] => {
+export const nextOf = (s: Standing, who: string): [what: string, says: string][] => {
   if (!s.has_decision || isFreed(s) || isPaidUp(s)) return []
   if (s.stage === 'may_appeal')
     return [
       ['怎么上诉', '写上诉状，交到作出判决的法院，按通知交上诉费。上级法院会再审理一次。'],
       [
         '都不上诉',
-        s.judged ? '判决生效，要在判决书写的期限以内还。' : '判决生效。您要不要还，请看判决书。',
+        s.judged
+          ? '判决生效，要在判决书写的期限以内还。'
+          : `判决生效。${who}要不要还，请看判决书。`,
       ],
     ]
   if (s.stage === 'enforced' || (s.stage === 'enforcement_ended' && s.result === 'none'))
     return [
       ['无力还款', '主动向法院说清收入和财产，可以商量分期。'],
-      ['生活费', '您和家人必需的生活费，法院应当留下。'],
+      ['生活费', '个人和家人必需的生活费，法院应当留下。'],
       ['隐瞒财产', '可能被限制消费、罚款、拘留。'],
     ]
   return []

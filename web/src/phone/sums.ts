@@ -35,11 +35,11 @@ const partWords = (j: Judged, debtor: string): string => {
 }
 
 /** What the judgment or settlement asks. The claim's sum never stands in for it. */
-export const judgedWords = (s: Standing, debtor: string): string => {
+export const judgedWords = (s: Standing, debtor: string, who: string): string => {
   const j = s.judged
   if (!j) {
     const text = s.judgment ? `法院写的是“${s.judgment}”。` : ''
-    return `${text}您要不要还、还多少，以${paperOf(s)}为准。`
+    return `${text}${who}要不要还、还多少，以${paperOf(s)}为准。`
   }
   const sum = `${s.stage === 'mediated' ? '调解约定' : '判决'}${j.part === 'debtor' ? '' : debtor}还 ${yuan(j.total)} 元`
   const asked = !j.asked || j.asked === j.total ? '' : `（银行要的是 ${yuan(j.asked)} 元）`
@@ -70,13 +70,18 @@ export const owedWords = (s: Standing): string => {
   return `按银行的记录，${whole}今天还清需要 ${yuan(s.owed.today)} 元。${remittedWords(s)}`
 }
 
-const FROZEN: Record<string, string> = {
-  deposit: '冻结了您的存款',
-  movable: '查封或者扣押了您的动产',
-  other: '查封或者冻结了您的房产或其他财产',
+const FROZEN: Record<string, [how: string, what: string]> = {
+  deposit: ['冻结', '存款'],
+  movable: ['查封或者扣押', '动产'],
+  other: ['查封或者冻结', '房产或其他财产'],
 }
-export const preservedWords = (p: Standing['preserved'][number], today: string): string => {
-  const done = `法院${p.on ? ` ${monthDay(p.on)}` : ''}${FROZEN[p.kind ?? ''] ?? '保全了您的财产'}`
+export const preservedWords = (
+  p: Standing['preserved'][number],
+  today: string,
+  who: string,
+): string => {
+  const [how, what] = FROZEN[p.kind ?? ''] ?? ['保全', '财产']
+  const done = `法院${p.on ? ` ${monthDay(p.on)}` : ''}${how}了${who}的${what}`
   if (p.released_on) return `${done}，${monthDay(p.released_on)}已经解除。`
   if (!p.until) return `${done}。`
   if (p.until < today) return `${done}，期限是 ${longDate(p.until)}。有没有延长，请咨询法院。`

@@ -55,6 +55,10 @@ export const isRoutineAnnex = (item: Item): boolean =>
 export const aboutOf = (item: Item): string =>
   item.about && !plainNameOf(item).includes(item.about) ? item.about : ''
 
+/** Who has to pay: of a firm's loan the firm, unless its head has also guaranteed it. */
+export const payerOf = (s: Pick<MySuit, 'role' | 'debtor' | 'guarantee'>): string =>
+  s.role === 'owner' && s.debtor && !s.guarantee ? s.debtor : '您'
+
 /** Whose debt is asked for, said to whoever looks. */
 export const suedWords = (s: Pick<MySuit, 'role' | 'debtor'>): string => {
   if (s.role === 'borrower' || !s.debtor) return '起诉了您'

@@ -52,6 +52,19 @@ static bool is_for_him(const json_t *row, enum party_stage stage)
     return stage <= PARTY_HEARD || bytes_starts(bytes_str(code), BYTES_LIT("appeal"));
 }
 
+/* LAW 民事诉讼法#130: an answer waives the challenge. Both periods run together, so he has answered
+ * if only the one for the challenge is left. */
+static bool is_waived(const json_t *rows, const json_t *row)
+{
+    const json_t *other;
+    size_t        i;
+    json_array_foreach(rows, i, other)
+        if (json_member_is(other, "code", "answer") &&
+            json_member_is(other, "party", json_member_str(row, "party")))
+            return false;
+    return json_member_is(row, "code", "jurisdiction");
+}
+
 enum gz_err party_days_of(json_t *held, uint64_t his, enum party_stage stage, struct date today,
                           json_t **out)
 {
@@ -63,7 +76,9 @@ enum gz_err party_days_of(json_t *held, uint64_t his, enum party_stage stage, st
     TRY(course == NULL ? GZ_MEMORY : docket_events_add_held(held, COURSE_FOR_PARTY, course));
     TRY(deadline_rows_of(course, today, NULL, &rows));
     json_array_foreach(rows, i, row) {
-        if (!is_for_him(row, stage) || has_code(days, json_member_str(row, "code"))) continue;
+        if (!is_for_him(row, stage) || is_waived(rows, row) ||
+            has_code(days, json_member_str(row, "code")))
+            continue;
         json_t *day = json_pack("{s:O, s:O, s:O}", "code", json_object_get(row, "code"), "last",
                                 json_object_get(row, "last"), "is_provisional",
                                 json_object_get(row, "provisional"));

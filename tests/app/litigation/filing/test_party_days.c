@@ -51,7 +51,9 @@ static void each_has_his_own_days_and_nobody_elses(void **state)
     assert_days(SERVED, SECOND, "2026-03-03", "answer 03-17;jurisdiction 03-17;");
     assert_days(SERVED, FIRST, "2026-03-12", "");
     assert_days(SERVED, FIRST | SECOND, "2026-03-03", "answer 03-11;jurisdiction 03-11;");
-    assert_days(SERVED TO("defence", "03-03", 2), FIRST, "2026-03-03", "jurisdiction 03-11;");
+    assert_days(SERVED TO("defence", "03-03", 2), FIRST, "2026-03-03", "");
+    assert_days(SERVED TO("defence", "03-03", 2), SECOND, "2026-03-03",
+                "answer 03-17;jurisdiction 03-17;");
     assert_days(SERVED TO("served", "03-03", 2), FIRST, "2026-03-03",
                 "answer 03-18;jurisdiction 03-18;");
     assert_days(JUDGED TO("decision_served", "03-10", 1) TO("decision_served", "03-10", 3), FIRST,
