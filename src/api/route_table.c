@@ -351,6 +351,7 @@ const struct route     route_table[] = {
     {PARTY, "GET /party/api/draft", ACT_PARTY_ACT, ASKS_ROLE, BUDGET_READ},
     {PARTY, "POST /party/api/draft", ACT_PARTY_ACT, ASKS_ROLE, BUDGET_DRAFT},
     {PARTY, "GET /party/api/draft/answer", ACT_PARTY_ACT, ASKS_ROLE, BUDGET_FILE},
+    {PARTY, "GET /party/api/draft/concessions", ACT_PARTY_ACT, ASKS_ROLE, BUDGET_READ},
     {PARTY, "GET /party/api/others", ACT_PARTY_ACT, ASKS_ROLE, BUDGET_READ},
     {PARTY, "GET /party/api/others/{party}/{number}/file", ACT_PARTY_ACT, ASKS_ROLE, BUDGET_FILE},
     {PARTY, "GET /party/api/others/{party}/{number}/certificate", ACT_PARTY_ACT, ASKS_ROLE,

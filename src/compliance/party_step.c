@@ -24,6 +24,7 @@ const struct step_row party_rows[] = {
     [PARTY_HAND_IN] = {"hand_in", IN_SUIT, PARTY | CLERK},
     [PARTY_PROPOSE] = {"propose", IN_SUIT, PARTY | CLERK},
     [PARTY_REQUEST] = {"request", IN_SUIT, PARTY | CLERK},
+    [PARTY_ADDRESS] = {"address", IN_SUIT, PARTY | CLERK},
     [PARTY_DECIDE] = {"decide", IN_SUIT, JUDGE},
     [PARTY_TAKE_BACK] = {"take_back", IN_SUIT, PARTY},
     [PARTY_FORWARD] = {"forward", IN_SUIT, CLERK},
@@ -173,6 +174,7 @@ static enum step_refusal add_paper(struct defendant *d, const struct party_event
         step_acts_add(acts, DO_TELL_JUDGE_MEDIATION);
         break;
     case PARTY_PAPER_REQUEST: step_acts_add(acts, DO_TELL_JUDGE_REQUEST); break;
+    case PARTY_PAPER_ADDRESS: break;
     }
     d->papers[d->papers_n++] = paper;
     return STEP_ACCEPTED;
@@ -199,7 +201,7 @@ static enum step_refusal handle_paper(struct defendant *d, const struct party_ev
         step_acts_add(acts, DO_TELL_PARTY_DECIDED);
         return STEP_ACCEPTED;
     }
-    if (paper->is_sent) return STEP_SENT;
+    if (!party_paper_waits(paper)) return paper->is_sent ? STEP_SENT : STEP_STATE;
     if (e->kind == PARTY_FORWARD) {
         paper->is_sent = true;
         step_acts_add(acts, sendings[paper->kind]);
@@ -226,6 +228,7 @@ static enum step_refusal apply_party_event(struct defendant *d, const struct par
     case PARTY_HAND_IN: return add_paper(d, e, PARTY_PAPER_EVIDENCE, acts);
     case PARTY_PROPOSE: return add_paper(d, e, PARTY_PAPER_OFFER, acts);
     case PARTY_REQUEST: return add_paper(d, e, PARTY_PAPER_REQUEST, acts);
+    case PARTY_ADDRESS: return add_paper(d, e, PARTY_PAPER_ADDRESS, acts);
     case PARTY_DECIDE:
     case PARTY_TAKE_BACK:
     case PARTY_FORWARD: return handle_paper(d, e, acts);
@@ -243,10 +246,16 @@ enum step_refusal party_step(struct defendant *d, const struct party_event *e,
     return refusal;
 }
 
+bool party_paper_waits(const struct party_paper *p)
+{
+    return !p->is_sent && p->kind != PARTY_PAPER_ADDRESS;
+}
+
 struct date party_forward_by(const struct defendant *d)
 {
     struct date oldest = {0};
     for (const struct party_paper *p = d->papers; p < d->papers + d->papers_n; p++)
-        if (!p->is_sent && (!is_set(oldest) || is_after(oldest, p->came_on))) oldest = p->came_on;
+        if (party_paper_waits(p) && (!is_set(oldest) || is_after(oldest, p->came_on)))
+            oldest = p->came_on;
     return is_set(oldest) ? working_day_after(oldest, PARTY_FORWARD_DAYS).date : oldest;
 }

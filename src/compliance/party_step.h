@@ -32,6 +32,7 @@ enum party_paper_kind {
     PARTY_PAPER_EVIDENCE,
     PARTY_PAPER_OFFER,
     PARTY_PAPER_REQUEST,
+    PARTY_PAPER_ADDRESS, /* 送达地址确认书, which is for the court alone */
 };
 enum party_ruling { PARTY_UNRULED, PARTY_GRANTED, PARTY_REFUSED };
 struct party_paper {
@@ -72,9 +73,10 @@ enum party_event_kind {
     PARTY_HAND_IN,   /* twice: the same file is there */
     PARTY_PROPOSE,   /* It replaces offers as an answer replaces answers. */
     PARTY_REQUEST,
+    PARTY_ADDRESS,   /* The newest counts. Earlier ones stay, because papers were sent there. */
     PARTY_DECIDE,    /* paper, is_granted; unknown */
-    PARTY_TAKE_BACK, /* paper; unknown; sent */
-    PARTY_FORWARD,   /* paper; unknown; sent */
+    PARTY_TAKE_BACK, /* paper; unknown; sent; state: it is an address */
+    PARTY_FORWARD,   /* paper; unknown; sent; state: it is an address */
     PARTY_CLOSE,
 };
 extern const struct step_row party_rows[];
@@ -97,5 +99,7 @@ struct party_event {
 
 enum step_refusal party_step(struct defendant *d, const struct party_event *e,
                              struct step_acts *acts);
-/* The last day on which the clerk may forward the oldest paper that is not sent. */
+/* Whether the clerk has yet to forward the paper. */
+bool              party_paper_waits(const struct party_paper *p);
+/* The last day on which the clerk may forward the oldest paper that waits. */
 struct date       party_forward_by(const struct defendant *d);

@@ -133,6 +133,7 @@ static const struct fact party_facts[] = {
     FACT(party, TEXT, type, .label = "被告类型", .needed = "firm"),
     FACT(party, TEXT, ownership, .label = "被告所有制性质", .needed = "firm"),
     OPTIONAL(party, TEXT, service_address, "约定的送达地址"),
+    OPTIONAL(party, TEXT, e_service, "同意电子送达"),
     OPTIONAL(party, TEXT, as_printed, "照证件原样填写的号码"),
     OPTIONAL(party, TRUTH, is_contact_corrected, "送达地址或电话是否更正过"),
     FACT(party, GROUP, head, .label = "被告法定代表人", .needed = "firm",

@@ -107,6 +107,10 @@ def service_and_silence(case):
           case.defendant(case.borrower)["answer_by"] >= day(15)
           and "answer_by" not in case.defendant(case.guarantor)
           and [row["place"] for row in case.work("services")] == [case.guarantor])
+    service = case.defendant(case.guarantor)["service"]
+    check("the bank has filed what the contract says about service",
+          service["electronic"] == "签约时已同意"
+          and "保证人的诉讼文书送达地址" in service["clause"], service)
     rows = {row["row"]: {"agrees": True} for row in case.get("defendants")["rows"]}
     rows["D8"] = {"agrees": False, "text": "另还过一笔", "paid": [PAID]}
     case.enter_paper(case.borrower, "answer", answer={"rows": rows})

@@ -27,7 +27,7 @@ def day(ahead):
 class Case:
     """A registered suit against a shop (place 2) and its guarantor (place 3)."""
 
-    def __init__(self, chain):
+    def __init__(self, chain, participants=PARTICIPANTS, elements=ELEMENTS):
         self.chain, self.page, self.desk_port = chain, PartyPage(chain), free_ports(1)
         rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
         (chain.place / "rules").mkdir()
@@ -43,7 +43,7 @@ class Case:
         for content in (self.certificate, self.contract, COMPLAINT, CARD, PRESERVATION):
             self.filer.put(content)
         self.line = suit(
-            "S", batch="sandbox:accept", participants=PARTICIPANTS, elements=ELEMENTS,
+            "S", batch="sandbox:accept", participants=participants, elements=elements,
             documents=[document("complaint", COMPLAINT), *(document(s, PDF) for s in SLOTS[1:]),
                        document("preservation_request", PRESERVATION)],
             evidence=[item(1, self.contract, self.certificate),

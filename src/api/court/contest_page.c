@@ -35,10 +35,26 @@ static json_t *row_objections_json(const struct defence *answer, int topic)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < DEFENCE_ROWS; i++)
-        if (defence_rows[i].question == topic && answer->rows[i].stance == DEFENCE_OBJECTS)
+        if (defence_rows[i].topic == topic && answer->rows[i].stance == DEFENCE_OBJECTS)
             add_statement(list, defence_rows[i].what, answer->rows[i].text);
+    if (topic == TOPIC_TERM && answer->notice.stance == DEFENCE_OBJECTS)
+        add_statement(list, DEFENCE_NOTICE, answer->notice.text);
     if (topic == TOPIC_COSTS && answer->other.stance == DEFENCE_OBJECTS)
         add_statement(list, "其他事项", answer->other.text);
+    return list;
+}
+
+/* What he admits of a topic with which he does not agree as a whole. */
+static json_t *admissions_json(const struct defence *answer, const struct issue *topic)
+{
+    json_t       *list = json_array();
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(json_object_get(topic->claim, "rows"), i, row)
+        if (answer->rows[defence_row_find(json_member_str(row, "row"))].stance == DEFENCE_AGREES)
+            (void)json_array_append(list, json_object_get(row, "what"));
+    if (topic->number == TOPIC_TERM && answer->notice.stance == DEFENCE_AGREES)
+        (void)json_array_append_new(list, json_string(DEFENCE_NOTICE));
     return list;
 }
 
@@ -93,8 +109,11 @@ static json_t *opinion_json(const struct contest *c, const struct issue *issue,
 {
     const struct defence     *answer = contest_answer(c, d);
     const enum defence_stance stance = contest_stance(c, issue, d);
-    return json_pack("{s:i, s:s, s:s, s:o, s:o*, s:o*}", "place", d->place, "name", d->name,
-                     "stance", stances[stance], "objections",
+    const bool                may_admit_part =
+        issue->kind == ISSUE_TOPIC && stance != DEFENCE_AGREES && contest_answer_is_binding(c, d);
+    return json_pack("{s:i, s:s, s:s, s:o*, s:o, s:o*, s:o*}", "place", d->place, "name", d->name,
+                     "stance", stances[stance], "admissions",
+                     may_admit_part ? admissions_json(answer, issue) : NULL, "objections",
                      issue->kind == ISSUE_ITEM ? item_objections_json(d, issue->number)
                                                : row_objections_json(answer, issue->number),
                      "repayments",

@@ -33,7 +33,7 @@ static json_t *paper_json(const struct party_case *c, const struct submitted_pap
         submitted_paper_title(p), "text", p->content.text, "by", p->by, "came_on",
         open_case_day(step->came_on), "is_on_paper", p->is_on_paper, "is_late", step->is_late,
         "is_after_answer", step->is_after_answer, "forward_by",
-        step->is_sent ? NULL : open_case_day(submitted_paper_forward_by(p)), "ruling",
+        party_paper_waits(step) ? open_case_day(submitted_paper_forward_by(p)) : NULL, "ruling",
         step->kind == PARTY_PAPER_REQUEST ? rulings[step->ruling] : NULL, "reason", p->reason,
         "label", submitted_paper_label(p), "sharing", c->defendants_n > 1 ? sharing_json(p) : NULL);
 }
@@ -44,6 +44,26 @@ static json_t *agent_json(const struct party_case *c, const struct party_agent *
     (void)json_object_update_new(agent, json_pack("{s:s, s:b}", "number", a->number, "is_own_entry",
                                                   strcmp(a->appointed_by, c->desk.who.name) == 0));
     return agent;
+}
+
+static json_t *contact_json(const struct defence_contact *c)
+{
+    return json_pack("{s:s, s:s, s:s, s:s}", "address", c->address, "receiver", c->receiver,
+                     "phone", c->phone, "employer", c->employer);
+}
+
+/* Where papers reach him: what the plaintiff has filed, and what he has confirmed himself. */
+static json_t *service_json(const struct party_case *c, const struct case_defendant *d)
+{
+    const struct filed_suit       suit = party_case_filed(c, d->place);
+    const struct submitted_paper *own = case_defendant_address(d);
+    const json_t *elements = json_object_get(filed_suit_defendant(&suit), "elements");
+    json_t       *service =
+        json_pack("{s:o, s:O*, s:o*}", "filed", filed_suit_contact_json(&suit), "electronic",
+                  json_object_get(elements, "electronic_service"), "confirmed",
+                  own == NULL ? NULL : contact_json(&own->content.contact));
+    json_member_set(service, "clause", filed_suit_service_clause(&suit));
+    return service;
 }
 
 static json_t *defendant_json(const struct party_case *c, const struct case_defendant *d)
@@ -62,12 +82,12 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
             ways, json_pack("{s:s, s:s, s:s, s:b}", "step", online_step_name(s), "label",
                             online_step_label(s), "way", online_way_name(d->step.ways[s]),
                             "has_begun", d->step.has_begun[s]));
-    return json_pack("{s:i, s:s, s:s, s:b, s:o*, s:o*, s:o*, s:o, s:o, s:o}", "place", d->place,
-                     "name", d->name, "number", d->number, "is_closed",
-                     d->step.state == DEFENDANT_CLOSED, "served_on",
-                     d->is_served ? optional_day(d->standing.served_on) : NULL, "answer_by",
-                     optional_day(d->step.answer_by), "proof_by", optional_day(d->step.proof_by),
-                     "papers", papers, "agents", agents, "ways", ways);
+    return json_pack(
+        "{s:i, s:s, s:s, s:b, s:o*, s:o*, s:o*, s:o, s:o, s:o, s:o}", "place", d->place, "name",
+        d->name, "number", d->number, "is_closed", d->step.state == DEFENDANT_CLOSED, "served_on",
+        d->is_served ? optional_day(d->standing.served_on) : NULL, "answer_by",
+        optional_day(d->step.answer_by), "proof_by", optional_day(d->step.proof_by), "papers",
+        papers, "agents", agents, "ways", ways, "service", service_json(c, d));
 }
 
 /* Adds what the clerk chooses from when he enters a paper. */

@@ -5,7 +5,7 @@
 #include "api/court/case_file_reply.h"
 #include "api/court/party_suit.h"
 #include "api/page_form.h"
-#include "app/court/answer/defence_questions.h"
+#include "app/court/answer/defence_replies.h"
 #include "app/court/party/report_pdf.h"
 #include "app/court/party/party_actor.h"
 #include "app/court/party/party_agent.h"
@@ -160,9 +160,25 @@ static enum gz_err get_blank_form(void *ctx, struct page_call *call, json_t **an
     return send_form(call, NULL, answer);
 }
 
+static enum gz_err send_authority(const struct party_call *p, const char *agent_id, json_t **answer)
+{
+    uint64_t id = 0;
+    (void)!text_to_u64(bytes_str(agent_id), INT64_MAX, &id);
+    const struct party_agent *agent = party_agent_find(p->defendant, (int64_t)id);
+    /* The paper has the agent's identity number, which the other agent must not read. */
+    if (agent == NULL || !p->defendant->is_served ||
+        (p->seat->agent != NULL && p->seat->agent != agent))
+        return desk_refuse(&p->call->why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
+    TRY(party_agent_print(&p->visit.of, p->defendant, agent, &p->call->reply->body));
+    return send_body(p->call, answer);
+}
+
 static enum gz_err get_own_form(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(EVEN_UNSERVED);
+    const char *agent_id = http_query(call->request, "agent");
+    if (agent_id != NULL && bytes_eq(call->names[0], BYTES_LIT("authority")))
+        return send_authority(&p, agent_id, answer);
     const struct filed_suit suit = party_case_filed(&p.visit.of, p.defendant->place);
     return send_form(call, p.defendant->is_served ? &suit : NULL, answer);
 }
@@ -175,11 +191,20 @@ static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
     return party_suit_json(&p.visit, p.seat, answer);
 }
 
+static enum gz_err read_questions(const struct party_call *p, struct defence_questions *out)
+{
+    const struct filed_suit suit = party_case_filed(&p->visit.of, p->defendant->place);
+    const bool              is_you = party_seat_is_own(p->seat) && p->visit.seats_n == 1;
+    return defence_questions_read(&suit, is_you ? "您" : p->defendant->name, out);
+}
+
 static enum gz_err get_questions(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    const struct filed_suit suit = party_case_filed(&p.visit.of, p.defendant->place);
-    return defence_questions(&suit, answer);
+    DEFER(defence_questions_fini) struct defence_questions asked = {0};
+    TRY(read_questions(&p, &asked));
+    *answer = defence_questions_json(&asked);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 static enum gz_err get_document(void *ctx, struct page_call *call, json_t **answer)
@@ -282,14 +307,34 @@ static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+/* *out: the answer in his draft, row by row. NULL: the draft has none. */
+static enum gz_err read_drafted_answer(const struct party_call *p, struct defence_questions *asked,
+                                       json_t **out)
+{
+    DEFER(json_unref) json_t *draft = NULL;
+    TRY(party_draft_read(&p->visit.of, p->defendant->place, &draft));
+    TRY(read_questions(p, asked));
+    return defence_replies_apply(asked, json_object_get(draft, "answer"), out, &p->call->why);
+}
+
+static enum gz_err get_concessions(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    DEFER(defence_questions_fini) struct defence_questions asked = {0};
+    DEFER(json_unref) json_t                              *drafted = NULL;
+    TRY(read_drafted_answer(&p, &asked, &drafted));
+    *answer = json_pack("{s:o}", "concessions", defence_concessions_json(&asked, drafted));
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
 static enum gz_err get_preview(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    DEFER(json_unref) json_t *draft = NULL, *typed = NULL;
-    const struct party_case  *c = &p.visit.of;
-    TRY(party_draft_read(c, p.defendant->place, &draft));
-    TRY(party_answer_read(json_object_get(draft, "answer"), c->open.today, FORM_BY_PARTY, &typed,
-                          &call->why));
+    DEFER(defence_questions_fini) struct defence_questions asked = {0};
+    DEFER(json_unref) json_t                              *drafted = NULL, *typed = NULL;
+    const struct party_case                               *c = &p.visit.of;
+    TRY(read_drafted_answer(&p, &asked, &drafted));
+    TRY(party_answer_read(drafted, c->open.today, FORM_BY_PARTY, &typed, &call->why));
     const struct submitted_paper paper = {.step.kind = PARTY_PAPER_ANSWER, .content.answer = typed};
     TRY(party_paper_print(c, p.defendant, &paper, NULL, &call->reply->body));
     return send_body(call, answer);
@@ -363,10 +408,24 @@ static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+/* *out: a copy of the request's body in which an answer is given row by row. */
+static enum gz_err apply_replies(const struct party_call *p, json_t **out)
+{
+    DEFER(defence_questions_fini) struct defence_questions asked = {0};
+    json_t *typed = json_object_get(p->call->body, "answer"), *rows = NULL;
+    *out = json_deep_copy(p->call->body);
+    if (typed == NULL) return *out == NULL && p->call->body != NULL ? GZ_MEMORY : GZ_OK;
+    TRY(read_questions(p, &asked));
+    TRY(defence_replies_apply(&asked, typed, &rows, &p->call->why));
+    return json_object_set_new(*out, "answer", rows) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 static enum gz_err post_paper(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    struct party_order            order = order_of_call(&p, call->body);
+    DEFER(json_unref) json_t *body = NULL;
+    TRY(apply_replies(&p, &body));
+    struct party_order            order = order_of_call(&p, body);
     const struct submitted_paper *paper;
     int64_t                       number;
     if (chooses_way(call->body) || json_member_is(call->body, "act", "take_back"))
@@ -495,6 +554,7 @@ const struct page_route party_page_routes[] = {
     {"GET /party/api/draft", get_draft},
     {"POST /party/api/draft", post_draft},
     {"GET /party/api/draft/answer", get_preview},
+    {"GET /party/api/draft/concessions", get_concessions},
     {"GET /party/api/others", get_others},
     {"GET /party/api/others/{party}/{number}/file", get_shared_file},
     {"GET /party/api/others/{party}/{number}/certificate", get_shared_certificate},

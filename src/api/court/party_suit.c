@@ -206,7 +206,8 @@ static enum gz_err served_suit_json(const struct party_case *c, const struct cas
     for (size_t i = 0; i < d->agents_n; i++)
         (void)json_array_append_new(agents, party_agent_json(&d->agents[i], c->open.today));
     *out = json_pack(
-        "{s:s, s:O*, s:s, s:O, s:o, s:o, s:o, s:o*, s:s, s:o*, s:o*, s:o, s:o, s:I, s:b, s:O, s:i}",
+        "{s:s, s:O*, s:s, s:O, s:o, s:o, s:o, s:o*, s:s, s:o*, s:o*, s:o, s:o, s:I, s:b, s:O, s:i,"
+        " s:o}",
         "plaintiff", filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name"), "borrower",
         json_object_get(json_object_get(c->open.line, "elements"), "borrower"), "role",
         filed_suit_role(&filed), "defendants", defendants, "claim", filed_claim_json(c->open.line),
@@ -215,7 +216,8 @@ static enum gz_err served_suit_json(const struct party_case *c, const struct cas
         "hearing", his_hearing_json(&d->standing), "judgment", his_judgment_json(c, d), "documents",
         documents_json(c, d, json_object_get(rules, "labels")), "evidence",
         plaintiff_evidence_json(c, d), "papers", (json_int_t)d->papers_n, "has_draft",
-        json_object_size(draft) > 0, "agents", agents, "file_bytes", PARTY_FILE_MAX);
+        json_object_size(draft) > 0, "agents", agents, "file_bytes", PARTY_FILE_MAX, "contact",
+        filed_suit_contact_json(&filed));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -237,8 +239,8 @@ enum gz_err party_suit_json(const struct party_visit *v, const struct party_seat
                             online_step_label(s), "way", online_way_name(d->step.ways[s]),
                             "has_begun", d->step.has_begun[s]));
     *out =
-        json_pack("{s:i, s:s, s:O, s:o*, s:o, s:s, s:o, s:s, s:O, s:O*}", "place", d->place, "name",
-                  d->name, "seats", seats, "agent",
+        json_pack("{s:i, s:s, s:b, s:O, s:o*, s:o, s:s, s:o, s:s, s:O, s:O*}", "place", d->place,
+                  "name", d->name, "is_own", party_seat_is_own(seat), "seats", seats, "agent",
                   seat->agent == NULL ? NULL : party_agent_json(seat->agent, c->open.today),
                   "court", court_contact_json(c->suit.court, c->court_name, court), "case_number",
                   filed_text(c->open.status, "case_number"), "today", json_day(c->open.today),

@@ -57,8 +57,8 @@ static struct party_event read_party_event(struct step_reader *r)
 
 static json_t *paper_json(const struct party_paper *p)
 {
-    static const char *const kinds[] = {"answer",   "challenge", "dispute",
-                                        "evidence", "offer",     "request"};
+    static const char *const kinds[] = {"answer", "challenge", "dispute", "evidence",
+                                        "offer",  "request",   "address"};
     static const char *const rulings[] = {"", " granted", " refused"};
     return json_sprintf("%lld %s%s%s%s%s", (long long)p->number, kinds[p->kind],
                         p->is_late ? " late" : "", p->is_after_answer ? " after_answer" : "",

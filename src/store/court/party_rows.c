@@ -95,20 +95,22 @@ enum gz_err party_changes_list(struct db *db, struct bytes court, struct buf *ou
 
 #define PAPER_COLUMNS                                                                              \
     "number, kind, came_on, is_late, is_after_answer, ruling, upload_id, received_ms, sent_ms,"    \
-    " removed_ms, sealed"
+    " removed_ms, sealed, is_address"
 
 enum gz_err party_paper_put(struct db *db, struct party_key key, const struct party_paper_row *row)
 {
     static const char sql[] =
         "INSERT INTO party_paper (filed_id, place, " PAPER_COLUMNS ")"
-        " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (filed_id, place, number)"
+        " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (filed_id, place, number)"
         " DO UPDATE SET ruling = excluded.ruling, sent_ms = excluded.sent_ms,"
         " removed_ms = excluded.removed_ms, sealed = excluded.sealed";
+    /* schema_party_addresses explains how an address is stored. */
+    const bool                            is_address = row->paper.kind == PARTY_PAPER_ADDRESS;
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_party(&q, key);
     bind_i64(&q, row->paper.number);
-    bind_i64(&q, row->paper.kind);
+    bind_i64(&q, is_address ? PARTY_PAPER_REQUEST : row->paper.kind);
     bind_i64(&q, date_to_days(row->paper.came_on));
     bind_i64(&q, row->paper.is_late);
     bind_i64(&q, row->paper.is_after_answer);
@@ -116,8 +118,9 @@ enum gz_err party_paper_put(struct db *db, struct party_key key, const struct pa
     bind_i64(&q, row->upload_id);
     bind_i64(&q, row->received_ms);
     bind_i64(&q, row->sent_ms);
-    bind_i64(&q, row->removed_ms);
+    bind_i64(&q, is_address ? row->received_ms : row->removed_ms);
     bind_blob(&q, row->sealed);
+    bind_i64(&q, is_address);
     return statement_run(&q, NULL);
 }
 
@@ -131,9 +134,11 @@ enum gz_err party_paper_list(struct db *db, struct party_key key, party_paper_vi
     bind_party(&q, key);
     for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
         TRY(e);
+        const bool                   is_address = column_i64(&q, 11) != 0;
         const struct party_paper_row row = {
             .paper = {.number = column_i64(&q, 0),
-                      .kind = (enum party_paper_kind)column_i64(&q, 1),
+                      .kind = is_address ? PARTY_PAPER_ADDRESS
+                                         : (enum party_paper_kind)column_i64(&q, 1),
                       .came_on = column_day(&q, 2),
                       .is_late = column_i64(&q, 3) != 0,
                       .is_after_answer = column_i64(&q, 4) != 0,
@@ -142,7 +147,7 @@ enum gz_err party_paper_list(struct db *db, struct party_key key, party_paper_vi
             .upload_id = column_i64(&q, 6),
             .received_ms = column_i64(&q, 7),
             .sent_ms = column_i64(&q, 8),
-            .removed_ms = column_i64(&q, 9),
+            .removed_ms = is_address ? 0 : column_i64(&q, 9),
             .sealed = column_bytes(&q, 10)};
         TRY(visit(ctx, &row));
     }
@@ -260,6 +265,7 @@ enum gz_err party_place_clear(struct db *db, struct party_key key, int64_t at_ms
     } steps[] = {
         {"DELETE FROM party_draft" OF_PARTY, false},
         {"UPDATE party_paper SET removed_ms = ?" OF_PARTY " AND removed_ms = 0", true},
+        {"UPDATE party_paper SET is_address = 0" OF_PARTY, false},
         {"UPDATE party_agent SET revoked_ms = ?" OF_PARTY " AND revoked_ms = 0", true},
         {"UPDATE party_state SET proof_by = 0, ways = 0, begun = 0, changes = changes + 1" OF_PARTY,
          false}};

@@ -738,7 +738,8 @@ static const char *const court_steps[] = {
     schema_kept_files,
     schema_audit_lines,
     schema_desk_batches,
-    schema_spending};
+    schema_spending,
+    schema_party_addresses};
 /* clang-format on */
 
 static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");

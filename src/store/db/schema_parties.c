@@ -85,3 +85,8 @@ const char schema_parties[] =
     " sealed BLOB NOT NULL,"
     " PRIMARY KEY (filed_id, account)"
     ") STRICT, WITHOUT ROWID;";
+
+/* A confirmation of address is a paper, for which the column `kind` has no value. It is stored as a
+ * removed request with this mark, so an older program neither forwards it nor reuses its number. */
+const char schema_party_addresses[] =
+    "ALTER TABLE party_paper ADD COLUMN is_address INTEGER NOT NULL DEFAULT 0;";

@@ -6,6 +6,7 @@ import Mark from '../common/Mark.vue'
 import { may } from '../common/session'
 import { isStepHeld } from './cases'
 import { defendantFileAt, defendantsAt, type Defendant, type Defendants } from './defendants'
+import DefendantService from './DefendantService.vue'
 import OrderButton from './OrderButton.vue'
 import PlaintiffResponse from './PlaintiffResponse.vue'
 
@@ -19,6 +20,12 @@ const WAYS = {
   on: '在线',
   off: '线下',
   asked: '申请改为线下，待法官决定',
+}
+/** LAW 人民法院在线诉讼规则#29: consent to electronic service may have been given in the contract. */
+const wayWords = ({ step, way }: Defendant['ways'][number]) => {
+  const { electronic, clause } = props.who.service
+  if (step !== 'service' || way !== 'unsaid' || !(electronic || clause)) return WAYS[way]
+  return `${electronic ? `电子送达：${electronic}（原告填报）` : '合同有送达条款'}；本案中未表态`
 }
 const AGENTS = { asked: '待审核', live: '已审核', expired: '已到期' }
 const can = (act: string) => may(act) && !props.who.is_closed
@@ -97,6 +104,7 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
               >转送本案材料</el-button
             >
           </td>
+          <td v-else-if="p.kind === 'address'">不转送</td>
           <td v-else>
             已转送原告{{ p.sharing?.is_shared ? '和其他被告' : '' }}
             <OrderButton
@@ -153,10 +161,11 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
         </tr>
       </tbody>
     </table>
+    <DefendantService :service="who.service" />
     <ul class="ways" aria-label="各环节的办理方式">
       <li v-for="w in who.ways" :key="w.step">
         <b>{{ w.label }}</b>
-        <p class="soft">{{ WAYS[w.way] }}{{ w.has_begun ? '，已开始' : '' }}</p>
+        <p class="soft">{{ wayWords(w) }}{{ w.has_begun ? '，已开始' : '' }}</p>
         <template v-if="isServed && !w.has_begun && w.way !== 'asked'">
           <OrderButton
             v-if="can('desk.pass')"

@@ -37,7 +37,7 @@ const heading = computed(() => {
   const papers = data.value?.parties.flatMap((who) => who.papers) ?? []
   const waiting = papers.filter((paper) => paper.forward_by).length
   if (!papers.length) return '暂无被告提交的材料'
-  return `被告提交材料 ${papers.length} 份，${waiting ? `${waiting} 份待转送` : '均已转送'}`
+  return `被告提交材料 ${papers.length} 份，${waiting ? `${waiting} 份待转送` : '应转送的均已转送'}`
 })
 // A long answer must not be lost to a key that also closes the calendar.
 useKeys({ Escape: () => form.value?.name !== 'paper' && close() })

@@ -19,6 +19,7 @@ const KINDS = {
   hand_in: '证据',
   propose: '调解申请',
   request: '其他申请',
+  address: '送达地址确认书',
 }
 const REQUESTS = {
   appraisal: '申请鉴定',
@@ -44,6 +45,7 @@ const typed = reactive({
   item: '',
   points: [] as string[],
 })
+const contact = reactive({ address: '', receiver: '', phone: '', employer: '' })
 const replies = reactive(
   [...props.one.rows, { row: 'other', what: '其他事项（免责、减责事由）' }].map((row) => ({
     ...row,
@@ -69,6 +71,7 @@ const answer = () => {
 const members = () => {
   const { text, name, what, row, item, points } = typed
   if (act.value === 'answer') return { answer: answer() }
+  if (act.value === 'address') return contact
   if (act.value === 'dispute') return { text, item, points }
   if (act.value === 'hand_in') return { text, name, rows: row ? [row] : undefined }
   return act.value === 'request' ? { text, what } : { text }
@@ -128,7 +131,13 @@ const send = () =>
           </select></label
         >
       </template>
-      <label v-if="act && act !== 'answer'" class="wide"
+      <template v-if="act === 'address'">
+        <label class="wide">送达地址<input v-model="contact.address" /></label>
+        <label>收件人（选填）<input v-model="contact.receiver" /></label>
+        <label>联系电话（选填）<input v-model="contact.phone" /></label>
+        <label>工作单位（选填）<input v-model="contact.employer" /></label>
+      </template>
+      <label v-else-if="act && act !== 'answer'" class="wide"
         >内容摘要（选填）<textarea v-model="typed.text" rows="2" maxlength="1000" />
       </label>
     </div>

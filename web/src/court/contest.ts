@@ -19,12 +19,19 @@ export const loadContest = (path: CasePath): Promise<Contest> =>
 export const issuesWith = (contest: Contest | undefined, stance: Issue['stance']): Issue[] =>
   contest?.issues.filter((issue) => issue.stance === stance) ?? []
 
-export const opinionLines = (opinion: Issue['opinions'][number]): string[] => {
+type Opinion = Issue['opinions'][number]
+const admissionLines = ({ admissions }: Opinion): string[] =>
+  admissions?.length ? [`对${admissions.join('、')}无异议`] : []
+const silenceWords = (opinion: Opinion): string =>
+  [...admissionLines(opinion), opinion.silence].join('，其余各项')
+
+export const opinionLines = (opinion: Opinion): string[] => {
   if (opinion.stance === 'agrees') return ['无异议']
-  if (opinion.stance === 'silent') return [opinion.silence ?? '']
+  if (opinion.stance === 'silent') return [silenceWords(opinion)]
   return [
     ...opinion.objections.map(({ what, text }) => `对${what}有异议${text && `：${text}`}`),
     ...(opinion.repayments ?? []).map((r) => `称${longDate(r.on)}另还款 ${yuan(r.amount)} 元`),
+    ...admissionLines(opinion),
   ]
 }
 
@@ -32,7 +39,7 @@ export const opinionLines = (opinion: Issue['opinions'][number]): string[] => {
 export const silenceOf = (issue: Issue): string =>
   issue.opinions
     .filter((o) => o.silence)
-    .map((o) => `${o.name}：${o.silence}`)
+    .map((o) => `${o.name}：${silenceWords(o)}`)
     .join('；')
 
 /** A defendant's file is recorded when he submits it, so it has no delay to speak of. */

@@ -6,12 +6,12 @@ import Choose from './Choose.vue'
 import type { Schemas } from './client'
 import Download from './Download.vue'
 import { useTyped } from './draft'
-import { loadedSuit, seatUrl, served, suit } from './suit'
+import { loadedSuit, seatUrl, served, suit, who } from './suit'
 import Unprintable from './Unprintable.vue'
 
 const POWERS = [
-  { key: 'general', says: '一般授权', note: '替您答复、交证据、开庭' },
-  { key: 'special', says: '特别授权', note: '还可以替您承认银行的请求、和解、撤回材料、上诉' },
+  { key: 'general', says: '一般授权', note: '可以答复、交证据、开庭' },
+  { key: 'special', says: '特别授权', note: '还可以承认银行的请求、和解、撤回材料、上诉' },
 ]
 const STATES = {
   asked: '正在等法院审核',
@@ -44,13 +44,19 @@ const appoint = async () => {
         {{ POWERS.find(({ key }) => key === agent.powers)?.says }}，到
         {{ longDate(agent.until) }}为止。
       </p>
+      <p v-if="agent.state === 'asked'">
+        请在授权委托书上签名（单位盖章），让代理人连同律师证或亲属关系证明交给法院。
+      </p>
+      <Download :url="`${seatUrl('forms/authority')}&agent=${agent.id}`" name="授权委托书"
+        >下载授权委托书</Download
+      >
       <Action :does="() => send({ act: 'revoke', agent: agent.id })" quiet>解除委托</Action>
     </div>
   </section>
   <section class="card">
-    <h2 class="title">请律师或家人替您办</h2>
+    <h2 class="title">请律师或家人替{{ who }}办</h2>
     <div class="body">
-      <p>法院同意以后，这个人（诉讼代理人）能看到本案的材料，交的材料算您交的。</p>
+      <p>法院同意以后，这个人（诉讼代理人）能看到本案的材料，交的材料算{{ who }}交的。</p>
       <label class="field"
         ><span>代理人的姓名</span><input v-model="typed.name" autocomplete="off"
       /></label>
@@ -59,7 +65,8 @@ const appoint = async () => {
         ><span>代理人的身份证号码</span><input v-model="typed.number" autocomplete="off"
       /></label>
       <label class="field"
-        ><span>和您的关系</span><input v-model="typed.relation" placeholder="例如 律师、配偶"
+        ><span>和{{ who }}的关系</span
+        ><input v-model="typed.relation" placeholder="例如 律师、配偶"
       /></label>
       <Unprintable :text="typed.relation" />
       <label class="field"
@@ -67,8 +74,7 @@ const appoint = async () => {
       /></label>
       <Choose v-model="typed.powers" label="代理权限" :choices="POWERS" />
       <Action :does="appoint">请法院审核</Action>
-      <p class="small">请代理人把您签名的授权委托书，连同律师证或亲属关系证明交给法院。</p>
-      <Download :url="seatUrl('forms/authority')" name="授权委托书">下载授权委托书</Download>
+      <p class="small">送出以后，可以在这一页下载填好的授权委托书。</p>
     </div>
   </section>
 </template>

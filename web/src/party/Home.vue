@@ -6,14 +6,13 @@ import Deadline from './Deadline.vue'
 import Outcome from './Outcome.vue'
 import Row from './Row.vue'
 import Seats from './Seats.vue'
-import { isOpen, served, suit } from './suit'
+import { isOpen, papersOf, served, suit, who } from './suit'
 import { leave } from './visit'
 import { evidenceSummary, minuteOf, OUTCOMES } from './words'
 
 const demand = computed(() => {
   const { role, borrower = '借款人' } = served.value
-  const who = suit.value.agent || suit.value.seats.length > 1 ? suit.value.name : '您'
-  return role === 'borrower' ? `银行要${who}还` : `银行起诉了${who}，说${borrower}欠`
+  return role === 'borrower' ? `银行要${who.value}还` : `银行起诉了${who.value}，说${borrower}欠`
 })
 const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way === 'on').length)
 </script>
@@ -26,10 +25,10 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
     </h2>
     <div class="body">
       <p v-if="served.role === 'guarantor'">
-        银行说您是担保人。您一个人就可能要还担保范围内全部的钱。您还了，可以再向借款人要回来。
+        银行说{{ who }}是担保人，可能要独自还担保范围内全部的钱。还了以后，可以再向借款人要回来。
       </p>
       <p v-else-if="served.role === 'owner'">
-        银行说您用财产做了担保。借款没有还清，这些财产可能被拍卖。
+        银行说{{ who }}用财产做了担保。借款没有还清，这些财产可能被拍卖。
       </p>
       <p v-else>{{ served.plaintiff }}说借款没有还清。法院还没有作出判断。</p>
       <Deadline
@@ -38,7 +37,7 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
         :on="served.hearing.at.slice(0, 10)"
       />
       <template v-if="suit.state === 'answered'">
-        <p class="limits">您已经书面答复法院（答辩）。请留意法院的通知和传票。</p>
+        <p class="limits">{{ who }}已经书面答复法院（答辩）。请留意法院的通知和传票。</p>
         <RouterLink class="button quiet" to="/answer">修改或补充答复</RouterLink>
       </template>
       <template v-else-if="isOpen">
@@ -47,7 +46,7 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
         <p v-if="served.answer_by < suit.today" class="small">
           日子过了也可以交，法院会注明是逾期交的。
         </p>
-        <p v-else class="small">最多 9 个问题，可以停下来以后再答。不答复，法院也会继续审理。</p>
+        <p v-else class="small">一页一个问题，可以停下来以后再答。不答复，法院也会继续审理。</p>
       </template>
     </div>
   </section>
@@ -60,6 +59,9 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
       >法院转来的答复和证据</Row
     >
     <template v-if="isOpen">
+      <Row title="收文件的地址" to="/address">{{
+        papersOf('address').length ? '已经确认，有变化请告诉法院' : '请核对银行写的地址和电话'
+      }}</Row>
       <Row title="交我的证据" to="/mine">转账截图、收据、聊天记录</Row>
       <Row title="想分期还" to="/offer">提出还款方案，请法院调解</Row>
       <Row title="向法院申请" to="/request">鉴定、延期、请证人、请法院调查</Row>
@@ -70,7 +72,7 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
     <Row title="法院收到的" to="/sent">{{
       served.papers ? `${served.papers} 件，有回执` : '您还没有交过材料'
     }}</Row>
-    <Row v-if="!suit.agent" title="请人代理" to="/agents">请律师或家人替您办</Row>
+    <Row v-if="!suit.agent" title="请人代理" to="/agents">请律师或家人替{{ who }}办</Row>
     <Row title="给律师一份" to="/copy">全部材料存成一个文件</Row>
     <Row title="用纸办" to="/paper">下载表格，交到法院窗口</Row>
   </section>

@@ -6,7 +6,7 @@ import Choose from './Choose.vue'
 import { useTyped } from './draft'
 import LongText from './LongText.vue'
 import PaperList from './PaperList.vue'
-import { papersOf, served, submit, suit } from './suit'
+import { papersOf, served, submit, suit, who } from './suit'
 
 const router = useRouter()
 const { total } = served.value.claim
@@ -45,7 +45,7 @@ const send = async () => {
 
 <template>
   <section class="card">
-    <h2 class="title">您每月能还多少？</h2>
+    <h2 class="title">{{ who }}每月能还多少？</h2>
     <div class="body">
       <p>
         银行起诉的金额是 <b class="num">{{ yuan(total) }} 元</b>。以后的利息还算不算，也在调解里谈。
@@ -68,7 +68,7 @@ const send = async () => {
     <h2>谈成，谈不成</h2>
     <div class="body">
       <p><b>谈成</b>&emsp;法院出调解书，和判决一样算数。受理费减半。</p>
-      <p><b>谈不成</b>&emsp;案子照常审理。您为调解作的让步，不能作为对您不利的根据。</p>
+      <p><b>谈不成</b>&emsp;案子照常审理。为调解作的让步，不能作为对{{ who }}不利的根据。</p>
       <p v-if="suit.state === 'served'" class="small">
         答复法院的日子不变：最晚 {{ longDate(served.answer_by) }}。
       </p>

@@ -4,7 +4,7 @@ import { longDate } from '../common/format'
 import { Kept } from '../common/Kept'
 import Deadline from './Deadline.vue'
 import Download from './Download.vue'
-import { seatUrl, served, suit } from './suit'
+import { seatUrl, served, suit, who } from './suit'
 import { OUTCOMES } from './words'
 
 const judgment = computed(() => served.value.judgment)
@@ -14,16 +14,18 @@ const text = computed(() => {
   const index = served.value.defendants.findIndex((one) => one.place === suit.value.place)
   const numeral = '一二三四五六七八九'[index]
   const all = judgment.value?.text ?? ''
-  const who = suit.value.agent ? suit.value.name : '您'
   return numeral
-    ? all.replace(new RegExp(`被告${numeral}(?![十次])`, 'g'), (label) => `${label}（${who}）`)
+    ? all.replace(
+        new RegExp(`被告${numeral}(?![十次])`, 'g'),
+        (label) => `${label}（${who.value}）`,
+      )
     : all
 })
 </script>
 
 <template>
   <section class="card">
-    <h2 class="title">{{ OUTCOMES[served.stage] }}</h2>
+    <h2 class="title">{{ OUTCOMES[served.stage]?.replace('您', () => who) }}</h2>
     <div v-if="judgment" class="body">
       <p v-if="text" class="quote">
         <small>{{ longDate(judgment.on) }}的{{ paperName }}，以原文为准</small
@@ -32,7 +34,11 @@ const text = computed(() => {
       <Download v-if="judgment.sm3" :url="seatUrl(`suit/papers/${judgment.sm3}`)" :name="paperName"
         >打开{{ paperName }}</Download
       >
-      <Deadline v-if="judgment.pay_by" label="文书要您还钱的，最晚在这天还" :on="judgment.pay_by" />
+      <Deadline
+        v-if="judgment.pay_by"
+        :label="`文书要${who}还钱的，最晚在这天还`"
+        :on="judgment.pay_by"
+      />
       <template v-if="judgment.appeal_by">
         <Deadline label="不服的，最晚在这天上诉" :on="judgment.appeal_by" />
         <p>上诉要填写上诉状，签名后交到或寄到{{ suit.court.name }}。过了这天就不能上诉。</p>

@@ -14,14 +14,22 @@ const current = replyTo(question, draft.value)
 const { typed } = useTyped(replyKey(question), () => current)
 Object.assign(typed.value, current)
 
-const isOther = question.kind === 'other'
+const MEANINGS: Partial<Record<typeof question.subject, string>> = {
+  fact: '答“对”就是承认这件事，银行不用再证明。这不表示同意银行的要求。',
+  notice: '这里只问通知有没有到。同不同意，后面另外问。',
+  claim: '答“同意”就是接受银行的这项要求（承认诉讼请求），法院可以照这样判。',
+}
+const meaning = MEANINGS[question.subject]
 const rows = question.rows.map(({ row, what }) => ({ key: row, says: what }))
-const which = isOther ? '银行的这些要求，您不同意的请勾上。' : '哪一项不对？不选就是都不对。'
+const which =
+  question.subject === 'claim' ? '不同意哪一项？不选就是都不同意。' : '哪一项不对？不选就是都不对。'
 const denied = computed(() => deniedRows(question, typed.value))
 const asksPayments = computed(() => denied.value.includes(PAID_ROW))
+/** The notice has no row of its own, so evidence about it goes to the acceleration. */
+const concerned = computed(() => (question.subject === 'notice' ? ['B3'] : denied.value))
 const exhibits = computed(() =>
   papersOf('evidence').filter(({ content }) =>
-    content.rows?.some((row) => denied.value.includes(row)),
+    content.rows?.some((row) => concerned.value.includes(row)),
   ),
 )
 </script>
@@ -33,13 +41,13 @@ const exhibits = computed(() =>
       <p v-if="typed.claim" class="quote">
         <small>银行说</small><Kept>{{ typed.claim }}</Kept>
       </p>
-      <p v-if="isOther">银行没有说到的事也可以写，比如过了很多年才来要（诉讼时效）。</p>
-      <Choose v-model="typed.choice" :label="question.asks" :choices="CHOICES[question.kind]" />
-      <p v-if="question.kind === 'rows' && typed.choice !== 'no'" class="small">
-        答“对”就是承认，银行不用再证明这一点。
+      <p v-if="question.subject === 'other'">
+        银行没有说到的事也可以写，比如过了很多年才来要（诉讼时效）。
       </p>
-      <template v-if="typed.choice === 'no' && question.kind !== 'mediation'">
-        <template v-if="rows.length > (isOther ? 0 : 1)">
+      <Choose v-model="typed.choice" :label="question.asks" :choices="CHOICES[question.subject]" />
+      <p v-if="meaning && typed.choice !== 'no'" class="small">{{ meaning }}</p>
+      <template v-if="typed.choice === 'no' && question.subject !== 'mediation'">
+        <template v-if="rows.length > 1">
           <p class="small" aria-hidden="true">{{ which }}</p>
           <Choose v-model="typed.rows" :label="which" :choices="rows" />
         </template>
@@ -86,7 +94,7 @@ const exhibits = computed(() =>
         </p>
         <RouterLink
           class="button quiet"
-          :to="{ path: '/mine', query: { rows: denied.join(), next: $route.path } }"
+          :to="{ path: '/mine', query: { rows: concerned.join(), next: $route.path } }"
           >加一张照片或截图</RouterLink
         >
       </template>

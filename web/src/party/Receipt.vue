@@ -17,7 +17,7 @@ const url = (part: string) => seatUrl(`papers/${number}/${part}`)
 const print = () => window.print()
 
 const mayTakeBack = computed(
-  () => isOpen.value && !paper.value?.sent_at && suit.value.agent?.powers !== 'general',
+  () => isOpen.value && !!paper.value?.forward_by && suit.value.agent?.powers !== 'general',
 )
 const isTakingBack = ref(false)
 const takeBack = async () => {
@@ -43,6 +43,10 @@ const takeBack = async () => {
         <dd>{{ suit.name }}</dd>
         <dt>案号</dt>
         <dd>{{ suit.case_number }}</dd>
+        <template v-if="paper.content.address">
+          <dt>地址</dt>
+          <dd>{{ paper.content.address }} {{ paper.content.phone }}</dd>
+        </template>
         <dt>现在</dt>
         <dd>{{ paperState(paper) }}{{ paper.reason && `：${paper.reason}` }}</dd>
       </dl>

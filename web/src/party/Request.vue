@@ -10,7 +10,11 @@ import Row from './Row.vue'
 import { papersOf, submit } from './suit'
 
 const REQUESTS = [
-  { key: 'appraisal', says: '请专家鉴定', note: '比如签名不是您写的。鉴定费一般由您先交' },
+  {
+    key: 'appraisal',
+    says: '请专家鉴定',
+    note: '比如签名不是本人写的。鉴定费一般由申请的一方先交',
+  },
   { key: 'postponement', says: '延期', note: '来不及交证据，或者开庭那天来不了' },
   { key: 'witness', says: '请证人出庭', note: '写下证人的姓名、电话，能证明什么' },
   { key: 'order', says: '请法院调查取证', note: '您自己拿不到的材料，比如银行内部的记录' },

@@ -1,15 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRouter } from 'vue-router'
+import { taken } from '../common/client'
 import { longDate } from '../common/format'
+import { Kept } from '../common/Kept'
+import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
+import State from '../phone/State.vue'
 import Action from './Action.vue'
-import type { Schemas } from './client'
+import { party, type Schemas } from './client'
 import Download from './Download.vue'
 import { draft, saveDraft, useTyped } from './draft'
 import LongText from './LongText.vue'
-import { CHOICES, claimedPayments, composeAnswer, replyTo } from './replies'
-import { papersOf, seatUrl, submit, suit } from './suit'
+import { CHOICES, claimedPayments, collectReplies, replyTo } from './replies'
+import { forSeat, papersOf, seatUrl, submit, suit, who } from './suit'
 import Unprintable from './Unprintable.vue'
 
 const { questions } = defineProps<{ questions: Schemas['Question'][] }>()
@@ -20,12 +24,12 @@ const hasClosingWords = !!(typed.value.grounds || typed.value.remarks)
 
 const lines = questions.map((question) => {
   const reply = replyTo(question, draft.value)
-  const choice = question.kind === 'mediation' && reply.choice ? 'yes' : reply.choice
+  const choice = question.subject === 'mediation' && reply.choice ? 'yes' : reply.choice
   const paid = claimedPayments(question, reply).map(
     ({ on, amount }) =>
       `${on ? longDate(on) : '（没有填日期）'}还过 ${amount || '（没有填金额）'} 元，没有算。`,
   )
-  const says = CHOICES[question.kind].find(({ key }) => key === reply.choice)?.says ?? '没有答'
+  const says = CHOICES[question.subject].find(({ key }) => key === reply.choice)?.says ?? '没有答'
   return { asks: question.asks, choice, says, reason: paid.join('') + reply.text }
 })
 const counted = (choice: string, words: string) => {
@@ -33,21 +37,43 @@ const counted = (choice: string, words: string) => {
   return count ? [`${count} ${words}`] : []
 }
 const summary = [
-  ...counted('no', '处不对'),
+  ...counted('no', '处不对或不同意'),
   ...counted('unsure', '处不清楚'),
   ...counted('', '个没有答'),
 ]
 
-const answer = computed(() => ({ ...composeAnswer(questions, draft.value), ...typed.value }))
+const answer = computed(() => ({ replies: collectReplies(questions, draft.value), ...typed.value }))
+/** A claim is in the bank's words, which he cannot change. */
+const ownWords = computed(() =>
+  JSON.stringify(answer.value, (key, value: unknown) => (key === 'claim' ? undefined : value)),
+)
 const preparePreview = () => {
   draft.value.answer = answer.value
   return saveDraft()
 }
+/** The server fills the form, so it also says what the form concedes. */
+const {
+  data: concessions,
+  error,
+  reload,
+} = useLoad(async () => {
+  await preparePreview()
+  return (await taken(party.GET('/party/api/draft/concessions', forSeat()))).concessions
+})
+const leftOpen = computed(() =>
+  questions
+    .filter((one) => one.subject === 'claim' && replyTo(one, draft.value).choice === 'yes')
+    .flatMap((one) => one.rows)
+    .filter(({ row }) => !concessions.value?.some((conceded) => conceded.row === row))
+    .map(({ what }) => what),
+)
+
 /** The replies stay in the draft, because he may want to correct them. */
 const send = async () => {
   if (lines.every((line) => !line.choice) && !typed.value.grounds && !typed.value.remarks)
     throw new Error('您还没有回答任何问题。请点上面的问题，答完再送出。')
-  await router.push(await submit({ act: 'answer', answer: answer.value }))
+  const path = await submit({ act: 'answer', answer: answer.value })
+  await router.push({ path, query: papersOf('address').length ? {} : { next: '/address' } })
 }
 </script>
 
@@ -68,6 +94,30 @@ const send = async () => {
       <LongText v-model="typed.grounds" label="依据的合同条款和法律" />
     </details>
   </section>
+  <State v-if="!concessions" :error="error" @again="reload" />
+  <section v-else class="card" aria-labelledby="concessions">
+    <h2 id="concessions">
+      {{
+        concessions.length
+          ? `签名以后，${who}就同意了银行的 ${concessions.length} 项要求`
+          : `${who}没有同意银行的任何要求`
+      }}
+    </h2>
+    <div v-if="concessions.length || leftOpen.length" class="body">
+      <p v-for="one in concessions" :key="one.row" class="quote">
+        <small>{{ one.what }}</small><Kept>{{ one.bank }}</Kept>
+      </p>
+      <p v-if="concessions.length && suit.agent?.powers === 'general'" class="small">
+        您没有特别授权，这些同意不算{{ who }}承认。
+      </p>
+      <p v-else-if="concessions.length" class="small">
+        法院可以照这样判。不是这个意思的，请点上面的问题修改。
+      </p>
+      <p v-if="leftOpen.length" class="small">
+        {{ leftOpen.join('、') }}里算上了您没有同意的要求，所以在答辩状上留空。
+      </p>
+    </div>
+  </section>
   <p v-if="jurisdiction.choice === 'other' && !papersOf('challenge').length" class="partial">
     您选了该由别的法院审理，但异议还没有送出。请<RouterLink to="/jurisdiction"
       >先送出异议</RouterLink
@@ -76,14 +126,17 @@ const send = async () => {
   <p v-if="suit.state === 'answered'" class="partial">
     法院已经有您的一份答辩状。再交一份，请把仍然坚持的意见都写上，不要只写改动的。
   </p>
-  <Unprintable :text="JSON.stringify(answer)" />
+  <Unprintable :text="ownWords" />
   <Download :url="seatUrl('draft/answer')" name="民事答辩状（草稿）" :first="preparePreview"
     >先看看答辩状</Download
   >
-  <Action :does="send">签名，送到法院</Action>
+  <Action v-if="concessions" :does="send">签名，送到法院</Action>
   <p class="safe">
     送出的是法院格式的《民事答辩状》，上面写着{{
       suit.agent?.name ?? suit.name
-    }}的名字和送出的时间。“不清楚”和没有答的，在答辩状上留空。
+    }}的名字和送出的时间。“不清楚”和没有答的，在答辩状上留空。地址和电话不写在答辩状上，请另外<RouterLink
+      to="/address"
+      >向法院确认</RouterLink
+    >。
   </p>
 </template>

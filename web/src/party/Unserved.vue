@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import Action from './Action.vue'
 import Row from './Row.vue'
 import Seats from './Seats.vue'
-import { chooseWay, suit } from './suit'
+import { chooseWay, suit, who } from './suit'
 import { leave } from './visit'
 
 const hasAgreed = computed(() =>
@@ -13,7 +13,7 @@ const hasAgreed = computed(() =>
 
 <template>
   <section class="card">
-    <h2 class="title">起诉状还没有送达给您</h2>
+    <h2 class="title">起诉状还没有送达给{{ who }}</h2>
     <div class="body">
       <p>
         法院登记送达以后，这里才显示案件内容。如果您已经收到起诉状，请马上联系法院：答复的 15

@@ -1,7 +1,8 @@
-/** How the replies to the everyday questions fill the rows of the court's answer form. */
+/** The replies to the everyday questions. The server turns them into the rows of the answer form. */
 import type { Schemas } from './client'
 
 type Question = Schemas['Question']
+type Draft = Record<string, unknown>
 export interface Reply {
   choice: '' | 'yes' | 'no' | 'unsure'
   /** What the bank said when the choice was made. An amended claim has not been admitted. */
@@ -11,13 +12,13 @@ export interface Reply {
   paid: { on: string; amount: string }[]
 }
 export const PAID_ROW = 'D8'
+const TOPIC_OF_OTHER = 8
 
+const UNSURE = { key: 'unsure', says: '不清楚', note: '开庭时法官会再问您' }
 export const CHOICES = {
-  rows: [
-    { key: 'yes', says: '对' },
-    { key: 'no', says: '不对' },
-    { key: 'unsure', says: '不清楚', note: '开庭时法官会再问您' },
-  ],
+  fact: [{ key: 'yes', says: '对' }, { key: 'no', says: '不对' }, UNSURE],
+  notice: [{ key: 'yes', says: '收到了' }, { key: 'no', says: '没有收到，或者日子不对' }, UNSURE],
+  claim: [{ key: 'yes', says: '同意' }, { key: 'no', says: '不同意' }, UNSURE],
   other: [
     { key: 'yes', says: '没有' },
     { key: 'no', says: '有' },
@@ -29,47 +30,52 @@ export const CHOICES = {
   ],
 }
 
-export const replyKey = (question: Question) => `question-${question.number}`
-export const claimOf = (question: Question) =>
-  [question.bank, ...question.rows.map((row) => row.bank)].filter(Boolean).join('\n')
+export const replyKey = (question: Question) => `reply-${question.number}`
 
-export const replyTo = (question: Question, draft: Record<string, unknown>): Reply => {
-  const claim = claimOf(question)
+/** An earlier release asked one question for each topic, about facts and claims together. Its
+ * denials hold for their rows, and its 对 holds only for the fact that it named. */
+const replyByTopic = (question: Question, draft: Draft): Partial<Reply> => {
+  const topic = question.topic ?? question.number
+  const former = draft[`question-${topic}`] as Reply | undefined
+  if (!former) return {}
+  const { choice, text, paid } = former
+  if (!question.rows.length) return { choice, text }
+  const all = question.rows.map(({ row }) => row)
+  const deniesAll = !former.rows.length && topic !== TOPIC_OF_OTHER
+  const rows = all.filter((row) => deniesAll || former.rows.includes(row))
+  if (choice === 'no') return rows.length ? { choice, rows, text, paid } : {}
+  if (choice !== 'yes') return { choice, text, paid }
+  const wasAsked = question.subject === 'fact' && question.number === topic
+  return wasAsked && former.claim.includes(question.claim) ? { choice } : {}
+}
+
+export const replyTo = (question: Question, draft: Draft): Reply => {
+  const { claim } = question
+  const empty: Reply = { choice: '', claim, rows: [], text: '', paid: [{ on: '', amount: '' }] }
   const typed = draft[replyKey(question)] as Reply | undefined
-  if (typed?.claim === claim) return typed
-  return { text: '', paid: [{ on: '', amount: '' }], ...typed, choice: '', rows: [], claim }
+  if (!typed) return { ...empty, ...replyByTopic(question, draft) }
+  return typed.claim === claim ? typed : { ...empty, text: typed.text, paid: typed.paid }
 }
 
 /** 不对 without a tick denies all rows of the question. */
 export const deniedRows = (question: Question, reply: Reply): string[] => {
   if (reply.choice !== 'no') return []
-  return reply.rows.length || question.kind !== 'rows'
-    ? reply.rows
-    : question.rows.map((r) => r.row)
+  return reply.rows.length ? reply.rows : question.rows.map((r) => r.row)
 }
 export const claimedPayments = (question: Question, reply: Reply) =>
   deniedRows(question, reply).includes(PAID_ROW)
     ? reply.paid.filter((one) => one.on || one.amount)
     : []
 
-/** Only 对 admits a row. A row that is neither admitted nor denied is left out. */
-export const composeAnswer = (questions: Question[], draft: Record<string, unknown>) => {
-  const rows: Record<string, Schemas['Reply']> = {}
-  const answer: Schemas['Answer'] = { rows }
+/** The replies as the server takes them, without the fields that a later choice has hidden. */
+export const collectReplies = (questions: Question[], draft: Draft) => {
+  const replies: Record<string, Schemas['QuestionReply']> = {}
   for (const question of questions) {
     const reply = replyTo(question, draft)
-    const { choice, text } = reply
-    if (!choice) continue
-    for (const row of deniedRows(question, reply))
-      rows[row] = {
-        agrees: false,
-        text,
-        ...(row === PAID_ROW && { paid: claimedPayments(question, reply) }),
-      }
-    if (question.kind === 'mediation') answer.mediation = choice
-    else if (question.kind === 'other')
-      answer.other = choice === 'no' ? { agrees: false, text } : { agrees: true }
-    else if (choice === 'yes') for (const { row } of question.rows) rows[row] = { agrees: true }
+    const { choice, claim, rows, text } = reply
+    const paid = claimedPayments(question, reply)
+    if (choice === 'no') replies[question.number] = { choice, rows, text, ...(paid[0] && { paid }) }
+    else if (choice) replies[question.number] = { choice, claim }
   }
-  return answer
+  return replies
 }

@@ -10,6 +10,7 @@ const HELP = {
   other: 'defendant.html#调解和其他事项',
   receipt: 'defendant.html#查看回执',
   agent: 'defendant.html#请人代理',
+  address: 'defendant.html#确认收文件的地址',
   paper: 'defendant.html#用纸办',
 }
 const page = (path: string, component: Component, title: string, help: string, up = '/') => ({
@@ -29,6 +30,7 @@ export const routes = [
   page('/mine', () => import('./OwnEvidence.vue'), '交我的证据', HELP.exhibit),
   page('/offer', () => import('./Offer.vue'), '提出还款方案', HELP.other),
   page('/request', () => import('./Request.vue'), '向法院申请', HELP.other),
+  page('/address', () => import('./Address.vue'), '送达地址', HELP.address),
   page('/online', () => import('./Online.vue'), '办理方式', HELP.other),
   page('/sent', () => import('./Sent.vue'), '法院收到的', HELP.receipt),
   page('/sent/:number', () => import('./Receipt.vue'), '收件回执', HELP.receipt, '/sent'),

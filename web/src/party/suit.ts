@@ -9,6 +9,10 @@ export const papers = shallowRef<Schemas['Paper'][]>([])
 export const suit = computed(() => loadedSuit.value!)
 export const served = computed(() => suit.value.served!)
 export const isOpen = computed(() => suit.value.state !== 'closed')
+/** What the pages call the defendant: 您 only if that cannot mean anybody else. */
+export const who = computed(() =>
+  suit.value.is_own && suit.value.seats.length === 1 ? '您' : suit.value.name,
+)
 
 /** One person may act for several defendants, so every call names the one in view. */
 export const forSeat = () => ({ params: { query: { place: suit.value.place } } })

@@ -142,7 +142,6 @@ step('what is typed after the session has ended survives the identity check', as
     await next()
   }
   await reply('还过的钱', '不对')
-  await tick('还款情况')
   await type('哪天还的', day(20))
   await type('多少元', '五千')
   await phone.getByLabel('怎么还的').evaluate(async (field, text) => {
@@ -190,12 +189,20 @@ step('unfit files are refused and the words stay; the photograph gets a receipt'
 })
 
 step('the answer becomes a 答辩状 in which silence is not consent', async () => {
-  await next()
-  await reply('一共欠的钱', '不对')
+  for (const [asks, choice] of [
+    ['从这天起没有按时还', '对'],
+    ['保证人签过', '对'],
+    ['这种保证方式', '不清楚'],
+    ['本金、利息和总数', '不同意'],
+  ]) {
+    await next()
+    await reply(asks, choice)
+  }
   await tick('标的总额')
   await type('说说理由', '少算了 5,000 元')
+  await checkPhone(phone, 'claim-question')
   for (const [asks, choice] of [
-    ['担保的情况', '不清楚'],
+    ['担保人承担', '同意'],
     ['还有别的理由', '没有'],
     ['愿意请法院调解吗', '愿意'],
   ]) {
@@ -210,7 +217,8 @@ step('the answer becomes a 答辩状 in which silence is not consent', async () 
   await phone.goBack()
   assert.match(pdfText(await download(phone, '先看看答辩状')), /答辩人（签字、盖章）/)
   await phone.reload()
-  await sees(phone, '2 处不对，1 处不清楚')
+  await sees(phone, '2 处不对或不同意，1 处不清楚')
+  await sees(phone, '您就同意了银行的 1 项要求')
   await checkPhone(phone, 'sign')
   const text = await send('签名，送到法院')
   for (const words of [
@@ -218,11 +226,21 @@ step('the answer becomes a 答辩状 in which silence is not consent', async () 
     '对借款利率有无异议无☑有□',
     '对本金有无异议无□有□',
     '对保证方式有无异议无□有□',
+    '对担保权利诉请有无异议无☑有□',
     `还款5,000.00元没有计入。${REASON.replace(' ', '')}`,
     '答辩人：林晓蓝',
   ])
     assert.ok(text.includes(words), words)
   assert.match(text, /证据清单.{0,20}收条/)
+})
+
+step('the borrower corrects the address that the bank gave', async () => {
+  await tap(phone, '接着办')
+  assert.ok(await phone.getByLabel('收文件的地址').inputValue())
+  await type('收文件的地址', '澜屿县新街9号')
+  await type('电话', '15400000009')
+  await checkPhone(phone, 'address')
+  assert.match(await send('签名，送到法院'), /送达地址确认书.*澜屿县新街9号.*15400000009/)
 })
 
 step('the borrower objects to evidence, makes a request and an offer, and chooses', async () => {
@@ -339,7 +357,7 @@ step(
     process.kill(Number(WORLD_PID), 'SIGUSR2')
     await until(isBankUp)
     await fromHome('法院收到的')
-    await sees(phone, '法院收到 5 件')
+    await sees(phone, '法院收到 6 件')
     await checkPhone(phone, 'sent')
     await tap(phone, '收条')
     assert.ok(readFileSync(PHOTO).equals(await download(phone, '打开交的文件')))

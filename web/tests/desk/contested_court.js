@@ -96,6 +96,7 @@ export const forwardAll = async (clerk, reference) => {
   await buttons.first().waitFor({ state: 'detached' })
   await open(clerk, reference, '/defendants')
   await heading(clerk, /均已转送$/)
+  await clerk.getByText('澜屿县新街9号').waitFor()
   await checkPage(clerk, 'court-defendants')
   await narrow(clerk, 'court-defendants')
 }

@@ -45,6 +45,10 @@ static enum gz_err add_answer_statements(const json_t *answer, json_t *list)
     DEFER(defence_fini) struct defence d = {0};
     if (answer == NULL || defence_decode(answer, &d) != GZ_OK) return GZ_OK;
     TRY(add_objections(&d, list));
+    if (d.notice.stance == DEFENCE_AGREES) add_statement(list, DEFENCE_NOTICE, "确认已送达");
+    if (d.notice.stance == DEFENCE_OBJECTS)
+        add_statement(list, "否认" DEFENCE_NOTICE,
+                      d.notice.text[0] != 0 ? d.notice.text : "未说明理由");
     for (size_t i = 0; i < d.paid_n; i++) {
         DEFER(wiped_buf_fini) struct buf says = {0};
         TRY(fact_add_date(d.paid[i].on, &says));

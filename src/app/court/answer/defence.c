@@ -42,6 +42,11 @@ int defence_row_find(const char *key)
     return -1;
 }
 
+bool defence_row_is_claim(int row)
+{
+    return defence_rows[row].key[0] == 'B';
+}
+
 void defence_fini(struct defence *d)
 {
     pool_fini(&d->pool);
@@ -69,6 +74,7 @@ enum gz_err defence_decode(const json_t *stored, struct defence *out)
     const json_t *paid = json_object_get(json_object_get(rows, DEFENCE_PAID_ROW), "paid");
     for (size_t i = 0; i < DEFENCE_ROWS; i++)
         out->rows[i] = decode_reply(out, json_object_get(rows, defence_rows[i].key));
+    out->notice = decode_reply(out, json_object_get(stored, "notice"));
     out->other = decode_reply(out, json_object_get(stored, "other"));
     out->grounds = keep_text(out, stored, "grounds");
     out->remarks = keep_text(out, stored, "remarks");
@@ -82,6 +88,12 @@ enum gz_err defence_decode(const json_t *stored, struct defence *out)
         TRY(money_decode(json_member_bytes(one, "amount"), &out->paid[out->paid_n].amount));
     }
     return pool_check(&out->pool);
+}
+
+bool defence_json_admits(const json_t *answer, const char *key)
+{
+    const json_t *reply = json_object_get(json_object_get(answer, "rows"), key);
+    return json_is_true(json_object_get(reply, "agrees"));
 }
 
 static const char *unless_empty(const char *text)
@@ -124,6 +136,7 @@ json_t *defence_encode(const struct defence *d)
     for (size_t i = 0; i < DEFENCE_ROWS; i++)
         if (!put_reply(rows, defence_rows[i].key, &d->rows[i])) return NULL;
     if (!put_payments(json_object_get(rows, DEFENCE_PAID_ROW), d)) return NULL;
+    if (!put_reply(all, "notice", &d->notice)) return NULL;
     return put_reply(all, "other", &d->other) ? json_incref(all) : NULL;
 }
 
@@ -176,6 +189,7 @@ enum gz_err defence_read(const json_t *typed, struct date today, enum form_autho
                          struct defence *out, struct buf *why)
 {
     static const struct defence_row other = {.key = "other", .what = "其他免责、减责事由"};
+    static const struct defence_row notice = {.key = "notice", .what = DEFENCE_NOTICE};
     static const struct form_field  fields[] = {
          {"grounds", "答辩依据", .type = TYPED_LONG, .is_optional = true, .max = DEFENCE_TEXT_MAX},
          {"remarks", "其他说明", .type = TYPED_LONG, .is_optional = true, .max = DEFENCE_TEXT_MAX},
@@ -195,6 +209,7 @@ enum gz_err defence_read(const json_t *typed, struct date today, enum form_autho
         TRY(read_reply(reply, &defence_rows[row], &form, json_object_get(form.values, "rows"),
                        why));
     }
+    TRY(read_reply(json_object_get(typed, "notice"), &notice, &form, form.values, why));
     TRY(read_reply(json_object_get(typed, "other"), &other, &form, form.values, why));
     return defence_decode(form.values, out);
 }

@@ -3,8 +3,8 @@
  *     {"rows": {"D1": {"agrees": true},
  *               "D8": {"agrees": false, "text": "…",
  *                      "paid": [{"on": "2026-10-28", "amount": "5000.00"}]}},
- *      "other": {"agrees": false, "text": "…"}, "grounds": "…", "remarks": "…",
- *      "mediation": "yes"}
+ *      "notice": {"agrees": true}, "other": {"agrees": false, "text": "…"},
+ *      "grounds": "…", "remarks": "…", "mediation": "yes"}
  */
 #pragma once
 #include <jansson.h>
@@ -17,16 +17,20 @@
 enum { DEFENCE_ROWS = 23, DEFENCE_TEXT_MAX = 2000, DEFENCE_PAID_MAX = 20 };
 /* The row in which a defendant claims repayments. */
 #define DEFENCE_PAID_ROW "D8"
+/* The name of a fact that has no row in the form. */
+#define DEFENCE_NOTICE "提前到期通知的送达"
 
 /* The rows of the complaint that can be answered, in the form's order. */
 struct defence_row {
-    const char *key;      /* "D8" */
-    const char *what;     /* "还款情况" */
-    int         question; /* which of the nine questions asks about it, from 1 */
+    const char *key;   /* "D8" */
+    const char *what;  /* "还款情况" */
+    int         topic; /* the issue under which a judge reads it: an enum contest_topic */
 };
 extern const struct defence_row defence_rows[DEFENCE_ROWS];
 /* The index in defence_rows. -1: there is no such row. */
 int                             defence_row_find(const char *key);
+/* Whether the row with this index is one of the plaintiff's claims (诉讼请求), and not a fact. */
+bool                            defence_row_is_claim(int row);
 
 /* Silence is not consent: "agrees" is null or absent. */
 enum defence_stance { DEFENCE_SILENT, DEFENCE_AGREES, DEFENCE_OBJECTS };
@@ -50,7 +54,8 @@ const char *defence_mediation_code(enum defence_mediation m);
 
 struct defence {
     struct defence_reply   rows[DEFENCE_ROWS]; /* parallel to defence_rows */
-    struct defence_reply   other;              /* 其他免责/减责事由; OBJECTS: he has one */
+    struct defence_reply   notice; /* whether the acceleration notice arrived as pleaded */
+    struct defence_reply   other;  /* 其他免责/减责事由; OBJECTS: he has one */
     struct defence_payment paid[DEFENCE_PAID_MAX];
     size_t                 paid_n;
     const char            *grounds, *remarks; /* "": none */
@@ -65,5 +70,7 @@ enum gz_err defence_read(const json_t *typed, struct date today, enum form_autho
                          struct defence *out, struct buf *why);
 /* The normal form for storing and forwarding, without silent rows. NULL: out of memory. */
 json_t     *defence_encode(const struct defence *d);
+/* Whether an answer in JSON, validated or not, has no objection to the row. */
+bool        defence_json_admits(const json_t *answer, const char *key);
 /* Reads what defence_encode wrote, without validating it again. */
 enum gz_err defence_decode(const json_t *stored, struct defence *out);

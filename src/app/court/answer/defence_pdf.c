@@ -112,10 +112,15 @@ static enum gz_err put_reply(const struct defence *d, const char *key,
 enum gz_err defence_pdf(const struct filed_suit *s, const struct defence *d, const char *exhibits,
                         const struct defence_signer *by, struct buf *out)
 {
+    static const char *const stances[] = {
+        [DEFENCE_SILENT] = "silent", [DEFENCE_AGREES] = "agrees", [DEFENCE_OBJECTS] = "objects"};
     DEFER(json_unref)
-    json_t *words =
-        json_pack("{s:s?, s:s?, s:s?, s:s?}", "grounds", d->grounds, "remarks", d->remarks,
-                  "exhibits", exhibits, "mediation", defence_mediation_code(d->mediation));
+    json_t *words = json_pack("{s:s, s:s?, s:s?, s:s?, s:s?, s:s, s:s, s:s?, s:o}", "paper",
+                              "answer", "grounds", d->grounds, "remarks", d->remarks, "exhibits",
+                              exhibits, "mediation", defence_mediation_code(d->mediation), "term",
+                              stances[d->rows[defence_row_find("D4")].stance], "notice",
+                              stances[d->notice.stance], "notice_text", d->notice.text,
+                              "notice_day", filed_suit_notice_day_json(s));
     const struct filed_form form = {.name = "forms/defence",
                                     .words = words,
                                     .use = s->line == NULL ? draw_form : draw_with_quotations,
@@ -129,8 +134,8 @@ enum gz_err defence_pdf(const struct filed_suit *s, const struct defence *d, con
 /* --- the other papers ------------------------------------------------------------------------- */
 
 /* The first ones are in the order of enum defence_letter_kind. */
-static const char *const letter_names[] = {"dispute",  "challenge", "request", "offer",
-                                           "evidence", "authority", "appeal"};
+static const char *const letter_names[] = {"dispute", "challenge", "request",  "offer",
+                                           "address", "authority", "evidence", "appeal"};
 
 static enum gz_err add_item(const struct filed_suit *s, int64_t number, struct buf *out)
 {
@@ -141,6 +146,25 @@ static enum gz_err add_item(const struct filed_suit *s, int64_t number, struct b
         if (json_integer_value(json_object_get(item, "number")) == number)
             return buf_add_all(out, "：", json_member_str(item, "name"));
     return GZ_OK;
+}
+
+static enum gz_err put_contact(const struct defence_contact *c, json_t *words)
+{
+    json_t *more = json_pack("{s:s?, s:s?, s:s?, s:s?}", "own_address", c->address, "own_receiver",
+                             c->receiver, "own_phone", c->phone, "own_employer", c->employer);
+    return json_object_update_new(words, more) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err put_appointment(const struct defence_agent *a, json_t *words)
+{
+    DEFER(buf_fini) struct buf until = {0};
+    if (a->name != NULL) TRY(fact_add_date(a->until, &until));
+    TRY(move_word(words, "appointed_until", &until));
+    const char *powers = a->has_special_powers ? "special" : "general";
+    json_t *more = json_pack("{s:s?, s:s?, s:s?, s:s?}", "appointed", a->name, "appointed_number",
+                             a->number, "appointed_relation", a->relation, "appointed_powers",
+                             a->name == NULL ? NULL : powers);
+    return json_object_update_new(words, more) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err print_letter(const char *name, const struct filed_suit *s,
@@ -161,6 +185,8 @@ static enum gz_err print_letter(const char *name, const struct filed_suit *s,
     TRY(move_word(words, "months", &text));
     TRY(money_add_grouped(l->monthly, &text));
     TRY(move_word(words, "monthly", &text));
+    TRY(put_contact(&l->contact, words));
+    TRY(put_appointment(&l->agent, words));
     return print_form(s, by, form);
 }
 

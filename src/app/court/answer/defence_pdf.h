@@ -24,6 +24,17 @@ enum defence_letter_kind {
     DEFENCE_CHALLENGE, /* 管辖权异议申请书: text */
     DEFENCE_REQUEST,   /* 申请书: what, text */
     DEFENCE_OFFER,     /* 调解方案: months and monthly, or text, or both */
+    DEFENCE_ADDRESS,   /* 送达地址确认书: contact */
+    DEFENCE_AUTHORITY, /* 授权委托书: agent */
+};
+/* Where papers reach a defendant, in his own words. A text that he has left out is "". */
+struct defence_contact {
+    const char *address, *receiver, *phone, *employer;
+};
+struct defence_agent {
+    const char *name, *number, *relation;
+    bool        has_special_powers;
+    struct date until;
 };
 /* The caller has validated the members. Texts may be NULL. */
 struct defence_letter {
@@ -34,11 +45,13 @@ struct defence_letter {
     const char              *what; /* appraisal, postponement, witness or order */
     int64_t                  months;
     struct money             monthly;
+    struct defence_contact   contact;
+    struct defence_agent     agent;
 };
 enum gz_err defence_letter_pdf(const struct filed_suit *s, const struct defence_letter *letter,
                                const struct defence_signer *by, struct buf *out);
 
-/* A form to fill in by hand: answer, dispute, challenge, request, offer, evidence, authority
- * (授权委托书) or appeal (民事上诉状). With s, the parties and the case number are filled in; with
+/* A form to fill in by hand: answer, dispute, challenge, request, offer, address, evidence,
+ * authority or appeal (民事上诉状). With s, the parties and the case number are filled in; with
  * NULL, the form holds nothing of any case. GZ_MALFORMED: no form has this name. */
 enum gz_err defence_blank_pdf(const char *name, const struct filed_suit *s, struct buf *out);

@@ -1,64 +1,128 @@
 #include "app/court/answer/defence_questions.h"
 
-#include <stdio.h>
+#include <assert.h>
 
-#include "app/court/answer/defence.h"
 #include "app/court/answer/filed_complaint.h"
+#include "base/text.h"
 #include "host/json_ref.h"
 
-enum { QUESTION_OTHER = 8 }; /* the only later question is about mediation */
+enum { NUMBER_OF_OTHER = 8, NUMBER_OF_MEDIATION = 9, NUMBER_OF_NOTICE = 11, NUMBER_MAX = 99 };
 
-static json_t *cell_json(struct bytes text)
+void defence_questions_fini(struct defence_questions *q)
 {
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+    pool_fini(&q->pool);
+    *q = (struct defence_questions){0};
 }
 
-static enum gz_err add_rows(const struct paper *form, int number, json_t *rows)
+/* --- reading the form ------------------------------------------------------------------------- */
+
+static enum question_subject subject_of(const struct defence_question *q)
 {
-    char key[8];
-    for (size_t i = 0; i < form->rows_n; i++) {
-        const struct bytes *cells = form->rows[i].cells;
-        (void)snprintf(key, sizeof key, "%.*s", (int)cells[0].n, (const char *)cells[0].p);
-        const int at = defence_row_find(key);
-        if (at < 0 || defence_rows[at].question != number) continue;
-        json_t *row = json_pack("{s:s, s:s, s:o}", "row", key, "what", defence_rows[at].what,
-                                "bank", cell_json(cells[1]));
-        if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
+    if (q->number == NUMBER_OF_OTHER) return QUESTION_OTHER;
+    if (q->number == NUMBER_OF_MEDIATION) return QUESTION_MEDIATION;
+    if (q->number == NUMBER_OF_NOTICE) return QUESTION_NOTICE;
+    return q->rows_n > 0 && defence_row_is_claim(q->rows[0]) ? QUESTION_CLAIM : QUESTION_FACT;
+}
+
+/* Reads the question in the form's row *at with the rows below it, and moves *at past them. */
+static enum gz_err read_question(const struct paper *form, size_t *at,
+                                 struct defence_questions *all)
+{
+    DEFER(buf_fini) struct buf claim = {0};
+    const struct bytes        *cells = form->rows[(*at)++].cells;
+    uint64_t                   number = 0;
+    TRY(text_to_u64(bytes_slice(cells[0], 1, cells[0].n), NUMBER_MAX, &number));
+    struct defence_question q = {(int)number, .asks = pool_text(&all->pool, cells[1]),
+                                 .bank = pool_text(&all->pool, cells[2])};
+    TRY(buf_add(&claim, cells[2]));
+    for (; *at < form->rows_n; ++*at) {
+        const int row = defence_row_find(pool_text(&all->pool, form->rows[*at].cells[0]));
+        if (row < 0) break;
+        assert(all->bank[row] == NULL);
+        assert(q.rows_n == 0 || defence_row_is_claim(row) == defence_row_is_claim(q.rows[0]));
+        q.rows[q.rows_n++] = row;
+        all->bank[row] = pool_text(&all->pool, form->rows[*at].cells[1]);
+        TRY(buf_add_all(&claim, claim.n > 0 ? "\n" : "", all->bank[row]));
     }
-    return GZ_OK;
-}
-
-static enum gz_err add_question(const struct paper *form, const struct bytes *cells, json_t *list)
-{
-    DEFER(json_unref) json_t *rows = json_array();
-    const int                 number = cells[0].p[1] - '0';
-    const char               *kind = number == QUESTION_OTHER ? "other" : "mediation";
-    TRY(add_rows(form, number, rows));
-    if (number < QUESTION_OTHER && json_array_size(rows) == 0) return GZ_OK;
-    json_t *question = json_pack("{s:i, s:s, s:o, s:o, s:O}", "number", number, "kind",
-                                 number < QUESTION_OTHER ? "rows" : kind, "asks",
-                                 cell_json(cells[1]), "bank", cell_json(cells[2]), "rows", rows);
-    return json_array_append_new(list, question) == 0 ? GZ_OK : GZ_MEMORY;
+    q.subject = subject_of(&q);
+    q.claim = pool_text(&all->pool, buf_bytes(&claim));
+    assert(all->n < DEFENCE_QUESTIONS_MAX);
+    if (q.subject != QUESTION_FACT || q.rows_n > 0) all->list[all->n++] = q;
+    return pool_check(&all->pool);
 }
 
 static enum gz_err collect_questions(void *ctx, const struct paper *form,
                                      const struct paper *complaint)
 {
-    DEFER(json_unref) json_t *list = json_array();
-    json_t                  **out = ctx;
+    struct defence_questions *all = ctx;
     (void)complaint;
-    for (size_t i = 0; i < form->rows_n; i++)
-        if (bytes_starts(form->rows[i].cells[0], BYTES_LIT("Q")))
-            TRY(add_question(form, form->rows[i].cells, list));
-    *out = json_pack("{s:o, s:O}", "jurisdiction", cell_json(form->head), "questions", list);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    all->jurisdiction = pool_text(&all->pool, form->head);
+    for (size_t at = 0; at < form->rows_n;) TRY(read_question(form, &at, all));
+    return GZ_OK;
 }
 
-enum gz_err defence_questions(const struct filed_suit *s, json_t **out)
+enum gz_err defence_questions_read(const struct filed_suit *s, const char *who,
+                                   struct defence_questions *out)
 {
-    DEFER(json_unref) json_t *words = json_pack("{s:s}", "role", filed_suit_role(s));
+    DEFER(json_unref)
+    json_t *words = json_pack("{s:s, s:s, s:o}", "role", filed_suit_role(s), "who", who,
+                              "notice_day", filed_suit_notice_day_json(s));
     if (words == NULL) return GZ_MEMORY;
     const struct filed_form form = {
         .name = "forms/defence-questions", .words = words, .use = collect_questions, .ctx = out};
     return filed_form_fill(&(struct filed_complaint){s->line, s->court}, &form);
+}
+
+/* --- as JSON ---------------------------------------------------------------------------------- */
+
+/* *list becomes NULL if memory runs out. */
+static void append_item(json_t **list, json_t *item)
+{
+    if (json_array_append_new(*list, item) == 0) return;
+    json_decref(*list);
+    *list = NULL;
+}
+
+static json_t *asked_row_json(const struct defence_questions *q, int row)
+{
+    return json_pack("{s:s, s:s, s:s}", "row", defence_rows[row].key, "what",
+                     defence_rows[row].what, "bank", q->bank[row] == NULL ? "" : q->bank[row]);
+}
+
+static json_t *question_json(const struct defence_questions *all, const struct defence_question *q)
+{
+    static const char *const subjects[] = {"fact", "claim", "notice", "other", "mediation"};
+    json_t                  *rows = json_array();
+    for (size_t i = 0; i < q->rows_n; i++) append_item(&rows, asked_row_json(all, q->rows[i]));
+    return json_pack("{s:i, s:s, s:s, s:s, s:s, s:s, s:o*, s:o}", "number", q->number, "kind",
+                     q->subject < QUESTION_OTHER ? "rows" : subjects[q->subject], "subject",
+                     subjects[q->subject], "asks", q->asks, "bank", q->bank, "claim", q->claim,
+                     "topic", q->rows_n > 0 ? json_integer(defence_rows[q->rows[0]].topic) : NULL,
+                     "rows", rows);
+}
+
+json_t *defence_questions_json(const struct defence_questions *q)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < q->n; i++) append_item(&list, question_json(q, &q->list[i]));
+    return json_pack("{s:s, s:o}", "jurisdiction", q->jurisdiction, "questions", list);
+}
+
+json_t *defence_topic_rows_json(const struct defence_questions *q, int topic)
+{
+    json_t *list = json_array();
+    for (const struct defence_question *one = q->list; one < q->list + q->n; one++)
+        for (size_t i = 0; i < one->rows_n; i++)
+            if (defence_rows[one->rows[i]].topic == topic)
+                append_item(&list, asked_row_json(q, one->rows[i]));
+    return list;
+}
+
+json_t *defence_concessions_json(const struct defence_questions *q, const json_t *answer)
+{
+    json_t *list = json_array();
+    for (int row = 0; row < DEFENCE_ROWS; row++)
+        if (defence_row_is_claim(row) && defence_json_admits(answer, defence_rows[row].key))
+            append_item(&list, asked_row_json(q, row));
+    return list;
 }

@@ -1,5 +1,6 @@
 #include "app/court/answer/filed_suit.h"
 
+#include "app/court/filed_notice.h"
 #include "app/court/filed_value.h"
 
 const json_t *filed_suit_defendant(const struct filed_suit *s)
@@ -36,4 +37,44 @@ const char *filed_suit_role(const struct filed_suit *s)
     if (element_names(s, "borrower")) return "borrower";
     if (element_names(s, "guarantor")) return "guarantor";
     return element_names(s, "collateral_provider") ? "owner" : "other";
+}
+
+json_t *filed_suit_notice_day_json(const struct filed_suit *s)
+{
+    const struct bytes day = filed_notice_day(json_object_get(s->line, "elements"));
+    return json_stringn(day.n == 0 ? "" : (const char *)day.p, day.n);
+}
+
+json_t *filed_suit_contact_json(const struct filed_suit *s)
+{
+    const json_t *defendant = filed_suit_defendant(s);
+    return json_pack("{s:s, s:s, s:s}", "address", filed_text(defendant, "address"), "phone",
+                     filed_text(defendant, "phone"), "employer",
+                     filed_text(json_object_get(defendant, "elements"), "employer"));
+}
+
+/* Whether the text, which ends at `end`, lists the name as in "：name，address；name，address". */
+static bool lists_address_of(const char *text, const char *end, const char *name)
+{
+    const size_t mark = strlen("：");
+    for (const char *at = text + mark; at < end; at++)
+        if (strncmp(at, name, strlen(name)) == 0 && strncmp(at + strlen(name), "，", mark) == 0 &&
+            (memcmp(at - mark, "：", mark) == 0 || memcmp(at - mark, "；", mark) == 0))
+            return true;
+    return false;
+}
+
+/* The remarks have a line for each kind of defendant, numbered "1. " if there are several. */
+struct bytes filed_suit_service_clause(const struct filed_suit *s)
+{
+    const char *name = filed_text(filed_suit_defendant(s), "name");
+    const char *line = filed_text(json_object_get(s->line, "elements"), "other_facts");
+    while (*line != 0) {
+        line += strspn(line, "0123456789. \n");
+        const char *end = line + strcspn(line, "\n"), *list = strstr(line, "送达地址：");
+        if (list != NULL && lists_address_of(list, end, name))
+            return (struct bytes){(const uint8_t *)line, (size_t)(end - line)};
+        line = end;
+    }
+    return (struct bytes){0};
 }

@@ -2,6 +2,8 @@
 #pragma once
 #include <jansson.h>
 
+#include "base/bytes.h"
+
 /* Everything is borrowed. */
 struct filed_suit {
     const json_t *line;        /* the filing, with its supplements and amendments */
@@ -15,3 +17,13 @@ const json_t *filed_suit_defendant(const struct filed_suit *s);
 /* Why the defendant is sued, according to the complaint: "borrower", "guarantor", "owner" (of
  * collateral) or "other", such as an heir. */
 const char   *filed_suit_role(const struct filed_suit *s);
+
+/* The day of app/court/filed_notice.h as a new string for a form. */
+json_t *filed_suit_notice_day_json(const struct filed_suit *s);
+
+/* A new Contact of data/api/pages/party/suit.json: how the plaintiff says the defendant is reached.
+ */
+json_t      *filed_suit_contact_json(const struct filed_suit *s);
+/* The complaint's sentence on where the contract lets papers be served on him. Empty: it has none.
+ */
+struct bytes filed_suit_service_clause(const struct filed_suit *s);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/court/comparison/comparison.h"
+#include "app/court/filed_notice.h"
 #include "app/court/filed_value.h"
 #include "base/beijing.h"
 #include "litigation/same_text.h"
@@ -36,20 +37,6 @@ static const char *write_delivery_day(const struct proved_records *p,
     else if (date_decode(text, &day) != GZ_OK) return out;
     (void)snprintf(out, TEXT_SIZE, "%d年%d月%d日", day.year, day.month, day.day);
     return out;
-}
-
-/* No element has the day, so it is read from the facts: "通知于2026年10月24日送达". Empty: they do
- * not say it in these words. */
-static struct bytes find_pleaded_day(const struct comparing *c)
-{
-    static const char before[] = "通知于";
-    const char       *from = strstr(filed_text(c->elements, "facts_text"), before);
-    const char       *end = from == NULL ? NULL : strstr(from, "送达");
-    if (end == NULL) return (struct bytes){0};
-    from += strlen(before);
-    const struct bytes day = {(const uint8_t *)from, (size_t)(end - from)};
-    return day.n < sizeof "2026年10月24日" && *from >= '0' && *from <= '9' ? day
-                                                                           : (struct bytes){0};
 }
 
 /* The delivered notice of the pleaded day, else any delivered one. One that is an item of evidence
@@ -85,7 +72,7 @@ enum gz_err comparison_of_delivery(const struct comparing *c)
     struct comparison row = {.what = "提前到期通知的送达",
                              .at = "/elements/early_maturity",
                              .reason = "claims_unclear",
-                             .filed = find_pleaded_day(c),
+                             .filed = filed_notice_day(c->elements),
                              .says = "未从证据中读取到送达记录，未核对"};
     if (!filed_is(c->elements, "early_maturity", "是")) return GZ_OK;
     row.record = find_delivered_call(c, row.filed);

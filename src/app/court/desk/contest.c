@@ -5,11 +5,13 @@
 
 #include "app/court/answer/defence_questions.h"
 #include "app/court/answer/filed_complaint.h"
+#include "app/court/filed_value.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/make_receipt.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_member.h"
+#include "host/json_ref.h"
 
 static const char *const topic_titles[] = {
     [TOPIC_CONTRACT] = "合同签订",       [TOPIC_DRAWDOWN] = "借款发放",
@@ -20,6 +22,13 @@ static const char *const topic_titles[] = {
 bool issue_is_topic(const struct issue *issue, enum contest_topic topic)
 {
     return issue->kind == ISSUE_TOPIC && issue->number == (int)topic;
+}
+
+static const char *title_of_topic(int topic, const json_t *claim)
+{
+    return filed_row(json_object_get(claim, "rows"), "row", "B3") != NULL
+               ? "借款期限、还款方式和提前到期"
+               : topic_titles[topic];
 }
 
 static void add_issue(struct contest *c, enum issue_kind kind, int number, const json_t *claim)
@@ -33,7 +42,7 @@ static void add_issue(struct contest *c, enum issue_kind kind, int number, const
         (void)snprintf(issue->title, sizeof issue->title, "原告证据 %d", number);
     else
         (void)snprintf(issue->title, sizeof issue->title, "%s",
-                       kind == ISSUE_TOPIC ? topic_titles[number] : "责任承担");
+                       kind == ISSUE_TOPIC ? title_of_topic(number, claim) : "责任承担");
 }
 
 static int number_of(const json_t *object)
@@ -43,14 +52,12 @@ static int number_of(const json_t *object)
 
 static enum gz_err list_issues(struct contest *c)
 {
-    const json_t *questions = json_object_get(c->questions, "questions");
     const json_t *items = json_object_get(c->of.open.line, "evidence"), *one;
     size_t        i;
     c->issues =
         calloc(TOPIC_COSTS + json_array_size(items) + c->of.defendants_n, sizeof *c->issues);
     if (c->issues == NULL) return GZ_MEMORY;
-    json_array_foreach(questions, i, one)
-        if (number_of(one) <= TOPIC_COSTS) add_issue(c, ISSUE_TOPIC, number_of(one), one);
+    json_array_foreach(c->topics, i, one) add_issue(c, ISSUE_TOPIC, number_of(one), one);
     json_array_foreach(items, i, one) add_issue(c, ISSUE_ITEM, number_of(one), one);
     for (i = 0; i < c->of.defendants_n; i++) {
         const struct case_defendant *d = &c->of.defendants[i];
@@ -69,8 +76,8 @@ static enum gz_err collect_claims(void *ctx, const struct paper *form,
              row++) {
             if (!bytes_eq(form->rows[i].cells[0], bytes_str(row->key))) continue;
             json_member_set(c->claims, row->key, form->rows[i].cells[1]);
-            TRY(buf_add(&c->cited[row->question], form->rows[i].evidence));
-            TRY(buf_add_byte(&c->cited[row->question], ','));
+            TRY(buf_add(&c->cited[row->topic], form->rows[i].evidence));
+            TRY(buf_add_byte(&c->cited[row->topic], ','));
         }
     }
     return GZ_OK;
@@ -89,12 +96,28 @@ bool issue_cites(const struct issue *issue, int64_t item)
     return issue->kind == ISSUE_ITEM && issue->number == item;
 }
 
+/* Any defendant may have further defences, so the last topic needs no row. */
+static enum gz_err read_topics(struct contest *c, const struct filed_suit *suit)
+{
+    DEFER(defence_questions_fini) struct defence_questions asked = {0};
+    TRY(defence_questions_read(suit, "被告", &asked));
+    c->topics = json_array();
+    for (int topic = TOPIC_CONTRACT; topic <= TOPIC_COSTS; topic++) {
+        DEFER(json_unref) json_t *rows = defence_topic_rows_json(&asked, topic);
+        if (rows != NULL && json_array_size(rows) == 0 && topic != TOPIC_COSTS) continue;
+        if (json_array_append_new(c->topics,
+                                  json_pack("{s:i, s:O}", "number", topic, "rows", rows)) != 0)
+            return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
 static enum gz_err read_complaint(struct contest *c)
 {
     const struct filed_suit suit = {.line = c->of.open.line, .court = "本院"};
     c->claims = json_object();
     if (c->claims == NULL) return GZ_MEMORY;
-    TRY(defence_questions(&suit, &c->questions));
+    TRY(read_topics(c, &suit));
     return filed_form_fill(
         &(struct filed_complaint){suit.line, suit.court},
         &(struct filed_form){.name = "forms/contest-claims", .use = collect_claims, .ctx = c});
@@ -139,7 +162,7 @@ void contest_fini(struct contest *c)
         defence_fini(&c->answers[i]);
     free(c->answers);
     free(c->issues);
-    json_decref(c->questions);
+    json_decref(c->topics);
     json_decref(c->claims);
     for (size_t i = 0; i < COUNT_OF(c->cited); i++) buf_fini(&c->cited[i]);
     party_case_fini(&c->of);
@@ -168,8 +191,10 @@ static enum defence_stance stance_on_topic(const struct defence *answer, const s
         topic->number == TOPIC_COSTS ? answer->other.stance : DEFENCE_AGREES;
     const json_t *row;
     size_t        i;
+    if (topic->number == TOPIC_TERM && answer->notice.stance == DEFENCE_OBJECTS)
+        return DEFENCE_OBJECTS;
     for (i = 0; i < DEFENCE_ROWS; i++)
-        if (defence_rows[i].question == topic->number && answer->rows[i].stance == DEFENCE_OBJECTS)
+        if (defence_rows[i].topic == topic->number && answer->rows[i].stance == DEFENCE_OBJECTS)
             return DEFENCE_OBJECTS;
     json_array_foreach(json_object_get(topic->claim, "rows"), i, row) {
         const int at = defence_row_find(json_member_str(row, "row"));
@@ -179,7 +204,7 @@ static enum defence_stance stance_on_topic(const struct defence *answer, const s
 }
 
 /* LAW 民事诉讼法#62: an agent needs special powers to admit a claim. */
-static bool has_binding_answer(const struct contest *c, const struct case_defendant *d)
+bool contest_answer_is_binding(const struct contest *c, const struct case_defendant *d)
 {
     const struct submitted_paper *answer = case_defendant_answer(d);
     return answer != NULL && !answer->is_by_general_agent && !contest_answer_is_outdated(c, d);
@@ -190,7 +215,8 @@ enum defence_stance contest_stance(const struct contest *c, const struct issue *
 {
     if (issue->kind == ISSUE_TOPIC) {
         const enum defence_stance stance = stance_on_topic(contest_answer(c, d), issue);
-        return stance == DEFENCE_AGREES && !has_binding_answer(c, d) ? DEFENCE_SILENT : stance;
+        return stance == DEFENCE_AGREES && !contest_answer_is_binding(c, d) ? DEFENCE_SILENT
+                                                                            : stance;
     }
     for (size_t i = 0; issue->kind == ISSUE_ITEM && i < d->papers_n; i++)
         if (d->papers[i].step.kind == PARTY_PAPER_DISPUTE &&

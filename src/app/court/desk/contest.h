@@ -3,7 +3,7 @@
 #include "app/court/answer/defence.h"
 #include "app/court/party/party_case.h"
 
-/* The numbers are those of the questions that a defendant answers (defence_row.question). */
+/* Each row of the complaint belongs to one of these (defence_row.topic). */
 enum contest_topic {
     TOPIC_CONTRACT = 1,
     TOPIC_DRAWDOWN,
@@ -27,7 +27,7 @@ struct issue {
     int             number;
     char            key[ISSUE_KEY_SIZE];     /* "topic-5", "item-3", "party-4" */
     char            title[ISSUE_TITLE_SIZE]; /* it names nobody */
-    const json_t   *claim; /* a question of defence_questions, the item, or the participant */
+    const json_t   *claim; /* {"rows": …} of a topic, the item, or the participant */
     struct bytes    cited; /* of a topic: evidence numbers, each followed by a comma */
 };
 bool issue_is_topic(const struct issue *issue, enum contest_topic topic);
@@ -39,7 +39,7 @@ struct contest {
     struct defence   *answers; /* parallel to of.defendants; {0} for one who has not answered */
     struct issue     *issues;  /* topics, then items, then defendants */
     size_t            issues_n;
-    json_t           *questions;
+    json_t           *topics; /* owns the claims of the topics */
     json_t    *claims; /* by row of the complaint: what the plaintiff says, in one sentence */
     struct buf cited[TOPIC_COSTS + 1];
     int64_t    amended_ms; /* when an amendment last changed the complaint; 0: never */
@@ -57,6 +57,9 @@ bool contest_answer_is_outdated(const struct contest *c, const struct case_defen
  * himself or through an agent with special powers. */
 enum defence_stance contest_stance(const struct contest *c, const struct issue *issue,
                                    const struct case_defendant *d);
+/* Whether his admissions count: the answer is his own or comes with special powers, and the
+ * complaint has not been amended since. */
+bool contest_answer_is_binding(const struct contest *c, const struct case_defendant *d);
 /* An issue is disputed if one defendant objects, and agreed only if all agree. A defendant who was
  * not served, or has not answered, is silent. */
 enum defence_stance contest_joint_stance(const struct contest *c, const struct issue *issue);

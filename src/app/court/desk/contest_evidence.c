@@ -86,7 +86,7 @@ static bool names_row_of(const json_t *rows, int topic)
 {
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const int at = defence_row_find(json_string_value(json_array_get(rows, i)));
-        if (at >= 0 && defence_rows[at].question == topic) return true;
+        if (at >= 0 && defence_rows[at].topic == topic) return true;
     }
     return false;
 }

@@ -8,6 +8,7 @@
  *   hand_in    party, clerk  name, text, rows?, item?; and a file
  *   propose    party, clerk  months?, monthly?, text?
  *   request    party, clerk  what, text
+ *   address    party, clerk  address, phone (optional for the clerk), receiver?, employer?
  *   agree, decline    party  step
  *   take_back  party         paper
  *   forward    clerk         paper, is_shared? (shared_papers.h); a repeat changes nothing

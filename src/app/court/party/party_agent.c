@@ -31,6 +31,16 @@ json_t *party_agent_json(const struct party_agent *a, struct date today)
                      open_case_day(a->until), "state", has_expired ? "expired" : state);
 }
 
+enum gz_err party_agent_print(const struct party_case *c, const struct case_defendant *d,
+                              const struct party_agent *a, struct buf *out)
+{
+    const struct filed_suit     suit = party_case_filed(c, d->place);
+    const struct defence_letter letter = {
+        DEFENCE_AUTHORITY,
+        .agent = {a->name, a->number, a->relation, a->powers == AGENT_SPECIAL, a->until}};
+    return defence_letter_pdf(&suit, &letter, NULL, out);
+}
+
 struct entry_agent party_agent_entry(const struct party_agent *a)
 {
     return (struct entry_agent){.number = bytes_str(a->number),

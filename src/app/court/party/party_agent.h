@@ -16,5 +16,8 @@ const struct party_agent *party_agent_find(const struct case_defendant *d, int64
 bool                      party_agent_may_act(const struct party_agent *a, struct date today);
 /* A new Agent of data/api/pages/party/suit.json. */
 json_t                   *party_agent_json(const struct party_agent *a, struct date today);
+/* Appends the 授权委托书 of this appointment, for the defendant to sign by hand. */
+enum gz_err        party_agent_print(const struct party_case *c, const struct case_defendant *d,
+                                     const struct party_agent *a, struct buf *out);
 /* The appointment as entry_step takes it, in a matter without a name. */
-struct entry_agent        party_agent_entry(const struct party_agent *a);
+struct entry_agent party_agent_entry(const struct party_agent *a);

@@ -209,16 +209,27 @@ const struct submitted_paper *case_defendant_paper(const struct case_defendant *
     return NULL;
 }
 
-const struct submitted_paper *case_defendant_answer(const struct case_defendant *d)
+static const struct submitted_paper *newest_paper(const struct case_defendant *d,
+                                                  enum party_paper_kind        kind)
 {
     const struct submitted_paper *newest = NULL;
     for (size_t i = 0; i < d->papers_n; i++) {
         const struct submitted_paper *p = &d->papers[i];
-        if (p->step.kind != PARTY_PAPER_ANSWER) continue;
+        if (p->step.kind != kind) continue;
         if (newest == NULL || date_to_days(p->step.came_on) >= date_to_days(newest->step.came_on))
             newest = p;
     }
     return newest;
+}
+
+const struct submitted_paper *case_defendant_answer(const struct case_defendant *d)
+{
+    return newest_paper(d, PARTY_PAPER_ANSWER);
+}
+
+const struct submitted_paper *case_defendant_address(const struct case_defendant *d)
+{
+    return newest_paper(d, PARTY_PAPER_ADDRESS);
 }
 
 const json_t *party_case_evidence(const struct party_case *c, int64_t number)

@@ -56,6 +56,8 @@ struct case_defendant        *party_case_defendant(const struct party_case *c, i
 const struct submitted_paper *case_defendant_paper(const struct case_defendant *d, int64_t number);
 /* His newest answer. */
 const struct submitted_paper *case_defendant_answer(const struct case_defendant *d);
+/* His newest confirmation of address. */
+const struct submitted_paper *case_defendant_address(const struct case_defendant *d);
 /* An item of the plaintiff's evidence, as it was filed. */
 const json_t                 *party_case_evidence(const struct party_case *c, int64_t number);
 

@@ -90,7 +90,8 @@ enum gz_err party_paper_print(const struct party_case *c, const struct case_defe
     static const enum defence_letter_kind kinds[] = {[PARTY_PAPER_CHALLENGE] = DEFENCE_CHALLENGE,
                                                      [PARTY_PAPER_DISPUTE] = DEFENCE_DISPUTE,
                                                      [PARTY_PAPER_OFFER] = DEFENCE_OFFER,
-                                                     [PARTY_PAPER_REQUEST] = DEFENCE_REQUEST};
+                                                     [PARTY_PAPER_REQUEST] = DEFENCE_REQUEST,
+                                                     [PARTY_PAPER_ADDRESS] = DEFENCE_ADDRESS};
     const struct filed_suit               suit = party_case_filed(c, d->place);
     const struct paper_content           *says = &p->content;
     if (p->step.kind == PARTY_PAPER_ANSWER) return print_answer(&suit, d, says->answer, by, out);
@@ -103,6 +104,7 @@ enum gz_err party_paper_print(const struct party_case *c, const struct case_defe
         .denies_relevant = (says->points & STEP_BIT(DISPUTE_RELEVANT)) != 0,
         .what = json_member_str(says->json, "what"),
         .months = says->months,
-        .monthly = says->monthly};
+        .monthly = says->monthly,
+        .contact = says->contact};
     return defence_letter_pdf(&suit, &letter, by, out);
 }

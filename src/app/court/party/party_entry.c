@@ -317,3 +317,8 @@ enum gz_err party_enter(const struct court_desk *d, const json_t *body, int64_t 
     if (!has_ticket) return desk_refuse(why, GZ_DENIED, NO_CODE);
     return desk_refuse(why, GZ_DENIED, e == GZ_MISSING ? NO_CASE : NO_TICKET);
 }
+
+bool party_seat_is_own(const struct party_seat *s)
+{
+    return s->agent == NULL && json_member_is(s->defendant->participant, "type", "person");
+}

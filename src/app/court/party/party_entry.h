@@ -28,6 +28,9 @@ struct party_seat {
     const struct case_defendant *defendant;
     const struct party_agent    *agent; /* NULL: the visitor is the defendant, or heads it */
 };
+/* Whether the visitor is the defendant, and neither an agent nor the head of a firm or shop. */
+bool party_seat_is_own(const struct party_seat *s);
+
 struct party_visit {
     struct party_case of;
     struct party_seat seats[PARTY_PLACE_MAX];

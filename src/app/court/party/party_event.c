@@ -30,7 +30,8 @@ static enum gz_err read_new_paper(const struct court_desk *d, struct form *form,
     static const enum party_paper_kind kinds[] = {
         [PARTY_ANSWER] = PARTY_PAPER_ANSWER,   [PARTY_CHALLENGE] = PARTY_PAPER_CHALLENGE,
         [PARTY_DISPUTE] = PARTY_PAPER_DISPUTE, [PARTY_HAND_IN] = PARTY_PAPER_EVIDENCE,
-        [PARTY_PROPOSE] = PARTY_PAPER_OFFER,   [PARTY_REQUEST] = PARTY_PAPER_REQUEST};
+        [PARTY_PROPOSE] = PARTY_PAPER_OFFER,   [PARTY_REQUEST] = PARTY_PAPER_REQUEST,
+        [PARTY_ADDRESS] = PARTY_PAPER_ADDRESS};
     struct party_event     *e = &t->event;
     struct submitted_paper *p = &t->paper;
     const json_t           *typed = json_object_get(form->body, "answer");
@@ -122,6 +123,7 @@ static const char *refusal_sentence(enum step_refusal refusal, const struct defe
                                           : "该文件已经提交过，无需重复提交";
     case STEP_UNKNOWN: return "该材料不存在，或已被撤回、替换：请刷新页面";
     case STEP_SENT: return "该材料已转送原告，不能撤回";
+    case STEP_STATE: return "送达地址确认书只交法院，不能转送或撤回：地址有变更的，请重新提交";
     case STEP_LIMIT: return "该被告的材料已达 500 份，不能再登记";
     default: return "填写的内容有误：请核对后重新提交";
     }

@@ -7,12 +7,14 @@
 #include "host/json_ref.h"
 
 enum { NAME_MAX_CHARACTERS = 60, ITEM_MAX = 9999, MONTHS_MAX = 360 };
+enum { ADDRESS_MAX_CHARACTERS = 200, PHONE_DIGITS_MIN = 7, PHONE_DIGITS_MAX = 20 };
 
 /* Each table is in the order of its enum. */
 static const struct form_choice paper_kinds[] = {
-    {"答辩状", "answer"},    {"管辖权异议申请书", "challenge"},
-    {"质证意见", "dispute"}, {"证据", "evidence"},
-    {"调解方案", "offer"},   {"申请书", "request"}};
+    {"答辩状", "answer"},         {"管辖权异议申请书", "challenge"},
+    {"质证意见", "dispute"},      {"证据", "evidence"},
+    {"调解方案", "offer"},        {"申请书", "request"},
+    {"送达地址确认书", "address"}};
 static const struct form_choice requests[] = {{"申请鉴定", "appraisal"},
                                               {"申请延期", "postponement"},
                                               {"申请证人出庭", "witness"},
@@ -93,6 +95,27 @@ static enum gz_err keep_positive(struct form_value *v)
 
 #define READ_FIELD(form, ...) form_read_field(form, &(struct form_field){__VA_ARGS__})
 
+/* TYPED_PHONE would refuse the number of somebody who lives outside the mainland. */
+static enum gz_err check_any_phone(struct form_value *v)
+{
+    size_t digits = 0, signs = 0;
+    for (size_t i = 0; i < v->text.n; i++) {
+        digits += v->text.p[i] >= '0' && v->text.p[i] <= '9';
+        signs += v->text.p[i] == '+' || v->text.p[i] == '-' || v->text.p[i] == ' ';
+    }
+    if (digits + signs == v->text.n && digits >= PHONE_DIGITS_MIN && digits <= PHONE_DIGITS_MAX)
+        return GZ_OK;
+    return form_refuse(v, "有误：请用半角数字填写一个完整的号码，境外号码以 + 和区号开头");
+}
+
+static void read_contact_fields(bool is_on_paper, struct form *form)
+{
+    READ_FIELD(form, "address", "送达地址", .max = ADDRESS_MAX_CHARACTERS);
+    READ_FIELD(form, "receiver", "收件人", .is_optional = true, .max = NAME_MAX_CHARACTERS);
+    READ_FIELD(form, "phone", "联系电话", .is_optional = is_on_paper, .check = check_any_phone);
+    READ_FIELD(form, "employer", "工作单位", .is_optional = true);
+}
+
 static void read_paper_fields(enum party_paper_kind kind, bool is_on_paper, struct form *form)
 {
     const bool is_evidence = kind == PARTY_PAPER_EVIDENCE, is_offer = kind == PARTY_PAPER_OFFER;
@@ -126,7 +149,8 @@ enum gz_err paper_content_read(enum party_paper_kind kind, const json_t *body, b
     json_t     *denied = kind == PARTY_PAPER_DISPUTE ? json_object_get(body, "points") : NULL;
     json_t     *rows = kind == PARTY_PAPER_EVIDENCE ? json_object_get(body, "rows") : NULL;
     if (json_is_null(rows) || (json_is_array(rows) && json_array_size(rows) == 0)) rows = NULL;
-    read_paper_fields(kind, is_on_paper, &form);
+    if (kind == PARTY_PAPER_ADDRESS) read_contact_fields(is_on_paper, &form);
+    else read_paper_fields(kind, is_on_paper, &form);
     TRY(form_finish(&form, why));
     if (kind == PARTY_PAPER_DISPUTE && decode_codes(denied, find_point) == 0)
         return desk_refuse(why, GZ_MALFORMED,
@@ -153,6 +177,9 @@ struct paper_content paper_content_decode(const json_t *json)
                               .points = decode_codes(json_object_get(json, "points"), find_point),
                               .what = what < 0 ? REQUEST_APPRAISAL : (enum party_request)what,
                               .months = (int)json_integer_value(json_object_get(json, "months"))};
+    c.contact = (struct defence_contact){
+        json_member_str(json, "address"), json_member_str(json, "receiver"),
+        json_member_str(json, "phone"), json_member_str(json, "employer")};
     (void)!money_decode(bytes_str(json_member_str(json, "monthly")), &c.monthly);
     return c;
 }
@@ -195,7 +222,7 @@ json_t *submitted_paper_json(const struct submitted_paper *p)
         time_encode(p->received_at, BEIJING_MINUTES, received), "is_late", s->is_late,
         "is_after_answer", s->is_after_answer, "sent_at",
         s->is_sent ? time_encode(p->sent_at, BEIJING_MINUTES, sent) : NULL, "forward_by",
-        s->is_sent ? NULL : open_case_day(submitted_paper_forward_by(p)), "ruling",
+        party_paper_waits(s) ? open_case_day(submitted_paper_forward_by(p)) : NULL, "ruling",
         rulings[s->ruling], "reason", p->reason[0] == 0 ? NULL : p->reason, "sm3", sm3,
         "media_type", p->file.media_type, "size", (json_int_t)p->file.size, "receipt", p->receipt,
         "receipt_id", p->receipt_id, "label", submitted_paper_label(p), "is_shared", p->is_shared);

@@ -3,6 +3,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/court/answer/defence_pdf.h"
 #include "app/form/form.h"
 #include "base/money.h"
 #include "compliance/party_step.h"
@@ -18,16 +19,17 @@ enum party_request {
 
 /* The texts and lists are borrowed from `json`. An absent text is "". */
 struct paper_content {
-    const json_t      *json;   /* PaperContent of data/api/pages/party/papers.json */
-    const char        *text;   /* his reasons; of evidence, what it proves */
-    const char        *name;   /* of evidence */
-    const json_t      *rows;   /* of evidence: the complaint's rows that it concerns, or NULL */
-    const json_t      *answer; /* of an answer; NULL if the clerk has entered only its scan */
-    int64_t            item;   /* the number of the plaintiff's evidence that it concerns, or 0 */
-    unsigned           points; /* of a dispute: STEP_BIT of each enum dispute_point */
-    enum party_request what;   /* of a request */
-    int                months; /* of an offer with a plan, else 0 */
-    struct money       monthly;
+    const json_t          *json;   /* PaperContent of data/api/pages/party/papers.json */
+    const char            *text;   /* his reasons; of evidence, what it proves */
+    const char            *name;   /* of evidence */
+    const json_t          *rows;   /* of evidence: the complaint's rows that it concerns, or NULL */
+    const json_t          *answer; /* of an answer; NULL if the clerk has entered only its scan */
+    int64_t                item; /* the number of the plaintiff's evidence that it concerns, or 0 */
+    unsigned               points; /* of a dispute: STEP_BIT of each enum dispute_point */
+    enum party_request     what;   /* of a request */
+    int                    months; /* of an offer with a plan, else 0 */
+    struct money           monthly;
+    struct defence_contact contact; /* of an address */
 };
 
 enum { EXHIBIT_LABEL_SIZE = 64 };

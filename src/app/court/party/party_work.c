@@ -27,7 +27,7 @@ static bool has_followed(const struct party_work *w, enum docket_code code)
 static enum gz_err report_paper(const struct work_search *s, struct party_work w)
 {
     const struct party_paper *p = &w.paper->step;
-    if (!p->is_sent) TRY(report_work(s, w, WORK_FORWARD));
+    if (party_paper_waits(p)) TRY(report_work(s, w, WORK_FORWARD));
     if (p->kind == PARTY_PAPER_REQUEST && p->ruling == PARTY_UNRULED)
         return report_work(s, w, WORK_DECIDE);
     if (p->kind == PARTY_PAPER_CHALLENGE && !has_followed(&w, DOCKET_JURISDICTION_RULED))

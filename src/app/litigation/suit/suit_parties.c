@@ -59,6 +59,7 @@ static json_t *defendant_of(const struct loan_facts *f, const struct voucher_rec
     }
     set_text(d, "phone", loan_fact(f, r, "phone"));
     set_text(d, "service_address", loan_fact(f, r, "service_address"));
+    set_text(d, "e_service", loan_fact(f, r, "e_service"));
     /* The papers say that the contract has agreed on both, which a correction need not bear out. */
     if (is_corrected(f, r, "phone") || is_corrected(f, r, "service_address"))
         json_object_set_new(d, "is_contact_corrected", json_true());

@@ -3,7 +3,6 @@
 
 #include "app/court/answer/defence_questions.h"
 #include "check.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 
 static const struct date today = {2026, 12, 26};
@@ -83,14 +82,13 @@ static void role_needs_the_whole_name(void **state)
 
 static void assert_asked(const json_t *filing, const char *expected)
 {
-    DEFER(json_unref) json_t  *asked = NULL;
-    DEFER(buf_fini) struct buf rows = {0};
-    const json_t              *question, *row;
-    size_t                     i, k;
-    assert_ok(defence_questions(&(struct filed_suit){filing, "某法院", NULL, 3}, &asked));
-    json_array_foreach(json_object_get(asked, "questions"), i, question) {
-        json_array_foreach(json_object_get(question, "rows"), k, row)
-            assert_ok(buf_add_str(&rows, json_member_str(row, "row")));
+    DEFER(defence_questions_fini) struct defence_questions asked = {0};
+    DEFER(buf_fini) struct buf                             rows = {0};
+    assert_ok(
+        defence_questions_read(&(struct filed_suit){filing, "某法院", NULL, 3}, "您", &asked));
+    for (const struct defence_question *q = asked.list; q < asked.list + asked.n; q++) {
+        for (size_t i = 0; i < q->rows_n; i++)
+            assert_ok(buf_add_str(&rows, defence_rows[q->rows[i]].key));
         assert_ok(buf_add_byte(&rows, '|'));
     }
     assert_ok(buf_add_byte(&rows, 0));
@@ -101,7 +99,7 @@ static void only_rows_that_occur_are_asked(void **state)
 {
     DEFER(json_unref) json_t *filing = parse(line);
     (void)state;
-    assert_asked(filing, "D1D2|D3|D4|D8|B1B2B8|D14|||");
+    assert_asked(filing, "D1D2|D3|D4|D8|D14|B1B2B8|||");
     json_object_update_new(
         json_object_get(filing, "elements"),
         parse(
@@ -109,7 +107,7 @@ static void only_rows_that_occur_are_asked(void **state)
             "'annual_rate':'4.35','overdue_from':'2026-07-21','guarantee_mode':'一般保证',"
             "'collateral':'房屋','collateral.2':'货车','collateral_limit.2':'1.00',"
             "'other_security':'保证金','security_claim':'清偿','costs':'1.00','other_claims':'有'}"));
-    assert_asked(filing, "D1D2|D3D6|D4D7B3|D5|D8D9|B1B2B8|D14D15D10D11D12D13D16B4|B5B7||");
+    assert_asked(filing, "D1D2|D3D6|D4D7|D5|D8|D9||D14|D15|D10D11D12D13D16|B3|B5|B1B2B8|B4|B7|||");
 }
 
 int main(void)

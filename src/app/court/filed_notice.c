@@ -1,0 +1,16 @@
+#include "app/court/filed_notice.h"
+
+#include "app/court/filed_value.h"
+
+/* No element has the day, so it is read from the facts: "通知于2026年10月24日送达". */
+struct bytes filed_notice_day(const json_t *elements)
+{
+    static const char before[] = "通知于";
+    const char       *from = strstr(filed_text(elements, "facts_text"), before);
+    const char       *end = from == NULL ? NULL : strstr(from, "送达");
+    if (end == NULL) return (struct bytes){0};
+    from += strlen(before);
+    const struct bytes day = {(const uint8_t *)from, (size_t)(end - from)};
+    return day.n < sizeof "2026年10月24日" && *from >= '0' && *from <= '9' ? day
+                                                                           : (struct bytes){0};
+}
