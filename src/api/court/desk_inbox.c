@@ -4,10 +4,10 @@
 
 #include "app/court/desk/desk_act.h"
 #include "app/court/desk/listed_suit.h"
+#include "app/court/desk/suit_terms.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing/told_entries.h"
 #include "base/beijing.h"
-#include "base/folded_number.h"
 #include "store/court/told_entry.h"
 
 static const struct {
@@ -229,7 +229,7 @@ enum gz_err desk_inbox(const struct court_desk *d, const struct desk_search *s, 
 {
     DEFER(listing_fini) struct listing l = {.lister.desk = *d, .search = s};
     const struct bytes                 court = permit_unit(&d->permit);
-    TRY(folded_number_add(s->text, &l.folded));
+    TRY(suit_terms_fold(s->text, &l.folded));
     TRY(suit_lister_begin(&l.lister, court));
     TRY(s->view == VIEW_TOLD ? told_entry_filings(d->db, court, note_told, &l)
                              : desk_index_each(d->court->index, d->db, court,

@@ -6,6 +6,7 @@
 #include "app/loan/loan_stranger.h"
 #include "app/record/loan_number.h"
 #include "app/record/lookup_hash.h"
+#include "base/name_variant.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "store/evidence/joined_matter.h"
@@ -51,7 +52,8 @@ static uint32_t folded_rune(uint32_t r)
     return r < 0xc0 || (r >= 0x2000 && r <= 0x303f) || r == 0x30fb || r == 0xfeff ? 0 : r;
 }
 
-enum gz_err loan_search_fold(struct bytes text, struct buf *out)
+/* The stored keys of the index are hashes of this form, so it must never change. */
+static enum gz_err fold_for_index(struct bytes text, struct buf *out)
 {
     TRY(buf_reserve(out, text.n));
     for (size_t at = 0; at < text.n;) {
@@ -60,6 +62,13 @@ enum gz_err loan_search_fold(struct bytes text, struct buf *out)
         if (r != 0) TRY(buf_add(out, (struct bytes){own, text_put_rune(r, own)}));
     }
     return GZ_OK;
+}
+
+enum gz_err loan_search_fold(struct bytes text, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf usual = {0};
+    TRY(name_variant_add_usual(text, &usual));
+    return fold_for_index(buf_bytes(&usual), out);
 }
 
 /* The first n characters; all where it has fewer. */
@@ -114,7 +123,7 @@ static enum gz_err add_keys(const struct bank *bank, const struct sought_field *
                             struct bytes value, struct buf *keys)
 {
     DEFER(wiped_buf_fini) struct buf folded = {0};
-    TRY(loan_search_fold(value, &folded));
+    TRY(fold_for_index(value, &folded));
     const struct bytes whole = buf_bytes(&folded), own = behind_places(whole);
     if (whole.n == 0) return GZ_OK;
     TRY(add_key(bank, whole, keys));
@@ -261,6 +270,30 @@ struct candidates {
     int64_t ids[CANDIDATES_MAX], opened[CANDIDATES_MAX];
 };
 
+static enum gz_err list_with_key(const struct loan_search *s, struct bytes text,
+                                 struct candidates *c)
+{
+    return loan_index_find(s->db, lookup_hash_sought(s->bank, text), c->ids, CANDIDATES_MAX, &c->n);
+}
+
+/* The index has each name as it is written, so every spelling of the beginning is looked up. `done`
+ * holds the characters that are already chosen, and `rest` the usual forms of the others. */
+static enum gz_err list_spellings(const struct loan_search *s, struct buf *done, struct bytes rest,
+                                  struct candidates *c)
+{
+    if (rest.n == 0) return list_with_key(s, buf_bytes(done), c);
+    const size_t   chosen = done->n;
+    size_t         at = 0;
+    const uint32_t usual = text_next_rune(rest, &at);
+    for (size_t n = 0; name_variant_at(usual, n) != 0; n++) {
+        uint8_t own[4];
+        done->n = chosen;
+        TRY(buf_add(done, (struct bytes){own, text_put_rune(name_variant_at(usual, n), own)}));
+        TRY(list_spellings(s, done, bytes_slice(rest, at, rest.n), c));
+    }
+    return GZ_OK;
+}
+
 /* A contract number is found also while the index is behind. */
 static enum gz_err list_candidates(const struct loan_search *s, struct bytes text,
                                    struct bytes sought, struct candidates *c)
@@ -273,10 +306,16 @@ static enum gz_err list_candidates(const struct loan_search *s, struct bytes tex
     for (size_t i = 0; i < COUNT_OF(parts); i++) {
         /* Who has typed a whole number does not mean others that end alike. */
         if (i > 0 && (bytes_eq(parts[i], sought) || (c->n > 0 && text_is_plain(sought)))) continue;
-        TRY(loan_index_find(s->db, lookup_hash_sought(s->bank, parts[i]), c->ids, CANDIDATES_MAX,
-                            &c->n));
+        TRY(list_with_key(s, parts[i], c));
     }
-    return GZ_OK;
+    if (text_is_plain(sought)) return GZ_OK;
+    DEFER(wiped_buf_fini) struct buf spelling = {0}, typed = {0};
+    TRY(list_spellings(s, &spelling, parts[1], c));
+    /* Older records may have a twin character, which no list of spellings has. */
+    TRY(fold_for_index(text, &typed));
+    if (bytes_eq(buf_bytes(&typed), sought)) return GZ_OK;
+    TRY(list_with_key(s, buf_bytes(&typed), c));
+    return list_with_key(s, front_of(behind_places(buf_bytes(&typed)), FRONT_MOST), c);
 }
 
 /* GZ_MISSING: it is not for him, or was opened before. */

@@ -1,6 +1,7 @@
 /* Staff find any loan by what somebody can tell them: a name, or how a person's or firm's own name
  * begins; the number of a contract, a note, an identity document, a licence or a telephone, or its
- * last four digits and more. Blanks, dashes, brackets, wide and small letters mean nothing.
+ * last four digits and more. Blanks, dashes, brackets, wide and small letters mean nothing,
+ * and a variant character is the usual one (base/name_variant.h).
  *
  * The index (store/people/loan_index.h) only says which loans to open: each is found by what its
  * records say now, after their corrections. Not inside the key gate. */

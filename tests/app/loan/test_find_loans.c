@@ -1,5 +1,6 @@
 /* A loan is found by what its records say now, by whoever reaches it. */
 #include "app/loan/find_loans.h"
+#include "app/record/lookup_hash.h"
 
 #include "sources_fixture.h"
 
@@ -69,6 +70,29 @@ static void by_names_and_numbers_however_they_are_typed(void **state)
     expect_found(b, "澜屿支行", "HT-2026-0417", "");
 }
 
+static void a_variant_character_and_any_dot_find_the_name(void **state)
+{
+    struct installed_bank *b = *state;
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    ACCEPTED(send_guarantor(b, OF("HT-1", "P1"), "𠮷祥髙峰商行"));
+    ACCEPTED(send_guarantor(b, OF("HT-1", "P2"), "古丽娜尔·阿不都"));
+    catch_up(b);
+    static const char *const shop[] = {"吉祥", "𠮷祥", "吉祥高峯商行", "吉祥\u2fbc峰",
+                                       "吉\ufe00祥"};
+    static const char *const person[] = {"古丽娜尔.阿", "古丽娜尔･阿不都", "古丽娜尔●阿"};
+    for (size_t i = 0; i < COUNT_OF(shop); i++)
+        expect_found(b, "分行", shop[i], "HT-1:保证人𠮷祥髙峰商行;");
+    for (size_t i = 0; i < COUNT_OF(person); i++)
+        expect_found(b, "分行", person[i], "HT-1:保证人古丽娜尔·阿不都;");
+    expect_found(b, "分行", "古祥", "");
+    /* The key is still that of the name as it is written, as in the indexes of earlier releases. */
+    int64_t id;
+    size_t  n = 0;
+    assert_ok(
+        loan_index_find(b->f.db, lookup_hash_sought(&b->f.bank, BYTES_LIT("𠮷祥")), &id, 1, &n));
+    assert_int_equal(n, 1);
+}
+
 static void a_correction_counts_and_the_old_value_finds_nothing(void **state)
 {
     struct installed_bank *b = *state;
@@ -108,6 +132,7 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(by_names_and_numbers_however_they_are_typed),
+        INSTALLED_TEST(a_variant_character_and_any_dot_find_the_name),
         INSTALLED_TEST(a_correction_counts_and_the_old_value_finds_nothing),
         INSTALLED_TEST(the_newest_of_many_are_found_and_the_oldest_too),
     };

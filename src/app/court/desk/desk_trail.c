@@ -7,7 +7,6 @@
 #include "app/docket.h"
 #include "app/docket_words.h"
 #include "base/beijing.h"
-#include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -135,7 +134,7 @@ static enum gz_err read_defendants(const struct transfer_search *s, const struct
     DEFER(wiped_buf_fini) struct buf terms = {0}, folded = {0};
     TRY(desk_read_line(s->desk, f, &line));
     TRY(suit_terms_write(f, line, NULL, &terms));
-    TRY(folded_number_add(bytes_str(s->sought), &folded));
+    TRY(suit_terms_fold(bytes_str(s->sought), &folded));
     *is_sought = s->sought[0] == 0 || suit_terms_match(buf_bytes(&terms), buf_bytes(&folded));
     json_array_foreach(json_object_get(line, "participants"), i, party) {
         json_t *name = json_object_get(party, "name");

@@ -2,17 +2,25 @@
 
 #include "app/court/filed_value.h"
 #include "base/folded_number.h"
+#include "base/name_variant.h"
 #include "base/wiped_buf.h"
 
 enum { NUMBER_PART_MIN = 6, IDENTITY_NUMBER_LENGTH = 18 };
 /* Each term is stored as its kind, its folded text and a NUL. */
 enum search_term { SEARCH_NAME = 1, SEARCH_NUMBER };
 
+enum gz_err suit_terms_fold(struct bytes text, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf usual = {0};
+    TRY(name_variant_add_usual(text, &usual));
+    return folded_number_add(buf_bytes(&usual), out);
+}
+
 static enum gz_err add_search_term(enum search_term kind, const char *text, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf folded = {0};
     if (text == NULL || text[0] == 0) return GZ_OK;
-    TRY(folded_number_add(bytes_str(text), &folded));
+    TRY(suit_terms_fold(bytes_str(text), &folded));
     TRY(buf_add_byte(out, (uint8_t)kind));
     TRY(buf_add(out, buf_bytes(&folded)));
     return buf_add_byte(out, 0);

@@ -2,6 +2,7 @@ import type { components } from '../../api/bank'
 import type { Tone } from '../../common/Mark.vue'
 import { daysBetween } from '../../common/format'
 import { isOver, isWonAndUnpaid, stateOf } from '../../common/states'
+import { usualVariants } from './variants'
 
 type Schemas = components['schemas']
 export type Loan = Schemas['ListedLoan']
@@ -107,8 +108,11 @@ export interface Filter {
   within: number
 }
 
-/** As people type it: （2026）鲁… has other brackets on other keyboards. */
-const plain = (text = '') => text.normalize('NFKC').replace(/\s/g, '').toLowerCase()
+/** As people type it: （2026）鲁… has other brackets on other keyboards, and a name other dots. */
+const plain = (text = '') =>
+  usualVariants(text.normalize('NFKC'))
+    .replace(/[\s.·•‧∙⋅●・。]/g, '')
+    .toLowerCase()
 const has = (row: Row, text: string) =>
   [row.borrower, row.contractNo, row.suit?.reference, row.suit?.filed?.case_number].some((own) =>
     plain(own).includes(text),
