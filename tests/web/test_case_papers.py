@@ -123,6 +123,8 @@ def check_court_paper(suit, name, pdf, *words):
     public = PageClient(suit.page.port, "open")
     found = until(lambda: public.call("GET", f"entries?fingerprint={code}")[1]["entries"])
     check("its code finds the court's record", [e["org"] for e in found] == ["court.sd"], found)
+    kind = "verification.report" if "report" in name else "court.receipt"
+    check("and its kind", found[0].get("kind") == kind, found)
     return suit.keep(name, pdf)
 
 
@@ -197,6 +199,7 @@ def check_certificate(suit):
     said = run("verify", "--policy", suit.chain.chain / "policy", "--json", "--render",
                suit.folder / "older.pdf", pdf)
     photograph(pdf, suit.folder / "photo.jpg")
+    photograph(suit.folder / "report.pdf", suit.folder / "report.jpg")
     photograph(suit.folder / "older.pdf", suit.folder / "older.jpg")
     Image.open(suit.folder / "photo.jpg").reduce(12).save(suit.folder / "tiny.jpg")
     return pdf, json.loads(said.stdout)

@@ -495,3 +495,19 @@ test('bank and court both answer for the chain, in the form that answers.js chec
   for (const site of [BANK, COURT])
     assert.equal((await fetch(`${site}/open/api/chain`)).status, 200)
 })
+
+test('a page that gets 429 shows the sentence of the server or gateway', async () => {
+  const detail = '请求过于频繁，请 37 秒后再试。'
+  const page = await openPage(browser, 'about:blank')
+  // A service worker would fetch the policy past the route.
+  await page.addInitScript(() => delete Navigator.prototype.serviceWorker)
+  await page.route(/\/(open\/api\/(chain|entries|policy)|api\/about)/, (route) =>
+    route.fulfill({ status: 429, json: { status: 429, code: 'too_many', detail } }),
+  )
+  for (const address of [`${COURT}/chain`, `${BANK}/about`, `${COURT}/verify#${'A'.repeat(16)}`]) {
+    await page.goto(address)
+    await page.getByText(detail).waitFor()
+  }
+  await page.locator('input[type=file]').first().setInputFiles(issued().certificate)
+  await page.locator('.problem').getByText(detail).waitFor()
+})

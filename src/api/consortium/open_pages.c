@@ -15,6 +15,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "log/comeback.h"
+#include "store/evidence/record.h"
 #include "witness/log_cosigned.h"
 
 enum { EXTEND_EVERY_MS = 5000, LATEST = 8, HOUR_S = 3600 };
@@ -249,6 +250,22 @@ static json_t *witnesses_json(struct log_service *log, uint64_t index)
     return signers_json(log_service_policy(log), buf_bytes(&note));
 }
 
+/* The chain has no kinds, and anybody can read its fingerprints. So a court tells the kind of only
+ * the two papers on which it prints a QR code, and a bank tells none. */
+static enum gz_err tell_paper_kind(void *place, const struct record *r)
+{
+    if (strcmp(r->kind, "verification.report") != 0 && strcmp(r->kind, "court.receipt") != 0)
+        return GZ_OK;
+    return json_object_set_new(place, "kind", json_string(r->kind)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_kind(const struct open_pages *p, uint64_t index, json_t *place)
+{
+    if (p->directory == NULL) return GZ_OK;
+    DB_SESSION(db, p->bank->pool);
+    return record_list_published(db, index + 1, index, tell_paper_kind, place);
+}
+
 static enum gz_err add_place(struct open_pages *p, uint64_t index, json_t *list)
 {
     struct log_service *log = p->bank->log;
@@ -265,7 +282,7 @@ static enum gz_err add_place(struct open_pages *p, uint64_t index, json_t *list)
                   entry.org.n, "time", (json_int_t)by_time, "is_first", cosigned.is_first,
                   "corrected_by", is_corrected ? json_integer((json_int_t)by) : json_null(),
                   "witnesses", witnesses_json(log, index));
-    return json_array_append_new(list, j) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_array_append_new(list, j) == 0 ? add_kind(p, index, j) : GZ_MEMORY;
 }
 
 static enum gz_err get_entries(struct open_pages *p, const struct http_request *r,

@@ -1,15 +1,19 @@
 <script setup lang="ts">
 import createClient from 'openapi-fetch'
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import type { components, paths } from '../api/bank'
 import Blank from '../common/Blank.vue'
 import { longDate, longTime, yuan } from '../common/format'
 import { downloadUrl } from '../common/file-view'
 import { useLoad } from '../common/load'
+import { busySentence } from './busy'
 
 /** What the bank has declared about this service, where to complain, and how it has run. */
+const busy = ref('')
 const { data, error } = useLoad(async () => {
-  const { data } = await createClient<paths>({ baseUrl: location.origin }).GET('/api/about')
+  const answer = await createClient<paths>({ baseUrl: location.origin }).GET('/api/about')
+  busy.value = busySentence(answer)
+  const { data } = answer
   if (!data) throw new Error('refused')
   return data
 })
@@ -39,7 +43,7 @@ const factsOf = (m: components['schemas']['MonthFigures']) => ({
 <template>
   <article lang="zh-CN">
     <h1>{{ declared?.name ?? '服务公示' }}</h1>
-    <Blank v-if="error" kind="error" title="公示信息加载失败" says="请稍后刷新页面。" />
+    <Blank v-if="error" kind="error" title="公示信息加载失败" :says="busy || '请稍后刷新页面。'" />
     <Blank v-else-if="!data" kind="loading" />
     <template v-else>
       <template v-if="declared">

@@ -7,6 +7,7 @@ import ChainFind from './ChainFind.vue'
 import ChainHeights from './ChainHeights.vue'
 import ChainHours from './ChainHours.vue'
 import ChainMembers from './ChainMembers.vue'
+import { busySentence } from './busy'
 import { open } from './client'
 import { useWords } from './language'
 import { memberName } from './names'
@@ -15,8 +16,11 @@ import { memberName } from './names'
 const words = useWords()
 const t = computed(() => words.value.chainWords)
 const seen = ref(0)
+const busy = ref('')
 const { data: chain, error } = useLoad(async () => {
-  const { data } = await open.GET('/open/api/chain')
+  const answer = await open.GET('/open/api/chain').catch(() => undefined)
+  const data = answer?.data
+  busy.value = busySentence(answer)
   if (!data) throw new Error('refused')
   seen.value = Date.now() / 1000
   return data
@@ -69,7 +73,7 @@ const isMeasured = computed(() => chain.value!.hours.some((hour) => hour.added >
       v-if="error"
       :kind="chain ? 'partial' : 'error'"
       :title="t.failed"
-      :says="(chain ? t.old(words.moment(seen)) + ' ' : '') + t.failedSays"
+      :says="(chain ? t.old(words.moment(seen)) + ' ' : '') + (busy || t.failedSays)"
     />
     <Blank v-else-if="!chain" kind="loading" />
     <template v-if="chain">

@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import type { components } from '../api/open'
+import { busySentence } from './busy'
 import { open } from './client'
 import { useWords } from './language'
 import { lookupCodeOf } from './lookup-code'
@@ -11,11 +12,14 @@ type Place = components['schemas']['Place']
 
 /** Is a fingerprint on the chain? The answer says no more than that. */
 const props = defineProps<{ code?: string; photo?: File }>()
+const emit = defineEmits<{ leads: [isLeading: boolean] }>()
 const words = useWords()
 const t = computed(() => words.value.chainWords)
 const route = useRoute()
 const text = ref('')
 const found = ref<Place[]>()
+const busy = ref('')
+const isAsking = ref(false)
 const problem = ref<
   'findId' | 'findBad' | 'findNone' | 'findFailed' | 'findReading' | 'findUnread'
 >()
@@ -23,13 +27,18 @@ const problem = ref<
 const find = async () => {
   const typed = text.value.replace(/\s/g, '')
   found.value = problem.value = undefined
+  busy.value = ''
   if (/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(typed)) return (problem.value = 'findId')
   const asked = lookupCodeOf(typed)
   if (!asked) return (problem.value = 'findBad')
-  const { data, response } = await open
+  isAsking.value = true
+  const answer = await open
     .GET('/open/api/entries', { params: { query: { fingerprint: asked } } })
-    .catch(() => ({ data: undefined, response: undefined }))
-  if (!data) problem.value = response?.status === 400 ? 'findBad' : 'findFailed'
+    .catch(() => undefined)
+  const data = answer?.data
+  isAsking.value = false
+  busy.value = busySentence(answer)
+  if (!data) problem.value = answer?.response.status === 400 ? 'findBad' : 'findFailed'
   else if (data.entries.length === 0) problem.value = 'findNone'
   else found.value = data.entries
 }
@@ -37,6 +46,7 @@ watch(
   () => [props.code, props.photo] as const,
   async ([code, photo]) => {
     found.value = undefined
+    busy.value = ''
     problem.value = photo && 'findReading'
     const read = photo
       ? await import('./qr-reader').then((m) => m.readLookupCode(photo)).catch(() => undefined)
@@ -46,6 +56,18 @@ watch(
     if (read) await find()
     else if (photo) problem.value = 'findUnread'
   },
+  { immediate: true },
+)
+const kindOf = (x?: Place) => x?.kind && t.value.findKinds[x.kind]
+/** Whoever gives a photograph reads first what its code has led to. */
+const headline = computed(() => {
+  if (!props.photo) return ''
+  if (found.value) return t.value.findHeadline(kindOf(found.value[0]))
+  return problem.value === 'findNone' ? t.value.findNoneHeadline : ''
+})
+watch(
+  () => !!headline.value || problem.value === 'findReading' || isAsking.value,
+  (isLeading) => emit('leads', isLeading),
   { immediate: true },
 )
 const when = (x: Place) =>
@@ -64,26 +86,33 @@ const details = (x: Place) =>
 
 <template>
   <form class="find no-print" role="search" @submit.prevent="find">
-    <label for="fingerprint">{{ t.find }}</label>
-    <div>
-      <input
-        id="fingerprint"
-        v-model="text"
-        class="mono"
-        :placeholder="t.findHint"
-        autocomplete="off"
-        spellcheck="false"
-      /><button type="submit">{{ t.findGo }}</button>
+    <h1 v-if="headline">{{ headline }}</h1>
+    <div class="ask" :class="{ last: headline }">
+      <label for="fingerprint">{{ t.find }}</label>
+      <div class="row">
+        <input
+          id="fingerprint"
+          v-model="text"
+          class="mono"
+          :placeholder="t.findHint"
+          autocomplete="off"
+          spellcheck="false"
+        /><button type="submit">{{ t.findGo }}</button>
+      </div>
     </div>
     <div role="status" class="answer">
-      <p v-if="problem">{{ t[problem] }}</p>
+      <p v-if="problem">{{ busy || t[problem] }}</p>
       <template v-for="x in found" :key="x.index">
         <p :class="{ lead: x.is_first && x.time }">{{ t.findFound }}{{ when(x) }}</p>
+        <p v-if="x.kind && !headline">{{ t.findKind(t.findKinds[x.kind]) }}{{ words.stop }}</p>
         <p>{{ details(x) }}{{ words.stop }}</p>
       </template>
     </div>
     <template v-if="route.path === '/verify'">
-      <p v-if="found" class="note">{{ t.findNoProof }}</p>
+      <p v-if="found && !found[0]!.kind" class="note">{{ t.findNoKind }}</p>
+      <p v-if="found" :class="photo ? 'unchecked' : 'note'">
+        {{ photo ? t.findPhotoUnchecked : '' }}{{ t.findNoProof }}
+      </p>
     </template>
     <p v-else class="note">
       {{ t.findNote
@@ -99,7 +128,21 @@ label {
   display: block;
   margin-bottom: 6px;
 }
-.find > div:first-of-type {
+.find {
+  display: flex;
+  flex-direction: column;
+}
+h1 {
+  font-size: 27px;
+}
+.last {
+  order: 1;
+  margin-top: 24px;
+}
+.unchecked {
+  margin-top: 10px;
+}
+.row {
   display: flex;
   max-width: 720px;
 }

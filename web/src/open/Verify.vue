@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { PolicyError } from 'verify-core'
 import { computed, ref, shallowRef } from 'vue'
+import { Busy } from './busy'
 import DropArea from './DropArea.vue'
 import Result from './Result.vue'
 import Results from './Results.vue'
@@ -18,8 +19,8 @@ import {
   takeServedPolicy,
 } from './verify/trust'
 
-/** `given` is verified at once. */
-const props = defineProps<{ given?: Dropped[] }>()
+/** `given` is verified at once. `isLookedUp`: the lookup of a photograph's code has the headline. */
+const props = defineProps<{ given?: Dropped[]; isLookedUp?: boolean }>()
 const emit = defineEmits<{ givenInvalid: [] }>()
 const t = useWords()
 const judgement = shallowRef<Judgement>()
@@ -61,6 +62,7 @@ const one = computed(() => {
 const isEmpty = computed(() => !judgement.value && !problem.value && !progress.value)
 const says = computed(() => {
   const { kind, why } = problem.value ?? { kind: 'failed' }
+  if (why && kind !== 'policyBad') return why
   return kind === 'policyBad'
     ? t.value.policyBadSays(t.value.reason(why ?? ''), t.value.remedy(why ?? ''))
     : t.value[`${kind}Says`]
@@ -68,8 +70,11 @@ const says = computed(() => {
 
 const run = async (files: Dropped[], isCurrent: () => boolean): Promise<Answer> => {
   const verifier = await loadVerifier() // first, since the keys are hashed by it
-  if (!policy.value) await takeServedPolicy().catch(() => {})
-  if (!policy.value) return { kind: 'policyNone' as const }
+  const refusal: unknown = policy.value
+    ? undefined
+    : await takeServedPolicy().catch((e: unknown) => e)
+  if (!policy.value)
+    return { kind: 'policyNone', why: refusal instanceof Busy ? refusal.message : undefined }
   if (files.length === 0) return { kind: 'nothing' as const }
   const opened = await openSelfChecking(files)
   if (isCurrent()) embedded.value = opened !== files || files === props.given ? opened : undefined
@@ -99,6 +104,7 @@ const run = async (files: Dropped[], isCurrent: () => boolean): Promise<Answer> 
 
 const problemOf = (e: Error): Answer => {
   if (e instanceof PolicyError) return { kind: 'policyBad', why: e.message }
+  if (e instanceof Busy) return { kind: 'failed', why: e.message }
   const isTooOld =
     typeof WebAssembly !== 'object' ||
     e instanceof WebAssembly.CompileError ||
@@ -156,7 +162,7 @@ if (props.given) void verify(props.given)
     />
     <div class="answers" aria-live="polite">
       <p v-if="progress" class="working">{{ t.working(...progress) }}</p>
-      <section v-if="problem" class="problem">
+      <section v-if="problem && !(problem.photo && isLookedUp)" class="problem">
         <h1>{{ t[problem.kind] }}</h1>
         <p>{{ says }}</p>
         <button v-if="problem.kind === 'notGiven'" type="button" @click="verify(given!)">

@@ -1,14 +1,16 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import { useRoute } from 'vue-router'
 import ChainFind from './ChainFind.vue'
 import Verify from './Verify.vue'
 
 /** The served page adds the lookup of a paper's code, which needs the network. */
 const route = useRoute()
+const isLookedUp = ref(false)
 </script>
 
 <template>
-  <Verify>
+  <Verify :is-looked-up="isLookedUp">
     <template #first
       ><ChainFind v-if="route.hash" class="lookup" :code="route.hash.slice(1)"
     /></template>
@@ -17,6 +19,7 @@ const route = useRoute()
         v-if="!isEmpty || !route.hash"
         :class="isEmpty ? 'lookup' : 'below'"
         :photo="photo"
+        @leads="isLookedUp = $event"
       />
     </template>
   </Verify>

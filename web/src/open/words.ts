@@ -259,6 +259,12 @@ const zh = {
     findId:
       '输入的是证据编号，链上不支持按编号查询。请输入二维码下方的 16 位查询码，或粘贴扫描二维码所得的文字。',
     findNone: '链上无此哈希值。请核对输入是否完整；刚登记的记录请数秒后再查询。',
+    findKinds: { 'verification.report': '法院的核验报告', 'court.receipt': '法院的收件回执' },
+    findHeadline: (kind?: string): string => (kind ? `查到存证记录：${kind}` : '查到存证记录'),
+    findNoneHeadline: '未查到存证记录',
+    findKind: (kind: string) => `记录类别为${kind}`,
+    findNoKind: '链上不记载记录的类别，类别见电子证书。',
+    findPhotoUnchecked: '本页只查询了查询码，未核对照片上的文字。',
     findFound: '链上有该记录：',
     findWitnesses: (names: string[]) => `${names.join('、')} 已共签`,
     findAt: (index: number, org: string) => `账本第 ${count(index)} 号（自 0 起），由 ${org} 登记`,
@@ -579,6 +585,15 @@ const en: typeof zh = {
       'This is an evidence number, which the chain does not know. Enter the 16 characters under the QR code, or paste its text.',
     findNone:
       'The chain has no such fingerprint. See whether all of it is there; a new one takes some seconds.',
+    findKinds: {
+      'verification.report': "a court's verification report",
+      'court.receipt': "a court's receipt",
+    },
+    findHeadline: (kind) => (kind ? `Record found: ${kind}` : 'Record found'),
+    findNoneHeadline: 'No record found',
+    findKind: (kind) => `The record is ${kind}`,
+    findNoKind: 'The chain does not say what kind of record it is. Its certificate does.',
+    findPhotoUnchecked: 'Only the code was looked up. The text in the photo was not checked. ',
     findFound: 'The record is on the chain: ',
     findWitnesses: (names) => `cosigned by ${names.join(', ')}`,
     findAt: (index, org) => `At index ${count(index)} (from 0), recorded by ${org}`,

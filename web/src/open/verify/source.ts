@@ -1,11 +1,19 @@
 import { Verifier } from 'verify-core'
+import { Busy, busySentence, TOO_MANY } from '../busy'
 import { open } from '../client'
 
 /** Where the served page gets what it verifies with. A self-checking file has its own version of
  * this module (tools/self-checking.ts). */
 
 export const isServed: boolean = true
-export const createVerifier = (): Promise<Verifier> => Verifier.load()
+export const createVerifier = (): Promise<Verifier> =>
+  Verifier.load().catch((e: Error) => {
+    throw e.message.endsWith('HTTP 429') ? new Busy(TOO_MANY) : e
+  })
 
-export const readPolicy = async (): Promise<ArrayBuffer | undefined> =>
-  (await open.GET('/open/api/policy', { parseAs: 'arrayBuffer' })).data as ArrayBuffer | undefined
+export const readPolicy = async (): Promise<ArrayBuffer | undefined> => {
+  const answer = await open.GET('/open/api/policy', { parseAs: 'arrayBuffer' })
+  const busy = busySentence(answer)
+  if (busy) throw new Busy(busy)
+  return answer.data as ArrayBuffer | undefined
+}
