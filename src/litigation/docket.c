@@ -62,6 +62,18 @@ const struct docket_entry *docket_last(const struct docket *d, uint64_t codes, i
     return NULL;
 }
 
+/* A bank appends the entries that a restored court has lost, so their order does not decide. */
+const struct docket_entry *docket_domicile(const struct docket *d, int place)
+{
+    const struct docket_entry *found = NULL;
+    DOCKET_EACH(e, d)
+        if (e->code == DOCKET_DOMICILE && e->party == place &&
+            (e->result == RESULT_ABROAD || e->result == RESULT_MAINLAND) &&
+            (found == NULL || time_cmp(e->at, found->at) >= 0))
+            found = e;
+    return found;
+}
+
 bool docket_decides(const struct docket_entry *e)
 {
     return e->code == DOCKET_APPEAL_DECISION ||

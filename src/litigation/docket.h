@@ -46,6 +46,9 @@ bool                       docket_is(const struct docket_entry *e, uint64_t code
 /* The newest entry that counts and has one of these codes; with a party other than 0, the newest
  * that names that party. NULL: there is none. */
 const struct docket_entry *docket_last(const struct docket *d, uint64_t codes, int party);
+/* The entry that says whether the party in this place has a domicile in the mainland: the one that
+ * was recorded last. NULL: there is none. */
+const struct docket_entry *docket_domicile(const struct docket *d, int place);
 
 /* Whether the entry is a judgment of either instance or a settlement. A ruling, such as one on a
  * preservation, decides nothing about the claim. */

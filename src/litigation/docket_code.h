@@ -15,6 +15,7 @@
     X(ASSIGNED, "assigned", "分案")                                                                \
     X(JOINED, "joined", "追加被告")                                                                \
     X(DROPPED, "dropped", "撤回对一名被告的起诉")                                                  \
+    X(DOMICILE, "domicile", "登记住所")                                                            \
     X(SERVED, "served", "送达被告")                                                                \
     X(SERVICE_FAILED, "service_failed", "未能送达")                                                \
     X(DEFENCE, "defence", "提出答辩状")                                                            \
@@ -55,7 +56,8 @@
     X(WITHDRAWAL, "withdrawal", "")                                                                \
     X(SUPPLEMENT, "supplement", "")
 
-/* Of: an acceptance, a decision, an enforcement's end, a preservation, a finding, a correction. */
+/* The results of an acceptance, a decision, an enforcement's end, a preservation, a finding, a
+ * domicile and a correction. */
 #define DOCKET_RESULTS(X)                                                                          \
     X(ORDINARY, "ordinary", "普通程序")                                                            \
     X(SIMPLE, "simple", "简易程序")                                                                \
@@ -72,6 +74,8 @@
     X(PROVED, "proved", "予以认定")                                                                \
     X(PARTLY, "partly", "部分认定")                                                                \
     X(NOT_PROVED, "not_proved", "不予认定")                                                        \
+    X(ABROAD, "abroad", "在内地没有住所")                                                          \
+    X(MAINLAND, "mainland", "在内地有住所")                                                        \
     X(DATA, "data", "")                                                                            \
     X(TRANSFER, "transfer", "")                                                                    \
     X(REFERRED, "referred", "")                                                                    \

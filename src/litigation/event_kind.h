@@ -25,6 +25,8 @@
     X(FILED, "filed", M(SUIT) | M(PARTIES), M(NOTES) | M(THINGS), false)                           \
     X(JOINED, "joined", M(SUIT) | M(PARTY), 0, false)                                              \
     X(DROPPED, "dropped", M(SUIT) | M(PARTY), 0, false)                                            \
+    X(ABROAD, "abroad", M(SUIT) | M(PARTY), 0, false)                                              \
+    X(MAINLAND, "mainland", M(SUIT) | M(PARTY), 0, false)                                          \
     X(SUPPLEMENT_DUE, "supplement_due", M(SUIT) | M(UNTIL), 0, false)                              \
     X(SUPPLEMENTED, "supplemented", M(SUIT), 0, false)                                             \
     X(RETURNED, "returned", M(SUIT), 0, false)                                                     \

@@ -152,6 +152,21 @@ static bool read_decision_service(struct docket_walk *c, enum event_kind kind)
     return (has_other && !has_judgment) || read_service(c, kind);
 }
 
+/* The domicile holds for the whole suit, so its event has the day of filing whenever the court has
+ * entered it. Unlike a party's own steps, it does not show that the court has found him. */
+static bool read_domicile(struct docket_walk *c, enum event_kind kind)
+{
+    const struct docket_entry *e = c->entry;
+    const struct bytes         key = party_of_entry(c, e);
+    if (e->result != RESULT_ABROAD && e->result != RESULT_MAINLAND) return false;
+    if (key.n == 0) return false;
+    if (e != docket_domicile(&c->held->docket, e->party) || event_name_is(key, EVENT_BANK))
+        return true;
+    c->on = c->held->received_on;
+    ADD_EVENT(c, e->result == RESULT_ABROAD ? kind : EVENT_MAINLAND, .party = key);
+    return true;
+}
+
 /* An appeal keeps the judgment from taking effect even if the appellant is unknown. */
 static bool read_appeal(struct docket_walk *c, enum event_kind kind)
 {
@@ -376,6 +391,7 @@ static const struct docket_reading {
     SAME(FEE_PAID, read_payment),
     SAME(JOINED, read_defendant),
     SAME(DROPPED, read_defendant),
+    [DOCKET_DOMICILE] = {read_domicile, EVENT_ABROAD},
     SAME(SERVED, read_service),
     [DOCKET_DEFENCE] = {read_any_party, EVENT_ANSWERED},
     SAME(JURISDICTION_OBJECTION, read_defendant),

@@ -192,6 +192,7 @@ const STAGES = [
     /开庭改到[^]*1月13日 09:00 已经取消[^]*冻结了您的存款/,
   ],
   ['unserved', 'judged', { is_decided: true, owed: null }, /送给您以后[^]*15 天以内上诉/],
+  ['abroad', 'judged', { is_decided: true, owed: null, appeal_days: 30 }, /30 天以内上诉/],
   [
     'unentered',
     'may_appeal',

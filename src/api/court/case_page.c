@@ -5,6 +5,7 @@
 #include "app/court/desk/desk_trail.h"
 #include "app/court/desk/docket_by_hand.h"
 #include "app/court/desk/docket_form.h"
+#include "app/court/desk/domicile_question.h"
 #include "app/court/filer_key.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -30,7 +31,8 @@ static json_t *party_json(const struct open_case *c, int place)
     struct date until;
     const bool  may_appeal = case_course_appeal_day(&c->course, place, &until);
     return json_pack(
-        "{s:i, s:s, s:s, s:O*, s:o*, s:O*, s:o*, s:o*, s:o*, s:o*}", "place", place, "name",
+        "{s:i, s:i, s:s, s:s, s:O*, s:o*, s:O*, s:o*, s:o*, s:o*, s:o*}", "place", place,
+        "appeal_days", case_course_appeal_days(&c->course, place), "name",
         json_member_str(one, "name"), "role", json_member_str(one, "role"), "address",
         json_object_get(one, "address"), "served_on", entry_day_json(served), "how",
         json_object_get(docket_stored(c->status, served), "text"), "failed_on",
@@ -45,13 +47,13 @@ static json_t *parties_json(const struct open_case *c)
     json_t *list = json_array();
     for (int place = 1; place <= c->course.places_n; place++)
         if (case_course_has_party(&c->course, place))
-            (void)json_array_append_new(list, party_json(c, place));
+            (void)json_array_append_new(list, domicile_add_members(c, place, party_json(c, place)));
     return list;
 }
 
 static bool is_force_due(const struct open_case *c)
 {
-    return c->standing.force.stage == FORCE_COMPUTED &&
+    return c->standing.force.stage == FORCE_COMPUTED && domicile_question_first(c) == 0 &&
            date_to_days(c->standing.force.on) <= date_to_days(c->today);
 }
 
@@ -65,19 +67,19 @@ static json_t *decision_json(const struct open_case *c)
     const bool               has_day = f->stage >= FORCE_COMPUTED;
     const bool               awards = docket_is(c->course.decision, DOCKET_BIT(DECISION));
     if (c->course.decision == NULL) return NULL;
-    return json_pack("{s:s, s:b, s:i, s:o, s:O*, s:b, s:b, s:s, s:o*, s:o*, s:b, s:b}", "word",
-                     open_case_decision_word(c), "is_enforceable", awards, "appeal_days",
-                     case_course_appeal_days(&c->course), "on", entry_day_json(c->course.decision),
-                     "days", json_object_get(docket_stored(c->status, c->course.decision), "days"),
-                     "is_final", case_course_is_final(&c->course), "has_second",
-                     case_course_since(&c->course,
-                                       DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED),
-                                       0) != NULL,
-                     "stage", stages[f->stage], "force_on", has_day ? open_case_day(f->on) : NULL,
-                     "pay_until", has_day && awards ? open_case_day(f->until) : NULL,
-                     "is_provisional", f->is_provisional, "can_confirm",
-                     is_force_due(c) && c->course.state <= COURT_CONCLUDED &&
-                         account_may(&c->desk->who, ACT_DESK_RULE));
+    return json_pack(
+        "{s:s, s:b, s:i, s:o, s:O*, s:b, s:b, s:s, s:o*, s:o*, s:b, s:b}", "word",
+        open_case_decision_word(c), "is_enforceable", awards, "appeal_days",
+        case_course_appeal_days(&c->course, 0), "on", entry_day_json(c->course.decision), "days",
+        json_object_get(docket_stored(c->status, c->course.decision), "days"), "is_final",
+        case_course_is_final(&c->course), "has_second",
+        case_course_since(&c->course, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED), 0) !=
+            NULL,
+        "stage", stages[f->stage], "force_on", has_day ? open_case_day(f->on) : NULL, "pay_until",
+        has_day && awards ? open_case_day(f->until) : NULL, "is_provisional", f->is_provisional,
+        "can_confirm",
+        is_force_due(c) && c->course.state <= COURT_CONCLUDED &&
+            account_may(&c->desk->who, ACT_DESK_RULE));
 }
 
 /* After a decision: whether it is in force, and if not, why. Before: what comes next. */
@@ -86,6 +88,12 @@ static json_t *heading_json(const struct open_case *c, const json_t *next)
     const struct case_force *f = &c->standing.force;
     const char              *word = open_case_decision_word(c);
     const json_t            *first = json_array_get(next, 0);
+    const int                asked = domicile_question_first(c);
+    for (int place = 1; place <= c->course.places_n; place++)
+        if (domicile_upsets_force(c, place))
+            return json_sprintf("生效日期待更正：%s在内地没有住所", open_case_name(c, place));
+    if (f->stage == FORCE_COMPUTED && asked != 0)
+        return json_sprintf("生效日期待定：请先确认%s在内地有无住所", open_case_name(c, asked));
     if (f->stage == FORCE_UNSERVED)
         return json_sprintf("%s尚未生效：未送达%s", word, open_case_name(c, f->unserved));
     if (f->stage == FORCE_APPEALED) return json_sprintf("%s尚未生效：当事人已上诉", word);

@@ -1,5 +1,6 @@
 #include "api/court/defendants_page.h"
 
+#include "app/court/desk/domicile_question.h"
 #include "app/court/desk/listed_work.h"
 #include "app/court/party/party_agent.h"
 #include "app/court/party/shared_papers.h"
@@ -82,12 +83,13 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
             ways, json_pack("{s:s, s:s, s:s, s:b}", "step", online_step_name(s), "label",
                             online_step_label(s), "way", online_way_name(d->step.ways[s]),
                             "has_begun", d->step.has_begun[s]));
-    return json_pack(
+    json_t *party = json_pack(
         "{s:i, s:s, s:s, s:b, s:o*, s:o*, s:o*, s:o, s:o, s:o, s:o}", "place", d->place, "name",
         d->name, "number", d->number, "is_closed", d->step.state == DEFENDANT_CLOSED, "served_on",
         d->is_served ? optional_day(d->standing.served_on) : NULL, "answer_by",
         optional_day(d->step.answer_by), "proof_by", optional_day(d->step.proof_by), "papers",
         papers, "agents", agents, "ways", ways, "service", service_json(c, d));
+    return domicile_add_members(&c->open, d->place, party);
 }
 
 /* Adds what the clerk chooses from when he enters a paper. */

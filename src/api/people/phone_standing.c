@@ -82,6 +82,8 @@ json_t *phone_standing_json(const struct phone_suit *p)
         at->has_decision, "earlier", earlier_json(s));
     if (json_object_update(all, s->news) != 0 || json_object_update(all, p->debt) != 0) return NULL;
     json_object_set_new(all, "served_ahead", served_ahead_json(s));
+    json_object_set_new(all, "answer_days", json_integer(at->answer_days));
+    json_object_set_new(all, "appeal_days", json_integer(at->appeal_days));
     json_object_del(all, "steps"); /* the suit's page alone has them */
     return json_incref(all);
 }

@@ -2,9 +2,11 @@
 
 #include "host/json_ref.h"
 
-/* A new entry with one of these codes replaces the one before, whatever its day. */
+/* A new entry with one of these codes replaces the one before, whatever its day. A domicile
+ * replaces only that of the same party. */
 #define REPLACING                                                                                  \
-    (DOCKET_BIT(ACCEPTED) | DOCKET_BIT(ASSIGNED) | DOCKET_BIT(PROOF_DUE) | DOCKET_BIT(HEARING))
+    (DOCKET_BIT(ACCEPTED) | DOCKET_BIT(ASSIGNED) | DOCKET_BIT(PROOF_DUE) | DOCKET_BIT(HEARING) |   \
+     DOCKET_BIT(DOMICILE))
 /* These steps happen once, so another day does not make another step. */
 #define SINGLE                                                                                     \
     (DOCKET_BIT(FEE_PAID) | DOCKET_BIT(CONCLUDED) | DOCKET_BIT(JOINED) | DOCKET_BIT(DROPPED) |     \
@@ -70,6 +72,7 @@ static const struct docket_entry *find_double(const struct docket       *d,
         const bool counts = searched == SEARCH_ALL || old->is_entered || old->by == BY_FILER;
         if (counts && is_same_step(&e, old)) return old;
         if (opens_again(&e, old)) return NULL;
+        if (e.code == DOCKET_DOMICILE && old->party != e.party) continue;
         if (docket_is(&e, REPLACING) && old->code == e.code && (searched == SEARCH_ALL || !counts))
             return NULL;
     }

@@ -1,7 +1,7 @@
 #include "litigation/case/case_course.h"
 
 #include "base/beijing.h"
-#include "litigation/deadline/deadline_code.h"
+#include "litigation/case/domicile.h"
 
 enum { LAST_YEAR = 9979 }; /* leaves room for a chain of periods (working_day.h) */
 
@@ -166,16 +166,13 @@ static bool find_service_day(const struct case_course *c, uint64_t code, int par
     return true;
 }
 
-/* LAW 民事诉讼法#171: fifteen days against a judgment, ten against a ruling. */
-int case_course_appeal_days(const struct case_course *c)
+/* LAW 民事诉讼法#171: fifteen days against a judgment, ten against a ruling; #286: thirty against
+ * either without a domicile in the mainland. */
+int case_course_appeal_days(const struct case_course *c, int party)
 {
     const bool is_ruling = docket_is(c->decision, DOCKET_BIT(DISMISSED) | DOCKET_BIT(REFUSED));
-    return deadline_days(is_ruling ? LAST_DAY_REFUSAL : LAST_DAY_APPEAL);
-}
-
-static struct working_day appeal_day_after(const struct case_course *c, struct date served)
-{
-    return working_day_after(served, case_course_appeal_days(c));
+    return deadline_days(is_ruling ? LAST_DAY_REFUSAL : LAST_DAY_APPEAL,
+                         domicile_of_party(&c->docket, party));
 }
 
 bool case_course_appeal_day(const struct case_course *c, int party, struct date *out)
@@ -183,7 +180,7 @@ bool case_course_appeal_day(const struct case_course *c, int party, struct date 
     struct date served;
     if (c->decision == NULL || case_course_is_final(c)) return false;
     if (!find_service_day(c, DOCKET_BIT(DECISION_SERVED), party, &served)) return false;
-    *out = appeal_day_after(c, served).date;
+    *out = working_day_after(served, case_course_appeal_days(c, party)).date;
     return true;
 }
 
@@ -201,6 +198,19 @@ static struct case_force force_by_service(const struct case_course *c, uint64_t 
     return f;
 }
 
+/* Each party has his own period, so the one who was served last need not be the last to appeal. */
+static struct working_day last_appeal_day(const struct case_course *c)
+{
+    struct date last =
+        working_day_after(case_entry_day(c->decision), case_course_appeal_days(c, 0)).date;
+    struct date own;
+    for (int place = 1; place <= c->places_n; place++)
+        if (case_course_has_party(c, place) && case_course_appeal_day(c, place, &own) &&
+            date_to_days(own) > date_to_days(last))
+            last = own;
+    return working_day_from(last);
+}
+
 /* LAW 民事诉讼法#158, #182 */
 static struct case_force compute_force(const struct case_course *c)
 {
@@ -212,7 +222,7 @@ static struct case_force compute_force(const struct case_course *c)
         return (struct case_force){.stage = FORCE_APPEALED};
     struct case_force f = force_by_service(c, DOCKET_BIT(DECISION_SERVED));
     if (f.stage != FORCE_COMPUTED) return f;
-    const struct working_day last = appeal_day_after(c, f.on);
+    const struct working_day last = last_appeal_day(c);
     f.on = date_of_days(date_to_days(last.date) + 1);
     f.is_provisional = last.is_provisional;
     return f;

@@ -36,8 +36,8 @@ const char *case_course_obstacle(const struct case_course *c, const char *kind);
 bool case_course_has_party(const struct case_course *c, int place);
 /* Whether the decision allows no appeal. */
 bool case_course_is_final(const struct case_course *c);
-/* The length of the appeal period against the decision, in days. */
-int  case_course_appeal_days(const struct case_course *c);
+/* The length of a party's appeal period against the decision, in days. Party 0: the usual one. */
+int  case_course_appeal_days(const struct case_course *c, int party);
 /* A party's last day to appeal. False: the decision was not served on the party, or is final. */
 bool case_course_appeal_day(const struct case_course *c, int party, struct date *out);
 

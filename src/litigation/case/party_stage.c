@@ -1,7 +1,7 @@
 #include "litigation/case/party_stage.h"
 
 #include "litigation/case/answer_extension.h"
-#include "litigation/deadline/deadline_code.h"
+#include "litigation/case/domicile.h"
 
 const char *party_stage_name(enum party_stage s)
 {
@@ -29,6 +29,15 @@ bool docket_names_party(const struct docket_entry *entry, uint64_t places)
 static bool is_day_before(struct date a, struct date b)
 {
     return date_to_days(a) < date_to_days(b);
+}
+
+/* A defendant with two places is abroad only if both are, because the earlier deadline counts. */
+static enum domicile domicile_of_places(const struct docket *d, uint64_t places)
+{
+    for (int place = 1; place <= PARTY_PLACE_MAX; place++)
+        if ((places >> place & 1) != 0 && domicile_of_party(d, place) != DOMICILE_ABROAD)
+            return DOMICILE_MAINLAND;
+    return places == 0 ? DOMICILE_MAINLAND : DOMICILE_ABROAD;
 }
 
 /* --- the service ------------------------------------------------------------------------------ */
@@ -83,7 +92,10 @@ static enum gz_err read_service(const struct docket *d, struct party_places plac
     out->answer_by = earliest_answer_day(d, own.n > 0 ? places.his & named : places.his, of_place,
                                          out->served_on);
     out->has_one_day = !is_day_before(out->served_on, latest);
-    out->may_answer = !is_day_before(deadline_day_after(LAST_DAY_ANSWER, latest).date, today) ||
+    const enum domicile domicile = domicile_of_places(d, places.his);
+    out->answer_days = deadline_days(LAST_DAY_ANSWER, domicile);
+    out->appeal_days = deadline_days(LAST_DAY_APPEAL, domicile);
+    out->may_answer = !is_day_before(working_day_after(latest, out->answer_days).date, today) ||
                       !is_day_before(out->answer_by.date, today);
     return GZ_OK;
 }
@@ -93,8 +105,9 @@ static enum gz_err read_service(const struct docket *d, struct party_places plac
 /* The state of one pass through the docket. The sets of places are bits. */
 struct party_walk {
     struct party_standing at;
+    const struct docket  *docket;
     uint64_t              his, answered, dropped;
-    uint64_t              handed;   /* the first of `his` on which the judgment was served */
+    uint64_t              handed;   /* the one of `his` whose appeal period ends first */
     bool                  is_small; /* LAW 民事诉讼法#165: a small claim has one instance */
     bool                  has_appealed;
 };
@@ -148,11 +161,14 @@ static enum gz_err walk_his_entry(struct party_walk *w, const struct docket_entr
     if (entry->code == DOCKET_DROPPED) w->dropped |= entry_party(entry);
     if (entry->code == DOCKET_DROPPED && w->dropped == w->his) walk_to(w, PARTY_DROPPED, entry);
     if (entry->code != DOCKET_DECISION_SERVED) return GZ_OK;
-    if (w->at.judgment == NULL || (w->at.appeal_by.year != 0 && w->handed != entry_party(entry)))
-        return GZ_OK;
+    if (w->at.judgment == NULL) return GZ_OK;
+    const bool is_other_place = w->at.appeal_by.year != 0 && w->handed != entry_party(entry);
+    if (entry->on.year == 0) return is_other_place ? GZ_OK : GZ_MALFORMED;
+    const struct date last =
+        domicile_last_day(w->docket, entry->party, LAST_DAY_APPEAL, entry->on).date;
+    if (is_other_place && !is_day_before(last, w->at.appeal_by)) return GZ_OK;
     w->handed = entry_party(entry);
-    if (entry->on.year == 0) return GZ_MALFORMED;
-    w->at.appeal_by = deadline_day_after(LAST_DAY_APPEAL, entry->on).date;
+    w->at.appeal_by = last;
     return GZ_OK;
 }
 
@@ -228,7 +244,7 @@ static const struct docket_entry *entry_of_withdrawal(const struct case_course *
 enum gz_err party_standing_on(const struct case_course *c, struct party_places places,
                               struct date today, struct party_standing *out)
 {
-    struct party_walk w = {.at = {.stage = PARTY_SERVED}, .his = places.his};
+    struct party_walk w = {.at = {.stage = PARTY_SERVED}, .docket = &c->docket, .his = places.his};
     TRY(read_service(&c->docket, places, today, &w.at));
     DOCKET_EACH(entry, &c->docket) TRY(walk_entry(&w, entry));
     *out = w.at;

@@ -49,6 +49,7 @@ struct party_standing {
     bool               has_one_day; /* served_on is certainly this defendant's day */
     bool               may_answer;  /* no answer is filed, its period may run, nothing is decided */
     struct date        appeal_by;   /* only with PARTY_MAY_APPEAL */
+    int answer_days, appeal_days;   /* the statutory periods, for a reader whose day is unknown */
     const struct docket_entry *entry;    /* the entry that led to this stage */
     const struct docket_entry *judgment; /* the newest of either instance */
     const struct docket_entry *moved;    /* the hearing that the one in `entry` replaces */

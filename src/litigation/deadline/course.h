@@ -78,6 +78,8 @@ struct suit_naming {
     bool    is_named;
 };
 struct suit_naming course_suit_naming(const struct course_suit *s, uint32_t party);
+/* The newest statement counts, also for periods that began before it. */
+enum domicile      course_suit_domicile(const struct course_suit *s, uint32_t party);
 /* Of a suit that was filed: the event that its judgment is in force. Its day is NO_DAY where none
  * can be told, and may lie ahead. */
 struct past_event  course_suit_in_force(const struct course *c, const struct course_suit *s);

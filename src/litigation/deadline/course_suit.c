@@ -1,6 +1,5 @@
 /* Whom a suit names, and from when its judgment is in force. */
 #include "litigation/deadline/course.h"
-#include "litigation/deadline/deadline_rule.h"
 
 struct suit_naming course_suit_naming(const struct course_suit *s, uint32_t party)
 {
@@ -23,19 +22,44 @@ static int32_t day_of_service(const struct course_suit *s, enum event_kind kind,
     return day;
 }
 
-/* When the last of the bank and the defendants was served. NO_DAY: one of them was not. */
-static int32_t day_all_were_served(const struct course *c, const struct course_suit *s,
-                                   enum event_kind kind)
+enum domicile course_suit_domicile(const struct course_suit *s, uint32_t party)
 {
-    int32_t day = day_of_service(s, kind, c->bank);
-    for (const struct past_event *e = s->first; e != NULL && day != NO_DAY; e = e->next_of_suit) {
+    enum domicile domicile = DOMICILE_UNSAID;
+    for (const struct past_event *e = s->first; e != NULL; e = e->next_of_suit)
+        if (event_is(e, ON(ABROAD) | ON(MAINLAND)) && e->party == party)
+            domicile = e->kind == EVENT_ABROAD ? DOMICILE_ABROAD : DOMICILE_MAINLAND;
+    return domicile;
+}
+
+/* The latest day on which a party was served, and the latest on which an appeal period that began
+ * so ends, before a rest day moves it. Both are NO_DAY if a party was not served. */
+struct latest_days {
+    int32_t service, appeal;
+};
+
+static void add_service(const struct course_suit *s, enum event_kind kind, uint32_t party,
+                        struct latest_days *latest)
+{
+    const int32_t day = day_of_service(s, kind, party);
+    const int     days = deadline_days(LAST_DAY_APPEAL, course_suit_domicile(s, party));
+    latest->service = later_day(latest->service, day);
+    latest->appeal = later_day(latest->appeal, day == NO_DAY ? NO_DAY : day + days);
+}
+
+static struct latest_days serve_all_parties(const struct course *c, const struct course_suit *s,
+                                            enum event_kind kind)
+{
+    struct latest_days latest = {INT32_MIN, INT32_MIN};
+    add_service(s, kind, c->bank, &latest);
+    for (const struct past_event *e = s->first; e != NULL && latest.service != NO_DAY;
+         e = e->next_of_suit) {
         const uint32_t *parties = e->kind == EVENT_JOINED ? &e->party : e->parties.names;
         const size_t    n = e->kind == EVENT_JOINED ? 1 : e->parties.n;
         for (size_t i = 0; i < n; i++)
             if (course_suit_naming(s, parties[i]).is_named)
-                day = later_day(day, day_of_service(s, kind, parties[i]));
+                add_service(s, kind, parties[i], &latest);
     }
-    return day;
+    return latest;
 }
 
 static bool was_appealed(const struct course_suit *s)
@@ -53,12 +77,12 @@ static bool was_appealed(const struct course_suit *s)
  * Where the court has not told the day, it follows from the services. */
 static int32_t count_day_in_force(const struct course *c, const struct course_suit *s)
 {
-    const int32_t final = day_all_were_served(c, s, EVENT_FINAL_SERVED);
+    const int32_t final = serve_all_parties(c, s, EVENT_FINAL_SERVED).service;
     if (final != NO_DAY) return final;
-    const int32_t served = day_all_were_served(c, s, EVENT_DECISION_SERVED);
-    if (served == NO_DAY || s->way == WAY_SMALL) return served;
+    const struct latest_days latest = serve_all_parties(c, s, EVENT_DECISION_SERVED);
+    if (latest.service == NO_DAY || s->way == WAY_SMALL) return latest.service;
     if (was_appealed(s)) return NO_DAY;
-    return period_move_on(&c->calendar, served + deadline_rules[LAST_DAY_APPEAL].days) + 1;
+    return period_move_on(&c->calendar, latest.appeal) + 1;
 }
 
 struct past_event course_suit_in_force(const struct course *c, const struct course_suit *s)

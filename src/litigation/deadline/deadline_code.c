@@ -3,13 +3,14 @@
 #include "litigation/deadline/deadline_rule.h"
 #include "litigation/deadline/past_event.h"
 
-#define DAYS(n)     .period = DUTY_FIXED, .days = (n)
-#define MONTHS(n)   .period = DUTY_FIXED, .months = {(n)}
-#define BY_WAY(...) .period = DUTY_AT_LEAST, .months = {__VA_ARGS__}
-#define AT_LEAST(n) BY_WAY(n, n, n)
-#define GIVEN(n, m) .period = DUTY_GIVEN, .days = (n), .months = {(m)}
-#define ON_THE_DAY  .period = DUTY_ON_THE_DAY
-#define FROZEN(...) .period = DUTY_FROZEN, .months = {__VA_ARGS__}
+#define DAYS(n)                .period = DUTY_FIXED, .days = (n)
+#define BY_DOMICILE(n, abroad) DAYS(n), .days_abroad = (abroad)
+#define MONTHS(n)              .period = DUTY_FIXED, .months = {(n)}
+#define BY_WAY(...)            .period = DUTY_AT_LEAST, .months = {__VA_ARGS__}
+#define AT_LEAST(n)            BY_WAY(n, n, n)
+#define GIVEN(n, m)            .period = DUTY_GIVEN, .days = (n), .months = {(m)}
+#define ON_THE_DAY             .period = DUTY_ON_THE_DAY
+#define FROZEN(...)            .period = DUTY_FROZEN, .months = {__VA_ARGS__}
 #define DUTY(name, code, whose, by, first, only_if, length, last, then, ...)                       \
     {.words = {code, __VA_ARGS__, false},                                                          \
      .holder = DUTY_OF_##whose,                                                                    \
@@ -41,13 +42,14 @@ bool deadline_code_find(struct bytes text, enum deadline_code *out)
     return false;
 }
 
-int deadline_days(enum deadline_code duty)
+int deadline_days(enum deadline_code duty, enum domicile domicile)
 {
     assert(duty < LAST_DAY_CODES && deadline_rules[duty].months[0] == 0);
-    return deadline_rules[duty].days;
+    const struct deadline_rule *rule = &deadline_rules[duty];
+    return domicile == DOMICILE_ABROAD && rule->days_abroad > 0 ? rule->days_abroad : rule->days;
 }
 
 struct working_day deadline_day_after(enum deadline_code duty, struct date on)
 {
-    return working_day_after(on, deadline_days(duty));
+    return working_day_after(on, deadline_days(duty, DOMICILE_MAINLAND));
 }

@@ -22,7 +22,8 @@ struct deadline_rule {
     enum duty_condition     condition;
     enum duty_period        period;
     int                     days;
-    int                     months[3]; /* by the suit's way, or by what is frozen */
+    int                     days_abroad; /* 0: the domicile makes no difference */
+    int                     months[3];   /* by the suit's way, or by what is frozen */
     enum duty_once_over     once_over;
 };
 extern const struct deadline_rule deadline_rules[LAST_DAY_CODES];

@@ -62,7 +62,9 @@ static void count_duty_days(const struct course *c, const struct deadline_rule *
     } else if (rule->period == DUTY_GIVEN && e->until != NO_DAY) {
         row->latest = period_move_on(calendar, e->until);
     } else if (rule->months[0] == 0) {
-        row->last = row->latest = period_move_on(calendar, e->on + rule->days);
+        const enum domicile domicile = course_suit_domicile(course_suit(c, e->suit), e->party);
+        row->last = row->latest =
+            period_move_on(calendar, e->on + deadline_days(row->code, domicile));
     } else {
         row->latest = period_end(calendar, e->on, rule->months[0]);
         row->last = rule->days > 0 ? e->on + rule->days : row->latest;

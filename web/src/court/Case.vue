@@ -12,7 +12,14 @@ import CaseTrail from './CaseTrail.vue'
 import EnterStep from './EnterStep.vue'
 import GivePaper, { type PaperAct } from './GivePaper.vue'
 import OpenPoints from './OpenPoints.vue'
-import { caseAt, holdStep, sendStep, type CaseRequest as Request, type Step } from './cases'
+import {
+  caseAt,
+  holdDomicile,
+  holdStep,
+  sendStep,
+  type CaseRequest as Request,
+  type Step,
+} from './cases'
 import { court } from './client'
 import { sendPaper } from './held'
 import { nameOf } from './queue'
@@ -106,9 +113,11 @@ const givePaper = (act: PaperAct, text: string, paper: File) => {
       v-if="entering"
       :key="JSON.stringify(entering)"
       :forms="data.forms"
+      :parties="data.parties"
       :known="entering"
       :is-sending="isSending"
       @send="send"
+      @domicile="(party, result) => holdDomicile(data!, party, result)"
       @close="close"
     />
     <GivePaper

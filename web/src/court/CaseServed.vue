@@ -13,7 +13,6 @@ const parties = computed(() =>
 )
 const service = computed(() => (decision.value ? 'decision_served' : 'served'))
 const canAppeal = computed(() => !!decision.value && !decision.value.is_final)
-const appealDays = computed(() => decision.value?.appeal_days)
 const takes = (code: string) => props.one.forms.some((f) => f.code === code)
 const stepOf = (code: string, party: { place: number }) => ({ code, party: `${party.place}` })
 const confirm = () =>
@@ -22,7 +21,7 @@ const confirm = () =>
 const next = computed(() => {
   const { word, stage, days, pay_until, is_final, has_second } = decision.value!
   const lines: [string, string][] = []
-  const once = is_final || has_second ? '全部送达' : `全部送达且均满 ${appealDays.value} 日`
+  const once = is_final || has_second ? '全部送达' : '全部送达且上诉期均届满'
   if (stage === 'appealed') lines.push(['二审裁判全部送达', '裁判生效。'])
   else if (stage !== 'confirmed') lines.push([once, `${word}生效。生效日期由系统计算，法官确认。`])
   const isEnforced = props.one.docket.some((entry) => entry.code === 'enforcement')
@@ -52,6 +51,23 @@ const next = computed(() => {
         <td>
           <b>{{ p.name }}</b>
           <p v-if="!p.served_on && p.address" class="soft">{{ p.address }}</p>
+          <p v-if="p.domicile || p.domicile_question">
+            <Mark v-if="p.domicile_question" tone="warn" plain
+              >住所待确认：{{ p.domicile_question }}</Mark
+            >
+            <span v-else class="soft">{{
+              p.domicile === 'abroad' ? '在内地没有住所' : '在内地有住所'
+            }}</span>
+            <button
+              v-if="takes('domicile')"
+              type="button"
+              class="plainlink domicile"
+              :disabled="isStepHeld(one, stepOf('domicile', p))"
+              @click="$emit('enter', stepOf('domicile', p))"
+            >
+              {{ p.domicile ? '更正住所' : '登记住所' }}
+            </button>
+          </p>
         </td>
         <td>
           <template v-if="p.served_on"
@@ -74,7 +90,7 @@ const next = computed(() => {
           </template>
         </td>
         <td v-if="canAppeal" class="num">
-          {{ p.appeal_until ? monthDay(p.appeal_until) : `送达后 ${appealDays} 日` }}
+          {{ p.appeal_until ? monthDay(p.appeal_until) : `送达后 ${p.appeal_days} 日` }}
         </td>
         <td v-if="canAppeal">
           <template v-if="p.appealed_on">{{ monthDay(p.appealed_on) }}上诉</template>
@@ -133,6 +149,9 @@ const next = computed(() => {
   align-items: center;
   gap: 4px 14px;
   margin-top: 14px;
+}
+.domicile {
+  margin-left: 8px;
 }
 h2 {
   margin: 24px 0 6px;

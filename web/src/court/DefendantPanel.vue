@@ -41,6 +41,8 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
         <p class="line">
           <span v-if="who.served_on">{{ monthDay(who.served_on) }}送达</span>
           <Mark v-else tone="warn" plain>起诉状未送达</Mark>
+          <span v-if="who.domicile === 'abroad'">在内地没有住所</span>
+          <Mark v-else-if="who.domicile_question" tone="warn" plain>住所待确认</Mark>
           <span v-if="who.answer_by">答辩期至{{ monthDay(who.answer_by) }}</span>
           <span v-if="who.proof_by">举证期限至{{ monthDay(who.proof_by) }}</span>
           <span v-if="who.is_closed">已停止接收材料</span>

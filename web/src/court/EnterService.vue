@@ -2,17 +2,24 @@
 import { ref } from 'vue'
 import DayField from '../common/DayField.vue'
 import { session } from '../common/session'
-import { holdStep, type SeenCase } from './cases'
+import { holdDomicile, holdStep, type SeenCase } from './cases'
+import DomicileQuestion from './DomicileQuestion.vue'
 import Sheet from './Sheet.vue'
 
 /** The day on which the complaint reached one defendant. */
-const props = defineProps<{ one: SeenCase; who: { place: number; name: string } }>()
+const props = defineProps<{
+  one: SeenCase
+  who: { place: number; name: string; domicile_question?: string }
+}>()
 const emit = defineEmits<{ close: [] }>()
 const on = ref('')
 const text = ref('')
+const domicile = ref('')
 const send = () => {
   const step = { code: 'served', party: props.who.place, on: on.value, text: text.value }
-  holdStep({ ...props.one, defendants: [props.who.name] }, '登记送达', step)
+  const one = { ...props.one, defendants: [props.who.name] }
+  if (domicile.value) holdDomicile(one, props.who.place, domicile.value)
+  holdStep(one, '登记送达', step)
   emit('close')
 }
 </script>
@@ -27,6 +34,12 @@ const send = () => {
     <div class="fields">
       <label>送达日期<DayField v-model="on" :latest="session?.today" /></label>
       <label>送达方式（选填）<input v-model="text" maxlength="100" /></label>
+      <DomicileQuestion
+        v-if="who.domicile_question"
+        v-model="domicile"
+        :name="who.name"
+        :why="who.domicile_question"
+      />
     </div>
     <template #send>
       <el-button type="primary" native-type="submit" :disabled="!on">登记送达</el-button>

@@ -4,12 +4,22 @@ import DayField from '../common/DayField.vue'
 import { useKeys } from '../common/keys'
 import { session } from '../common/session'
 import type { Case, Step } from './cases'
+import DomicileQuestion from './DomicileQuestion.vue'
 import PickPdf from './PickPdf.vue'
 import Sheet from './Sheet.vue'
 
 /** A step that the case system does not bring. The server says which there are, and what each asks. */
-const props = defineProps<{ forms: Case['forms']; known: Step; isSending: boolean }>()
-const emit = defineEmits<{ send: [says: string, step: Step, paper?: File]; close: [] }>()
+const props = defineProps<{
+  forms: Case['forms']
+  parties: Case['parties']
+  known: Step
+  isSending: boolean
+}>()
+const emit = defineEmits<{
+  send: [says: string, step: Step, paper?: File]
+  domicile: [party: number, result: string]
+  close: []
+}>()
 const today = session.value?.today ?? ''
 const code = ref(props.known.code)
 const said = reactive<Record<string, string | number>>({ on: today, ...props.known })
@@ -21,6 +31,18 @@ watch(code, () => {
   paper.value = undefined
   said.on = isHearing.value ? '' : today
 })
+/** Each of these services begins a period whose length depends on the party's domicile. */
+const SERVICES = ['served', 'jurisdiction_ruled', 'decision_served', 'appeal_served']
+const asked = computed(() =>
+  SERVICES.includes(code.value)
+    ? props.parties.find((p) => `${p.place}` === `${said.party}` && p.domicile_question)
+    : undefined,
+)
+const domicile = ref('')
+watch(
+  () => asked.value?.place,
+  () => (domicile.value = ''),
+)
 const isWhole = computed(
   () =>
     !!form.value &&
@@ -32,6 +54,7 @@ const send = () => {
   if (!form.value || !isWhole.value || props.isSending) return
   const members = ['on', ...form.value.fields.map((f) => f.name)]
   const step = Object.fromEntries(members.map((name) => [name, `${said[name] ?? ''}`.trim()]))
+  if (asked.value && domicile.value) emit('domicile', asked.value.place, domicile.value)
   emit('send', `登记“${form.value.label}”`, { ...step, code: code.value }, paper.value)
 }
 useKeys({ Escape: () => emit('close') })
@@ -64,6 +87,12 @@ useKeys({ Escape: () => emit('close') })
           <DayField v-else-if="f.kind === 'date'" v-model="said[f.name]" />
           <input v-else v-model="said[f.name]" :type="f.kind" maxlength="500" />
         </label>
+        <DomicileQuestion
+          v-if="asked"
+          v-model="domicile"
+          :name="asked.name"
+          :why="asked.domicile_question!"
+        />
       </template>
     </div>
     <p v-if="said.result === 'judgment'" class="soft">

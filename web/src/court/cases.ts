@@ -38,6 +38,8 @@ const actOn = (one: SeenCase, says: string, url: string, body: object) => ({
 /** It names no version, so that several can wait at once: the server refuses a double. */
 export const holdStep = (one: SeenCase, says: string, step: Step): void =>
   hold({ ...actOn(one, says, `/api${caseAt(one)}/docket`, step), isPersonal: !!step.text })
+export const holdDomicile = (one: SeenCase, party: number | string, result: string): void =>
+  holdStep(one, '登记住所', { code: 'domicile', party, result })
 
 const actsAt = (one: Case, { reference }: CaseRequest) =>
   `/api${placeOf({ ...one, reference })}/acts`

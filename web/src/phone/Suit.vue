@@ -63,7 +63,7 @@ const factsOf = (s: Suit) => {
 /** By when the court wants his objections; after that he can still bring them to the hearing. */
 const objectBy = (s: Suit): string => {
   if (!s.standing.may_answer) return '尽早'
-  return s.has_one_day ? `${monthDay(s.answer_by)}以前` : '在这 15 天以内'
+  return s.has_one_day ? `${monthDay(s.answer_by)}以前` : `在这 ${s.standing.answer_days} 天以内`
 }
 const paidOf = (s: Suit): string =>
   s.claim.payments.map((p) => `${monthDay(p.on)}还的 ${yuan(p.amount)} 元`).join('、')

@@ -107,7 +107,9 @@ const openWords = (f: Facts, today: string): Words => {
   const sued = `银行${suedWords(f)}`
   const part = f.guarantee ? guaranteeWords(f.guarantee, f.debtor ?? '借款人') : ''
   const toAnswer =
-    s.may_answer && !f.has_one_day ? '从收到起诉状的第二天起，请在 15 天以内书面答复法院。' : ''
+    s.may_answer && !f.has_one_day
+      ? `从收到起诉状的第二天起，请在 ${s.answer_days} 天以内书面答复法院。`
+      : ''
   const served = servedWords(s)
   const again = s.earlier ? '这是银行新起诉的案件，您以前交给法院的答复不会转过来。' : ''
   const paid = isPaidUp(s) ? owedWords(s) : ''
@@ -158,7 +160,7 @@ const decidedWords = (f: Facts, today: string): Words => {
   const judged = s.has_decision ? judgedWords(s, f.debtor ?? '借款人', who) : ''
   const appeal = s.appealed_by.length ? `${appellantsOf(s)}已经上诉，判决还没有生效。` : ''
   const unserved = '法院把文书送给您以后，这里才显示结果。'
-  const ownDays = `${unserved}如果不服，请在收到判决书以后 15 天以内上诉。`
+  const ownDays = `${unserved}如果不服，请在收到判决书以后 ${s.appeal_days} 天以内上诉。`
   const [hearing, ...moved] = hearingWords(s, today)
   const ended = ENDS[s.result ?? ''] ?? [
     '这一次强制执行结束了',

@@ -29,7 +29,7 @@ static const struct {
                 "party_request settlement amendment proof evidence_opinion"},
     {"preservation", "preservation preserved released renew"},
     {"service", "served service_failed defence answered joined dropped jurisdiction_objection "
-                "jurisdiction_reply jurisdiction_ruled"},
+                "jurisdiction_reply jurisdiction_ruled domicile abroad"},
     {"fee", "fee_due fee_paid fee_voucher refunded fee refund"},
 };
 

@@ -74,3 +74,29 @@ void deadline_suits_ask_unserved(const struct deadline_offer *o, const char *ref
                                               "请核对被告的地址", "says", says, "acts", acts));
     }
 }
+
+/* --- a domicile on which staff and court differ ----------------------------------------------- */
+
+void deadline_suits_ask_overruled(const struct deadline_offer *o, const char *reference,
+                                  json_t *asks)
+{
+    const struct loan_history *history = o->loan->history;
+    const json_t              *entry;
+    size_t                     i;
+    json_array_foreach(o->loan->entries, i, entry) {
+        if (!json_member_is(entry, "event", "abroad") ||
+            !json_member_is(entry, "suit", reference) || !json_member_is(entry, "state", "counts"))
+            continue;
+        const char *key = json_member_str(entry, "party");
+        if (!loan_event_is(suit_progress_domicile(history, bytes_str(reference), bytes_str(key)),
+                           ON(MAINLAND)))
+            continue;
+        json_t *says =
+            json_sprintf("法院登记%s在内地有住所，与本行的登记不同，期限已按法院的登记计算。"
+                         "请撤销本行的登记，或请法院更正。",
+                         name_of_defendant(history, key));
+        json_array_append_new(asks, json_pack("{s:s, s:s, s:o, s:o}", "suit", reference, "title",
+                                              "请核对被告的住所", "says", says, "acts",
+                                              deadline_acts_of_entry(o, entry)));
+    }
+}

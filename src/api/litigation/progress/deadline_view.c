@@ -230,6 +230,7 @@ static json_t *questions_json(const struct deadline_offer *o)
         DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", reference);
         add_docket_doubts(o, reference, known, list);
         deadline_suits_ask_unserved(o, reference, list);
+        deadline_suits_ask_overruled(o, reference, list);
         if (suit->is_end_unknown)
             add_question(list, reference, "请登记结案方式",
                          "法院告知本案已结案，但未说明结案方式。登记后方可计算上诉和执行的期限。",

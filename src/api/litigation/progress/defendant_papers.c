@@ -9,6 +9,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/case/answer_extension.h"
 #include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
 
@@ -98,6 +99,20 @@ static enum gz_err note_paper_task(void *tasks, const struct filing_todo *t)
     return GZ_OK;
 }
 
+/* The court marks a paper when it forwards it, and may enter the domicile afterwards. */
+static bool is_paper_late(const struct course_source *s, const struct docket_entry *e,
+                          const json_t *stored)
+{
+    const struct docket_entry *served = docket_last(&s->docket, DOCKET_BIT(SERVED), e->party);
+    struct date                came_on;
+    if (!docket_is(e, DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION)) || served == NULL ||
+        served->on.year == 0 ||
+        date_decode(json_member_bytes(stored, "came_on"), &came_on) != GZ_OK)
+        return json_is_true(json_object_get(stored, "late"));
+    return date_to_days(came_on) >
+           date_to_days(answer_last_day(&s->docket, e->party, served->on).date);
+}
+
 enum gz_err defendant_papers_json(const struct litigation *l, const struct suit *suit,
                                   const struct course_source *s, json_t **out)
 {
@@ -116,8 +131,8 @@ enum gz_err defendant_papers_json(const struct litigation *l, const struct suit 
         if (given == NULL) TRY(motion_responses_given(l, suit, &given));
         json_t *paper =
             json_pack("{s:o, s:b, s:O, s:o*}", "step", course_step_json(s, e), "is_late",
-                      json_is_true(json_object_get(stored, "late")), "statements", statements,
-                      "response", response_json((struct forwarded){status, &s->docket, e}, given));
+                      is_paper_late(s, e, stored), "statements", statements, "response",
+                      response_json((struct forwarded){status, &s->docket, e}, given));
         if (json_array_insert_new(list, 0, paper) != 0) return GZ_MEMORY;
     }
     if (f.id == 0) return GZ_OK;

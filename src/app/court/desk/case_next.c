@@ -1,5 +1,6 @@
 #include "app/court/desk/case_next.h"
 
+#include "app/court/desk/domicile_question.h"
 #include "app/court/filing/registration.h"
 #include "app/court/request_lateness.h"
 #include "app/court/filing/suit_request.h"
@@ -88,6 +89,20 @@ static void add_failed_services(const struct next_rows *r)
     }
 }
 
+static void add_domiciles(const struct next_rows *r)
+{
+    const struct open_case *c = r->c;
+    for (int place = 1; place <= c->course.places_n; place++) {
+        const char *name = open_case_name(c, place);
+        if (domicile_question(c, place) != NULL)
+            (void)add_row(r, "decide", "clerk", json_sprintf("%s在内地有无住所，待确认", name),
+                          NULL);
+        if (domicile_upsets_force(c, place))
+            (void)add_row(r, "decide", "judge",
+                          json_sprintf("%s在内地没有住所，生效日期待更正", name), NULL);
+    }
+}
+
 /* --- before the decision ---------------------------------------------------------------------- */
 
 static bool add_hearing(const struct next_rows *r)
@@ -146,6 +161,7 @@ static void add_force(const struct next_rows *r)
                       json_sprintf("%s尚未送达%s", word, open_case_name(c, f->unserved)), NULL);
     else if (f->stage == FORCE_APPEALED)
         (void)add_row(r, "others", NULL, json_string("当事人已上诉，待二审"), NULL);
+    else if (domicile_question_first(c) != 0) return; /* add_domiciles names what is missing */
     else if (is_over(c, last))
         (void)add_row(r, "decide", "judge", json_sprintf("%s生效日已到，待确认", word), NULL);
     else (void)add_row(r, "others", NULL, json_string("上诉期届满"), open_case_day(last));
@@ -177,6 +193,7 @@ enum gz_err case_next_rows(const struct open_case *c, json_t **out)
     if (list == NULL) return GZ_MEMORY;
     TRY(filing_row_about(c->desk->db, c->suit->id, add_request, &r));
     if (c->course.state == COURT_ACCEPTED || c->course.state == COURT_CONCLUDED) add_course(&r);
+    add_domiciles(&r);
     *out = json_incref(list);
     return GZ_OK;
 }

@@ -261,6 +261,10 @@ static enum gz_err enter_step(struct entering *e)
     if (json_object_set_new(e->members, DOCKET_ENTERED, json_true()) != 0) return GZ_MEMORY;
     e->entry.more = e->members;
     e->entry.when = json_member_str(e->members, "when");
+    /* A bank whose program does not know the code still shows the text to its staff. */
+    if (is_entering(e, "domicile") && e->entry.text == NULL)
+        e->entry.text =
+            docket_result_label(docket_result_of(json_member_str(e->members, "result")));
     const struct docket_entry *known = is_entering(e, "notice") || is_entering(e, "finding")
                                            ? NULL
                                            : docket_double_of(&e->course.docket, &e->entry);

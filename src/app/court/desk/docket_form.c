@@ -18,6 +18,7 @@ static const struct docket_form forms[] = {
     {"fee_paid", "", "", "", NULL, 0},
     {"accepted", "result", "", "ordinary simple small", NULL, 0},
     {"served", "party", "", "", NULL, FORM_DEFENDANT},
+    {"domicile", "party result", "", "abroad mainland", NULL, FORM_DEFENDANT | FORM_LATE},
     {"service_failed", "party", "", "", NULL, FORM_LATE},
     {"defence", "party", "", "", NULL, 0},
     {"jurisdiction_objection", "party", "", "", NULL, FORM_DEFENDANT},

@@ -2,6 +2,7 @@
 
 #include <endian.h>
 
+#include "app/court/desk/domicile_question.h"
 #include "app/court/desk/shortlist.h"
 #include "app/court/kept_texts.h"
 #include "app/court/party/party_work.h"
@@ -86,7 +87,9 @@ static enum gz_err make_work_row(const struct party_work *w, json_t **row)
         TRY(party_case_head(w->of, row));
         failed |= json_object_update_new(*row, clerk_work_json(w));
         failed |= json_object_update_new(
-            *row, json_pack("{s:i, s:s}", "place", d->place, "name", d->name));
+            *row,
+            domicile_add_members(&w->of->open, d->place,
+                                 json_pack("{s:i, s:s}", "place", d->place, "name", d->name)));
     }
     return failed == 0 ? GZ_OK : GZ_MEMORY;
 }

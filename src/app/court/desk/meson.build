@@ -8,6 +8,7 @@ app_sources += files(
   'desk_watch.c',
   'docket_by_hand.c',
   'docket_form.c',
+  'domicile_question.c',
   'findings.c',
   'listed_suit.c',
   'listed_work.c',

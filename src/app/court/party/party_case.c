@@ -118,6 +118,18 @@ static struct date later_day(struct date a, struct date b)
     return a.year == 0 || (b.year != 0 && date_to_days(b) > date_to_days(a)) ? b : a;
 }
 
+/* The last day may change after a paper has come, for example when the clerk enters the domicile.
+ */
+static void mark_late_answers(struct case_defendant *d)
+{
+    for (size_t i = 0; i < d->papers_n; i++) {
+        struct party_paper *p = &d->papers[i].step;
+        if (p->kind != PARTY_PAPER_ANSWER && p->kind != PARTY_PAPER_CHALLENGE) continue;
+        p->is_late = date_to_days(p->came_on) > date_to_days(d->step.answer_by);
+        d->step.papers[i].is_late = p->is_late;
+    }
+}
+
 /* A last day for evidence that the judge has set for this defendant counts if it is later than the
  * docket's, which moves past holidays as it does for the plaintiff. */
 static void apply_docket(const struct party_case *c, struct case_defendant *d)
@@ -133,6 +145,7 @@ static void apply_docket(const struct party_case *c, struct case_defendant *d)
     d->step.proof_by = later_day(d->step.proof_by, proof_by);
     if (d->is_served) {
         d->step.answer_by = d->standing.answer_by.date;
+        mark_late_answers(d);
         d->step.state = case_defendant_answer(d) != NULL ? DEFENDANT_ANSWERED : DEFENDANT_SERVED;
     }
     if (course->state > COURT_ACCEPTED || course->decision != NULL ||

@@ -76,6 +76,10 @@ static enum gz_err check_course(const struct entry_check *x)
     if (filed == NULL)
         return refuse_course(x, "该笔贷款下无已提交法院的此案件：请先登记“已在窗口起诉”");
     if (on < loan_event_day(filed)) return refuse_day(x, "on", "早于法院收件日 ", filed->on);
+    if (x->event->kind == EVENT_ABROAD &&
+        suit_progress_domicile(x->history, x->event->suit, x->event->party) != NULL)
+        return refuse_course(x, "该被告的住所已登记：法院登记有误的，请联系法院更正；"
+                                "本行登记有误的，请撤销原记录");
     const struct date decided = loan_event_on(suit_progress_last(x->history, suit, ON(DECIDED)));
     if (loan_event_is(x->event, ON(DECISION_SERVED) | ON(FINAL_SERVED) | ON(EFFECTIVE)) &&
         on < day_number(decided) &&

@@ -5,6 +5,7 @@
 #include "app/evidence/enter_record.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/history_json.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "base/time.h"
@@ -164,6 +165,10 @@ static enum gz_err join_entry(const json_t *recorded, struct loan_history *histo
     const struct loan_event event = entered_event_of(entry, &scratch);
     TRY(pool_check(&scratch));
     if (event.kind == EVENT_FILED && event.suit.n == 0) return GZ_OK;
+    /* The history already has the docket's events, and the court's word on a domicile governs. */
+    if (event.kind == EVENT_ABROAD &&
+        suit_progress_domicile(history, event.suit, event.party) != NULL)
+        return GZ_OK;
     const bool is_remark = event.kind == EVENT_ASKED || json_member_is(recorded, "state", "waits");
     struct event_list *list = is_remark ? &history->remarks : &history->events;
     note_suit(entry, history);

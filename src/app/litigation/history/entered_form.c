@@ -35,6 +35,8 @@ const struct entered_form entered_forms[] = {
     {"fee_due", "收到缴费通知", "on=收到日 suit until?=缴费期限", NULL, false},
     {"fee_paid", "已缴纳诉讼费", "on=缴费日 suit", NULL, false},
     {"served", "起诉状送达被告", "on=送达日 suit party", "公告送达的，填写公告后第 30 日。", false},
+    {"abroad", "被告在内地没有住所", "on=得知日 suit party",
+     "住在港澳台或国外的被告，答辩期和上诉期均为 30 日。法院已登记其住所的，以法院为准。", false},
     {"joined", "追加被告", "on=追加日 suit party", NULL, false},
     {"dropped", "撤回对一名被告的起诉", "on=准许日 suit party", NULL, false},
     {"answered", "提出答辩", "on=答辩日 suit party*", NULL, false},

@@ -94,3 +94,13 @@ enum gz_err suit_progress_check_withdrawal(const struct litigation *l, const str
     TRY(buf_add_str(why, suit_progress_stop));
     return GZ_CONFLICT;
 }
+
+const struct loan_event *suit_progress_domicile(const struct loan_history *history,
+                                                struct bytes suit, struct bytes party)
+{
+    POOL_EACH(e, history->events)
+        if (loan_event_is(e, ON(ABROAD) | ON(MAINLAND)) && bytes_eq(e->suit, suit) &&
+            bytes_eq(e->party, party))
+            return e;
+    return NULL;
+}

@@ -33,3 +33,6 @@ enum gz_err suit_progress_check_unfiled(const struct litigation *l, const struct
 /* Likewise: it is in the second instance. */
 enum gz_err suit_progress_check_withdrawal(const struct litigation *l, const struct suit *s,
                                            struct buf *why);
+/* The event that says whether this party of the suit has a domicile in the mainland, or NULL. */
+const struct loan_event *suit_progress_domicile(const struct loan_history *history,
+                                                struct bytes suit, struct bytes party);

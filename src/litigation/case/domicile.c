@@ -1,0 +1,57 @@
+#include "litigation/case/domicile.h"
+
+#include "base/text.h"
+
+enum domicile domicile_of_party(const struct docket *d, int place)
+{
+    const struct docket_entry *e = docket_domicile(d, place);
+    if (e == NULL) return DOMICILE_UNSAID;
+    return e->result == RESULT_ABROAD ? DOMICILE_ABROAD : DOMICILE_MAINLAND;
+}
+
+/* LAW 民事诉讼法#285, LAW 民事诉讼法#286 */
+struct working_day domicile_last_day(const struct docket *d, int place, enum deadline_code duty,
+                                     struct date served_on)
+{
+    return working_day_after(served_on, deadline_days(duty, domicile_of_party(d, place)));
+}
+
+/* --- addresses -------------------------------------------------------------------------------- */
+
+/* Removes the first of these words with which the text begins. Blanks separate the words. */
+static bool skip_word(struct bytes *text, const char *words)
+{
+    for (size_t n; *words != 0; words += n + (words[n] != 0)) {
+        n = strcspn(words, " ");
+        if (!bytes_starts(*text, (struct bytes){(const uint8_t *)words, n})) continue;
+        *text = bytes_slice(*text, n, text->n);
+        return true;
+    }
+    return false;
+}
+
+static bool is_in_latin_letters(struct bytes address)
+{
+    bool has_letter = false;
+    for (size_t at = 0; at < address.n;) {
+        const uint32_t rune = text_next_rune(address, &at);
+        if (rune >= 0x3400 && rune <= 0x9fff) return false;
+        has_letter |= (rune | 0x20) >= 'a' && (rune | 0x20) <= 'z';
+    }
+    return has_letter;
+}
+
+/* Many cities have a 香港路 or a 台湾街, so only the beginning counts, and no street of that name.
+ */
+bool domicile_address_is_outside(struct bytes address)
+{
+    static const char places[] =
+        "香港 九龙 九龍 新界 澳门 澳門 台湾 台灣 臺灣 台北 臺北 新北市 台中市 臺中 台南市 臺南 高雄 "
+        "美国 加拿大 墨西哥 巴西 阿根廷 英国 法国 德国 意大利 西班牙 葡萄牙 荷兰 瑞士 瑞典 俄罗斯 "
+        "日本 韩国 大韩民国 朝鲜 蒙古国 新加坡 马来西亚 泰国 越南 柬埔寨 老挝 缅甸 菲律宾 印度 "
+        "巴基斯坦 哈萨克斯坦 阿联酋 南非 澳大利亚 新西兰 英属 开曼";
+    if (is_in_latin_letters(address)) return true;
+    (void)skip_word(&address, "中华人民共和国 中国 中國");
+    if (!skip_word(&address, places)) return false;
+    return !skip_word(&address, "路 街 东路 南路 西路 北路 中路 大道 花园 坡区 县 镇");
+}
