@@ -259,12 +259,23 @@ const standingOf = (suit, stage, more) => ({
   ...more,
 })
 
+test('the head of a firm is not told that its debt or its account is his own', async () => {
+  const page = await openPhone(sued)
+  await openSuit(page)
+  const firm = { role: 'owner', debtor: '某公司', guarantee: null }
+  const more = { ...judgedAs('none'), preserved: [{ kind: 'deposit' }] }
+  await homeWith(page, ({ suits: [suit] }) => ({
+    suits: [{ ...suit, ...firm, standing: standingOf(suit, 'enforced', more) }],
+  }))
+  assert.match(await page.innerText('#first'), /法院判某公司不用还[^]*冻结了某公司的存款/)
+})
+
 test('the first screen follows the stage', async () => {
   const page = await openPhone(sued)
   await openSuit(page)
   for (const [name, stage, more, wanted] of STAGES) {
     await homeWith(page, ({ suits: [suit] }) => ({
-      suits: [{ ...suit, standing: standingOf(suit, stage, more) }],
+      suits: [{ ...suit, role: 'borrower', standing: standingOf(suit, stage, more) }],
     }))
     const words = await page.innerText('#first')
     assert.match(words, wanted)
