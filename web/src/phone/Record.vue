@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
+import { fieldValue } from '../common/field-value'
 import { fixedOf, fixedSentence } from '../common/fixed'
-import { longDate, yuan } from '../common/format'
+import { longDate } from '../common/format'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
 import FileButton from './FileButton.vue'
@@ -27,17 +28,11 @@ const { data, error, reload } = useLoad(async () => {
   }
 })
 
-const WORDS: Record<string, (text: string) => string> = {
-  money: (text) => `${yuan(text)} 元`,
-  rate: (text) => `${text}%`,
-  date: longDate,
-  time: (text) => `${longDate(text)} ${text.slice(11, 16)}`,
-}
 /** The values come from the verified certificate, not from the bank's list. */
 const values = computed(() =>
   (data.value?.fields ?? []).flatMap(({ name, label, type }) => {
     const text = data.value?.report.disclosed[name]
-    return typeof text === 'string' ? [{ label, text: WORDS[type]?.(text) ?? text }] : []
+    return typeof text === 'string' ? [{ label, text: fieldValue(type, text) }] : []
   }),
 )
 const fileLabel = (n: string) => data.value?.fields.find((f) => f.name === `file/${n}`)?.label

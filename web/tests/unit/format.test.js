@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { day } from '../../src/bank/parts/day'
 import { sumOf } from '../../src/bank/suits/rows'
+import { fieldValue } from '../../src/common/field-value'
 import {
   dayOf,
   daysBetween,
@@ -56,4 +57,10 @@ test('the year appears where the day could be mistaken', () => {
   expect(day('2026-01-02')).toBe('1月2日')
   expect(day('2025-12-31')).toBe('2025年12月31日')
   expect(day('2026-12-31')).toBe('2026年12月31日')
+})
+
+test("a signature's time is worded although its field is a text", () => {
+  expect(fieldValue('text', '2026-06-02T09:38:20.000+08:00')).toBe('2026年6月2日 09:38')
+  expect(fieldValue('text', '2026-06-02 签订')).toBe('2026-06-02 签订')
+  expect(fieldValue('money', '1200.00')).toBe('1,200.00 元')
 })

@@ -1,0 +1,14 @@
+import { longDate, longTime, yuan } from './format'
+
+const WORDS: Record<string, (text: string) => string> = {
+  money: (text) => `${yuan(text)} 元`,
+  rate: (text) => `${text}%`,
+  date: longDate,
+  time: longTime,
+}
+/** Some fields of the type text, such as the time of a signature, hold a time in Beijing. */
+const BEIJING_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?\+08:00$/
+
+/** The value of a record's field as people read it. */
+export const fieldValue = (type: string, text: string): string =>
+  WORDS[BEIJING_TIME.test(text) ? 'time' : type]?.(text) ?? text
