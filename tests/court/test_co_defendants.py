@@ -58,6 +58,8 @@ def write_papers(case):
     n["offer"] = keeper.submit("propose", months=12, monthly="20,000")[1]["number"]
     n["request"] = keeper.submit("request", what="witness", text=f"证人电话{MOBILE}")[1]["number"]
     n["scan"] = case.act("clerk", SHOP, "challenge", PDF + b"%scan", on=day(0))[1]["paper"]
+    n["address"] = keeper.submit("address", address="青棠区望海街9号",
+                                 phone=MOBILE)[1]["number"]
     n["账本"] = hand_in(keeper, "账本")
     labels = [p.get("label") for p in keeper.get("papers")[1]["papers"] if p["kind"] == "evidence"]
     check("exhibits count from 1, and one that is taken back leaves a gap", labels == [
@@ -85,6 +87,9 @@ def check_forwarding(case, n):
           and [r["paper"] for r in done["refusals"]] == [n["replaced"], n["错图"]], (done, names))
     check("the bank gets the same numbers",
           {"被告一证据1.jpg", "被告一证据3.jpg", "被告一证据4.jpg"} <= set(names), names)
+    check("his address for service cannot be passed on",
+          forward(case, paper("address", is_shared=True))[1]["refusals"]
+          and case.act("clerk", SHOP, "share", paper=n["address"], is_shared=True)[0] == 409)
     check("a repeat is no error, and changes nothing",
           forward(case, paper("病历", is_shared=True)) == (200, {"refusals": []})
           and case.act("clerk", SHOP, "forward", paper=n["收条"])[0] == 200
