@@ -379,7 +379,7 @@ step('the guarantor reads what the clerk has shared', async () => {
   await identify(page, GUARANTOR.number)
   const change = page.getByRole('button', { name: '改办' })
   if ((await change.innerText()).includes(GUARANTOR.name)) await change.click()
-  await sees(page, '您是担保人')
+  await sees(page, `${GUARANTOR.name}是担保人`)
   await tap(page, '其他被告交的')
   await sees(page, '被告一证据1：收条')
   await sees(page, '有 1 份材料没有在网上转给您')
