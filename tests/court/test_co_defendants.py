@@ -152,6 +152,17 @@ def check_later_choice(case, surety, n):
     check("a dropped defendant reads no more", shown_to(surety) == ([], 0))
 
 
+def check_private_by_name(case, keeper):
+    """He can fill in the court's forms by hand, and hand in their photographs as exhibits."""
+    names = ["送达地址确认书", "手写的调解方案", "授权委托书", "现住址证明", "借条"]
+    numbers = [hand_in(keeper, name) for name in names]
+    forward(case, *({"place": SHOP, "paper": number} for number in numbers))
+    shared = [p["content"]["name"] for p in keeper.get("papers")[1]["papers"]
+              if p["number"] in numbers and p["is_shared"]]
+    check("an exhibit that is named like a private paper waits for the clerk's word",
+          shared == ["借条"], shared)
+
+
 def main():
     with Platform() as chain:
         case = Case(chain)
@@ -160,6 +171,7 @@ def main():
         surety = check_reading(case, keeper, n)
         check_reports(case, keeper, surety)
         check_later_choice(case, surety, n)
+        check_private_by_name(case, keeper)
     check.finish()
 
 

@@ -7,6 +7,7 @@ from support.court_desk import status
 from support.court_restore import Pages
 from support.party import PHOTO
 from support.party_case import GUARANTOR, Case, day
+from support.self_checking import archive_of
 
 check = Checks()
 CASE = "cases/ccb.sd/S"
@@ -97,6 +98,31 @@ def check_taking(case, keeper):
     case.filer.post(line(OPINION, {**EXHIBIT, **ADMITTED}, reference="O2"))
     newer = responses_of(keeper.get("papers")[1]["papers"])[1]
     check("a later opinion is shown in place of the first", "不认可" not in newer["stances"], newer)
+    return guarantor
+
+
+def check_withheld(case, keeper, guarantor):
+    """One document responds to her shared exhibit and to one of the shop's that is withheld."""
+    content = PDF + b"%both"
+    case.act("clerk", 3, "forward", paper=1)
+    case.act("clerk", 2, "forward", paper=UNSENT["paper"], is_shared=False)
+    case.filer.put(content)
+    case.filer.post(line(OPINION, {**UNSENT, **ADMITTED}, {**DENIED, "party": 3}, reference="O3",
+                         documents=[document(OPINION, content)]))
+
+    def ways_to_read(visitor):
+        archive = archive_of(visitor.get("suit/case.html")[1])
+        return [visitor.get(f"suit/papers/{sm3(content)}")[0] == 200,
+                sm3(content) in str(visitor.get("suit")[1]),
+                sm3(content) in str(visitor.get("papers")[1]),
+                content in map(archive.read, archive.namelist())]
+
+    check("an opinion on a withheld exhibit is withheld too",
+          not any(ways_to_read(guarantor)) and all(ways_to_read(keeper)), ways_to_read(guarantor))
+    check("she still reads the opinion on her own exhibit",
+          responses_of(guarantor.get("papers")[1]["papers"])[1]["text"] == DENIED["text"])
+    case.act("clerk", 2, "share", paper=UNSENT["paper"], is_shared=True)
+    check("and the whole document once the clerk shares the exhibit", all(ways_to_read(guarantor)))
 
 
 def main():
@@ -113,7 +139,8 @@ def main():
         for content in DOCUMENTS.values():
             case.filer.put(content)
         check_defects(case)
-        check_taking(case, keeper)
+        guarantor = check_taking(case, keeper)
+        check_withheld(case, keeper, guarantor)
     check.finish()
 
 

@@ -14,7 +14,6 @@
 #include "app/court/party/party_kept.h"
 #include "app/court/party/served_papers.h"
 #include "app/court/party/shared_papers.h"
-#include "app/court/plaintiff_response.h"
 #include "base/content_type.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -398,11 +397,11 @@ static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer
     PARTY_CALL(ONLY_SERVED);
     DEFER(json_unref) json_t *list = json_array();
     for (size_t i = 0; i < p.defendant->papers_n; i++) {
-        json_t *paper = NULL;
-        TRY(party_checked_paper_json(&p.desk, &p.defendant->papers[i], &paper));
-        const struct paper_key key = {p.defendant->place, p.defendant->papers[i].step.number};
-        plaintiff_response_set(p.visit.of.open.line, key, paper);
+        const struct submitted_paper *own = &p.defendant->papers[i];
+        json_t                       *paper = NULL;
+        TRY(party_checked_paper_json(&p.desk, own, &paper));
         if (json_array_append_new(list, paper) != 0) return GZ_MEMORY;
+        TRY(served_response_set(&p.visit.of, p.defendant, own->step.number, paper));
     }
     *answer = json_pack("{s:O}", "papers", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

@@ -1,7 +1,8 @@
 #include "app/court/party/served_papers.h"
 
 #include "app/court/court_files.h"
-#include "app/response.h"
+#include "app/court/party/shared_papers.h"
+#include "app/court/plaintiff_response.h"
 #include "base/text.h"
 #include "core/verify.h"
 #include "host/json_member.h"
@@ -26,7 +27,38 @@ static bool is_served_slot(const json_t *document)
                                         "calculation", "evidence_list", "amendment_request"};
     for (size_t i = 0; i < COUNT_OF(slots); i++)
         if (json_member_is(document, "slot", slots[i])) return true;
-    return response_kind_of(json_member_bytes(document, "slot")) != RESPONSE_KINDS;
+    return false;
+}
+
+/* The plaintiff's response names and may quote each paper that it answers, so its document reaches
+ * only a defendant who may read them all. false: no response has this document. */
+static bool is_served_response(const struct party_case *c, const struct case_defendant *d,
+                               const json_t *sm3)
+{
+    const struct paper_reader reader = {READER_DEFENDANT, d->place};
+    const json_t             *joined;
+    size_t                    i, papers_n = 0;
+    json_array_foreach(json_object_get(c->open.line, "responses"), i, joined) {
+        if (!json_equal(json_object_get(json_object_get(joined, "shown"), "sm3"), sm3)) continue;
+        const struct paper_key        key = paper_key_decode(joined);
+        const struct case_defendant  *author = party_case_defendant(c, key.party);
+        const struct submitted_paper *p =
+            author == NULL ? NULL : case_defendant_paper(author, key.paper);
+        if (p == NULL || !shared_paper_reaches(c, author, p, reader)) return false;
+        papers_n++;
+    }
+    return papers_n > 0;
+}
+
+enum gz_err served_response_set(const struct party_case *c, const struct case_defendant *d,
+                                int64_t number, json_t *shown)
+{
+    plaintiff_response_set(c->open.line, (struct paper_key){d->place, number}, shown);
+    json_t *whole = json_object_get(shown, "response");
+    if (whole == NULL || is_served_response(c, d, json_object_get(whole, "sm3"))) return GZ_OK;
+    json_t *own_part = json_copy(whole);
+    (void)json_object_del(own_part, "sm3");
+    return json_object_set_new(shown, "response", own_part) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 json_t *served_documents(const struct party_case *c, const struct case_defendant *d)
@@ -37,7 +69,8 @@ json_t *served_documents(const struct party_case *c, const struct case_defendant
     json_t                    *list = json_array(), *document;
     size_t                     i;
     json_array_foreach(json_object_get(c->open.line, "documents"), i, document)
-        if (is_served_slot(document)) (void)json_array_append(list, document);
+        if (is_served_slot(document) || is_served_response(c, d, json_object_get(document, "sm3")))
+            (void)json_array_append(list, document);
     DOCKET_EACH(e, &c->open.course.docket) {
         const bool is_his =
             e->party == d->place

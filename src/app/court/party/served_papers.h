@@ -3,8 +3,12 @@
 #include "app/court/party/party_case.h"
 
 /* A new list of documents {"slot", "name", "sm3"}: the complaint with its annexes and amendments,
- * and the court's papers that have reached him. NULL: out of memory. */
-json_t *served_documents(const struct party_case *c, const struct case_defendant *d);
+ * the plaintiff's responses to papers that he may read, and the court's papers that have reached
+ * him. NULL: out of memory. */
+json_t     *served_documents(const struct party_case *c, const struct case_defendant *d);
+/* plaintiff_response_set for his own paper. It names the document only if he may open that. */
+enum gz_err served_response_set(const struct party_case *c, const struct case_defendant *d,
+                                int64_t number, json_t *shown);
 /* The newest decision, once he may read it. Otherwise NULL. */
 const struct docket_entry *served_decision(const struct party_case     *c,
                                            const struct case_defendant *d);

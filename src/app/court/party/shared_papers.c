@@ -34,6 +34,15 @@ static bool has_personal_number(const json_t *typed)
     return false;
 }
 
+/* An exhibit may be the photograph of a paper of a private kind, or of a power of attorney. */
+static bool is_named_as_private(const char *name)
+{
+    static const char *const words[] = {"地址", "住址", "调解", "和解", "还款方案", "委托书"};
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (strstr(name, words[i]) != NULL) return true;
+    return false;
+}
+
 struct sharing_advice shared_paper_advice(const struct submitted_paper *p)
 {
     if (!is_exchanged_kind(p->step.kind))
@@ -43,6 +52,9 @@ struct sharing_advice shared_paper_advice(const struct submitted_paper *p)
     if (p->is_on_paper)
         return (struct sharing_advice){SHARING_ON_REVIEW,
                                        "扫描件可能含有身份证件、住址或电话，请查阅后决定"};
+    if (is_named_as_private(p->content.name))
+        return (struct sharing_advice){SHARING_ON_REVIEW,
+                                       "可能是住址、调解方案或委托材料，请查阅后决定"};
     if (has_personal_number(p->content.json))
         return (struct sharing_advice){SHARING_ON_REVIEW,
                                        "文字中可能含有手机号码或身份证号码，请查阅后决定"};

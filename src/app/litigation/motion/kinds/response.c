@@ -149,13 +149,14 @@ static enum gz_err say_way(struct motion_writing *d, enum response_kind kind)
     DEFER(json_unref) json_t *rules = court_rules_decode(&feed);
     json_object_set_new(
         d->form, "says",
-        json_sprintf("请先查阅被告的材料，再逐项填写。%s%s",
-                     json_array_size(d->found) == PAPERS_MAX
-                         ? "每份意见至多 20 项，其余的请在提交后另行起草。"
-                         : "",
-                     platform_takes_kind(rules, response_kind_code(kind))
-                         ? "提交后，法官和各被告均可查阅。"
-                         : "该法院不在线接收此类意见：批准后请打印盖章，到法院窗口提交。"));
+        json_sprintf(
+            "请先查阅被告的材料，再逐项填写。%s%s",
+            json_array_size(d->found) == PAPERS_MAX
+                ? "每份意见至多 20 项，其余的请在提交后另行起草。"
+                : "",
+            platform_takes_kind(rules, response_kind_code(kind))
+                ? "提交后，法官和提交材料的被告可以查阅；材料已发送其他被告的，其他被告也可查阅。"
+                : "该法院不在线接收此类意见：批准后请打印盖章，到法院窗口提交。"));
     return GZ_OK;
 }
 
