@@ -133,6 +133,40 @@ def check_address(case, keeper, guarantor):
         "SELECT count(*) FROM party_paper WHERE kind = 5 AND removed_ms > 0") == [(2,)])
 
 
+def check_address_outside(case, keeper, guarantor):
+    def asked():
+        """For the guarantor: on the case's page, on the defendants' page, and in the list."""
+        return [*("domicile_question" in clerk_reads(path)["parties"][-1]
+                  for path in ("S", "S/defendants")),
+                "罗春燕在内地有无住所，待确认" in str(clerk.call("GET", "cases")[1])]
+
+    def clerk_reads(path):
+        return clerk.call("GET", f"cases/ccb.sd/{path}")[1]
+
+    clerk = case.staff["clerk"]
+    code, refusal = guarantor.submit("address", **OWN | {"address": "新街👍9号"})
+    check("an address that cannot be printed is refused",
+          code == 400 and "无法打印" in refusal["detail"], refusal)
+    check("addresses in the mainland prompt no question", not any(asked()), asked())
+    before = status(case.filer, "S")
+    guarantor.submit("address", **OWN | {"address": "香港九龙弥敦道9号"})
+    check("one outside prompts the question about her domicile", all(asked()), asked())
+    check("and tells the others nothing",
+          status(case.filer, "S") == before and "弥敦道" not in str(keeper.get("others")[1]))
+    case.enter_step("clerk", "domicile", party=3, result="mainland")
+    check("the clerk's entry answers it", not any(asked()), asked())
+    case.act("clerk", 3, "address", PDF + b"%moved", on=day(0), address="澳门新马路1号")
+    check("a later address on paper prompts it again", all(asked()), asked())
+    for _ in range(2):
+        case.desk("clerk", "docket", {"code": "domicile", "party": 3, "result": "mainland"}, None)
+    entries = [e for e in status(case.filer, "S")["docket"] if e["code"] == "domicile"]
+    check("and the same answer ends it, with one more entry",
+          not any(asked()) and len(entries) == 2, entries)
+    case.commands.act("clerk", "correct", "S", "--text", "号码有误",
+                      "--set", "/participants/2/id_number=H12345678")
+    check("another person in her place does not inherit her domicile", all(asked()), asked())
+
+
 def check_authority(keeper, guarantor):
     agent = keeper.call("POST", "agents", {
         "act": "appoint", "name": "韩律", "number": LAWYER, "relation": "律师",
@@ -155,6 +189,7 @@ def main():
         check_authority(keeper, guarantor)
         check_address(case, keeper, guarantor)
         check_concessions(case, guarantor)
+        check_address_outside(case, keeper, guarantor)
     check.finish()
 
 

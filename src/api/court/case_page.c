@@ -161,5 +161,6 @@ enum gz_err case_page(const struct court_desk *d, struct bytes reference, json_t
     TRY(court_filer_of(d->court, d->db, suit.filer_id, &filer));
     desk.filer = &filer;
     TRY(open_case_init(&c, &desk, &suit));
+    TRY(domicile_read_addresses(&c));
     return write_page(&c, out);
 }

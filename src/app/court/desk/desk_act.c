@@ -257,18 +257,21 @@ static enum gz_err act_notice(struct doing *d, enum court_state to)
 
 /* --- a wrong registration --------------------------------------------------------------------- */
 
-/* Service on the former person starts no period for the new one, and opens nothing to him. */
-static enum gz_err strike_service(struct doing *d, int place)
+/* Service on the former person starts no period for the new one, and opens nothing to him. The
+ * former person's domicile is not his either. */
+static enum gz_err strike_former_person(struct doing *d, int place)
 {
     DEFER(docket_fini) struct docket docket = {0};
     TRY(docket_decode(d->status, &docket));
     DOCKET_EACH(e, &docket) {
-        if (e->code != DOCKET_SERVED || e->party != place) continue;
+        if (!docket_is(e, DOCKET_BIT(SERVED) | DOCKET_BIT(DOMICILE)) || e->party != place) continue;
         DEFER(json_unref) json_t *members = docket_strike_members(docket_stored(d->status, e));
         const struct docket_draft strike = {.by = d->entry.by,
                                             .code = "struck",
                                             .at = d->desk->now,
-                                            .text = "被告的证件号码已更正，须重新送达",
+                                            .text = e->code == DOCKET_SERVED
+                                                        ? "被告的证件号码已更正，须重新送达"
+                                                        : "被告的证件号码已更正，须重新确认住所",
                                             .more = members};
         if (members == NULL) return GZ_MEMORY;
         TRY(filing_status_change(d->f, d->status, &strike));
@@ -292,7 +295,7 @@ static enum gz_err correct_values(struct doing *d, json_t *line)
             strcasecmp(former, json_member_str(party, "id_number")) == 0)
             continue;
         TRY(party_place_clear(d->desk->db, key, time_to_ms(d->desk->now)));
-        TRY(strike_service(d, key.place));
+        TRY(strike_former_person(d, key.place));
     }
     return GZ_OK;
 }

@@ -6,8 +6,10 @@
 #include "app/court/court_files.h"
 #include "app/court/docket_double.h"
 #include "app/court/desk/docket_form.h"
+#include "app/court/desk/domicile_question.h"
 #include "app/court/desk/findings.h"
 #include "app/court/make_receipt.h"
+#include "app/court/party/party_case.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
 #include "app/docket.h"
@@ -250,6 +252,19 @@ static enum gz_err check_form(const struct entering *e, const struct docket_form
     return GZ_OK;
 }
 
+/* *out: the entry that already says the same, or NULL. The same domicile is news if a later address
+ * has raised the question again. */
+static enum gz_err find_known_step(const struct entering *e, const struct docket_entry **out)
+{
+    DEFER(party_case_fini) struct party_case c = {0};
+    const bool may_repeat = is_entering(e, "notice") || is_entering(e, "finding");
+    *out = may_repeat ? NULL : docket_double_of(&e->course.docket, &e->entry);
+    if (*out == NULL || (*out)->code != DOCKET_DOMICILE) return GZ_OK;
+    TRY(party_case_open(&c, e->desk, e->suit->id));
+    if (domicile_question(&c.open, (*out)->party) != NULL) *out = NULL;
+    return GZ_OK;
+}
+
 static enum gz_err enter_step(struct entering *e)
 {
     const struct docket_form *form = docket_form_of(e->entry.code);
@@ -265,9 +280,8 @@ static enum gz_err enter_step(struct entering *e)
     if (is_entering(e, "domicile") && e->entry.text == NULL)
         e->entry.text =
             docket_result_label(docket_result_of(json_member_str(e->members, "result")));
-    const struct docket_entry *known = is_entering(e, "notice") || is_entering(e, "finding")
-                                           ? NULL
-                                           : docket_double_of(&e->course.docket, &e->entry);
+    const struct docket_entry *known;
+    TRY(find_known_step(e, &known));
     if (known != NULL) return enter_double(e, docket_stored(e->status, known));
     TRY(check_single_end(e));
     if (e->order->can_give_reason) TRY(check_unusual_decision(e));

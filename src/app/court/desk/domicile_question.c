@@ -1,8 +1,30 @@
 #include "app/court/desk/domicile_question.h"
 
+#include "app/court/party/party_case.h"
 #include "base/identity_document.h"
 #include "host/json_member.h"
 #include "litigation/case/domicile.h"
+#include "store/court/party_rows.h"
+
+enum gz_err domicile_read_addresses(struct open_case *c)
+{
+    DEFER(party_case_fini) struct party_case whole = {0};
+    int64_t                                  changes = 0;
+    TRY(party_state_changes(c->desk->db, c->suit->id, &changes));
+    if (changes == 0) return GZ_OK;
+    TRY(party_case_open(&whole, c->desk, c->suit->id));
+    memcpy(c->outside_address_ms, whole.open.outside_address_ms, sizeof c->outside_address_ms);
+    return GZ_OK;
+}
+
+/* Staff who entered a domicile in the mainland did not know of an address that came later. */
+static bool has_new_outside_address(const struct open_case *c, int place,
+                                    const struct docket_entry *domicile)
+{
+    if (place > PARTY_PLACE_MAX || c->outside_address_ms[place] == 0) return false;
+    return domicile == NULL || (domicile->result == RESULT_MAINLAND &&
+                                time_to_ms(domicile->at) < c->outside_address_ms[place]);
+}
 
 static bool has_document_from_outside(const json_t *participant, struct date today)
 {
@@ -25,7 +47,10 @@ const char *domicile_question(const struct open_case *c, int place)
 {
     if (!case_course_has_party(&c->course, place) || c->course.roles[place - 1] == CASE_PLAINTIFF)
         return NULL;
-    if (docket_domicile(&c->course.docket, place) != NULL || !may_periods_run(c)) return NULL;
+    if (!may_periods_run(c)) return NULL;
+    const struct docket_entry *domicile = docket_domicile(&c->course.docket, place);
+    if (has_new_outside_address(c, place, domicile)) return "被告确认的送达地址不在内地";
+    if (domicile != NULL) return NULL;
     const json_t *participant = json_array_get(c->roll, (size_t)place - 1);
     if (domicile_address_is_outside(json_member_bytes(participant, "address")))
         return "起诉状所列地址不在内地";

@@ -1,8 +1,11 @@
 /* When the court's staff are asked whether a party has a domicile in the mainland. His identity
- * document and address only prompt the question; what staff enter decides (case/domicile.h). */
+ * document and addresses only prompt the question; what staff enter decides (case/domicile.h). */
 #pragma once
 #include "app/court/filing/open_case.h"
 
+/* Lets the addresses that the defendants have confirmed prompt the question. Call it first, unless
+ * c belongs to a party_case. */
+enum gz_err domicile_read_addresses(struct open_case *c);
 /* Why staff should answer it for the party in this place, as a static sentence. NULL: nothing
  * prompts it, it is answered, or no period depends on it any more. */
 const char *domicile_question(const struct open_case *c, int place);

@@ -4,6 +4,7 @@
 
 #include "app/court/desk/case_next.h"
 #include "app/court/desk/desk_watch.h"
+#include "app/court/desk/domicile_question.h"
 #include "app/court/desk/listed_work.h"
 #include "app/court/desk/suit_terms.h"
 #include "app/court/filed_value.h"
@@ -308,6 +309,7 @@ static enum gz_err make_case(struct suit_lister *l, const struct unsealed_suit *
     DEFER(open_case_fini) struct open_case c = {0};
     DEFER(json_unref) json_t              *head = NULL, *rows = NULL;
     TRY(open_case_init(&c, &l->desk, &s->row));
+    TRY(domicile_read_addresses(&c));
     TRY(open_case_head(&c, &head));
     TRY(case_next_rows(&c, &rows));
     for (size_t i = 0; i < json_array_size(rows); i++)

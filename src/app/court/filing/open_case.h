@@ -2,6 +2,7 @@
 #pragma once
 #include "app/docket.h"
 #include "app/court/court_desk.h"
+#include "litigation/case/party_stage.h"
 
 struct open_case {
     const struct court_desk *desk;
@@ -11,6 +12,9 @@ struct open_case {
     struct case_course       course;
     struct case_standing     standing;
     struct date              today;
+    /* By place: when he last gave the court an address outside the mainland, or 0. Only
+     * party_case_open and domicile_read_addresses set it. */
+    int64_t                  outside_address_ms[PARTY_PLACE_MAX + 1];
 };
 /* desk and suit are borrowed. For open_case_head the desk has the key of the suit's filer open. */
 enum gz_err open_case_init(struct open_case *c, const struct court_desk *d,

@@ -305,6 +305,8 @@ static enum gz_err commit_event(struct party_action *a)
     for (size_t i = 0; i < a->defendant->papers_n; i++)
         TRY(update_paper(a, &a->defendant->papers[i]));
     if (a->typed.content != NULL) TRY(add_new_paper(a));
+    /* The suit's new place tells the lists (desk_row.h) to ask about his domicile. */
+    if (submitted_paper_is_from_outside(&a->typed.paper)) TRY(filing_row_set(db, &a->of.suit));
     return staged_files_commit(&a->staged, db);
 }
 

@@ -153,7 +153,7 @@ static void apply_docket(const struct party_case *c, struct case_defendant *d)
         d->step.state = DEFENDANT_CLOSED;
 }
 
-static enum gz_err load_defendant(const struct party_case *c, struct case_defendant *d)
+static enum gz_err load_defendant(struct party_case *c, struct case_defendant *d)
 {
     const struct party_key   key = {c->suit.id, d->place};
     struct defendant_loading l = {c, d};
@@ -169,6 +169,9 @@ static enum gz_err load_defendant(const struct party_case *c, struct case_defend
         TRY(party_agent_list(c->desk.db, key, load_agent, &l));
     }
     apply_docket(c, d);
+    for (size_t i = 0; i < d->papers_n; i++)
+        if (submitted_paper_is_from_outside(&d->papers[i]))
+            c->open.outside_address_ms[d->place] = time_to_ms(d->papers[i].received_at);
     return GZ_OK;
 }
 

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/case/domicile.h"
 
 enum { NAME_MAX_CHARACTERS = 60, ITEM_MAX = 9999, MONTHS_MAX = 360 };
 enum { ADDRESS_MAX_CHARACTERS = 200, PHONE_DIGITS_MIN = 7, PHONE_DIGITS_MAX = 20 };
@@ -182,6 +183,12 @@ struct paper_content paper_content_decode(const json_t *json)
         json_member_str(json, "phone"), json_member_str(json, "employer")};
     (void)!money_decode(bytes_str(json_member_str(json, "monthly")), &c.monthly);
     return c;
+}
+
+bool submitted_paper_is_from_outside(const struct submitted_paper *p)
+{
+    return p->step.kind == PARTY_PAPER_ADDRESS &&
+           domicile_address_is_outside(bytes_str(p->content.contact.address));
 }
 
 struct date submitted_paper_forward_by(const struct submitted_paper *p)

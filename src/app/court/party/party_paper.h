@@ -69,6 +69,8 @@ enum gz_err paper_content_read(enum party_paper_kind kind, const json_t *body, b
                                json_t **out, struct buf *why);
 struct paper_content paper_content_decode(const json_t *json);
 
+/* Whether it is a confirmation of an address outside the mainland. */
+bool        submitted_paper_is_from_outside(const struct submitted_paper *p);
 /* The last day on which the clerk may forward it. */
 struct date submitted_paper_forward_by(const struct submitted_paper *p);
 /* A new string such as 对证据3的质证意见 or 证据：转账截图. */
