@@ -5,12 +5,14 @@ import State from '../phone/State.vue'
 import Question from './Question.vue'
 import { useQuestions } from './questions'
 import Sign from './Sign.vue'
+import { served } from './suit'
 
 /** One question a screen, and then the list of all replies. */
 const at = Number(useRoute().params.number)
 const { data, error, reload } = useQuestions()
 const question = computed(() => data.value?.questions[at - 1])
 const count = computed(() => data.value?.questions.length ?? 0)
+const readers = computed(() => (served.value.defendants.length > 1 ? '银行和其他被告' : '银行'))
 </script>
 
 <template>
@@ -28,6 +30,6 @@ const count = computed(() => data.value?.questions.length ?? 0)
       <RouterLink v-if="at < count" class="button" :to="`/answer/${at + 1}`">下一个</RouterLink>
       <RouterLink v-else class="button" to="/answer">看一遍</RouterLink>
     </div>
-    <p class="safe">写了一半的存在法院，银行看不到。送出以后，法院会转给银行。</p>
+    <p class="safe">写了一半的存在法院，银行看不到。送出以后，法院会转给{{ readers }}。</p>
   </template>
 </template>

@@ -6,7 +6,7 @@ import Deadline from './Deadline.vue'
 import Outcome from './Outcome.vue'
 import Row from './Row.vue'
 import Seats from './Seats.vue'
-import { isOpen, papersOf, served, suit, who } from './suit'
+import { isOpen, papers, papersOf, served, suit, who } from './suit'
 import { leave } from './visit'
 import { evidenceSummary, minuteOf, OUTCOMES } from './words'
 
@@ -15,6 +15,11 @@ const demand = computed(() => {
   return role === 'borrower' ? `银行要${who.value}还` : `银行起诉了${who.value}，说${borrower}欠`
 })
 const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way === 'on').length)
+const sentSummary = computed(() => {
+  if (!served.value.papers) return '您还没有交过材料'
+  const hasResponse = papers.value.some((paper) => paper.response)
+  return `${served.value.papers} 件，有回执${hasResponse ? '。银行有书面意见，请点开看' : ''}`
+})
 </script>
 
 <template>
@@ -69,9 +74,7 @@ const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way ===
         >现在：{{ onlineSteps ? `${onlineSteps} 步在网上办` : '都到法院办' }}</Row
       >
     </template>
-    <Row title="法院收到的" to="/sent">{{
-      served.papers ? `${served.papers} 件，有回执` : '您还没有交过材料'
-    }}</Row>
+    <Row title="法院收到的" to="/sent">{{ sentSummary }}</Row>
     <Row v-if="!suit.agent" title="请人代理" to="/agents">请律师或家人替{{ who }}办</Row>
     <Row title="给律师一份" to="/copy">全部材料存成一个文件</Row>
     <Row title="用纸办" to="/paper">下载表格，交到法院窗口</Row>

@@ -19,8 +19,9 @@ const { data, error, reload } = useLoad(() => taken(party.GET('/party/api/others
     <div v-for="paper in who.papers" :key="paper.number" class="body paper-row">
       <h3>{{ paper.label }}</h3>
       <p class="small">
-        法院 {{ longDate(paper.came_on) }}收到{{ paper.is_late ? '，是过了期限交的' : '' }}。
-        <template v-if="paper.fixed"
+        法院 {{ longDate(paper.came_on) }}收到{{
+          paper.is_late ? '，是过了期限交的' : ''
+        }}。<template v-if="paper.fixed"
           >法院核对过，从 {{ longDate(paper.fixed) }}起没有改过。</template
         >
         <template v-else-if="paper.result">法院核验的结果：{{ paper.result_label }}。</template>
@@ -47,6 +48,9 @@ const { data, error, reload } = useLoad(() => taken(party.GET('/party/api/others
 <style scoped>
 .paper-row {
   border-top: 1px solid var(--line);
+}
+.card > .title {
+  padding-bottom: 12px;
 }
 h3 {
   font-size: inherit;

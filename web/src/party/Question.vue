@@ -36,7 +36,9 @@ const exhibits = computed(() =>
 
 <template>
   <section class="card">
-    <h2 class="title">{{ question.asks }}</h2>
+    <h2 class="title">
+      <Kept>{{ question.asks }}</Kept>
+    </h2>
     <div class="body">
       <p v-if="typed.claim" class="quote">
         <small>银行说</small><Kept>{{ typed.claim }}</Kept>
@@ -101,3 +103,10 @@ const exhibits = computed(() =>
     </div>
   </section>
 </template>
+
+<style scoped>
+/* A question is often longer than a line and has no comma to break at. */
+.title {
+  word-break: normal;
+}
+</style>

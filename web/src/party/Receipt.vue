@@ -14,6 +14,7 @@ const router = useRouter()
 const number = Number(params.number)
 const paper = computed(() => papers.value.find((one) => one.number === number))
 const url = (part: string) => seatUrl(`papers/${number}/${part}`)
+const onward = query.next === '/address' ? '下一步：确认收文件的地址' : '接着办'
 const print = () => window.print()
 
 const mayTakeBack = computed(
@@ -57,7 +58,7 @@ const takeBack = async () => {
         </p>
         <p v-if="paper.content.text" class="quote"><small>您写的</small>{{ paper.content.text }}</p>
         <RouterLink class="button" :to="String(query.next ?? '/')">{{
-          query.next ? '接着办' : '回到我的案件'
+          query.next ? onward : '回到我的案件'
         }}</RouterLink>
         <Download :url="url('file')" :name="paper.label">打开交的文件</Download>
       </div>

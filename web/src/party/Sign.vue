@@ -10,7 +10,7 @@ import State from '../phone/State.vue'
 import Action from './Action.vue'
 import { party, type Schemas } from './client'
 import Download from './Download.vue'
-import { draft, saveDraft, useTyped } from './draft'
+import { draft, saveDraft, unprintable, useTyped } from './draft'
 import LongText from './LongText.vue'
 import { CHOICES, claimedPayments, collectReplies, replyTo } from './replies'
 import { forSeat, papersOf, seatUrl, submit, suit, who } from './suit'
@@ -32,6 +32,7 @@ const lines = questions.map((question) => {
   const says = CHOICES[question.subject].find(({ key }) => key === reply.choice)?.says ?? '没有答'
   return { asks: question.asks, choice, says, reason: paid.join('') + reply.text }
 })
+const isUnprintable = (text: string) => unprintable.value.some((one) => text.includes(one))
 const counted = (choice: string, words: string) => {
   const count = lines.filter((line) => line.choice === choice).length
   return count ? [`${count} ${words}`] : []
@@ -82,8 +83,10 @@ const send = async () => {
     <h2 class="title">{{ summary.join('，') || '您没有提出不同意见' }}</h2>
     <RouterLink v-for="(line, i) in lines" :key="i" class="link" :to="`/answer/${i + 1}`">
       <span
-        >{{ line.asks
-        }}<i v-if="line.choice === 'no'" class="small lines">{{ line.reason }}</i></span
+        >{{ line.asks }}<i v-if="line.choice === 'no'" class="small lines">{{ line.reason }}</i
+        ><i v-if="line.choice === 'no' && isUnprintable(line.reason)" class="small unprintable"
+          >这里有印不出的字，请点开修改。</i
+        ></span
       >
       <Mark v-if="line.choice === 'no'" tone="warn" plain>{{ line.says }}</Mark>
       <span v-else class="end">{{ line.says }}</span>
@@ -140,3 +143,16 @@ const send = async () => {
     >。
   </p>
 </template>
+
+<style scoped>
+.link .mark {
+  max-width: 40%;
+  white-space: normal;
+}
+.link .unprintable {
+  color: var(--bad);
+}
+#concessions:last-child {
+  padding-bottom: 14px;
+}
+</style>

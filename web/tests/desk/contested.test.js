@@ -235,7 +235,7 @@ step('the answer becomes a 答辩状 in which silence is not consent', async () 
 })
 
 step('the borrower corrects the address that the bank gave', async () => {
-  await tap(phone, '接着办')
+  await tap(phone, '下一步：确认收文件的地址')
   assert.ok(await phone.getByLabel('收文件的地址').inputValue())
   await type('收文件的地址', '澜屿县新街9号')
   await type('电话', '15400000009')
