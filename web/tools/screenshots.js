@@ -276,7 +276,7 @@ const takeAnswer = async (guarantor) => {
   const steps = await phone.locator('.steps i').count()
   for (let next = 2; next <= steps; next++) await phone.click(`.pair a[href$="/answer/${next}"]`)
   await phone.click('.pair a[href$="/answer"]')
-  await phone.locator('main details').waitFor()
+  await phone.locator('#concessions').waitFor()
   await phone.locator('main button').last().click()
   await phone.waitForURL(/\/sent\/\d/)
 }
