@@ -166,25 +166,35 @@ enum gz_err staff_rescues_since(struct db *db, int64_t since_s, staff_event_visi
     return visit_staff_events(&q, visit, ctx);
 }
 
+static enum gz_err read_was_begun(struct db *db, bool *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT count(*) FROM staff_event WHERE kind = ?", &q));
+    bind_i64(&q, ACCOUNT_BEGIN);
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0) > 0;
+    return GZ_OK;
+}
+
+/* Every request asks this in open mode, so the accounts' history is read only if it can matter. */
 enum gz_err people_mode_get(struct db *db, enum people_mode *out)
 {
     static const char sql[] =
         "SELECT (SELECT count(*) FROM staff_sweep),"
-        " (SELECT count(*) FROM staff_event WHERE kind = ?),"
         " (SELECT count(DISTINCT a.role) FROM staff s JOIN account a ON a.id = s.account_id"
         " WHERE s.used_on <> 0 AND a.role IN (?, ?, ?)),"
         " (SELECT count(*) FROM staff WHERE state > ?)";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ACCOUNT_BEGIN);
     bind_i64(&q, ROLE_OPERATOR);
     bind_i64(&q, ROLE_SECURITY);
     bind_i64(&q, ROLE_AUDITOR);
     bind_i64(&q, ACCOUNT_ASKED);
     TRY(statement_row(&q));
-    const bool has_first_day = column_i64(&q, 0) > 0, was_begun = column_i64(&q, 1) > 0;
-    const bool has_administrators = column_i64(&q, 2) == 3, has_factors = column_i64(&q, 3) > 0;
-    if (has_first_day || (was_begun && has_administrators)) *out = PEOPLE_NAMED;
+    const bool has_administrators = column_i64(&q, 1) == 3, has_factors = column_i64(&q, 2) > 0;
+    bool       is_named = column_i64(&q, 0) > 0;
+    if (!is_named && has_administrators) TRY(read_was_begun(db, &is_named));
+    if (is_named) *out = PEOPLE_NAMED;
     else *out = has_factors ? PEOPLE_OPEN_WITH_CODES : PEOPLE_OPEN;
     return GZ_OK;
 }
