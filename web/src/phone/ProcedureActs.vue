@@ -23,7 +23,7 @@ const choose = (act?: Act) => {
 }
 if (props.isOpen) choose(props.acts[0])
 
-const isTyped = () => chosen.value?.fields.some((f) => values.value[f.key] !== (f.known ?? ''))
+const isTyped = () => chosen.value?.fields?.some((f) => values.value[f.key] !== (f.known ?? ''))
 const remember = () =>
   keepUnsent(props.url, isTyped() ? { act: chosen.value?.key, values: values.value } : undefined)
 /** The session may arrive after the form, or begin anew while the form is open. */
