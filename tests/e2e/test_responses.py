@@ -10,10 +10,9 @@ from support.bank_desk import PASSWORDS
 from support.consortium import Checks, Consortium, free_ports
 from support.courts import file_all, filings
 from support.played_loan import SCAN, CourtStaff
+from support.settling import Loan, World, text_of
 from support.small_files import png
 from support.waiting import until
-
-from test_settlements import Loan, World, text_of
 
 check = Checks()
 OPINION, REPLY = "evidence_opinion", "jurisdiction_reply"

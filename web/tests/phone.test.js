@@ -283,7 +283,7 @@ test('the first screen follows the stage', async () => {
     assert.equal(
       /您不用还/.test(words),
       name.startsWith('freed'),
-      `never says 「法院判您不用还」: unless the judgment frees him (${name})`,
+      `never says 「不用还」: unless the judgment frees him (${name})`,
     )
     assert.equal(
       /已经付清/.test(words),
