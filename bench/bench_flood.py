@@ -10,7 +10,6 @@ import http.client
 import json
 import re
 import socket
-import statistics
 import sys
 import threading
 import time
@@ -88,7 +87,8 @@ def browse(desk: Any, seconds: float) -> tuple[list[float], float]:
 
 def measure(chain: Any, seconds: float) -> None:
     port = free_ports(1)
-    add_lines(chain.chain / "bank/config.yaml", f"customer_port: {port}")
+    add_lines(chain.chain / "bank/config.yaml", f"customer_port: {port}",
+              f"customer_url: http://127.0.0.1:{port}")
     desk = Branch(chain)
     until(lambda: is_listening(port))
     numbers = list(dict.fromkeys(one["证件号码"] for one in parties(chain.folder / "overdue")))
@@ -108,7 +108,6 @@ def measure(chain: Any, seconds: float) -> None:
         for thread in guessers:
             thread.join()
     head("staff during a flood, ms", "no flood")
-    row("a page, median", statistics.median(waits), statistics.median(quiet))
     row("a page, worst", max(waits), max(quiet), "at most 300")
     row("a sign-in, worst", sign_in, quiet_sign_in, "at most 300")
     row("growth of the process at its peak, MB", memory_mb(chain, "VmHWM") - before, 0,
