@@ -4,6 +4,7 @@
 #include "api/safeguard_gate.h"
 #include "app/audit_note.h"
 #include "app/people/second_factor.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 
@@ -45,10 +46,8 @@ static enum gz_err begin_command_session(const struct command_gate *g, const str
     char                      token[PAGE_COOKIE_SIZE];
     TRY(route_find(g->door, r, body, &(struct routed){0}));
     people_refresh();
-    if (!people_are_named() && !names_user_with_code(g, body)) {
-        TRY(buf_add_str(why, "尚未启用实名管理，无须登录：请在各命令中使用 --user"));
-        return GZ_CONFLICT;
-    }
+    if (!people_are_named() && !names_user_with_code(g, body))
+        return refuse(why, GZ_CONFLICT, "尚未启用实名管理，无须登录：请在各命令中使用 --user");
     DB_SESSION(db, g->pool);
     TRY(request_log_in(db, body, now, &who, why));
     audit_note_account(&who);

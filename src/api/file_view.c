@@ -5,6 +5,7 @@
 #include "api/attachment.h"
 #include "api/file_token.h"
 #include "api/page_budget.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "document/recognition/pdf_tool.h"
 #include "host/json_member.h"
@@ -27,12 +28,6 @@ enum file_view_kind file_view_asked(enum route_door door, const struct http_requ
     return strcmp(view, "download") == 0 ? FILE_VIEW_DOWNLOAD : FILE_VIEW_UNKNOWN;
 }
 
-static enum gz_err refuse_view(struct page_call *call, enum gz_err e, const char *why)
-{
-    TRY(buf_add_str(&call->why, why));
-    return e;
-}
-
 static bool is_pdf(const struct http_reply *reply)
 {
     return strcmp(reply->content_type, "application/pdf") == 0;
@@ -43,7 +38,7 @@ static enum gz_err name_file(struct page_call *call, struct buf *name)
     const char       *title = http_query(call->request, "name");
     const enum gz_err e =
         attachment_name(bytes_str(title == NULL ? "" : title), call->reply->content_type, name);
-    return e == GZ_MALFORMED ? refuse_view(call, e, "文件名须使用 UTF-8 编码。") : e;
+    return e == GZ_MALFORMED ? refuse(&call->why, e, "文件名须使用 UTF-8 编码。") : e;
 }
 
 /* A PDF that cannot be read has no number of pages, and can still be saved. */
@@ -72,15 +67,16 @@ static enum gz_err write_page(struct page_call *call)
     const char                *number = http_query(call->request, "page");
     DEFER(buf_fini) struct buf jpeg = {0};
     uint64_t                   page = 0;
-    if (!is_pdf(reply)) return refuse_view(call, GZ_MALFORMED, "这个文件不是 PDF，不能按页查看。");
+    if (!is_pdf(reply)) return refuse(&call->why, GZ_MALFORMED, "这个文件不是 PDF，不能按页查看。");
     if (number == NULL || text_to_u64(bytes_str(number), INT32_MAX, &page) != GZ_OK || page == 0)
-        return refuse_view(call, GZ_MALFORMED, "页码（page）须是从 1 开始的整数。");
+        return refuse(&call->why, GZ_MALFORMED, "页码（page）须是从 1 开始的整数。");
     const enum gz_err e = pdf_tool_draw_quickly(buf_bytes(&reply->body), (unsigned)page - 1, &jpeg);
     if (e == GZ_MALFORMED || e == GZ_LIMIT)
-        return refuse_view(call, e, "文件里没有这一页，或者这一页无法显示。请保存文件后再打开。");
+        return refuse(&call->why, e, "文件里没有这一页，或者这一页无法显示。请保存文件后再打开。");
     if (e == GZ_IO) log_line(LOG_WARNING, "pages", "no page is drawn: check poppler's packages");
     if (e != GZ_OK)
-        return refuse_view(call, GZ_BUSY, "这一页现在无法显示。请再试一次，或者保存文件后再打开。");
+        return refuse(&call->why, GZ_BUSY,
+                      "这一页现在无法显示。请再试一次，或者保存文件后再打开。");
     buf_fini(&reply->body);
     reply->content_type = "image/jpeg";
     return buf_add(&reply->body, buf_bytes(&jpeg));
@@ -102,7 +98,7 @@ static enum gz_err write_view(const struct file_view *v, struct page_call *call)
     if (v->kind == FILE_VIEW_FACTS) return write_facts(v, call);
     if (v->kind == FILE_VIEW_PAGE) return write_page(call);
     if (v->kind == FILE_VIEW_DOWNLOAD) return write_download(call);
-    return refuse_view(call, GZ_MALFORMED, "查看方式（view）须是 facts、page 或 download。");
+    return refuse(&call->why, GZ_MALFORMED, "查看方式（view）须是 facts、page 或 download。");
 }
 
 enum gz_err file_view_apply(const struct file_view *v, struct page_call *call)

@@ -21,6 +21,7 @@
 #include "app/people/staff_notices.h"
 #include "base/beijing.h"
 #include "base/date.h"
+#include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -188,17 +189,13 @@ static enum gz_err count_session_call(const struct page_site *s, const struct ht
 static enum gz_err check_credentials(const struct page_site *s, struct page_call *call)
 {
     const struct http_request *r = call->request;
-    if (r->body.n > SIGN_IN_BODY_MAX) {
-        TRY(buf_add_str(&call->why, "填写的内容过长，请核对后重新登录。"));
-        return GZ_LIMIT;
-    }
+    if (r->body.n > SIGN_IN_BODY_MAX)
+        return refuse(&call->why, GZ_LIMIT, "填写的内容过长，请核对后重新登录。");
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     struct sign_in_pass       pass = sign_in_pass_of(s->door, r, body, call->now);
-    if (s->takes_only_tickets && pass.way != WAY_PHONE_TICKET) {
-        TRY(buf_add_str(&call->why,
-                        "本页不能用密码登录。请从手机银行进入，或者到贷款的支行办理。"));
-        return GZ_DENIED;
-    }
+    if (s->takes_only_tickets && pass.way != WAY_PHONE_TICKET)
+        return refuse(&call->why, GZ_DENIED,
+                      "本页不能用密码登录。请从手机银行进入，或者到贷款的支行办理。");
     TRY(sign_in_gate_enter(&pass, call->reply));
     enum gz_err e = s->people.sign_in(s->people.ctx, body, call->now, &call->who, &call->why);
     /* Beyond the budget, good credentials count as a failure, because their check writes. */

@@ -3,6 +3,7 @@
 #include "api/command_gate.h"
 #include "api/page_site.h"
 #include "app/evidence/destroy_order.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -69,8 +70,7 @@ enum gz_err permit_check_order(struct db *db, struct bytes order, struct buf *wh
         TRY(guarded_acts_since(db, &(struct guarded_act){.act = ACT_LOAN_ORDER, .thing = digest},
                                count_order_signer, &signers));
     if (signers.n >= DESTROY_OPERATORS && !signers.has_destroyer) return GZ_OK;
-    TRY(buf_add_str(why, signers.has_destroyer
-                             ? "签署人不能执行本指令：请由运维岗执行\n"
-                             : "销毁指令须由两人分别登录 (guzheng sign-in) 后签署\n"));
-    return GZ_DENIED;
+    return refuse(why, GZ_DENIED,
+                  signers.has_destroyer ? "签署人不能执行本指令：请由运维岗执行\n"
+                                        : "销毁指令须由两人分别登录 (guzheng sign-in) 后签署\n");
 }

@@ -7,6 +7,7 @@
 #include "app/advice.h"
 #include "app/audit_note.h"
 #include "app/outage.h"
+#include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -46,8 +47,7 @@ enum gz_err request_admit(struct db *db, const struct route *route, const json_t
         audit_note_admitted();
         return GZ_OK;
     }
-    TRY(buf_add_str(why, permission_refusal(route->act)));
-    return GZ_DENIED;
+    return refuse(why, GZ_DENIED, permission_refusal(route->act));
 }
 
 /* The password stands in the body, and personal data in the answer. */

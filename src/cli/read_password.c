@@ -5,6 +5,8 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
+
 enum { LINE_SIZE = 1024 };
 
 void password_input_fini(struct buf *password)
@@ -36,10 +38,8 @@ static enum gz_err read_input_line(const char *what, bool is_secret, struct buf 
         (void)show_typing(true);
         fputc('\n', stderr);
     }
-    if (got == NULL || line[strcspn(line, "\r\n")] == 0 || line[0] == '\n' || line[0] == '\r') {
-        (void)buf_add_all(why, "未提供", what, "：请从标准输入给出，一行\n");
-        return GZ_MISSING;
-    }
+    if (got == NULL || line[strcspn(line, "\r\n")] == 0 || line[0] == '\n' || line[0] == '\r')
+        return refuse_all(why, GZ_MISSING, "未提供", what, "：请从标准输入给出，一行\n");
     line[strcspn(line, "\r\n")] = 0;
     const enum gz_err e = buf_add_str(out, line);
     explicit_bzero(line, sizeof line);

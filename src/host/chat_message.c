@@ -3,6 +3,7 @@
 #include <openssl/hmac.h>
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "host/host.h"
@@ -80,11 +81,9 @@ static enum gz_err check_chat_answer(enum chat_kind kind, long status, struct by
     const json_t *code = json_object_get(said, kind == CHAT_FEISHU ? "code" : "errcode");
     if (code == NULL && kind == CHAT_FEISHU) code = json_object_get(said, "StatusCode");
     if (status == 200 && json_is_integer(code) && json_integer_value(code) == 0) return GZ_OK;
-    if (status == TOO_MANY_REQUESTS || is_rate_code(kind, json_integer_value(code))) {
-        TRY(buf_addf(why, "群机器人繁忙或被限流 (HTTP %ld，错误码 %lld)：请稍后重试", status,
-                     json_integer_value(code)));
-        return GZ_LIMIT;
-    }
+    if (status == TOO_MANY_REQUESTS || is_rate_code(kind, json_integer_value(code)))
+        return refusef(why, GZ_LIMIT, "群机器人繁忙或被限流 (HTTP %ld，错误码 %lld)：请稍后重试",
+                       status, json_integer_value(code));
     if (json_integer_value(code) != 0)
         TRY(buf_addf(why, "群机器人拒收，错误码 %lld：请核对其地址、加签密钥和关键词",
                      json_integer_value(code)));

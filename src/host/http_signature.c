@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "core/base64.h"
 #include "host/host.h"
@@ -315,8 +316,7 @@ static enum gz_err refuse_request(struct http_signature *s, enum http_signature_
                                   const char *why)
 {
     s->rule = rule;
-    TRY(buf_add_str(&s->detail, why));
-    return GZ_DENIED;
+    return refuse(&s->detail, GZ_DENIED, why);
 }
 
 /* NULL: there is none. Twice is remembered: some would read the first, others the last. */

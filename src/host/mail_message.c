@@ -2,6 +2,7 @@
 
 #include <time.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "core/base64.h"
 #include "host/host.h"
@@ -164,7 +165,7 @@ enum gz_err mail_send(const struct mail_server *s, const struct mail_message *m,
     if (has_no_mechanism(&x)) x.code = CURLE_AUTH_ERROR;
     const bool is_refusal = x.code == CURLE_SEND_ERROR || x.code == CURLE_WEIRD_SERVER_REPLY;
     if (!is_refusal || x.status < SMTP_REFUSAL) return message_link_say(x.code, why);
-    TRY(buf_addf(why, "邮件服务器拒收该邮件 (SMTP %ld)：请核对 mail_from、mail_to 和 mail_user",
-                 x.status));
-    return GZ_DENIED;
+    return refusef(why, GZ_DENIED,
+                   "邮件服务器拒收该邮件 (SMTP %ld)：请核对 mail_from、mail_to 和 mail_user",
+                   x.status);
 }

@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/http_client_inside.h"
 
 enum { MESSAGE_CONNECT_MS = 10 * 1000, LOOPBACK_NET = 127 };
@@ -106,6 +107,5 @@ enum gz_err message_link_say(CURLcode code, struct buf *why)
 {
     if (code == CURLE_OK) return GZ_OK;
     if (code == CURLE_ABORTED_BY_CALLBACK) return GZ_BUSY;
-    TRY(buf_addf(why, "%s (%s)", link_advice(code), curl_easy_strerror(code)));
-    return GZ_IO;
+    return refusef(why, GZ_IO, "%s (%s)", link_advice(code), curl_easy_strerror(code));
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -110,8 +111,8 @@ enum gz_err typed_json(const char *path, struct bytes text, json_t **out, struct
     TRY(mend_json(text, &mended));
     *out = json_loadb((const char *)mended.p, mended.n, JSON_REJECT_DUPLICATES, &at);
     if (*out != NULL) return GZ_OK;
-    TRY(buf_addf(why, "%s:%d: %s (%s)\n", path, at.line, say_json_error(&at), at.text));
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "%s:%d: %s (%s)\n", path, at.line, say_json_error(&at),
+                   at.text);
 }
 
 enum gz_err typed_json_file(const char *path, size_t max, json_t **out, struct buf *why)

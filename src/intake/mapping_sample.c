@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "intake/charset.h"
@@ -10,12 +11,6 @@
 #include "intake/workbook.h"
 
 enum { SPARE_MEMORY = 8 * 1024 * 1024 };
-
-enum gz_err sample_refuse(struct buf *why, const char *sentence)
-{
-    TRY(buf_add_str(why, sentence));
-    return GZ_MALFORMED;
-}
 
 void sample_fini(struct sample *s)
 {
@@ -37,7 +32,8 @@ static enum gz_err read_sample_workbook(struct bytes content, struct sample *s, 
         e = workbook_read(content, &wish, &s->text, &what);
     s->is_saved = true;
     s->charset = CHARSET_UTF8;
-    return e == GZ_MALFORMED || e == GZ_LIMIT ? sample_refuse(why, cell_defect_hint(what)) : e;
+    return e == GZ_MALFORMED || e == GZ_LIMIT ? refuse(why, GZ_MALFORMED, cell_defect_hint(what))
+                                              : e;
 }
 
 /* Line by line, so that one spoilt row does not hide the others; the trial tells of it. */
@@ -69,8 +65,9 @@ static enum gz_err read_sample_text(struct bytes content, struct sample *s, stru
         s->is_saved = true;
     } else content = bytes_slice(content, mark_n, content.n);
     if (bytes_find(content, 0) < content.n || bytes_starts(content, BYTES_LIT("%PDF-")))
-        return sample_refuse(
-            why, "该文件不是文本，也不是 .xlsx 工作簿：压缩包请先解压，旧式 .xls 请另存为 .xlsx");
+        return refuse(
+            why, GZ_MALFORMED,
+            "该文件不是文本，也不是 .xlsx 工作簿：压缩包请先解压，旧式 .xls 请另存为 .xlsx");
     s->is_ascii = sign == SIGN_NONE;
     for (size_t i = 0; i < content.n; i++) s->is_ascii &= content.p[i] < 0x80;
     if (sign == SIGN_NONE) TRY(charset_contradicts(CHARSET_UTF8, content, &sign));
@@ -95,12 +92,13 @@ enum gz_err sample_read(struct bytes content, struct sample *out, struct buf *wh
     out->cells = arena_array(&out->arena, SAMPLE_ROWS_MAX, sizeof *out->cells);
     out->has_header = true;
     switch (first_mark(buf_bytes(&out->text))) {
-    case 0: return sample_refuse(why, "文件为空：请提供包含若干行数据的样本");
-    case '[': return sample_refuse(why, cell_defect_hint(CELL_JSON_LAYOUT));
+    case 0: return refuse(why, GZ_MALFORMED, "文件为空：请提供包含若干行数据的样本");
+    case '[': return refuse(why, GZ_MALFORMED, cell_defect_hint(CELL_JSON_LAYOUT));
     case '{': TRY(sample_read_json(out, why)); break;
     case '<': TRY(sample_read_xml(out, why)); break;
     default: TRY(sample_read_lines(out, why));
     }
-    return out->rows_n > 0 ? GZ_OK
-                           : sample_refuse(why, "样本中无数据行：请提供包含若干行数据的样本");
+    return out->rows_n > 0
+               ? GZ_OK
+               : refuse(why, GZ_MALFORMED, "样本中无数据行：请提供包含若干行数据的样本");
 }

@@ -36,4 +36,3 @@ void        sample_fini(struct sample *s); /* for DEFER; wipes */
 enum gz_err sample_read_lines(struct sample *s, struct buf *why);
 enum gz_err sample_read_json(struct sample *s, struct buf *why);
 enum gz_err sample_read_xml(struct sample *s, struct buf *why);
-enum gz_err sample_refuse(struct buf *why, const char *sentence);

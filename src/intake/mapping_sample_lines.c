@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "intake/batch_head.h"
 #include "intake/cell_split.h"
@@ -205,10 +206,12 @@ enum gz_err sample_read_lines(struct sample *s, struct buf *why)
     const struct mapping m = choose_delimiter(s, &s->columns_n);
     struct bytes         rest = buf_bytes(&s->text);
     if (m.delimiter.n == 0)
-        return sample_refuse(why, "无法识别分隔符，定长格式和以中文逗号分隔的文件均不能受理："
-                                  "请导出为以 | 或英文逗号分隔的文本");
+        return refuse(why, GZ_MALFORMED,
+                      "无法识别分隔符，定长格式和以中文逗号分隔的文件均不能受理："
+                      "请导出为以 | 或英文逗号分隔的文本");
     if (m.delimiter.p[0] < ' ' && m.delimiter.p[0] != '\t')
-        return sample_refuse(why, "各列之间是控制字符，不能受理：请导出为以 | 或逗号分隔的文本");
+        return refuse(why, GZ_MALFORMED,
+                      "各列之间是控制字符，不能受理：请导出为以 | 或逗号分隔的文本");
     s->format = m.format;
     s->delimiter = m.delimiter;
     TRY(read_header(&m, s, &rest));

@@ -2,6 +2,7 @@
 #include <libxml/parser.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "core/json_tree.h"
 #include "intake/mapping_sample.h"
 #include "intake/row_reader.h"
@@ -54,7 +55,7 @@ enum gz_err sample_read_json(struct sample *s, struct buf *why)
         put_members(s, root, (struct bytes){0});
         s->all_rows_n = ++s->rows_n;
     }
-    return s->rows_n > 0 ? GZ_OK : sample_refuse(why, cell_defect_hint(CELL_JSON_LAYOUT));
+    return s->rows_n > 0 ? GZ_OK : refuse(why, GZ_MALFORMED, cell_defect_hint(CELL_JSON_LAYOUT));
 }
 
 /* --- XML -------------------------------------------------------------------------------------- */
@@ -146,8 +147,8 @@ enum gz_err sample_read_xml(struct sample *s, struct buf *why)
         !xmlStrEqual(root->name, (const xmlChar *)"Workbook"))
         find_rows(root, &rows);
     if (rows.first == NULL)
-        return sample_refuse(
-            why,
+        return refuse(
+            why, GZ_MALFORMED,
             "该文件不是每笔一个元素的 XML（不完整、带 DOCTYPE，或是网页）：请重新导出；是表格的，"
             "另存为 .xlsx");
     s->row = path_of_element(s, rows.first);

@@ -1,5 +1,6 @@
 #include "process/bank_calls.h"
 
+#include "base/refusal.h"
 #include "host/host.h"
 #include "process/pair_config.h"
 #include "process/process.h"
@@ -24,11 +25,9 @@ enum gz_err bank_calls_configure(struct bank_calls *c, const struct config *conf
     const char *path = config_text(config, "calls_seal_key");
     if (config_integer(config, "calls_port") == 0) return GZ_OK;
     c->page.url = config_text(config, "calls_url");
-    if (!is_base_url(bytes_str(c->page.url))) {
-        TRY(buf_add_str(why,
-                        "calls_url 须为网关的地址，如 https://calls.bank.example，结尾不带 /\n"));
-        return GZ_MALFORMED;
-    }
+    if (!is_base_url(bytes_str(c->page.url)))
+        return refuse(why, GZ_MALFORMED,
+                      "calls_url 须为网关的地址，如 https://calls.bank.example，结尾不带 /\n");
     if (path[0] == 0) return GZ_OK;
     const enum gz_err e = open_calls_seal_key(c, path, config_text(config, "organisation"));
     if (e != GZ_OK) TRY(buf_add_str(why, "calls_seal_key 须为 SM2 私钥文件，权限 0600\n"));

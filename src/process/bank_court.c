@@ -2,15 +2,10 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "host/host.h"
 
 enum { CALL_THREADS = 2 };
-
-static enum gz_err refuse_entry(struct buf *why, enum gz_err e, const char *sentence)
-{
-    (void)buf_add_str(why, sentence);
-    return e;
-}
 
 /* --- keys ------------------------------------------------------------------------------------- */
 
@@ -60,7 +55,7 @@ static enum gz_err open_court_keys(const struct config *config, const struct ban
     TRY(bank_court_read_keys(config, g, &out->court, why));
     const enum gz_err e = signer_open(config_text(config, "court_key"), bank->suite, KEY_HTTP,
                                       bank->organisation, &out->signer);
-    if (e != GZ_OK) return refuse_entry(why, e, "court_key 不可用：须是本套件的私钥，权限 0600");
+    if (e != GZ_OK) return refuse(why, e, "court_key 不可用：须是本套件的私钥，权限 0600");
     out->court.signer = out->signer;
     return GZ_OK;
 }
@@ -83,7 +78,7 @@ static enum gz_err open_calls(const struct config *config, struct db_pool *pool,
     out->site.base = config_text(config, "court_call_base");
     out->site.pool = pool;
     const enum gz_err e = http_server_open(&o, &out->server);
-    return e == GZ_OK ? e : refuse_entry(why, e, "回调端口不可用 (court_call_port)");
+    return e == GZ_OK ? e : refuse(why, e, "回调端口不可用 (court_call_port)");
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */

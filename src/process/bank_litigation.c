@@ -5,6 +5,7 @@
 #include "app/litigation/settings/settings_defects.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
@@ -142,10 +143,8 @@ enum gz_err bank_litigation_remind(const struct config *config, struct bank_liti
 {
     TRY(reminder_ways_read(config, &l->ways, why));
     if (!reminder_ways_exist(&l->ways)) return GZ_OK;
-    if (l->page.days == NULL) {
-        TRY(buf_add_str(why, "本机无法办理诉讼，因此无期限可提醒：原因见上一行日志"));
-        return GZ_MISSING;
-    }
+    if (l->page.days == NULL)
+        return refuse(why, GZ_MISSING, "本机无法办理诉讼，因此无期限可提醒：原因见上一行日志");
     l->page.has_reminders = true;
     const struct reminding r = {l->page.bank, l->page.days, &l->ways, l,
                                 .house = bank_litigation_house};

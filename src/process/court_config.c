@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "ledger/genesis.h"
 #include "process/alarm_watch.h"
@@ -168,11 +169,10 @@ enum gz_err court_read_admissions(const struct config *c, struct admission **lis
     if (*list == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < *n; i++) {
         if (court_read_admission(config_map_at(c, "filers", i), &(*list)[i]) == GZ_OK) continue;
-        (void)buf_addf(why,
+        return refusef(why, GZ_MALFORMED,
                        "filers 第 %zu 项：公钥须是 keygen --purpose http 的输出，日期须如 "
                        "2026-12-31\n",
                        i + 1);
-        return GZ_MALFORMED;
     }
     return GZ_OK;
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "app/operation/journal_state.h"
+#include "base/refusal.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -177,10 +178,8 @@ static enum gz_err wait_as_standby(struct pair *p, struct buf *why)
             TRY(buf_add_str(why, w.refusal));
             return e;
         }
-        if (e != GZ_OK && e != GZ_BUSY && !w.has_joined) {
-            TRY(buf_add_all(why, "请核对 database_url：", pg_lease_cause(p->lease)));
-            return e;
-        }
+        if (e != GZ_OK && e != GZ_BUSY && !w.has_joined)
+            return refuse_all(why, e, "请核对 database_url：", pg_lease_cause(p->lease));
         if (e != GZ_OK && !w.is_cut_off)
             log_line(LOG_WARNING, "pair", "waiting for the database: %s", pg_lease_cause(p->lease));
         w.is_cut_off = e != GZ_OK;

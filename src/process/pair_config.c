@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "app/operation/backup_plan.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
@@ -50,10 +51,8 @@ enum gz_err pair_check_config(const struct config *c, struct buf *why)
     if (!pair_is_configured(c)) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(needed); i++)
         if (!has_setting(c, needed[i])) TRY(buf_addf(why, "主备部署须同时配置 %s\n", needed[i]));
-    if (realpath(pair_state_folder(c), folder) == NULL) {
-        TRY(buf_addf(why, "共享目录 %s 无法访问：请先挂载\n", pair_state_folder(c)));
-        return GZ_MALFORMED;
-    }
+    if (realpath(pair_state_folder(c), folder) == NULL)
+        return refusef(why, GZ_MALFORMED, "共享目录 %s 无法访问：请先挂载\n", pair_state_folder(c));
     for (size_t i = 0; i < COUNT_OF(shared); i++)
         if (!lies_within(config_text(c, shared[i]), folder))
             TRY(buf_addf(why, "%s 须位于 shared_folder 之内，备机接管时要用到\n", shared[i]));

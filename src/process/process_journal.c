@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -38,11 +39,9 @@ enum gz_err process_attach_journal(const struct config *c, const char *house, st
     (void)snprintf(owner, sizeof owner, "%s %s", house, config_text(c, "organisation"));
     TRY(process_journal_paths(c, &o.paths));
     TRY(backup_read_keys(c, "backup_keys", &o.readers, why));
-    if (o.readers.keys_n == 0) {
-        TRY(buf_add_str(why,
-                        "配置 journal_folder 时须同时配置 backup_keys：备份流水以这些公钥加密\n"));
-        return GZ_MALFORMED;
-    }
+    if (o.readers.keys_n == 0)
+        return refuse(why, GZ_MALFORMED,
+                      "配置 journal_folder 时须同时配置 backup_keys：备份流水以这些公钥加密\n");
     TRY(journal_attach(db, &o, why));
     journal_require_newest(db);
     return GZ_OK;
@@ -53,8 +52,7 @@ enum gz_err process_read_keepers(const struct config *c, struct keepers *out, st
     TRY(backup_read_keys(c, "keeper_keys", &out->readers, why));
     TRY(copy_path(c, "journal_folder", out->folder));
     if (out->readers.keys_n == 0 || out->readers.keys_n == KEEPERS) return GZ_OK;
-    TRY(buf_add_str(why, "keeper_keys 须是两名保管人的两把公钥\n"));
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "keeper_keys 须是两名保管人的两把公钥\n");
 }
 
 /* --- while the process runs ------------------------------------------------------------------- */

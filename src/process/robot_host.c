@@ -2,6 +2,7 @@
 
 #include <time.h>
 
+#include "base/refusal.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -33,8 +34,7 @@ static enum gz_err admit_once(void *ctx, struct buf *why)
     TRY(robot_link_call(h->link, "beat", said, &answer));
     const char *refusal = json_string_value(json_object_get(answer, "refusal"));
     if (refusal == NULL) return GZ_OK;
-    TRY(buf_add_str(why, refusal));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, refusal);
 }
 
 static enum gz_err save_state(void *ctx, const json_t *saved)

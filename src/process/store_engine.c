@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "app/operation/journal_state.h"
+#include "base/refusal.h"
 #include "host/file.h"
 
 enum { NOTE_SIZE = 16, NOTE_MODE = 0600, FOLDER_MODE = 0700 };
@@ -36,24 +37,23 @@ enum gz_err store_engine_find(const struct config *c, enum store_engine *out, st
     if (file_read(path, NOTE_SIZE, &note) != GZ_OK) note.n = 0;
     *out = store_engine_decode((struct bytes){note.p, bytes_find(buf_bytes(&note), '\n')});
     if (*out != STORE_NOWHERE) return GZ_OK;
-    TRY(buf_addf(why, "%s 无法读取或已损坏：请改正属主，或写入数据当前所在的 sqlite 或 postgres\n",
-                 path));
-    return GZ_CONFLICT;
+    return refusef(why, GZ_CONFLICT,
+                   "%s 无法读取或已损坏：请改正属主，或写入数据当前所在的 sqlite 或 postgres\n",
+                   path);
 }
 
 enum gz_err store_engine_check(const struct config *c, enum store_engine *out, struct buf *why)
 {
     TRY(store_engine_find(c, out, why));
     if (*out == STORE_NOWHERE || *out == store_engine_configured(c)) return GZ_OK;
-    TRY(buf_addf(
-        why,
+    return refusef(
+        why, GZ_CONFLICT,
         *out == STORE_SQLITE
             ? "数据在 SQLite 中，但配置了 database_url：请删除该行；如需改用 PostgreSQL，"
               "先执行 guzheng database move --to postgres --config %s\n"
             : "数据在 PostgreSQL 中，但配置缺少 database_url：请恢复该行；如需改回 SQLite，"
               "恢复后执行 guzheng database move --to sqlite --config %s\n",
-        config_source(c).path));
-    return GZ_CONFLICT;
+        config_source(c).path);
 }
 
 /* A command of root must leave no file that the process cannot read. */
@@ -66,8 +66,7 @@ static enum gz_err open_for_owner(const char *folder, const char *path, int *fd)
 
 static enum gz_err blame_folder(const char *path, struct buf *why)
 {
-    TRY(buf_addf(why, "%s 无法写入：请以运行进程的用户执行，并检查磁盘的空间\n", path));
-    return GZ_IO;
+    return refusef(why, GZ_IO, "%s 无法写入：请以运行进程的用户执行，并检查磁盘的空间\n", path);
 }
 
 enum gz_err store_engine_note(const struct config *c, enum store_engine engine, struct buf *why)
@@ -93,8 +92,8 @@ enum gz_err store_engine_lock(const struct config *c, enum store_use use, struct
     if (open_for_owner(folder, path, &fd) != GZ_OK) return blame_folder(path, why);
     if (flock(fd, (use == STORE_ALONE ? LOCK_EX : LOCK_SH) | LOCK_NB) == 0) return GZ_OK;
     file_close(&fd);
-    TRY(buf_add_str(why, use == STORE_ALONE
-                             ? "数据库正在使用：请先停止进程，并等其他命令结束 (in use)\n"
-                             : "guzheng database 正在迁移或比对：请等待其结束 (being moved)\n"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  use == STORE_ALONE
+                      ? "数据库正在使用：请先停止进程，并等其他命令结束 (in use)\n"
+                      : "guzheng database 正在迁移或比对：请等待其结束 (being moved)\n");
 }

@@ -6,6 +6,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "core/base64.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -122,14 +123,11 @@ static enum gz_err read_front(struct browser *b)
 /* Found out here at once; the driver would wait a minute for it. */
 enum gz_err browser_check_program(const struct browser_options *o, struct buf *why)
 {
-    if (access(o->program, X_OK) != 0) {
-        (void)buf_addf(why, "缺少浏览器 %s：请安装 Debian 软件包 chromium", o->program);
-        return GZ_MISSING;
-    }
+    if (access(o->program, X_OK) != 0)
+        return refusef(why, GZ_MISSING, "缺少浏览器 %s：请安装 Debian 软件包 chromium", o->program);
     if (!o->is_visible || getenv("DISPLAY") != NULL || getenv("WAYLAND_DISPLAY") != NULL)
         return GZ_OK;
-    (void)buf_add_str(why, "本机无图形桌面，无法显示浏览器窗口：请在桌面的终端中执行");
-    return GZ_MISSING;
+    return refuse(why, GZ_MISSING, "本机无图形桌面，无法显示浏览器窗口：请在桌面的终端中执行");
 }
 
 enum gz_err browser_open(const struct browser_options *o, struct browser **out, struct buf *why)
@@ -488,8 +486,7 @@ static enum gz_err heed_stop(const json_t *value, struct buf *why)
 {
     const char *reason = json_string_value(json_object_get(value, "stop"));
     if (reason == NULL) return GZ_OK;
-    TRY(buf_add_str(why, reason));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, reason);
 }
 
 enum gz_err browser_ask(struct browser *b, const char *act, const json_t *options, unsigned wait_ms,

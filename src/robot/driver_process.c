@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/file.h"
 #include "host/host.h"
 
@@ -95,13 +96,12 @@ static int end_process(struct driver_process *p)
 
 static enum gz_err say_no_driver(const char *program, int status, struct buf *why)
 {
-    if (WIFEXITED(status) && WEXITSTATUS(status) == NOT_FOUND) {
-        (void)buf_addf(why, "缺少浏览器驱动 %s：请安装 Debian 软件包 chromium-driver", program);
-        return GZ_MISSING;
-    }
-    (void)buf_addf(why, "%s %s，可能不是 ChromeDriver：请重新安装 Debian 软件包 chromium-driver",
+    if (WIFEXITED(status) && WEXITSTATUS(status) == NOT_FOUND)
+        return refusef(why, GZ_MISSING, "缺少浏览器驱动 %s：请安装 Debian 软件包 chromium-driver",
+                       program);
+    return refusef(why, GZ_IO,
+                   "%s %s，可能不是 ChromeDriver：请重新安装 Debian 软件包 chromium-driver",
                    program, WIFEXITED(status) ? "启动后立即退出" : "启动后未报告端口");
-    return GZ_IO;
 }
 
 enum gz_err driver_process_start(const char *program, const char *home, struct driver_process *out,

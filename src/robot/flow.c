@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/yaml_mend.h"
 
@@ -87,8 +88,7 @@ static enum gz_err read_head(struct flow *f, const struct yaml_node *root, struc
                         : f->steps->count == 0 ? "步骤"
                                                : NULL;
     if (lacks == NULL) return GZ_OK;
-    TRY(buf_addf(why, "%s:%u: 缺少“%s”\n", f->path, root->line, lacks));
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "%s:%u: 缺少“%s”\n", f->path, root->line, lacks);
 }
 
 enum gz_err flow_new(const char *path, struct bytes text, struct flow **out, struct buf *why)
@@ -103,10 +103,8 @@ enum gz_err flow_new(const char *path, struct bytes text, struct flow **out, str
     TRY(yaml_tell(path, buf_bytes(&said), why));
     TRY(e);
     const struct yaml_node *root = yaml_tree_root(f->tree);
-    if (root->kind != YAML_MAP) {
-        TRY(buf_addf(why, "%s:%u: 流程文件以“流程: 名称”开头\n", path, root->line));
-        return GZ_MALFORMED;
-    }
+    if (root->kind != YAML_MAP)
+        return refusef(why, GZ_MALFORMED, "%s:%u: 流程文件以“流程: 名称”开头\n", path, root->line);
     TRY(read_head(f, root, why));
     TRY(flow_check(f, why));
     *out = f;

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -55,8 +56,7 @@ static enum gz_err act_open(struct player *p, const struct flow_act *a, json_t *
     } else if (bytes_starts(wanted, origin) && wanted.n > origin.n && wanted.p[origin.n] == '/')
         TRY(buf_add(&url, wanted));
     else {
-        TRY(buf_add_str(why, "该网址不属于本系统"));
-        return GZ_CONFLICT;
+        return refuse(why, GZ_CONFLICT, "该网址不属于本系统");
     }
     TRY(buf_add_byte(&url, 0));
     return browser_go(p->play->browser, (const char *)url.p, why);
@@ -339,10 +339,8 @@ static enum gz_err act_table(struct player *p, const struct flow_act *a, json_t 
         else e = player_ask(p, "table", options, SAME_PAGE_MS, &found, why);
         if (e == GZ_MISSING && page > 0 && why->n == said) break;
         TRY(e);
-        if (page == PAGES_MAX) {
-            TRY(buf_addf(why, "表格超过 %d 页，请先在系统中缩小查询范围", PAGES_MAX));
-            return GZ_CONFLICT;
-        }
+        if (page == PAGES_MAX)
+            return refusef(why, GZ_CONFLICT, "表格超过 %d 页，请先在系统中缩小查询范围", PAGES_MAX);
         json_array_append(pages, found);
         rows += json_array_size(json_object_get(found, "rows"));
         json_object_set(options, "seen", json_object_get(found, "sign"));
@@ -384,10 +382,7 @@ static enum gz_err act_ask(struct player *p, const struct flow_act *a, json_t **
         TRY(player_ask(p, "picture", options, FLOW_WAIT_MS, NULL, why));
         TRY(browser_element(p->play->browser, &png));
     }
-    if (host->ask == NULL) {
-        TRY(buf_add_str(why, "该步骤需人工应答，但当前无人可应答"));
-        return GZ_CONFLICT;
-    }
+    if (host->ask == NULL) return refuse(why, GZ_CONFLICT, "该步骤需人工应答，但当前无人可应答");
     const enum gz_err e =
         host->ask(host->ctx, json_string_value(a->argument), buf_bytes(&png), &said);
     if (e == GZ_BUSY) (void)buf_add_str(why, "无人应答");

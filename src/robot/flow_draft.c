@@ -1,5 +1,6 @@
 #include "robot/flow_draft.h"
 
+#include "base/refusal.h"
 #include "host/json_ref.h"
 
 enum { BOX_PAGES_MAX = 50, STEPS_MAX = 20, LINES_MAX = 200, LOAD_MS = 30000 };
@@ -107,9 +108,9 @@ static enum gz_err return_to_first_step(struct player *p, struct buf *why)
         if (json_is_true(json_object_get(found, "isIt"))) return GZ_OK;
         TRY(click_if_there(p, "上一步", &has_moved, why));
     }
-    TRY(buf_add_str(why, "机器人上次留下的草稿无法返回第一步，其中可能有过时的内容："
-                         "请登录网站删除该草稿，再重新开始"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  "机器人上次留下的草稿无法返回第一步，其中可能有过时的内容："
+                  "请登录网站删除该草稿，再重新开始");
 }
 
 enum gz_err flow_draft_find(struct player *p, const struct flow_act *a, json_t **answer,
@@ -147,7 +148,7 @@ enum gz_err flow_draft_empty(struct player *p, const struct flow_act *a, json_t 
         if (json_integer_value(left) >= before) break;
         before = json_integer_value(left);
     }
-    TRY(buf_add_str(
-        why, "草稿中原有的被告或材料无法删除，再添加将导致重复：请登录网站删除该草稿，再重新开始"));
-    return GZ_CONFLICT;
+    return refuse(
+        why, GZ_CONFLICT,
+        "草稿中原有的被告或材料无法删除，再添加将导致重复：请登录网站删除该草稿，再重新开始");
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -91,8 +92,7 @@ static bool has_said(const struct player *p, const json_t *names)
 static enum gz_err tell_lost(struct buf *why)
 {
     why->n = 0;
-    TRY(buf_add_str(why, "会话已失效"));
-    return GZ_DENIED;
+    return refuse(why, GZ_DENIED, "会话已失效");
 }
 
 /* What a site says that is closed for hours. */
@@ -110,8 +110,7 @@ static enum gz_err tell_broken(struct player *p, struct buf *why)
     TRY(browser_ask(p->play->browser, "see", options, 0, &seen, &none));
     p->is_closed = json_integer_value(json_object_get(seen, "seen")) >= 0;
     why->n = 0;
-    TRY(buf_add_str(why, p->is_closed ? "网站正在维护" : "网站出错或无响应"));
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, p->is_closed ? "网站正在维护" : "网站出错或无响应");
 }
 
 /* Notes what the system says against the password that was typed, on the page, in a dialogue or in
@@ -375,8 +374,7 @@ static enum gz_err stop_shut_out(struct player *p, struct buf *why)
     else
         TRY(buf_add_all(why, p->refusal != NULL ? "系统返回了登录页" : "。两次登录均失败",
                         "：账号或密码错误，或该账号正被他人使用"));
-    TRY(buf_add_str(why, "。为避免账号被锁定，不再重试：请核对后重新登记账号"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, "。为避免账号被锁定，不再重试：请核对后重新登记账号");
 }
 
 /* After a failure. GZ_OK: it may begin again at the last safe point. What is missing twice at the

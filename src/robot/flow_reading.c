@@ -1,5 +1,6 @@
 #include "robot/flow_reading.h"
 
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -107,8 +108,8 @@ static enum gz_err refuse_value(const char *name, struct bytes text, enum standa
         [STANDARD_NO_RATE] =
             "可能不是贷款利率：无法确定是年、月还是日利率，是 % 还是 ‰。请人工核对",
     };
-    TRY(buf_addf(why, "%s“%.*s”%s", name, (int)text.n, (const char *)text.p, reasons[end]));
-    return GZ_CONFLICT;
+    return refusef(why, GZ_CONFLICT, "%s“%.*s”%s", name, (int)text.n, (const char *)text.p,
+                   reasons[end]);
 }
 
 /* One value in its standard form. One that has none is told in the report; one that would pass for

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "robot/flow_value.h"
@@ -317,9 +318,8 @@ static enum gz_err go_on_repeat(struct flow_run *r, struct place *p, struct flow
         if (failed != NULL) return push_list(r, failed);
         const struct bytes wanted =
             until->first->kind == YAML_SCALAR ? until->first->text : until->first->key;
-        TRY(buf_addf(why, "已重复%llu次，仍未出现“%.*s”", (unsigned long long)most, (int)wanted.n,
-                     (const char *)wanted.p));
-        return GZ_MISSING;
+        return refusef(why, GZ_MISSING, "已重复%llu次，仍未出现“%.*s”", (unsigned long long)most,
+                       (int)wanted.n, (const char *)wanted.p);
     }
     p->at++;
     return push_list(r, yaml_get(p->loop, "步骤"));
@@ -530,8 +530,8 @@ static enum gz_err go_on_once(struct flow_run *r, struct place *p, struct flow_a
         p->at = ONCE_DONE;
         return push_list(r, yaml_get(step, "步骤"));
     }
-    TRY(buf_addf(why, "执行后未读取到“%s”", (const char *)yaml_get(step, "凭")->text.p));
-    return GZ_MISSING;
+    return refusef(why, GZ_MISSING, "执行后未读取到“%s”",
+                   (const char *)yaml_get(step, "凭")->text.p);
 }
 
 /* --- steps ------------------------------------------------------------------------------------ */

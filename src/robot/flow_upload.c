@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 
@@ -34,9 +35,8 @@ static enum gz_err await_files(struct player *p, const json_t *options, unsigned
         why->n = said;
     }
     why->n = said;
-    TRY(buf_add_all(why, "网站未接收全部文件（网站提示：", find_refusal(p),
-                    "）。尚未提交：请到立案窗口提交"));
-    return GZ_CONFLICT;
+    return refuse_all(why, GZ_CONFLICT, "网站未接收全部文件（网站提示：", find_refusal(p),
+                      "）。尚未提交：请到立案窗口提交");
 }
 
 /* All at once, or one after the other where the field takes one at a time. */

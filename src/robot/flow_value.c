@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 
@@ -42,8 +43,7 @@ static enum gz_err find_value(const json_t *vars, struct bytes name, json_t **ou
     if (is_optional) name.n--;
     *out = flow_variable(vars, name);
     if (*out != NULL || is_optional) return GZ_OK;
-    TRY(buf_addf(why, "变量“%.*s”没有值", (int)name.n, (const char *)name.p));
-    return GZ_MISSING;
+    return refusef(why, GZ_MISSING, "变量“%.*s”没有值", (int)name.n, (const char *)name.p);
 }
 
 /* The next ${…} in text from `at` on: all before it, and its name. */

@@ -1,5 +1,6 @@
 #include "robot/page_loading.h"
 
+#include "base/refusal.h"
 #include "host/json_ref.h"
 #include "robot/site_address.h"
 #include "robot/site_roots.h"
@@ -113,6 +114,5 @@ enum gz_err page_loading_check(struct webdriver *w, const json_t *origins, struc
     if (error == NULL) TRY(buf_add_str(why, "网站出错或无响应"));
     else TRY(buf_addf(why, "网页无法打开（%s，%s）", json_string_value(origin), error));
     if (advice == NULL) return GZ_MALFORMED;
-    TRY(buf_addf(why, "：%s", advice));
-    return GZ_DENIED;
+    return refusef(why, GZ_DENIED, "：%s", advice);
 }

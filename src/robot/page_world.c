@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/json_ref.h"
 #include "robot/page_scripts.h"
 
@@ -72,12 +73,6 @@ enum gz_err page_world_call(struct webdriver *w, const char *window, const char 
     return call_in_world(w, world, buf_bytes(&text), given, value);
 }
 
-static enum gz_err refuse_files(struct buf *why, const char *reason)
-{
-    TRY(buf_add_str(why, reason));
-    return GZ_CONFLICT;
-}
-
 enum gz_err page_world_attach(struct webdriver *w, const char *window, const json_t *paths,
                               struct buf *why)
 {
@@ -89,12 +84,12 @@ enum gz_err page_world_attach(struct webdriver *w, const char *window, const jso
     for (size_t i = 0; i < json_array_size(paths); i++) {
         const char *path = json_string_value(json_array_get(paths, i));
         if (path == NULL || path[0] != '/' || access(path, R_OK) != 0)
-            return refuse_files(why, "待上传的文件无法读取：请给出其完整路径");
+            return refuse(why, GZ_CONFLICT, "待上传的文件无法读取：请给出其完整路径");
     }
     TRY(page_world_call(w, window, "keptFiles", given, &all));
     if (json_is_false(all))
-        return refuse_files(
-            why, "网站的该栏仅接受一个文件，其余文件无法上传。尚未提交：请到立案窗口提交");
+        return refuse(why, GZ_CONFLICT,
+                      "网站的该栏仅接受一个文件，其余文件无法上传。尚未提交：请到立案窗口提交");
     TRY(find_world(w, window, &world));
     TRY(webdriver_devtools(
         w, "Runtime.evaluate",

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/file.h"
 
 enum { FOLDER_MODE = 0700, FILE_MODE = 0600, NAME_SIZE = 32 };
@@ -62,8 +63,7 @@ static enum gz_err read_roots(const char *file, struct site_roots *out, struct b
     const char *defect =
         e == GZ_OK || e == GZ_LIMIT ? defect_of_roots(out) : "无法读取：请检查路径和权限";
     if (defect == NULL) return GZ_OK;
-    TRY(buf_addf(why, "根证书文件 %s %s", file, defect));
-    return GZ_MISSING;
+    return refusef(why, GZ_MISSING, "根证书文件 %s %s", file, defect);
 }
 
 enum gz_err site_roots_check(const char *file, struct buf *why)
@@ -87,11 +87,10 @@ static enum gz_err run_certutil(const char *const *arguments, struct buf *why)
     while (failed == 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR) {
     }
     if (status == 0) return GZ_OK;
-    TRY(buf_add_str(
-        why, failed != 0
-                 ? "缺少 certutil，无法将根证书导入浏览器：请安装 Debian 软件包 libnss3-tools"
-                 : "certutil 导入根证书失败：原因见其标准错误输出"));
-    return GZ_MISSING;
+    return refuse(why, GZ_MISSING,
+                  failed != 0
+                      ? "缺少 certutil，无法将根证书导入浏览器：请安装 Debian 软件包 libnss3-tools"
+                      : "certutil 导入根证书失败：原因见其标准错误输出");
 }
 
 static enum gz_err write_root(X509 *root, const char *path)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "robot/simplified.h"
 
 struct term {
@@ -30,9 +31,8 @@ static struct bytes json_bytes(const json_t *text)
 static enum gz_err say_defect(const char *path, const struct yaml_node *at, const char *what,
                               struct buf *why)
 {
-    TRY(buf_addf(why, "%s:%u: %.*s：%s\n", path, at->line, (int)at->key.n, (const char *)at->key.p,
-                 what));
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "%s:%u: %.*s：%s\n", path, at->line, (int)at->key.n,
+                   (const char *)at->key.p, what);
 }
 
 static enum gz_err read_term(const char *path, const struct yaml_node *node, struct term *out,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "host/yaml_mend.h"
 
 struct words {
@@ -27,9 +28,8 @@ const char *word_sort_name(enum word_sort sort)
 static enum gz_err say_defect(const char *path, const struct yaml_node *at, const char *what,
                               struct buf *why)
 {
-    TRY(buf_addf(why, "%s:%u: %.*s：%s\n", path, at->line, (int)at->key.n, (const char *)at->key.p,
-                 what));
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "%s:%u: %.*s：%s\n", path, at->line, (int)at->key.n,
+                   (const char *)at->key.p, what);
 }
 
 static bool find_sort(struct bytes text, enum word_sort *out)

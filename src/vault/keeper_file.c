@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/file.h"
 
@@ -25,8 +26,7 @@ static void master_pair_fini(struct master_pair *p)
 
 static enum gz_err say_of_file(struct buf *why, enum gz_err e, const char *folder, const char *what)
 {
-    TRY(buf_addf(why, "%s/" KEEPER_FILE ": %s\n", folder, what));
-    return e;
+    return refusef(why, e, "%s/" KEEPER_FILE ": %s\n", folder, what);
 }
 
 static enum gz_err open_in_folder(const char *folder, const char *name, int flags, int *fd)
@@ -63,12 +63,11 @@ static enum gz_err read_label(const char *folder, struct envelope_head *head, ui
 
 static enum gz_err refuse_void(const char *folder, uint64_t kept, uint64_t own, struct buf *why)
 {
-    TRY(buf_addf(why,
-                 "%s/" KEEPER_FILE ": 主密钥已是第 %" PRIu64 " 代，该数据库止于第 %" PRIu64
-                 " 代，其后有贷款已依法销毁，不能再用 (backup_void)：请使用销毁之后的备份，"
-                 "或连同备份流水一起恢复\n",
-                 folder, kept, own));
-    return GZ_ERASED;
+    return refusef(why, GZ_ERASED,
+                   "%s/" KEEPER_FILE ": 主密钥已是第 %" PRIu64 " 代，该数据库止于第 %" PRIu64
+                   " 代，其后有贷款已依法销毁，不能再用 (backup_void)：请使用销毁之后的备份，"
+                   "或连同备份流水一起恢复\n",
+                   folder, kept, own);
 }
 
 bool keeper_file_is_in(const char *folder)
@@ -206,8 +205,7 @@ static enum gz_err check_place(const struct master_source *s, const struct vault
     if (!*is_there) return GZ_OK;
     TRY(master_read(s, found.keys[0], why));
     if (vault_is_master_of(found.keys[0], state)) return GZ_OK;
-    TRY(buf_addf(why, "%s: 已有另一把主密钥，不会覆盖：请先将其移走\n", s->path));
-    return GZ_CONFLICT;
+    return refusef(why, GZ_CONFLICT, "%s: 已有另一把主密钥，不会覆盖：请先将其移走\n", s->path);
 }
 
 enum gz_err keeper_file_recover(const char *folder, const struct unwrap_key *key, struct db *db,

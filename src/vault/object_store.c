@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/alarm.h"
 #include "host/file.h"
@@ -201,10 +202,9 @@ enum gz_err object_store_open(const struct object_store_options *o, const char *
 {
     if (o->s3.url == NULL || o->s3.url[0] == 0) {
         if (!object_store_is_marked(folder)) return GZ_OK;
-        TRY(buf_add_all(why, "object_store_url 未填写，而原件在对象存储中：请按 ", folder,
-                        "/" OBJECT_STORE_MARK " 写回；要改用文件的，写回后执行 ",
-                        "guzheng originals to-files\n"));
-        return GZ_CONFLICT;
+        return refuse_all(why, GZ_CONFLICT, "object_store_url 未填写，而原件在对象存储中：请按 ",
+                          folder, "/" OBJECT_STORE_MARK " 写回；要改用文件的，写回后执行 ",
+                          "guzheng originals to-files\n");
     }
     DEFER(object_store_close) struct object_store *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;

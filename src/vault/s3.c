@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
@@ -42,8 +43,7 @@ struct s3 {
 
 static enum gz_err refuse_setting(struct buf *why, const char *row, const char *sentence)
 {
-    TRY(buf_add_all(why, row, " ", sentence, "\n"));
-    return GZ_MALFORMED;
+    return refuse_all(why, GZ_MALFORMED, row, " ", sentence, "\n");
 }
 
 static bool is_word_of(const char *text, const char *letters)

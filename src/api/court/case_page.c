@@ -1,12 +1,13 @@
 #include "api/court/case_page.h"
 
 #include "app/court/desk/case_next.h"
-#include "app/court/desk/shown_requests.h"
 #include "app/court/desk/desk_trail.h"
 #include "app/court/desk/docket_by_hand.h"
 #include "app/court/desk/docket_form.h"
 #include "app/court/desk/domicile_question.h"
+#include "app/court/desk/shown_requests.h"
 #include "app/court/filer_key.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -154,10 +155,7 @@ enum gz_err case_page(const struct court_desk *d, struct bytes reference, json_t
     DEFER(open_case_fini) struct open_case     c = {0};
     struct court_desk                          desk = *d;
     TRY(desk_find(d, reference, &suit, why));
-    if (suit.about_id != 0) {
-        TRY(buf_add_str(why, "该申请属于另一案件：请打开原案"));
-        return GZ_CONFLICT;
-    }
+    if (suit.about_id != 0) return refuse(why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
     TRY(court_filer_of(d->court, d->db, suit.filer_id, &filer));
     desk.filer = &filer;
     TRY(open_case_init(&c, &desk, &suit));

@@ -2,15 +2,16 @@
 
 #include <stdlib.h>
 
-#include "api/person_request.h"
 #include "api/court/case_list.h"
 #include "api/court/case_page.h"
-#include "app/court/desk/desk_act.h"
 #include "api/court/desk_review.h"
+#include "api/person_request.h"
+#include "app/court/desk/desk_act.h"
 #include "app/court/desk/docket_by_hand.h"
 #include "app/court/filing/told_entries.h"
 #include "app/court/unfiled_cases.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -76,8 +77,7 @@ enum gz_err court_desk_order(struct court_desk_site *s, struct court_desk *d, co
     DEFER(buf_fini) struct buf paper = {0};
     struct desk_order          o;
     if (read_order(request, &o, &paper) == GZ_OK) return court_desk_run(s, d, &o, answer, why);
-    (void)buf_add_str(why, "参数错误");
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "参数错误");
 }
 
 enum gz_err court_chain_state(const struct court_desk_site *s, const struct permit *permit,
@@ -139,8 +139,7 @@ static enum gz_err run_request(struct court_desk_site *s, const struct route *ro
         return told_entries_filings(&d, answer);
     if (read_state(request_text(request, "state"), &state) == GZ_OK)
         return desk_list(&d, state, answer);
-    (void)buf_add_str(why, "不支持该状态");
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "不支持该状态");
 }
 
 /* One that names no act asks for the list. */
@@ -150,8 +149,7 @@ static enum gz_err find_request(const struct http_request *r, json_t *request, s
     if (request_text(request, "act").n == 0)
         (void)json_object_set_new(request, "act", json_string("list"));
     if (route_find(AT_COURT_SOCKET, r, request, out) == GZ_OK) return GZ_OK;
-    (void)buf_add_str(why, "不支持该操作");
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "不支持该操作");
 }
 
 enum gz_err court_desk_handle(void *ctx, const struct http_request *r, struct http_reply *reply)

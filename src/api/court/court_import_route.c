@@ -4,6 +4,7 @@
 #include "api/person_request.h"
 #include "app/evidence/import_submissions.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
 
@@ -11,8 +12,7 @@
 static enum gz_err check_stopped(const struct court_desk_site *s, struct buf *why)
 {
     if (strcmp(s->publish_state(s->ctx), "stopped") == 0) return GZ_OK;
-    TRY(buf_add_str(why, "受理平台未暂停上链，无需导入"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, "受理平台未暂停上链，无需导入");
 }
 
 static enum gz_err answer_import(struct court_desk_site *s, struct bytes body,
@@ -67,10 +67,8 @@ static enum gz_err post_import(void *ctx, struct page_call *call, json_t **answe
     struct import_result r;
     DB_SESSION(db, s->court->records->pool);
     TURN_TAKE(s->turn);
-    if (!may_import(s, call)) {
-        TRY(buf_add_str(&call->why, "平台由高级法院管理：请由其工作人员导入"));
-        return GZ_DENIED;
-    }
+    if (!may_import(s, call))
+        return refuse(&call->why, GZ_DENIED, "平台由高级法院管理：请由其工作人员导入");
     TRY(check_stopped(s, &call->why));
     TRY(import_submissions(s->court->records, db, &order, &r));
     if (r.is_done) s->imported(s->ctx);

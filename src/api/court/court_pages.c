@@ -2,30 +2,31 @@
 
 #include <stdlib.h>
 
+#include "api/court/case_file_reply.h"
+#include "api/court/case_list.h"
+#include "api/court/case_page.h"
+#include "api/court/contest_page.h"
 #include "api/court/court_desk_route.h"
+#include "api/court/defendants_page.h"
+#include "api/court/desk_inbox.h"
+#include "api/court/desk_review.h"
+#include "api/court/late_page.h"
 #include "api/list_output.h"
 #include "api/page_form.h"
 #include "api/paper_limit.h"
 #include "api/released_captions.h"
 #include "app/court/desk/desk_act.h"
-#include "api/court/case_list.h"
-#include "api/court/case_page.h"
-#include "api/court/case_file_reply.h"
-#include "api/court/contest_page.h"
-#include "api/court/defendants_page.h"
-#include "api/court/desk_inbox.h"
-#include "api/court/desk_review.h"
-#include "api/court/late_page.h"
 #include "app/court/desk/desk_batch.h"
+#include "app/court/desk/desk_trail.h"
 #include "app/court/desk/findings.h"
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_entry.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/shared_papers.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "app/court/desk/desk_trail.h"
 #include "host/turn.h"
 
 /* No court reaches the filings of another, so his permit there names no house. */
@@ -67,10 +68,8 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
                                       .text = bytes_str(sought_text(call)),
                                       .rows_max = list_rows_wanted(call, DESK_LISTED_MAX)};
     (void)answer;
-    if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK) {
-        TRY(buf_add_str(&call->why, "不支持该状态"));
-        return GZ_MALFORMED;
-    }
+    if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK)
+        return refuse(&call->why, GZ_MALFORMED, "不支持该状态");
     TRY(desk_inbox(&d, &search, &call->reply->body));
     call->reply->status = 200;
     call->reply->content_type = "application/json";
@@ -101,7 +100,7 @@ static enum gz_err find_suit_id(const struct court_desk *d, struct page_call *ca
     DEFER(filing_row_fini) struct filing_row suit = {0};
     TRY(desk_find(d, name_of(call), &suit, &call->why));
     if (suit.about_id != 0)
-        return desk_refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
+        return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
     *out = suit.id;
     return GZ_OK;
 }
@@ -305,7 +304,7 @@ static enum gz_err reply_with_paper(const struct party_case *c, const struct cas
         TRY(party_certificate_read(d, paper->exhibit_id, &reply->body, &call->why));
         reply->content_type = "application/octet-stream";
     } else {
-        return desk_refuse(&call->why, GZ_MISSING, "该材料无此文件");
+        return refuse(&call->why, GZ_MISSING, "该材料无此文件");
     }
     reply->status = 200;
     return GZ_OK;
@@ -326,7 +325,7 @@ static enum gz_err get_defendant_file(void *ctx, struct page_call *call, json_t 
     const struct case_defendant *who = party_case_defendant(&c, number_or_zero(call->names[2]));
     if (who != NULL && number != NULL)
         paper = case_defendant_paper(who, number_or_zero(bytes_str(number)));
-    if (paper == NULL) return desk_refuse(&call->why, GZ_MISSING, "无此材料，或被告已撤回");
+    if (paper == NULL) return refuse(&call->why, GZ_MISSING, "无此材料，或被告已撤回");
     return reply_with_paper(&c, who, paper, call);
 }
 
@@ -438,10 +437,8 @@ static enum gz_err open_paper(void *ctx, struct page_call *call, const char *act
     r->site = ctx;
     r->desk = desk_of(ctx, NULL, call); /* end_paper has a session */
     if (organisation == NULL || reference == NULL || act == NULL || version == NULL ||
-        text_to_u64(bytes_str(version), INT64_MAX, &r->version) != GZ_OK) {
-        TRY(buf_add_str(&call->why, "须指明申请和文书类型"));
-        return GZ_MALFORMED;
-    }
+        text_to_u64(bytes_str(version), INT64_MAX, &r->version) != GZ_OK)
+        return refuse(&call->why, GZ_MALFORMED, "须指明申请和文书类型");
     (void)snprintf(r->act, sizeof r->act, "%s", act);
     TRY(buf_add_all(&r->name, organisation, "/", reference));
     return buf_add_str(&r->text, text == NULL ? "" : text);

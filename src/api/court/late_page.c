@@ -8,6 +8,7 @@
 #include "app/court/filing_status.h"
 #include "app/docket.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -211,13 +212,13 @@ enum gz_err late_page(const struct court_desk *d, const struct late_choice *choi
     const char        *name = choice->kind == NULL ? watch_kinds[WATCH_LATE] : choice->kind;
     json_t            *row;
     while (c.kind < WATCH_KINDS && strcmp(watch_kinds[c.kind], name) != 0) c.kind++;
-    if (c.kind == WATCH_KINDS) return desk_refuse(why, GZ_MALFORMED, "不支持该统计项目");
+    if (c.kind == WATCH_KINDS) return refuse(why, GZ_MALFORMED, "不支持该统计项目");
     c.rules = json_loadb((const char *)rules.p, rules.n, 0, NULL);
     c.courts = json_object();
     c.rows = json_object();
     TRY(count_reached_courts(&c));
     if (c.own == NULL)
-        return desk_refuse(why, GZ_CONFLICT, "账号所属法院不在受理规则中：请联系安全管理员");
+        return refuse(why, GZ_CONFLICT, "账号所属法院不在受理规则中：请联系安全管理员");
     json_object_foreach(c.rows, name, row)
         if (json_array_append(rows, row) != 0) return GZ_MEMORY;
     struct watched_suit *chosen = (void *)c.chosen.p;

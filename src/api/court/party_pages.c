@@ -6,15 +6,16 @@
 #include "api/court/party_suit.h"
 #include "api/page_form.h"
 #include "app/court/answer/defence_replies.h"
-#include "app/court/party/report_pdf.h"
 #include "app/court/party/party_actor.h"
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_draft.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/party_kept.h"
+#include "app/court/party/report_pdf.h"
 #include "app/court/party/served_papers.h"
 #include "app/court/party/shared_papers.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -79,10 +80,7 @@ static enum gz_err choose_seat(struct party_call *p)
                           : strcmp(place, text_of_u64((uint64_t)d->place, digits)) == 0)
             p->seat = &p->visit.seats[i];
     }
-    if (p->seat == NULL) {
-        TRY(buf_add_str(&p->call->why, "您不能查看该当事人的材料"));
-        return GZ_MISSING;
-    }
+    if (p->seat == NULL) return refuse(&p->call->why, GZ_MISSING, "您不能查看该当事人的材料");
     p->defendant = p->seat->defendant;
     return GZ_OK;
 }
@@ -97,7 +95,7 @@ static enum gz_err party_call_open(struct party_call *p, const struct party_site
     TRY(db_session_open(s->court->records->pool, &p->desk.db));
     TRY(choose_seat(p));
     if (need == EVEN_UNSERVED || p->defendant->is_served) return GZ_OK;
-    return desk_refuse(&call->why, GZ_CONFLICT, "起诉状尚未向您送达：请联系法院，或拨打 12368");
+    return refuse(&call->why, GZ_CONFLICT, "起诉状尚未向您送达：请联系法院，或拨打 12368");
 }
 
 /* Declares and opens `p` in a handler with the arguments ctx and call. */
@@ -148,7 +146,7 @@ static enum gz_err send_form(struct page_call *call, const struct filed_suit *su
     (void)snprintf(name, sizeof name, "%.*s", (int)call->names[0].n,
                    (const char *)call->names[0].p);
     const enum gz_err e = defence_blank_pdf(name, suit, &call->reply->body);
-    if (e == GZ_MALFORMED) return desk_refuse(&call->why, GZ_MISSING, "没有该表格");
+    if (e == GZ_MALFORMED) return refuse(&call->why, GZ_MISSING, "没有该表格");
     TRY(e);
     return send_body(call, answer);
 }
@@ -167,7 +165,7 @@ static enum gz_err send_authority(const struct party_call *p, const char *agent_
     /* The paper has the agent's identity number, which the other agent must not read. */
     if (agent == NULL || !p->defendant->is_served ||
         (p->seat->agent != NULL && p->seat->agent != agent))
-        return desk_refuse(&p->call->why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
+        return refuse(&p->call->why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
     TRY(party_agent_print(&p->visit.of, p->defendant, agent, &p->call->reply->body));
     return send_body(p->call, answer);
 }
@@ -216,7 +214,7 @@ static enum gz_err get_document(void *ctx, struct page_call *call, json_t **answ
         TRY(served_file_read(&p.visit.of, call->names[0], &call->reply->body));
         return send_body(call, answer);
     }
-    return desk_refuse(&call->why, GZ_MISSING, "向您送达的材料中没有该文件");
+    return refuse(&call->why, GZ_MISSING, "向您送达的材料中没有该文件");
 }
 
 static enum gz_err send_evidence(void *ctx, struct page_call *call, const char *member,
@@ -225,9 +223,9 @@ static enum gz_err send_evidence(void *ctx, struct page_call *call, const char *
     PARTY_CALL(ONLY_SERVED);
     const json_t      *item = party_case_evidence(&p.visit.of, number_in_path(call));
     const struct bytes sm3 = json_member_bytes(item, member);
-    if (sm3.n == 0) return desk_refuse(&call->why, GZ_MISSING, "原告未提交该文件");
+    if (sm3.n == 0) return refuse(&call->why, GZ_MISSING, "原告未提交该文件");
     if (served_evidence_is_private(&p.visit.of, p.defendant, item))
-        return desk_refuse(&call->why, GZ_DENIED, "该证据含有他人的身份信息：请到法院查阅");
+        return refuse(&call->why, GZ_DENIED, "该证据含有他人的身份信息：请到法院查阅");
     TRY(served_file_read(&p.visit.of, sm3, &call->reply->body));
     return send_body(call, answer);
 }
@@ -248,7 +246,7 @@ static enum gz_err get_report(void *ctx, struct page_call *call, json_t **answer
     const enum gz_err e =
         report_pdf(&p.desk, &p.visit.of.suit,
                    (struct paper_reader){READER_DEFENDANT, p.defendant->place}, &call->reply->body);
-    TRY(e == GZ_MISSING ? desk_refuse(&call->why, e, REPORT_PDF_MISSING) : e);
+    TRY(e == GZ_MISSING ? refuse(&call->why, e, REPORT_PDF_MISSING) : e);
     return send_body(call, answer);
 }
 
@@ -268,7 +266,7 @@ static enum gz_err post_way(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(EVEN_UNSERVED);
     const struct party_order order = order_of_call(&p, call->body);
-    if (!chooses_way(call->body)) return desk_refuse(&call->why, GZ_MALFORMED, "不支持该操作");
+    if (!chooses_way(call->body)) return refuse(&call->why, GZ_MALFORMED, "不支持该操作");
     TRY(party_act(&p.desk, &order, NULL, &call->why));
     TRY(choose_seat(&p));
     return party_suit_json(&p.visit, p.seat, answer);
@@ -353,7 +351,7 @@ static enum gz_err get_kept(void *ctx, struct page_call *call, json_t **answer)
 static enum gz_err find_own_kept(const struct party_call *p, int64_t id, struct kept_exhibit *out)
 {
     const enum gz_err e = kept_exhibit_find(&p->visit.of, p->defendant, id, out);
-    return e != GZ_MISSING ? e : desk_refuse(&p->call->why, e, "没有这份留存的证据：请刷新页面");
+    return e != GZ_MISSING ? e : refuse(&p->call->why, e, "没有这份留存的证据：请刷新页面");
 }
 
 static enum gz_err get_kept_certificate(void *ctx, struct page_call *call, json_t **answer)
@@ -373,7 +371,7 @@ static enum gz_err attach_kept(const struct party_call *p, struct party_order *o
     const json_t                                *id = json_object_get(order->body, "kept");
     if (id == NULL) return GZ_OK;
     if (order->file.n > 0 || !json_member_is(order->body, "act", "hand_in"))
-        return desk_refuse(&p->call->why, GZ_MALFORMED, "留存的证据须单独作为证据提交");
+        return refuse(&p->call->why, GZ_MALFORMED, "留存的证据须单独作为证据提交");
     order->kept_id = json_integer_value(id);
     TRY(find_own_kept(p, order->kept_id, &k));
     TRY(kept_exhibit_open(p->desk.court, &k, opened, &p->call->why));
@@ -388,8 +386,7 @@ static enum gz_err find_own_paper(const struct party_call *p, int64_t number,
 {
     *out = case_defendant_paper(p->defendant, number);
     if (*out != NULL) return GZ_OK;
-    TRY(buf_add_str(&p->call->why, "该材料不存在，或已被撤回、替换：请刷新页面"));
-    return GZ_MISSING;
+    return refuse(&p->call->why, GZ_MISSING, "该材料不存在，或已被撤回、替换：请刷新页面");
 }
 
 static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer)
@@ -428,10 +425,10 @@ static enum gz_err post_paper(void *ctx, struct page_call *call, json_t **answer
     const struct submitted_paper *paper;
     int64_t                       number;
     if (chooses_way(call->body) || json_member_is(call->body, "act", "take_back"))
-        return desk_refuse(&call->why, GZ_MALFORMED, "不支持该操作");
+        return refuse(&call->why, GZ_MALFORMED, "不支持该操作");
     (void)page_call_file(call, "file", 1, &order.file);
     if (call->files != NULL && !multipart_is_all_used(call->files))
-        return desk_refuse(&call->why, GZ_MALFORMED, "每份证据只能有一个文件：请逐个提交");
+        return refuse(&call->why, GZ_MALFORMED, "每份证据只能有一个文件：请逐个提交");
     DEFER(wiped_buf_fini) struct buf opened = {0};
     TRY(attach_kept(&p, &order, &opened));
     TRY(party_act(&p.desk, &order, &number, &call->why));
@@ -521,7 +518,7 @@ static enum gz_err send_shared_part(void *ctx, struct page_call *call, enum pape
     const struct submitted_paper *paper =
         author == NULL ? NULL : case_defendant_paper(author, (int64_t)number);
     if (paper == NULL || !shared_paper_reaches(&p.visit.of, author, paper, reader))
-        return desk_refuse(&call->why, GZ_MISSING, "法院转给您的材料中没有该文件");
+        return refuse(&call->why, GZ_MISSING, "法院转给您的材料中没有该文件");
     if (part == PART_FILE) TRY(party_file_read(&p.desk, paper, &call->reply->body));
     else TRY(party_certificate_read(&p.desk, paper->exhibit_id, &call->reply->body, &call->why));
     return send_body(call, answer);

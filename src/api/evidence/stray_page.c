@@ -5,6 +5,7 @@
 #include "app/loan/find_strays.h"
 #include "app/loan/stray_numbers.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "store/evidence/delivery.h"
@@ -49,10 +50,8 @@ static enum gz_err read_query(struct db *db, struct page_call *call, struct stra
     uint64_t        after_id = 0, delivery_id = 0;
     struct delivery d = {0};
     if ((after != NULL && text_to_u64(bytes_str(after), INT64_MAX, &after_id) != GZ_OK) ||
-        (batch != NULL && text_to_u64(bytes_str(batch), INT64_MAX, &delivery_id) != GZ_OK)) {
-        TRY(buf_add_str(&call->why, "after 和 batch 须为数字"));
-        return GZ_MALFORMED;
-    }
+        (batch != NULL && text_to_u64(bytes_str(batch), INT64_MAX, &delivery_id) != GZ_OK))
+        return refuse(&call->why, GZ_MALFORMED, "after 和 batch 须为数字");
     const enum gz_err e = batch == NULL ? GZ_OK : delivery_get(db, (int64_t)delivery_id, &d);
     const bool        has_none = batch != NULL && d.batch.id == 0;
     *out = (struct stray_query){

@@ -8,15 +8,16 @@
 #include "app/audit_note.h"
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
+#include "app/litigation/correction/suit_changes.h"
+#include "app/litigation/deadline/right_findings.h"
+#include "app/litigation/draft/check_suit.h"
+#include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/filing/draft_group.h"
 #include "app/litigation/filing/platform_capabilities.h"
-#include "app/litigation/draft/check_suit.h"
-#include "app/litigation/deadline/right_findings.h"
-#include "app/litigation/correction/suit_changes.h"
-#include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/litigation_pool.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/host.h"
@@ -145,8 +146,7 @@ static void show_one_of_many(void *ctx, size_t hand, size_t piece)
 
 static enum gz_err refuse_references(struct buf *why)
 {
-    TRY(buf_addf(why, "references 须列出 1 至 %d 个案件编号", SHOWN_TOGETHER_MAX));
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "references 须列出 1 至 %d 个案件编号", SHOWN_TOGETHER_MAX);
 }
 
 static enum gz_err refuse_shown(const struct shown_suit *s, struct buf *why)

@@ -15,6 +15,7 @@
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/filing/seal_service.h"
 #include "app/litigation/filing/seal_sheets.h"
+#include "base/refusal.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -137,10 +138,7 @@ static enum gz_err act_request(const struct case_call *c, const struct account *
 {
     DEFER(buf_fini) struct buf pdf = {0};
     TRY(read_brought_file(request, &pdf, why));
-    if (pdf.n > WITHDRAWAL_PAPER_MAX) {
-        (void)buf_add_str(why, WITHDRAWAL_PAPER_TOO_LARGE);
-        return GZ_LIMIT;
-    }
+    if (pdf.n > WITHDRAWAL_PAPER_MAX) return refuse(why, GZ_LIMIT, WITHDRAWAL_PAPER_TOO_LARGE);
     const bool amends = bytes_eq(request_text(request, "act"), BYTES_LIT("amend"));
     const struct suit_paper_request r = {amends ? SUIT_AMENDMENT : SUIT_WITHDRAWAL,
                                          buf_bytes(&pdf)};
@@ -195,9 +193,9 @@ static const struct {
 
 static enum gz_err refuse_unknown(struct buf *why)
 {
-    (void)buf_add_str(why, "act: list, show, draft, approve, return, drop, check, seal, file, "
-                           "status, withdraw, amend, done or take");
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED,
+                  "act: list, show, draft, approve, return, drop, check, seal, file, "
+                  "status, withdraw, amend, done or take");
 }
 
 static enum gz_err run_act(struct case_site *site, const struct http_request *r,
@@ -216,8 +214,7 @@ static enum gz_err run_act(struct case_site *site, const struct http_request *r,
         if (!route_is(found.route, acts[i].route)) continue;
         if (!acts[i].needs_court || site->court != NULL)
             return acts[i].run(&c, &who, request, answer, why);
-        (void)buf_add_str(why, advice_on_page(ADVICE_NO_COURT));
-        return GZ_MISSING;
+        return refuse(why, GZ_MISSING, advice_on_page(ADVICE_NO_COURT));
     }
     return refuse_unknown(why);
 }

@@ -11,6 +11,7 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/record/corrected_field.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -132,19 +133,13 @@ json_t *correction_act_json(const struct kind *kind, const struct kind_field *fi
     return act;
 }
 
-static enum gz_err refuse_act(struct page_call *call, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(&call->why, words));
-    return e;
-}
-
 enum gz_err record_act_file(struct page_call *call, const char *key, struct bytes *out)
 {
     if (page_call_file(call, key, 2, out))
-        return refuse_act(call, GZ_MALFORMED, "每栏只能上传一个文件：多页请扫描为一个 PDF");
+        return refuse(&call->why, GZ_MALFORMED, "每栏只能上传一个文件：多页请扫描为一个 PDF");
     *out = (struct bytes){0};
     if (!page_call_file(call, key, 1, out) || out->n > 0) return GZ_OK;
-    return refuse_act(call, GZ_MALFORMED, "所选文件为空：请重新扫描或导出");
+    return refuse(&call->why, GZ_MALFORMED, "所选文件为空：请重新扫描或导出");
 }
 
 /* Only a status that is spelt as one of the choices passes, so that no other spelling of a sale or
@@ -176,18 +171,18 @@ static enum gz_err run_correction(const struct record_entering *x, const struct 
     const struct kind           *kind = r == NULL ? NULL : catalog_kind(x->bank->catalog, r->kind);
     const struct kind_field     *field = kind_field_named(kind, c.field);
     if (r == NULL || field == NULL || !is_corrected_on_page(kind, field, f, r))
-        return refuse_act(call, GZ_MALFORMED, "该笔贷款无此可更正的项目：请刷新页面后重试");
+        return refuse(&call->why, GZ_MALFORMED, "该笔贷款无此可更正的项目：请刷新页面后重试");
     DEFER(json_unref)
     json_t *now = record_text_json(field, loan_fact(f, r, json_member_str(call->body, "field")));
     if (json_equal(now, json_object_get(call->body, "value")))
-        return refuse_act(call, GZ_CONFLICT, "与当前内容相同，无需更正");
+        return refuse(&call->why, GZ_CONFLICT, "与当前内容相同，无需更正");
     if (bytes_eq(r->kind, BYTES_LIT("loan.status")) && bytes_eq(field->name, BYTES_LIT("status")) &&
         !is_unreviewed_status(kind, c.value))
-        return refuse_act(call, GZ_CONFLICT,
-                          "不能更正为该状态：债权转让和核销须经复核，请通过“补录贷款状态”提交");
+        return refuse(&call->why, GZ_CONFLICT,
+                      "不能更正为该状态：债权转让和核销须经复核，请通过“补录贷款状态”提交");
     if (undoes_buy_back(f, r, field))
-        return refuse_act(call, GZ_CONFLICT,
-                          "该更正可能使债权转让未经复核即恢复：请通过“补录贷款状态”重新登记");
+        return refuse(&call->why, GZ_CONFLICT,
+                      "该更正可能使债权转让未经复核即恢复：请通过“补录贷款状态”重新登记");
     TRY(record_act_file(call, "proof", &c.proof));
     return enter_correction(x, &c, id, &call->why);
 }
@@ -316,7 +311,7 @@ static enum gz_err take_values(const struct kind *kind, const struct addition *a
         if (x.field->type == FIELD_FILE) continue;
         if (x.is_needed && text[0] == 0) {
             TRY(buf_add(&call->why, x.label));
-            return refuse_act(call, GZ_MALFORMED, "：请填写");
+            return refuse(&call->why, GZ_MALFORMED, "：请填写");
         }
         amounts += x.is_zero;
         filled += x.is_zero && strspn(text, "0. ") < strlen(text);
@@ -325,7 +320,7 @@ static enum gz_err take_values(const struct kind *kind, const struct addition *a
     }
     if (a->channel != NULL) json_object_set_new(fields, "channel", json_string(a->channel));
     return amounts == 0 || filled > 0 ? GZ_OK
-                                      : refuse_act(call, GZ_MALFORMED, "请至少填写一项金额");
+                                      : refuse(&call->why, GZ_MALFORMED, "请至少填写一项金额");
 }
 
 /* What an act has done. */
@@ -353,12 +348,12 @@ static enum gz_err ask_reviewer(const struct litigation *l, const struct loan_fa
     const json_t                                    *body = call->body;
     const struct entered_form                       *form =
         entered_form_of_status(form_trim(json_member_bytes(body, "status")));
-    if (form == NULL) return refuse_act(call, GZ_MALFORMED, "状态：请从列表中选择");
+    if (form == NULL) return refuse(&call->why, GZ_MALFORMED, "状态：请从列表中选择");
     const bool  knows_buyer = json_object_get(body, "buyer") != NULL;
     const char *buyer = knows_buyer ? "buyer" : "party.name";
     if (knows_buyer && strcmp(form->event, "sold") == 0 &&
         form_trim(json_member_bytes(body, buyer)).n == 0)
-        return refuse_act(call, GZ_MALFORMED, "“受让人”未填写");
+        return refuse(&call->why, GZ_MALFORMED, "“受让人”未填写");
     DEFER(json_unref)
     json_t *said = json_pack(
         "{s:s, s:s, s:s, s:s}", "event", form->event, "on", json_member_str(body, "occurred_at"),
@@ -381,7 +376,7 @@ static enum gz_err run_addition(const struct litigation *l, const struct loan_fa
     DEFER(json_unref) json_t *fields = json_object(), *body = json_deep_copy(call->body);
     while (a < additions + COUNT_OF(additions) && !json_member_is(body, "what", a->key)) a++;
     if (a == additions + COUNT_OF(additions) || !is_offered(a, f))
-        return refuse_act(call, GZ_MALFORMED, "不支持补录该类记录：请刷新页面后重试");
+        return refuse(&call->why, GZ_MALFORMED, "不支持补录该类记录：请刷新页面后重试");
     const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
     if (strcmp(a->key, "loan.status") == 0 &&
         !is_unreviewed_status(kind, json_member_bytes(body, "status")))
@@ -409,7 +404,7 @@ static enum gz_err run_record_act(const struct litigation *l, const struct loan_
     if (is_addition && !json_member_is(call->body, "what", RESPLIT_KEY))
         return run_addition(l, f, call, out);
     if (!is_addition && !json_member_is(call->body, "act", "correct"))
-        return refuse_act(call, GZ_MALFORMED, "请写明 act：correct 或 add");
+        return refuse(&call->why, GZ_MALFORMED, "请写明 act：correct 或 add");
     TRY(buf_add_str(&out->says, "已更正。"));
     return is_addition ? resplit_act_run(l, f, call, out->id)
                        : run_correction(&x, f, call, out->id);

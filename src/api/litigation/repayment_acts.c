@@ -8,6 +8,7 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/repayment_split.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -85,8 +86,7 @@ static enum gz_err check_books_split(struct form *form, const struct loan_sums *
                                     fen_in(form, "penalty"), fen_in(form, "compound")};
     if (loan_sums_total(books) != fen_in(form, total_field.key)) {
         TRY(say_yuan("各项合计", loan_sums_total(books), why));
-        TRY(buf_add_str(why, "，与“还款金额”不符：请按账面填写各项金额"));
-        return GZ_MALFORMED;
+        return refuse(why, GZ_MALFORMED, "，与“还款金额”不符：请按账面填写各项金额");
     }
     TRY(buf_add_str(says, "按账面登记："));
     TRY(say_split(books, says));
@@ -170,10 +170,8 @@ enum gz_err resplit_act_run(const struct litigation *l, const struct loan_facts 
     DEFER(json_unref) json_t        *values = json_array(); /* owns the corrections' texts */
     TRY(repayment_list_missplit(f, suit_settings_terms(l->settings, f), date_in_beijing(call->now),
                                 &list));
-    if (list.n == 0) {
-        TRY(buf_add_str(&call->why, "还款的本息拆分已与合同顺序一致：请刷新页面"));
-        return GZ_CONFLICT;
-    }
+    if (list.n == 0)
+        return refuse(&call->why, GZ_CONFLICT, "还款的本息拆分已与合同顺序一致：请刷新页面");
     const struct missplit_repayment *all = (const void *)list.p;
     for (const struct missplit_repayment *r = all; r < all + list.n / sizeof *r; r++)
         for (size_t i = 0; i < PARTS; i++) {

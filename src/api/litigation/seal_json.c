@@ -6,6 +6,7 @@
 #include "app/litigation/board/case_row.h"
 #include "app/litigation/filing/seal_sheets.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "core/base64.h"
 #include "document/paper_page.h"
 #include "host/json_member.h"
@@ -246,6 +247,5 @@ enum gz_err seal_check_in_hand(const struct litigation *l, const struct suit *s,
     DEFER(suit_standing_fini) struct suit_standing at = {0};
     TRY(suit_standing_get(l->db, s->id, &at));
     if (!at.is_filed || suit_has_papers_in_hand(s, &at)) return GZ_OK;
-    (void)buf_add_str(why, "这些文书已提交法院：请在法院要求补正时再盖章");
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, "这些文书已提交法院：请在法院要求补正时再盖章");
 }

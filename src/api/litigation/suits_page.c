@@ -5,6 +5,7 @@
 #include "app/litigation/litigation_pool.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
 #include "store/litigation/suit.h"
@@ -12,9 +13,8 @@
 enum gz_err suits_page_check(const struct suits_page *p, struct page_call *call)
 {
     if (p->board != NULL) return GZ_OK;
-    (void)buf_add_str(&call->why,
-                      "本机缺少文书所需的字体，无法办理诉讼业务：请通知运维人员，缺少的字体见日志");
-    return GZ_MISSING;
+    return refuse(&call->why, GZ_MISSING,
+                  "本机缺少文书所需的字体，无法办理诉讼业务：请通知运维人员，缺少的字体见日志");
 }
 
 static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer)

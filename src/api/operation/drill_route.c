@@ -1,6 +1,7 @@
 #include "api/operation/drill_route.h"
 
 #include "api/person_request.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 
@@ -8,10 +9,8 @@ static enum gz_err take_report(const struct drill_site *site, struct db *db, str
                                struct buf *why)
 {
     DEFER(json_unref) json_t *request = json_loadb((const char *)body.p, body.n, 0, NULL);
-    if (!witness_clock_is_trusted(site->bank->clock)) {
-        TRY(buf_add_str(why, "本机时钟尚不可信，暂不登记：见 guzheng status"));
-        return GZ_BUSY;
-    }
+    if (!witness_clock_is_trusted(site->bank->clock))
+        return refuse(why, GZ_BUSY, "本机时钟尚不可信，暂不登记：见 guzheng status");
     TRY(drill_record(site->bank, db, request_text(request, "report"), clock_now(), why));
     site->recorded(site->ctx);
     return GZ_OK;

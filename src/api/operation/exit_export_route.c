@@ -5,6 +5,7 @@
 #include "app/operation/exit_export.h"
 #include "app/operation/exit_notice.h"
 #include "app/verify/policy_history.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "document/self_checking.h"
 #include "host/json_member.h"
@@ -36,10 +37,9 @@ static enum gz_err export_into(const struct bank *bank, const struct backup_sour
     DB_SESSION(db, bank->pool);
     DEFER(exit_packer_fini) struct exit_packer p = {.bank = bank, .db = db};
     TRY(prepare_packer(&p, why));
-    if (sealing->readers.keys_n == 0) {
-        TRY(buf_add_str(why, "导出的文件只能由保管人打开。请配置 keeper_keys，再重启银行进程。"));
-        return GZ_CONFLICT;
-    }
+    if (sealing->readers.keys_n == 0)
+        return refuse(why, GZ_CONFLICT,
+                      "导出的文件只能由保管人打开。请配置 keeper_keys，再重启银行进程。");
     enum gz_err e = witness_clock_is_trusted(bank->clock)
                         ? exit_export_write(&p, sealing, folder, report)
                         : GZ_BUSY;

@@ -9,6 +9,7 @@
 #include "app/procedure/procedure_act.h"
 #include "app/record/issue_certificate.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -36,19 +37,13 @@ static struct procedure_view view_of_call(const struct procedure_site *site, str
                                    json_is_true(json_object_get(call->body, "late"))};
 }
 
-static enum gz_err refuse_case_call(struct page_call *call, enum gz_err e, const char *sentence)
-{
-    TRY(buf_add_str(&call->why, sentence));
-    return e;
-}
-
 static enum gz_err find_called_case(const struct procedure_view *v, struct page_call *call,
                                     struct procedure_row *row)
 {
     enum gz_err e = procedure_row_find(v->user.db, procedure_of_call(call), call->names[0], row);
     if (e == GZ_OK) e = procedure_user_admit(&v->user, row);
     if (e == GZ_OK) audit_note_thing(bytes_str(row->number));
-    return e == GZ_MISSING ? refuse_case_call(call, e, "该事项不存在，或无权查看：请核对编号") : e;
+    return e == GZ_MISSING ? refuse(&call->why, e, "该事项不存在，或无权查看：请核对编号") : e;
 }
 
 static enum gz_err list_procedure(void *ctx, struct page_call *call, json_t **answer)
@@ -78,15 +73,15 @@ static enum gz_err post_case_event(const struct procedure_site *site, struct pag
     DB_SESSION(db, site->bank->pool);
     const struct procedure_view v = view_of_call(site, db, call);
     if (!permit_reaches(&call->permit, NULL))
-        return refuse_case_call(call, GZ_DENIED, "此操作须由分行的人员办理");
+        return refuse(&call->why, GZ_DENIED, "此操作须由分行的人员办理");
     if (!is_new) TRY(find_called_case(&v, call, &r.row));
     while (rows[r.event].name != NULL && !json_member_is(call->body, "act", rows[r.event].name))
         r.event++;
     if (rows[r.event].name == NULL || is_new != (r.event == 0) ||
         procedure_tables[r.row.kind].forms[r.event].act != call->permit.act)
-        return refuse_case_call(call, GZ_MALFORMED, "没有这项操作 (act)");
+        return refuse(&call->why, GZ_MALFORMED, "没有这项操作 (act)");
     if (page_call_file(call, "file", 2, &r.attachment))
-        return refuse_case_call(call, GZ_MALFORMED, "“附件”每次只能上传一个文件");
+        return refuse(&call->why, GZ_MALFORMED, "“附件”每次只能上传一个文件");
     (void)page_call_file(call, "file", 1, &r.attachment);
     if (call->permit.act == ACT_EXIT_SIGN)
         TRY(exit_undone_count(site->bank, db, form_trim(json_member_bytes(call->body, "proof")),

@@ -6,6 +6,7 @@
 #include "api/person_request.h"
 #include "api/request_reason.h"
 #include "app/people/staff_file.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "host/host.h"
@@ -103,8 +104,7 @@ static enum gz_err invite_one(struct accounts_request *x)
 
 static enum gz_err refuse_account_act(struct accounts_request *x)
 {
-    TRY(buf_add_str(&x->call->why, "没有此项操作：请刷新页面"));
-    return GZ_MALFORMED;
+    return refuse(&x->call->why, GZ_MALFORMED, "没有此项操作：请刷新页面");
 }
 
 static enum gz_err act_on_list(struct accounts_request *x)
@@ -127,10 +127,8 @@ static enum gz_err act_on_account(struct accounts_request *x)
         kind++;
     if (kind > ACCOUNT_LEAVE) return refuse_account_act(x);
     if (kind == ACCOUNT_INVITE) return invite_one(x);
-    if (kind == ACCOUNT_ALLOW && !was_request_seen(x, &s)) {
-        TRY(buf_add_str(&call->why, "申请内容已变更：请刷新页面，核对后再审批"));
-        return GZ_CONFLICT;
-    }
+    if (kind == ACCOUNT_ALLOW && !was_request_seen(x, &s))
+        return refuse(&call->why, GZ_CONFLICT, "申请内容已变更：请刷新页面，核对后再审批");
     TRY(staff_form_read(&x->site, kind, call->body, &answers, &call->why));
     TRY(staff_apply(&x->office, &s, answers.event, &call->why));
     const bool waits = kind == ACCOUNT_MOVE || kind == ACCOUNT_RESET;
@@ -191,10 +189,8 @@ static enum gz_err import_by_command(struct page_call *call, json_t **answer)
                                        g->door == AT_COURT_SOCKET ? AT_COURT_PAGES : AT_BANK_PAGES,
                                        .pool = g->pool,
                                        .house = g->house};
-    if (command_gate_person() == NULL) {
-        TRY(buf_add_str(&call->why, "尚未启用实名管理：请在“人员与权限”页面导入名单"));
-        return GZ_CONFLICT;
-    }
+    if (command_gate_person() == NULL)
+        return refuse(&call->why, GZ_CONFLICT, "尚未启用实名管理：请在“人员与权限”页面导入名单");
     call->who = *command_gate_person();
     call->permit = account_permit(&call->who, ACT_ACCOUNT_ASK);
     return change_accounts(&site, call, import_encoded_staff, answer);

@@ -6,6 +6,7 @@
 #include "app/audit_note.h"
 #include "app/evidence/result_file.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -127,10 +128,9 @@ static enum gz_err export_log(void *ctx, struct page_call *call, json_t **answer
     TRY(add_export_mark(ctx, call, &csv));
     TRY(audit_csv_add_header(&csv));
     TRY(search_log(ctx, call, &found));
-    if (found.has_more) {
-        TRY(buf_addf(&call->why, "单次至多导出 %d 条：请按日期或操作分次导出", LOG_EXPORT_LINES));
-        return GZ_LIMIT;
-    }
+    if (found.has_more)
+        return refusef(&call->why, GZ_LIMIT, "单次至多导出 %d 条：请按日期或操作分次导出",
+                       LOG_EXPORT_LINES);
     *answer = wants_lines
                   ? json_pack("{sI sO}", "count", (json_int_t)found.n, "lines", views)
                   : json_pack("{sI ss%}", "count", (json_int_t)found.n, "csv", csv.p, csv.n);

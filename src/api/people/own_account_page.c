@@ -5,6 +5,7 @@
 #include "api/sign_in_gate.h"
 #include "app/people/absence.h"
 #include "app/people/staff_password.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "store/people/stand_in.h"
 
@@ -106,8 +107,7 @@ static enum gz_err change_own_account(void *ctx, struct page_call *call, json_t 
         return absence_begin(&desk, call->body, &call->why);
     if (json_member_is(call->body, "act", "back")) return absence_end(&desk);
     if (json_member_is(call->body, "act", "end_sessions")) return end_own_sessions(db, call, 0);
-    TRY(buf_add_str(&call->why, "没有此项操作：请刷新页面"));
-    return GZ_MALFORMED;
+    return refuse(&call->why, GZ_MALFORMED, "没有此项操作：请刷新页面");
 }
 
 static enum gz_err change_own_password(void *ctx, struct page_call *call, json_t **answer)
@@ -117,10 +117,8 @@ static enum gz_err change_own_password(void *ctx, struct page_call *call, json_t
     struct credentials c = request_credentials(call->body);
     (void)answer;
     c.user = bytes_str(call->who.name);
-    if (c.new_password.n == 0 || !bytes_eq(c.new_password, request_text(call->body, "repeated"))) {
-        TRY(buf_add_str(&call->why, "“确认新密码”与新密码不一致：请重新输入"));
-        return GZ_MALFORMED;
-    }
+    if (c.new_password.n == 0 || !bytes_eq(c.new_password, request_text(call->body, "repeated")))
+        return refuse(&call->why, GZ_MALFORMED, "“确认新密码”与新密码不一致：请重新输入");
     struct sign_in_pass pass = sign_in_pass_of(site->door, call->request, NULL, call->now);
     enum gz_err         e = sign_in_gate_enter(&pass, call->reply);
     if (e == GZ_OK)
@@ -137,10 +135,7 @@ static enum gz_err open_invitation(void *ctx, struct page_call *call, json_t **a
     DEFER(buf_fini) struct buf path = {0};
     const struct credentials   c = request_credentials(call->body);
     struct enrolment           shown;
-    if (c.invitation.n == 0) {
-        TRY(buf_add_str(&call->why, "请填写激活码"));
-        return GZ_MALFORMED;
-    }
+    if (c.invitation.n == 0) return refuse(&call->why, GZ_MALFORMED, "请填写激活码");
     struct sign_in_pass pass = sign_in_pass_of(site->door, call->request, NULL, call->now);
     enum gz_err         e = sign_in_gate_enter(&pass, call->reply);
     if (e == GZ_OK)

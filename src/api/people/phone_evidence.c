@@ -1,11 +1,12 @@
 /* GET suits/REFERENCE/evidence/N/…: what the bank has handed to the court, as it is. */
 #include "api/people/phone_operations.h"
-#include "app/litigation/suit/cited_records.h"
 #include "app/litigation/draft/evidence_fixing.h"
+#include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/verify_evidence.h"
 #include "app/verify/report_fixing.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/personal_paper.h"
@@ -120,10 +121,8 @@ enum gz_err phone_get_evidence(const struct phone_view *s, const struct phone_su
     DEFER(json_unref) json_t *items = suit_evidence_all(p->served.suit);
     const json_t             *item = json_array_get(items, n - 1);
     if (n == 0 || item == NULL) return GZ_MISSING;
-    if (phone_is_of_another(p, item)) {
-        (void)buf_add_str(&call->why, "这是其他人的身份材料，只能到法院查看。");
-        return GZ_DENIED;
-    }
+    if (phone_is_of_another(p, item))
+        return refuse(&call->why, GZ_DENIED, "这是其他人的身份材料，只能到法院查看。");
     TRY(read_file(s, suit_evidence_file(item), is_certificate, call->reply));
     call->reply->status = 200;
     return GZ_OK;

@@ -3,6 +3,7 @@
 #include "api/people/phone_loan.h"
 #include "app/form/form.h"
 #include "app/people/keep_evidence.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
@@ -28,8 +29,7 @@ static enum gz_err open_loan_for_keeping(void *site, struct page_call *call, str
 {
     TRY(phone_loan_open(site, call, RECORDS_ALL, l));
     if (l->me.id_number.n > 0) return GZ_OK;
-    TRY(buf_add_str(&call->why, "企业的证据，请由在银行登记的法定代表人或者经营者留存。"));
-    return GZ_MISSING;
+    return refuse(&call->why, GZ_MISSING, "企业的证据，请由在银行登记的法定代表人或者经营者留存。");
 }
 
 enum gz_err phone_get_kept(void *site, struct page_call *call, json_t **answer)

@@ -4,6 +4,7 @@
 #include "app/loan/verify_evidence.h"
 #include "app/record/issue_certificate.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 
@@ -58,8 +59,7 @@ static enum gz_err open_own_record(void *site, struct page_call *call, struct ph
         if (bytes_eq(r->id, call->names[1]) && own_record_is_shown(&l->facts, &l->me, r))
             return GZ_OK;
     }
-    TRY(buf_add_str(&call->why, "没有找到这条记录。请返回上一页再看一次。"));
-    return GZ_MISSING;
+    return refuse(&call->why, GZ_MISSING, "没有找到这条记录。请返回上一页再看一次。");
 }
 
 enum gz_err phone_get_record_certificate(void *site, struct page_call *call, json_t **answer)

@@ -5,6 +5,7 @@
 #include "app/litigation/settlement/settlement_plan.h"
 #include "app/loan/loan_stranger.h"
 #include "app/people/customer_entry.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "store/evidence/search.h"
 
@@ -111,8 +112,7 @@ static enum gz_err check_may_propose(struct own_loan *o, struct buf *why)
     TRY(settlement_check(o->l, o->facts.matter_id, &c));
     TRY(find_phone_obstacle(o, &c, &obstacle));
     if (obstacle == NULL) return GZ_OK;
-    TRY(buf_add_str(why, obstacle));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, obstacle);
 }
 
 /* A borrower's own offer counts as his agreement. */

@@ -15,6 +15,7 @@
 #include "base/beijing.h"
 #include "base/content_type.h"
 #include "base/identity_document.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "litigation/working_day.h"
 #include "store/evidence/matter.h"
@@ -60,10 +61,8 @@ static enum gz_err sign_in_person(void *ctx, const json_t *request, struct time 
     if (json_object_get(request, "ticket") != NULL)
         return customer_enter(s->bank, request_text(request, "ticket"), now, who, why);
     if (number.n != ID_NUMBER_SIZE &&
-        identity_document_of(number, date_in_beijing(now)) == DOCUMENTS) {
-        (void)buf_add_str(why, "身份证号码应当有 18 位，最后一位可能是 X。");
-        return GZ_MALFORMED;
-    }
+        identity_document_of(number, date_in_beijing(now)) == DOCUMENTS)
+        return refuse(why, GZ_MALFORMED, "身份证号码应当有 18 位，最后一位可能是 X。");
     return sign_in(s, request, now, who, why);
 }
 

@@ -7,6 +7,7 @@
 #include "app/privacy/consent_act.h"
 #include "app/privacy/personal_data.h"
 #include "app/privacy/privacy_paper.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -27,10 +28,9 @@ static enum gz_err begin_privacy_call(const struct privacy_pages *p, struct db *
                                .body = call->body,
                                .why = &call->why};
     if (x->is_on_phone) return GZ_OK;
-    if (!account_may(x->who, ACT_SUIT_READ))
-        return privacy_refuse(x, GZ_DENIED, PERMISSION_REFUSAL);
+    if (!account_may(x->who, ACT_SUIT_READ)) return refuse(x->why, GZ_DENIED, PERMISSION_REFUSAL);
     if (page_call_file(call, "scan", 2, &x->scan))
-        return privacy_refuse(x, GZ_MALFORMED, "只能上传一个文件：请将多页扫描为一份 PDF");
+        return refuse(x->why, GZ_MALFORMED, "只能上传一个文件：请将多页扫描为一份 PDF");
     (void)page_call_file(call, "scan", 1, &x->scan);
     return GZ_OK;
 }
@@ -74,7 +74,7 @@ static enum gz_err open_loan_for_staff(const struct privacy_call *x, struct byte
     enum gz_err e = search_matter(x->db, handle, &id);
     if (e == GZ_OK) e = loan_admit(x->bank, x->db, x->permit, id);
     if (e == GZ_OK) e = loan_facts_read_unlimited(x->bank, x->db, handle, out);
-    return e == GZ_MISSING ? privacy_refuse(x, e, "贷款不存在，或属于其他支行") : e;
+    return e == GZ_MISSING ? refuse(x->why, e, "贷款不存在，或属于其他支行") : e;
 }
 
 static enum gz_err open_own_subject(const struct privacy_call *x, struct bytes handle,
@@ -94,7 +94,7 @@ static enum gz_err open_subject(const struct privacy_call *x, const struct page_
 {
     if (x->is_on_phone) {
         const enum gz_err e = open_own_subject(x, call->names[0], out);
-        return e == GZ_MISSING ? privacy_refuse(x, e, "没有找到这笔贷款。请回到首页再看一次。") : e;
+        return e == GZ_MISSING ? refuse(x->why, e, "没有找到这笔贷款。请回到首页再看一次。") : e;
     }
     TRY(open_loan_for_staff(x, call->names[0], &out->loan));
     TRY(data_subject_read_nth(x, &out->loan, (uint64_t)number_in_path(call->names[1]),
@@ -102,7 +102,7 @@ static enum gz_err open_subject(const struct privacy_call *x, const struct page_
     /* The order of the people changes when a party's record is replaced. */
     if (x->body != NULL &&
         !bytes_eq(json_member_bytes(x->body, "party"), out->subject.me.party->id))
-        return privacy_refuse(x, GZ_CONFLICT, "当事人已变更：请刷新页面");
+        return refuse(x->why, GZ_CONFLICT, "当事人已变更：请刷新页面");
     return GZ_OK;
 }
 
@@ -211,7 +211,7 @@ static enum gz_err post_agreement_event(void *ctx, struct page_call *call, json_
     if (json_member_is(x.body, "act", "write")) return agreement_write(&x, 0);
     if (json_member_is(x.body, "act", "edit")) return agreement_write(&x, id);
     if (json_member_is(x.body, "act", "discard")) return agreement_discard(&x, id);
-    return privacy_refuse(&x, GZ_MALFORMED, "act 须为 write、edit、discard、publish 或 return");
+    return refuse(x.why, GZ_MALFORMED, "act 须为 write、edit、discard、publish 或 return");
 }
 
 const struct page_route privacy_staff_routes[] = {

@@ -8,6 +8,7 @@
 #include "api/robot/robot_json.h"
 #include "app/audit_note.h"
 #include "app/robot/robot_accounts.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
@@ -272,22 +273,19 @@ static enum gz_err run_act(struct robot_site *site, const struct route *route, c
 static enum gz_err find_act(enum route_door door, const struct http_request *r,
                             const json_t *request, struct routed *out, struct buf *why)
 {
-    if (route_find(door, r, request, out) != GZ_OK) {
-        (void)buf_add_str(why, "act: lease, beat, paper, save, file, ask, answer, end, account, "
-                               "permission, collect, list, stop, again, reply or file");
-        return GZ_MALFORMED;
-    }
+    if (route_find(door, r, request, out) != GZ_OK)
+        return refuse(why, GZ_MALFORMED,
+                      "act: lease, beat, paper, save, file, ask, answer, end, account, "
+                      "permission, collect, list, stop, again, reply or file");
     if (door == AT_ROBOT_SOCKET) audit_note_program("robot", ROLE_ROBOT);
     if (door != AT_ROBOT_SOCKET || permission_names(out->route->act, ROLE_ROBOT)) return GZ_OK;
-    (void)buf_add_str(why, "该套接字仅供机器人领取任务和返回结果");
-    return GZ_DENIED;
+    return refuse(why, GZ_DENIED, "该套接字仅供机器人领取任务和返回结果");
 }
 
 static enum gz_err check_flows(const struct robot_site *site, struct buf *why)
 {
     if (site->office.flows != NULL) return GZ_OK;
-    (void)buf_add_str(why, "无可用流程：请查看银行进程的日志");
-    return GZ_MISSING;
+    return refuse(why, GZ_MISSING, "无可用流程：请查看银行进程的日志");
 }
 
 static enum gz_err handle_act(struct robot_site *site, enum route_door door,

@@ -9,6 +9,7 @@
 #include "api/robot/robots_run.h"
 #include "app/audit_note.h"
 #include "app/robot/robot_desk.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
@@ -37,8 +38,7 @@ enum gz_err robots_admit_task(struct robots_view *v, int64_t id, struct robot_ta
 static enum gz_err check_is_set_up(const struct robots_page *p, struct page_call *call)
 {
     if (p->office.flows != NULL) return GZ_OK;
-    (void)buf_add_str(&call->why, "无可用流程：请查看银行进程的日志");
-    return GZ_MISSING;
+    return refuse(&call->why, GZ_MISSING, "无可用流程：请查看银行进程的日志");
 }
 
 static enum gz_err number_of_path(const struct page_call *call, int64_t *out)
@@ -287,10 +287,8 @@ static enum gz_err act_on_tasks(struct robots_page *p, struct page_call *call, c
         if (e == GZ_MISSING) audit_note_refusal(err_name(e));
         done += e == GZ_OK;
     }
-    if (done == 0 && json_array_size(tasks) > 0) {
-        (void)buf_add_str(&call->why, "任务状态已变化：请刷新页面后查看");
-        return GZ_MISSING;
-    }
+    if (done == 0 && json_array_size(tasks) > 0)
+        return refuse(&call->why, GZ_MISSING, "任务状态已变化：请刷新页面后查看");
     *answer = json_pack("{s:I}", "done", done);
     return GZ_OK;
 }

@@ -10,6 +10,7 @@
 #include "app/robot/left_draft.h"
 #include "app/robot/robot_accounts.h"
 #include "app/robot/robot_traces.h"
+#include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -74,10 +75,7 @@ static enum gz_err file_one(const struct site_door *d, const struct litigation *
         d->filed(d->ctx);
         return GZ_OK;
     }
-    if (flow == NULL) {
-        (void)buf_add_str(why, advice_on_page(ADVICE_NO_SITE_FLOW));
-        return GZ_MISSING;
-    }
+    if (flow == NULL) return refuse(why, GZ_MISSING, advice_on_page(ADVICE_NO_SITE_FLOW));
     office.db = l->db; /* one transaction for both */
     TRY(robot_check_permission(&office, flow->system, why));
     const struct site_way way = {flow->system, &office, order_robot};
@@ -144,10 +142,8 @@ static enum gz_err post_site(void *ctx, struct page_call *call, json_t **answer)
     DEFER(json_unref) json_t                 *filed = json_array();
     DEFER(json_unref) json_t                 *refused = json_array();
     DEFER(litigation_give) struct litigation *l = NULL;
-    if (n == 0 || n > SITE_TOGETHER_MAX) {
-        (void)buf_addf(&call->why, "请选择 1 至 %d 件案件后提交", SITE_TOGETHER_MAX);
-        return GZ_MALFORMED;
-    }
+    if (n == 0 || n > SITE_TOGETHER_MAX)
+        return refusef(&call->why, GZ_MALFORMED, "请选择 1 至 %d 件案件后提交", SITE_TOGETHER_MAX);
     TRY(litigation_take(d->suits, &l, &call->why));
     for (size_t i = 0; i < n; i++) {
         const char *reference = json_string_value(json_array_get(wanted, i));

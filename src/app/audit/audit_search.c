@@ -2,6 +2,7 @@
 
 #include "app/form/form.h"
 #include "app/record/loan_number.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 
 struct person_search {
@@ -78,6 +79,5 @@ enum gz_err audit_search_read(const struct bank *bank, struct db *db, const json
                              .last_day = typed_day(form.values, "to", INT32_MAX),
                              .before = json_integer_value(json_object_get(body, "before"))};
     if (out->query.first_day <= out->query.last_day) return GZ_OK;
-    TRY(buf_add_str(why, "开始日期晚于结束日期：请修改日期"));
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "开始日期晚于结束日期：请修改日期");
 }

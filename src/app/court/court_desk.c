@@ -2,13 +2,8 @@
 
 #include "app/court/court_files.h"
 #include "app/court/filing_status.h"
+#include "base/refusal.h"
 #include "store/court/desk_step.h"
-
-enum gz_err desk_refuse(struct buf *why, enum gz_err e, const char *text)
-{
-    TRY(buf_add_str(why, text));
-    return e;
-}
 
 /* --- which filing ----------------------------------------------------------------------------- */
 
@@ -50,16 +45,16 @@ enum gz_err desk_find(const struct court_desk *d, struct bytes name, struct fili
     struct filer  filer;
     if (slash < name.n) {
         if (filer_get(d->db, bytes_slice(name, 0, slash), &filer) != GZ_OK)
-            return desk_refuse(why, GZ_MISSING, "该申请人不存在");
+            return refuse(why, GZ_MISSING, "该申请人不存在");
         s.filer_id = filer.id;
         name = bytes_slice(name, slash + 1, name.n);
     }
     TRY(filing_row_named(d->db, name, is_it, &s));
     if (s.n == 0 && s.is_sent_away)
-        return desk_refuse(why, GZ_MISSING, "该申请已移送其他法院：去向见“移送记录”");
-    if (s.n == 0) return desk_refuse(why, GZ_MISSING, "本院无该编号的申请");
+        return refuse(why, GZ_MISSING, "该申请已移送其他法院：去向见“移送记录”");
+    if (s.n == 0) return refuse(why, GZ_MISSING, "本院无该编号的申请");
     if (s.n == 1) return GZ_OK;
-    return desk_refuse(why, GZ_CONFLICT, "多个申请人使用该编号：请按 机构名称/编号 填写");
+    return refuse(why, GZ_CONFLICT, "多个申请人使用该编号：请按 机构名称/编号 填写");
 }
 
 enum gz_err desk_read_line(const struct court_desk *d, const struct filing_row *f, json_t **out)

@@ -40,8 +40,6 @@ struct desk_order {
     bool names_nobody;    /* the program wrote the text, so it needs no masking */
 };
 
-/* Appends the text to why and returns e. */
-enum gz_err desk_refuse(struct buf *why, enum gz_err e, const char *text);
 /* The filing of this name. GZ_MISSING: this court has none. GZ_CONFLICT: several filers have. */
 enum gz_err desk_find(const struct court_desk *d, struct bytes reference, struct filing_row *out,
                       struct buf *why);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/court/filed_value.h"
+#include "base/refusal.h"
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "host/json_ref.h"
@@ -56,20 +57,15 @@ static enum gz_err take_policy(struct court_rules *r, struct buf *text, struct b
     DEFER(buf_fini) struct buf memory = {0};
     struct one_policy          p = {0};
     const size_t               room = court_policy_memory(text->n);
-    if (r->n == COURT_RULES_MAX) {
-        (void)buf_add_str(why, "version: too many versions\n");
-        return GZ_LIMIT;
-    }
+    if (r->n == COURT_RULES_MAX) return refuse(why, GZ_LIMIT, "version: too many versions\n");
     TRY(buf_reserve(&memory, room));
     TRY(court_policy_decode(buf_bytes(text), &(struct arena){.p = memory.p, .cap = room}, &p.policy,
                             why));
     p.text = *text;
     p.memory = memory;
-    if (place_policy(r, &p) != GZ_OK) {
-        (void)buf_add_str(why,
-                          "version: its number or its first day stands in another version too\n");
-        return GZ_CONFLICT;
-    }
+    if (place_policy(r, &p) != GZ_OK)
+        return refuse(why, GZ_CONFLICT,
+                      "version: its number or its first day stands in another version too\n");
     *text = memory = (struct buf){0}; /* the list's now */
     return GZ_OK;
 }
@@ -145,8 +141,7 @@ static enum gz_err read_folder(struct court_rules *r, const char *folder, struct
         if (first == GZ_OK) first = one;
     }
     if (names.n > 0) return first;
-    (void)buf_addf(why, "%s: no *.json in it\n", folder);
-    return GZ_MISSING;
+    return refusef(why, GZ_MISSING, "%s: no *.json in it\n", folder);
 }
 
 enum gz_err court_rules_open(const char *folder, struct court_rules **out, struct buf *why)

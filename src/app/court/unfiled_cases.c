@@ -1,6 +1,7 @@
 #include "app/court/unfiled_cases.h"
 
 #include "base/date.h"
+#include "base/refusal.h"
 #include "host/json_ref.h"
 #include "store/court/unfiled_case.h"
 
@@ -90,8 +91,8 @@ static enum gz_err ask_first(const json_t *cases, struct buf *why)
 {
     if (json_array_size(cases) == 0) return GZ_OK;
     TRY(unfiled_cases_say(cases, why));
-    TRY(buf_add_str(why, "：如为同一案件，请写明其案号 (--case 案号)；如均不是，请用 --case new"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  "：如为同一案件，请写明其案号 (--case 案号)；如均不是，请用 --case new");
 }
 
 enum gz_err unfiled_cases_answer(struct db *db, const struct filing_row *suit, struct bytes answer,
@@ -104,10 +105,8 @@ enum gz_err unfiled_cases_answer(struct db *db, const struct filing_row *suit, s
     if (answer.n == 0) return ask_first(cases, why);
     link->told_event = a.last;
     if (bytes_eq(answer, BYTES_LIT("new"))) return GZ_OK;
-    if (a.found.seq == 0) {
-        TRY(buf_add_str(why, "待匹配申请的案件中无此案号：请核对案号，或刷新后重试"));
-        return GZ_MISSING;
-    }
+    if (a.found.seq == 0)
+        return refuse(why, GZ_MISSING, "待匹配申请的案件中无此案号：请核对案号，或刷新后重试");
     link->is_taken = true;
     link->next_ms = INT64_MAX; /* its number is known already */
     return unfiled_case_adopt(db, &a.found, suit->id);

@@ -13,6 +13,7 @@
 #include "app/record/staged_files.h"
 #include "base/beijing.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/voucher_rows.h"
 #include "host/disk_room.h"
@@ -42,12 +43,6 @@ static void entered_item_fini(struct entered_item *it)
     json_item_close(&it->reader);
     wiped_buf_fini(&it->text);
     json_decref(it->json);
-}
-
-static enum gz_err refuse_entry(struct buf *why, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(why, words));
-    return e;
 }
 
 static enum gz_err set_text(json_t *object, const char *name, struct bytes text)
@@ -135,11 +130,11 @@ static enum gz_err place_at_record(const struct record_entering *x, struct bytes
 static enum gz_err explain_place(enum gz_err e, struct buf *why)
 {
     if (e == GZ_CONFLICT)
-        return refuse_entry(why, e,
-                            "在此更正不会同步变更期限：请在该笔贷款的“期限”中更正或撤销；判项、"
-                            "执行款在案件的“案件进展”中更正");
+        return refuse(why, e,
+                      "在此更正不会同步变更期限：请在该笔贷款的“期限”中更正或撤销；判项、"
+                      "执行款在案件的“案件进展”中更正");
     if (e != GZ_MISSING) return e;
-    return refuse_entry(why, e, "该合同或记录不存在，或属于其他支行：请核对编号");
+    return refuse(why, e, "该合同或记录不存在，或属于其他支行：请核对编号");
 }
 
 /* --- what it says ----------------------------------------------------------------------------- */
@@ -204,9 +199,9 @@ static enum gz_err attach_file(struct entered_item *it, size_t i, struct bytes c
     if (content.n == 0) return GZ_OK;
     (void)snprintf(field, sizeof field, "file/%c", (char)('1' + i));
     const size_t at = kind_find(it->kind, bytes_str(field));
-    if (at == it->kind->fields_n) return refuse_entry(why, GZ_MALFORMED, "该类记录不附文件");
+    if (at == it->kind->fields_n) return refuse(why, GZ_MALFORMED, "该类记录不附文件");
     if (type[0] == 0)
-        return refuse_entry(why, GZ_MALFORMED, "文件须为 PDF、JPG 或 PNG：请另存或扫描后重新上传");
+        return refuse(why, GZ_MALFORMED, "文件须为 PDF、JPG 或 PNG：请另存或扫描后重新上传");
     const struct bytes label = it->kind->fields[at].label;
     json_t *file = json_pack("{s:s, s:s%++, s:s}", "field", field, "name", label.p, label.n, ".",
                              strchr(type, '/') + 1, "part", field);
@@ -293,9 +288,8 @@ static enum gz_err record_item(const struct record_entering *x, struct entered_i
     TRY(record_make_of(x->bank, x->db, &it->item, &help, 0, x->now, out));
     TRY(matter_session_keep(x->db, &matter));
     if (out->result == INTAKE_ACCEPTED) return GZ_OK;
-    return refuse_entry(why, GZ_CONFLICT,
-                        out->result == INTAKE_REFUSED ? out->hint
-                                                      : "该记录刚才已登记，无需再次提交");
+    return refuse(why, GZ_CONFLICT,
+                  out->result == INTAKE_REFUSED ? out->hint : "该记录刚才已登记，无需再次提交");
 }
 
 /* Records all items or none. id is that of the first, and afterwards *why has its notices. */
@@ -304,9 +298,9 @@ static enum gz_err enter_items(const struct record_entering *x, struct entered_i
 {
     struct intake_answer answer, other;
     if (!witness_clock_is_trusted(x->bank->clock))
-        return refuse_entry(why, GZ_BUSY, "本机时钟尚未核对，暂无法登记：请稍后重试");
+        return refuse(why, GZ_BUSY, "本机时钟尚未核对，暂无法登记：请稍后重试");
     if (!disk_has_room())
-        return refuse_entry(why, GZ_BUSY, "磁盘空间不足，暂无法登记：请运维人员释放空间后重试");
+        return refuse(why, GZ_BUSY, "磁盘空间不足，暂无法登记：请运维人员释放空间后重试");
     for (size_t i = 0; i < n; i++) TRY(read_item(x, &it[i], why));
     DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(x->bank->gate);
     DEFER(staged_files_fini) struct staged_files staged = {0};
@@ -419,7 +413,7 @@ enum gz_err enter_record(const struct record_entering *x, const json_t *entry, j
     const bool    is_note = strcmp(kind, ANNOTATION_KIND) == 0;
     char          id[ENTRY_ID_SIZE + 1];
     if (key[0] == 0 || !json_is_object(fields) || (!is_note && strcmp(kind, CORRECTION_KIND) != 0))
-        return refuse_entry(why, GZ_MALFORMED, "须有 key、fields，以及更正或附注的 kind");
+        return refuse(why, GZ_MALFORMED, "须有 key、fields，以及更正或附注的 kind");
     TRY(begin_item(x, key, kind, fields, &it));
     TRY(read_all_typed(&it));
     const enum gz_err e = place_at_record(x, json_member_bytes(entry, "about"),

@@ -8,6 +8,7 @@
 #include "app/record/issue_certificate.h"
 #include "app/verify/bank_directory.h"
 #include "app/verify/render.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/package_write.h"
 #include "document/pdf_join.h"
@@ -19,12 +20,6 @@ enum {
     PARTS_MAX = 4 * PRINT_RECORDS_MAX,
     PART_NAME_SIZE = 320,
 };
-
-static enum gz_err refuse_print(struct buf *why, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(why, words));
-    return e;
-}
 
 /* --- one record ------------------------------------------------------------------------------- */
 
@@ -88,7 +83,7 @@ static enum gz_err prove_record(const struct record_printing *p, struct bytes id
         e = evidence_file(p->bank, p->db, id, r->certificate.files[i].n, &r->originals[i]);
     if (e == GZ_OK) e = draw_certificate(p, r);
     if (e != GZ_CORRUPT) return e;
-    return refuse_print(why, e, "有记录或其原件与存证时不一致，无法出具：请通知运维人员核查");
+    return refuse(why, e, "有记录或其原件与存证时不一致，无法出具：请通知运维人员核查");
 }
 
 enum gz_err record_certificate_print(const struct record_printing *p, struct bytes id,
@@ -118,7 +113,7 @@ static void gathered_parts_fini(struct gathered_parts *g)
 
 static enum gz_err refuse_too_much(const struct gathered_parts *g)
 {
-    return refuse_print(g->why, GZ_LIMIT, "单次至多 100 条记录、256 MiB：请减少所选记录，分批办理");
+    return refuse(g->why, GZ_LIMIT, "单次至多 100 条记录、256 MiB：请减少所选记录，分批办理");
 }
 
 /* The content is taken over. */
@@ -159,7 +154,7 @@ static enum gz_err choose_records(struct gathered_parts *g, struct bytes word)
         if (at == g->records_n) g->records[g->records_n++] = r;
     }
     if (is_known) return GZ_OK;
-    return refuse_print(g->why, GZ_MISSING, "有记录尚未经法院共签，或不属于该笔贷款：请稍后办理");
+    return refuse(g->why, GZ_MISSING, "有记录尚未经法院共签，或不属于该笔贷款：请稍后办理");
 }
 
 /* --- on paper --------------------------------------------------------------------------------- */
@@ -172,8 +167,7 @@ static enum gz_err print_voucher(struct gathered_parts *g, enum voucher_form for
     v.closing = g->of->closing;
     v.matter = bytes_str(g->of->facts->matter);
     const enum gz_err e = voucher_pdf(g->of->fonts, &v, &pdf);
-    if (e == GZ_MISSING)
-        return refuse_print(g->why, e, "生成借据和还款明细须有合同和放款记录：请先补录");
+    if (e == GZ_MISSING) return refuse(g->why, e, "生成借据和还款明细须有合同和放款记录：请先补录");
     TRY(e);
     return add_part(g, &pdf);
 }
@@ -213,12 +207,12 @@ static enum gz_err print_chosen(struct gathered_parts *g, struct buf *out)
 enum gz_err records_print(const struct record_printing *p, struct buf *out, struct buf *why)
 {
     DEFER(gathered_parts_fini) struct gathered_parts g = {.of = p, .why = why};
-    if (p->chosen.n == 0) return refuse_print(why, GZ_MALFORMED, "请先勾选要打印的记录");
+    if (p->chosen.n == 0) return refuse(why, GZ_MALFORMED, "请先勾选要打印的记录");
     const enum gz_err e = print_chosen(&g, out);
     if ((e != GZ_MALFORMED && e != GZ_LIMIT) || why->n > 0) return e;
-    return refuse_print(why, e,
-                        "有原件为 OFD、TIFF、已加密或过大，无法排版：请点击“导出证据包”，"
-                        "再打开其中的原件打印");
+    return refuse(why, e,
+                  "有原件为 OFD、TIFF、已加密或过大，无法排版：请点击“导出证据包”，"
+                  "再打开其中的原件打印");
 }
 
 /* --- as packages ------------------------------------------------------------------------------ */
@@ -243,7 +237,7 @@ enum gz_err records_pack(const struct record_printing *p, struct buf *out, struc
     DEFER(gathered_parts_fini) struct gathered_parts g = {.of = p, .why = why};
     char                                             names[PRINT_RECORDS_MAX][PART_NAME_SIZE];
     struct package_original                          packages[PRINT_RECORDS_MAX];
-    if (p->chosen.n == 0) return refuse_print(why, GZ_MALFORMED, "请先勾选要导出的记录");
+    if (p->chosen.n == 0) return refuse(why, GZ_MALFORMED, "请先勾选要导出的记录");
     for (struct bytes rest = p->chosen; rest.n > 0;) TRY(choose_records(&g, take_word(&rest)));
     for (size_t i = 0; i < g.records_n; i++) {
         const struct voucher_record *r = g.records[i];

@@ -4,6 +4,7 @@
 
 #include "app/advice.h"
 #include "app/litigation/settings_shelf.h"
+#include "base/refusal.h"
 
 struct place {
     struct litigation l; /* first, so that litigation_give finds the rest */
@@ -71,10 +72,7 @@ void litigation_pool_free(struct litigation_pool **p)
 
 enum gz_err litigation_take(struct litigation_pool *p, struct litigation **out, struct buf *why)
 {
-    if (p == NULL) {
-        (void)buf_add_str(why, advice_on_page(ADVICE_NO_SUITS));
-        return GZ_MISSING;
-    }
+    if (p == NULL) return refuse(why, GZ_MISSING, advice_on_page(ADVICE_NO_SUITS));
     struct place *place = take_place(p);
     if (place == NULL) TRY(open_place(p, &place, why));
     place->l.settings = settings_shelf_now(place->l.shelf);

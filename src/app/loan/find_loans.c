@@ -7,6 +7,7 @@
 #include "app/record/loan_number.h"
 #include "app/record/lookup_hash.h"
 #include "base/name_variant.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "store/evidence/joined_matter.h"
@@ -343,10 +344,8 @@ enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has
     struct candidates                c = {0};
     if (text.n <= FIND_TEXT_MAX) TRY(loan_search_fold(text, &folded));
     const struct bytes sought = without_country(text, buf_bytes(&folded));
-    if (!is_longer_than(sought, FRONT_LEAST - 1)) {
-        TRY(buf_add_str(why, "请输入姓名、名称或号码：名称至少两个字，号码至少后四位"));
-        return GZ_MALFORMED;
-    }
+    if (!is_longer_than(sought, FRONT_LEAST - 1))
+        return refuse(why, GZ_MALFORMED, "请输入姓名、名称或号码：名称至少两个字，号码至少后四位");
     TRY(list_candidates(s, text, sought, &c));
     *has_more = true;
     for (size_t i = 0; i < c.n; i++) {

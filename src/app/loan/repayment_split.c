@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "litigation/claim.h"
 #include "litigation/same_text.h"
@@ -45,10 +46,8 @@ enum gz_err repayment_split_new(const struct loan_facts *f, const json_t *terms,
     TRY(loan_claim_count(f, terms, day_after(paid.day), &c));
     const struct loan_note *n = c.counted.notes, *end = n + c.counted.notes_n;
     while (n < end && !numbers_are_same(n->no, paid.note)) n++;
-    if (n == end || !n->is_sued) {
-        TRY(buf_add_str(why, "该借据在还款日未逾期，或记录不全，无法按合同顺序拆分"));
-        return GZ_CONFLICT;
-    }
+    if (n == end || !n->is_sued)
+        return refuse(why, GZ_CONFLICT, "该借据在还款日未逾期，或记录不全，无法按合同顺序拆分");
     struct claim_note note = n->asked;
     TRY(buf_add(&payments,
                 (struct bytes){(const uint8_t *)note.payments, note.payments_n++ * sizeof more}));
@@ -58,8 +57,7 @@ enum gz_err repayment_split_new(const struct loan_facts *f, const json_t *terms,
     if (r.overpaid > 0) {
         TRY(buf_add_str(why, "还款金额比该借据当日按合同计算的欠款多 "));
         TRY(money_add_grouped(money_of_fen((int64_t)r.overpaid), why));
-        TRY(buf_add_str(why, " 元"));
-        return GZ_CONFLICT;
+        return refuse(why, GZ_CONFLICT, " 元");
     }
     for (const struct claim_paid *p = r.paid; p != NULL; p = p->next)
         *out = sums_of_split(p->split);

@@ -7,6 +7,7 @@
 #include "app/operation/backup_plan.h"
 #include "app/operation/private_server.h"
 #include "app/record/issue_certificate.h"
+#include "base/refusal.h"
 #include "host/disk_room.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -62,8 +63,7 @@ static enum gz_err unlock_backup(struct restored *r, struct buf *why)
     if (reason == NULL)
         return backup_opening_unlock(&r->backup, &(struct envelope_opener){.vault = s->bank->vault},
                                      why);
-    TRY(buf_addf(why, "%s：%s", r->backup.path, reason));
-    return GZ_DENIED;
+    return refusef(why, GZ_DENIED, "%s：%s", r->backup.path, reason);
 }
 
 /* The trial lies on the disk of the process's data, and intake stops where that is red. */
@@ -72,9 +72,9 @@ static enum gz_err spare_intake(const struct restored *r, struct buf *why)
     struct stat st;
     if (fstat(r->backup.fd, &st) != 0 || !disk_would_be_full(r->folder, (uint64_t)st.st_size))
         return GZ_OK;
-    TRY(buf_addf(why, "%s 的磁盘如再存放该备份（%llu MiB）将导致停止受理，未作检验：请扩容",
-                 r->folder, (unsigned long long)st.st_size >> 20));
-    return GZ_LIMIT;
+    return refusef(why, GZ_LIMIT,
+                   "%s 的磁盘如再存放该备份（%llu MiB）将导致停止受理，未作检验：请扩容", r->folder,
+                   (unsigned long long)st.st_size >> 20);
 }
 
 static enum gz_err open_database_files(struct restored *r)
@@ -164,8 +164,7 @@ static enum gz_err check_records(struct restored *r, struct backup_checked *out)
     out->records = counts.records;
     out->originals = counts.originals;
     if (counts.damaged == 0) return GZ_OK;
-    TRY(buf_addf(&r->detail, "；共 %llu 条损坏", (unsigned long long)counts.damaged));
-    return GZ_CORRUPT;
+    return refusef(&r->detail, GZ_CORRUPT, "；共 %llu 条损坏", (unsigned long long)counts.damaged);
 }
 
 /* *is_valid stays false of a record that has none: not published then, or destroyed. */
@@ -180,8 +179,7 @@ static enum gz_err verify_record(struct restored *r, int64_t id, bool *is_valid)
                           &(struct certificate_choice){.all = true}, &issued, &unheard);
     *is_valid = e == GZ_OK;
     if (e == GZ_OK || e == GZ_ERASED || (e == GZ_BUSY && head.published_ms == 0)) return GZ_OK;
-    TRY(buf_addf(&r->detail, "%s 的证书无法出具，或核验不通过", head.uuid));
-    return GZ_CORRUPT;
+    return refusef(&r->detail, GZ_CORRUPT, "%s 的证书无法出具，或核验不通过", head.uuid);
 }
 
 /* The first that has one, from each of BACKUP_CERTIFICATES equal steps on. */
@@ -226,10 +224,8 @@ enum gz_err backup_check(const struct backup_trial *t, const char *path, const c
                          .server = PRIVATE_SERVER_NONE};
     TRY(backup_opening_look(&r.backup, path, why));
     TRY(unlock_backup(&r, why));
-    if (folder_remove(scratch) != GZ_OK || folder_make(scratch, FOLDER_MODE) != GZ_OK) {
-        TRY(buf_addf(why, "无法建立临时目录 %s", scratch));
-        return GZ_IO;
-    }
+    if (folder_remove(scratch) != GZ_OK || folder_make(scratch, FOLDER_MODE) != GZ_OK)
+        return refusef(why, GZ_IO, "无法建立临时目录 %s", scratch);
     TRY(spare_intake(&r, why));
     TRY(backup_opening_unpack(&r.backup, scratch, t->source->is_over, why));
     struct backup_checked found = {.label = r.backup.label, .sums = r.backup.sums};

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "app/operation/postgres_program.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -146,25 +147,22 @@ static enum gz_err start_stream(struct base_stream *s, const struct db *db, int 
 
 static enum gz_err check_cluster(const struct cluster *c, struct buf *why)
 {
-    if (c->neighbour[0] != 0) {
-        TRY(buf_addf(why,
-                     "该 PostgreSQL 实例中还有数据库 %s，而备份包含整个实例，会将其一并备份："
-                     "请为本进程使用单独的实例",
-                     c->neighbour));
-        return GZ_DENIED;
-    }
+    if (c->neighbour[0] != 0)
+        return refusef(why, GZ_DENIED,
+                       "该 PostgreSQL 实例中还有数据库 %s，而备份包含整个实例，会将其一并备份："
+                       "请为本进程使用单独的实例",
+                       c->neighbour);
     if (c->may_replicate) return GZ_OK;
-    TRY(buf_addf(why, "数据库账号无权备份：请管理员执行 ALTER ROLE %s REPLICATION", c->role));
-    return GZ_DENIED;
+    return refusef(why, GZ_DENIED, "数据库账号无权备份：请管理员执行 ALTER ROLE %s REPLICATION",
+                   c->role);
 }
 
 /* One stream brings the WAL only at its end, and by then a busy server would have recycled it. */
 static enum gz_err hold_wal(struct db *db, struct buf *why)
 {
     if (cluster_hold_wal(db) == GZ_OK) return GZ_OK;
-    TRY(buf_add_str(why,
-                    "无法建立备份所需的临时复制槽：请检查 max_replication_slots 与 wal_level"));
-    return GZ_IO;
+    return refuse(why, GZ_IO,
+                  "无法建立备份所需的临时复制槽：请检查 max_replication_slots 与 wal_level");
 }
 
 enum gz_err backup_cluster_add(const struct backup_cluster *b, char last[WAL_NAME_SIZE],

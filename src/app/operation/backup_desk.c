@@ -7,6 +7,7 @@
 #include "app/operation/backup_plan.h"
 #include "app/outage.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/alarm.h"
 #include "host/file.h"
@@ -118,11 +119,10 @@ static bool notice_shelf_gone(struct backup_desk *d)
 static enum gz_err refuse_gone_shelf(struct backup_desk *d, struct buf *why)
 {
     if (!notice_shelf_gone(d)) return GZ_OK;
-    TRY(buf_addf(why,
-                 "备份目录 %s 已不存在，或不是此前使用的目录：请挂载其磁盘；"
-                 "确已更换磁盘的，请运行一次 backup --to %s",
-                 d->o.shelf, d->o.shelf));
-    return GZ_IO;
+    return refusef(why, GZ_IO,
+                   "备份目录 %s 已不存在，或不是此前使用的目录：请挂载其磁盘；"
+                   "确已更换磁盘的，请运行一次 backup --to %s",
+                   d->o.shelf, d->o.shelf);
 }
 
 static void alarm_on_settings(const struct backup_desk *d)
@@ -196,8 +196,7 @@ static enum gz_err find_checked(const struct backup_desk *d, const char *place,
     if (stat(place, &st) != 0 || !S_ISDIR(st.st_mode))
         return path_join("", place, file, BACKUP_PATH_SIZE);
     if (backup_find_newest(place, &d->o.source.own, file) == GZ_OK) return GZ_OK;
-    TRY(buf_addf(why, "%s 中没有本进程的备份：请先运行 guzheng backup", place));
-    return GZ_MISSING;
+    return refusef(why, GZ_MISSING, "%s 中没有本进程的备份：请先运行 guzheng backup", place);
 }
 
 /* An old backup that passes says nothing of the one that a restore would take. */
@@ -224,8 +223,7 @@ static enum gz_err check_and_note(struct backup_desk *d, const char *place,
 
 static enum gz_err refuse_no_shelf(const char *remedy, struct buf *why)
 {
-    TRY(buf_add_all(why, "配置中缺少 backup_folder：", remedy));
-    return GZ_MALFORMED;
+    return refuse_all(why, GZ_MALFORMED, "配置中缺少 backup_folder：", remedy);
 }
 
 enum gz_err backup_desk_make(struct backup_desk *d, const char *folder, struct backup_made *out,

@@ -11,6 +11,7 @@
 
 #include "app/operation/backup_cluster.h"
 #include "app/operation/backup_plan.h"
+#include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -56,18 +57,14 @@ static enum gz_err claim_partial(struct making *m)
     backup_partial_name(&m->s->own, name);
     TRY(path_join(m->folder, name, m->partial, sizeof m->partial));
     if (folder_make(m->folder, FOLDER_MODE) != GZ_OK ||
-        file_open(m->partial, O_WRONLY | O_CREAT | O_NOFOLLOW, FILE_MODE, &fd) != GZ_OK) {
-        TRY(buf_addf(m->why,
-                     "无法写入目录 %s：该目录须可由进程的用户写入；由 systemd 启动的，"
-                     "还须在单元的 ReadWritePaths 之中",
-                     m->folder));
-        return GZ_DENIED;
-    }
+        file_open(m->partial, O_WRONLY | O_CREAT | O_NOFOLLOW, FILE_MODE, &fd) != GZ_OK)
+        return refusef(m->why, GZ_DENIED,
+                       "无法写入目录 %s：该目录须可由进程的用户写入；由 systemd 启动的，"
+                       "还须在单元的 ReadWritePaths 之中",
+                       m->folder);
     if ((flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) || fstat(fd, &held) != 0 ||
-        stat(m->partial, &named) != 0 || !is_same_file(&held, &named)) {
-        TRY(buf_addf(m->why, "另一进程正将同一机构的备份写入 %s：请稍后重试", m->folder));
-        return GZ_BUSY;
-    }
+        stat(m->partial, &named) != 0 || !is_same_file(&held, &named))
+        return refusef(m->why, GZ_BUSY, "另一进程正将同一机构的备份写入 %s：请稍后重试", m->folder);
     m->fd = fd;
     fd = -1;
     (void)fchmod(m->fd, FILE_MODE); /* whatever the umask; some shares have no modes */
@@ -132,8 +129,7 @@ static bool is_own_part(const struct making *m, const char *place)
 
 static enum gz_err refuse_source(const struct making *m, const char *source, const char *reason)
 {
-    TRY(buf_addf(m->why, "无法读取 %s：%s", source, reason));
-    return GZ_MISSING;
+    return refusef(m->why, GZ_MISSING, "无法读取 %s：%s", source, reason);
 }
 
 static enum gz_err copy_file(const struct making *m, const char *source, const char *place)
@@ -242,9 +238,9 @@ static enum gz_err check_work_room(const struct making *m, struct db *moment, co
     TRY(db_moment_size(moment, DB_IDENTITY, &identity));
     TRY(file_open(work, O_RDONLY | O_DIRECTORY, 0, &fd));
     if (backup_room_check(fd, own + identity) == GZ_OK) return GZ_OK;
-    TRY(buf_addf(m->why, "数据目录 %s 的磁盘无法容纳数据库的临时副本（%llu MiB）：请释放空间", work,
-                 (unsigned long long)((own + identity + BACKUP_RESERVE) >> 20)));
-    return GZ_LIMIT;
+    return refusef(m->why, GZ_LIMIT,
+                   "数据目录 %s 的磁盘无法容纳数据库的临时副本（%llu MiB）：请释放空间", work,
+                   (unsigned long long)((own + identity + BACKUP_RESERVE) >> 20));
 }
 
 /* First on the process's own disk, so that the moment is held no longer than that takes. */
@@ -351,13 +347,11 @@ enum gz_err backup_make(const struct backup_source *s, const char *folder, struc
 {
     const size_t before = why->n;
     enum gz_err  e = GZ_CONFLICT;
-    if (s->readers.keys_n == 0) {
-        TRY(buf_add_str(why,
-                        "配置中缺少 backup_keys，备份将无法解密："
-                        "请用 guzheng keygen --purpose backup 生成密钥，将公钥列入 backup_keys，"
-                        "重启进程"));
-        return GZ_MISSING;
-    }
+    if (s->readers.keys_n == 0)
+        return refuse(why, GZ_MISSING,
+                      "配置中缺少 backup_keys，备份将无法解密："
+                      "请用 guzheng keygen --purpose backup 生成密钥，将公钥列入 backup_keys，"
+                      "重启进程");
     for (unsigned i = 0; i < BACKUP_TRIES_MAX && e == GZ_CONFLICT; i++) {
         if (i > 0) log_line(LOG_INFO, "backup", "the master keys have changed: begun anew");
         e = make_once(s, folder, out, why);

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "app/operation/backup_plan.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -19,8 +20,7 @@ void backup_opening_fini(struct backup_opening *o)
 static enum gz_err refuse_backup(const struct backup_opening *o, enum gz_err e, const char *reason,
                                  struct buf *why)
 {
-    TRY(buf_addf(why, "%s：%s", o->path, reason));
-    return e;
+    return refusef(why, e, "%s：%s", o->path, reason);
 }
 
 enum gz_err backup_opening_look(struct backup_opening *o, const char *path, struct buf *why)

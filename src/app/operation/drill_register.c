@@ -4,6 +4,7 @@
 
 #include "app/operation/report_record.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -25,12 +26,6 @@ static bool is_drill_name(struct bytes name)
            strspn((const char *)name.p, "abcdefghijklmnopqrstuvwxyz0123456789-") == name.n;
 }
 
-static enum gz_err refuse_report(enum gz_err e, const char *sentence, struct buf *why)
-{
-    TRY(buf_add_str(why, sentence));
-    return e;
-}
-
 enum gz_err drill_record(const struct bank *bank, struct db *db, struct bytes text, struct time now,
                          struct buf *why)
 {
@@ -42,14 +37,14 @@ enum gz_err drill_record(const struct bank *bank, struct db *db, struct bytes te
     if (!json_member_is(report, "type", "guzheng/drill/v1") || !json_is_boolean(passed) ||
         !is_drill_name(json_member_bytes(report, "name")) ||
         time_decode(json_member_bytes(report, "ended_at"), &ended) != GZ_OK || ended.s <= 0)
-        return refuse_report(GZ_MALFORMED, "这不是 guzheng drill run 写出的 report.json", why);
+        return refuse(why, GZ_MALFORMED, "这不是 guzheng drill run 写出的 report.json");
     if (ended.s > now.s + CLOCKS_APART_S)
-        return refuse_report(GZ_MALFORMED, "演练的结束时间晚于当前时间：请核对两台机器的时钟", why);
+        return refuse(why, GZ_MALFORMED, "演练的结束时间晚于当前时间：请核对两台机器的时钟");
     work_drill_number(name, json_is_true(passed) ? WORK_PASSED : WORK_FAILED, ended.s, number);
     const struct operation_report r = {number, "演练", json_is_true(passed) ? "通过" : "未通过",
                                        name,   ended,  text};
     const enum gz_err             e = operation_report_record(bank, db, &r);
-    if (e == GZ_CONFLICT) return refuse_report(e, "该报告已登记", why);
+    if (e == GZ_CONFLICT) return refuse(why, e, "该报告已登记");
     if (e == GZ_OK) log_line(LOG_INFO, "report", "recorded drill=%s verdict=%s", name, r.verdict);
     return e;
 }

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "app/operation/journal_sender.h"
+#include "base/refusal.h"
 #include "host/cond.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -275,8 +276,7 @@ static enum gz_err ask_journal(struct db *db, unsigned wishes, struct journal_li
     struct journal *j = journal_of(db);
     const char     *trouble = j == NULL ? NULL : await_delivery(j, wishes, last);
     if (trouble == NULL) return GZ_OK;
-    TRY(buf_addf(why, "%s: %s\n", j->sender.folder, trouble));
-    return GZ_IO;
+    return refusef(why, GZ_IO, "%s: %s\n", j->sender.folder, trouble);
 }
 
 enum gz_err journal_try(struct db *db, struct buf *why)
@@ -321,8 +321,8 @@ static enum gz_err check_mark(struct db *db, const struct journal_mark *mark, st
     TRY(ask_journal(db, 0, &last, why));
     TRY(journal_file_path(folder, mark->first.number, path));
     if (last.number >= mark->last.number && access(path, F_OK) == 0) return GZ_OK;
-    TRY(buf_addf(why, "%s: 备份期间流水已重新开始，该备份无法与之衔接：请重新备份\n", folder));
-    return GZ_IO;
+    return refusef(why, GZ_IO, "%s: 备份期间流水已重新开始，该备份无法与之衔接：请重新备份\n",
+                   folder);
 }
 
 enum gz_err journal_drop_before(struct db *db, const struct journal_mark *mark, struct buf *why)
@@ -336,6 +336,5 @@ enum gz_err journal_drop_before(struct db *db, const struct journal_mark *mark, 
         e = journal_rows_drop_before(j->sender.folder, mark->segment);
     (void)journal_look_at_rows(db);
     if (e == GZ_OK) return GZ_OK;
-    TRY(buf_addf(why, "%s: 旧流水无法删除：请检查权限\n", j->sender.folder));
-    return GZ_IO;
+    return refusef(why, GZ_IO, "%s: 旧流水无法删除：请检查权限\n", j->sender.folder);
 }

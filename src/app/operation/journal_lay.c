@@ -7,8 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "app/operation/journal_progress.h"
 #include "app/operation/journal_file.h"
+#include "app/operation/journal_progress.h"
+#include "base/refusal.h"
 #include "base/time.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -44,8 +45,7 @@ static void layer_fini(struct layer *l)
 
 static enum gz_err refuse_laying(const struct layer *l, enum gz_err e, const char *what)
 {
-    TRY(buf_addf(l->why, "%s: %s\n", l->asked->folder, what));
-    return e;
+    return refusef(l->why, e, "%s: %s\n", l->asked->folder, what);
 }
 
 /* --- what is there ---------------------------------------------------------------------------- */

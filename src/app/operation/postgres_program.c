@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/file.h"
 
 enum { FOLDER_FD = 3, NOT_STARTED = 127, QUOTE_MAX = 600 };
@@ -69,11 +70,9 @@ enum gz_err postgres_program_open(const struct postgres_call *call, struct postg
 {
     char        path[PATH_MAX];
     const pid_t parent = getpid();
-    if (!find_program(call->arguments[0], call->version, path)) {
-        TRY(buf_addf(why, "本机缺少 %s：请安装 postgresql-%d，或将其程序目录加入 PATH",
-                     call->arguments[0], call->version));
-        return GZ_IO;
-    }
+    if (!find_program(call->arguments[0], call->version, path))
+        return refusef(why, GZ_IO, "本机缺少 %s：请安装 postgresql-%d，或将其程序目录加入 PATH",
+                       call->arguments[0], call->version);
     out->complaints = memfd_create("complaints", MFD_CLOEXEC);
     if (out->complaints < 0 || fcntl(out->complaints, F_SETFL, O_APPEND) != 0) return GZ_IO;
     const pid_t pid = fork();

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -68,10 +69,9 @@ static enum gz_err hand_folder_over(char *path, struct buf *why)
     struct passwd room, *user = NULL;
     char          texts[TEXT_SIZE];
     bool          is_handed = true;
-    if (getpwnam_r("postgres", &room, texts, sizeof texts, &user) != 0 || user == NULL) {
-        TRY(buf_add_str(why, "PostgreSQL 不以 root 运行，且本机没有用户 postgres：请改用其他用户"));
-        return GZ_IO;
-    }
+    if (getpwnam_r("postgres", &room, texts, sizeof texts, &user) != 0 || user == NULL)
+        return refuse(why, GZ_IO,
+                      "PostgreSQL 不以 root 运行，且本机没有用户 postgres：请改用其他用户");
     FTS *tree = fts_open((char *[]){path, NULL}, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
     if (tree == NULL) return GZ_IO;
     for (const FTSENT *e; is_handed && (e = fts_read(tree)) != NULL;)

@@ -14,6 +14,7 @@
 #include "app/operation/backup_state.h"
 #include "app/operation/journal.h"
 #include "app/operation/restore_cluster.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/file.h"
 #include "host/folder_list.h"
@@ -50,8 +51,7 @@ static void target_fini(struct target *t)
 
 static enum gz_err refuse_target(const struct target *t, const char *reason, struct buf *why)
 {
-    TRY(buf_addf(why, "%s：%s", t->path, reason));
-    return GZ_CONFLICT;
+    return refusef(why, GZ_CONFLICT, "%s：%s", t->path, reason);
 }
 
 /* The lock keeps a second restore out until the folder has something in it. */
@@ -179,8 +179,8 @@ static enum gz_err refuse_wrong_backup(const struct restore_order *o, const stru
     const char *slash = strrchr(file, '/');
     if (strcmp(strrchr(right, '/') + 1, slash == NULL ? file : slash + 1) == 0) return GZ_OK;
     why->n = 0;
-    TRY(buf_addf(why, "%s：备份流水与该备份不衔接 (journal_gap)，请改用 %s", file, right));
-    return GZ_MISMATCH;
+    return refusef(why, GZ_MISMATCH, "%s：备份流水与该备份不衔接 (journal_gap)，请改用 %s", file,
+                   right);
 }
 
 /* --- the journal ------------------------------------------------------------------------------ */
@@ -245,8 +245,7 @@ static enum gz_err lay_journal(const struct restore_order *o, const struct unwra
         return r->has_journal && o->gives_up_journal ? give_up_journal(o, r) : GZ_OK;
     if (!r->has_journal) {
         TRY(refuse_wrong_backup(o, key, r->file, why));
-        TRY(buf_addf(why, "%s：备份时未配置备份流水，请去掉 --journal", r->file));
-        return GZ_MISSING;
+        return refusef(why, GZ_MISSING, "%s：备份时未配置备份流水，请去掉 --journal", r->file);
     }
     TRY(find_journal_paths(o->folder, r->backup.manifest, &paths));
     const enum gz_err e = journal_lay(&l, &laid, why);
@@ -268,8 +267,7 @@ static enum gz_err drop_cluster(const struct restore_order *o, const json_t *man
     char path[BACKUP_PATH_SIZE];
     TRY(path_join(o->folder, BACKUP_CLUSTER_FOLDER, path, sizeof path));
     if (backup_cluster_of(manifest) != NULL) return folder_remove(path);
-    TRY(buf_addf(why, "%s：不是 PostgreSQL 上的备份，请去掉 --files-only", o->file));
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "%s：不是 PostgreSQL 上的备份，请去掉 --files-only", o->file);
 }
 
 /* Wherever the keepers' file may be: also in the journal's folder that nobody has named. */
@@ -281,10 +279,9 @@ static enum gz_err check_void(const struct restore_order *o, const struct restor
     char          path[BACKUP_PATH_SIZE];
     if (r->generation == 0) return GZ_OK;
     if (o->journal != NULL) TRY(keeper_file_check(o->journal, r->generation, why));
-    if (o->keys_from != NULL && !keeper_file_is_in(o->keys_from)) {
-        TRY(buf_addf(why, "%s：其中缺少 " KEEPER_FILE "，请核对 --keys-from 与挂载", o->keys_from));
-        return GZ_MISSING;
-    }
+    if (o->keys_from != NULL && !keeper_file_is_in(o->keys_from))
+        return refusef(why, GZ_MISSING, "%s：其中缺少 " KEEPER_FILE "，请核对 --keys-from 与挂载",
+                       o->keys_from);
     if (o->keys_from != NULL) TRY(keeper_file_check(o->keys_from, r->generation, why));
     if (configured == NULL) return GZ_OK;
     TRY(path_join(configured[0] == '/' ? "" : o->folder, configured, path, sizeof path));
@@ -297,10 +294,9 @@ static enum gz_err open_key(const char *path, struct unwrap_key **out, struct bu
 {
     const enum gz_err e = unwrap_key_open(path, out);
     if (e == GZ_OK) return GZ_OK;
-    TRY(buf_addf(why, "%s：%s", path,
-                 e == GZ_MALFORMED ? "不是 guzheng keygen --purpose backup 写出的私钥"
-                                   : "私钥文件不存在，或无权读取"));
-    return e;
+    return refusef(why, e, "%s：%s", path,
+                   e == GZ_MALFORMED ? "不是 guzheng keygen --purpose backup 写出的私钥"
+                                     : "私钥文件不存在，或无权读取");
 }
 
 static enum gz_err check_sum(const struct restore_order *o, const struct backup_sums *sums,
@@ -309,8 +305,8 @@ static enum gz_err check_sum(const struct restore_order *o, const struct backup_
     char sum[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(sums->list.b), sum);
     if (o->sum == NULL || strcasecmp(o->sum, sum) == 0) return GZ_OK;
-    TRY(buf_addf(why, "%s：清单摘要是 %s，与 --sum 不同：不是待恢复的备份", o->file, sum));
-    return GZ_MISMATCH;
+    return refusef(why, GZ_MISMATCH, "%s：清单摘要是 %s，与 --sum 不同：不是待恢复的备份", o->file,
+                   sum);
 }
 
 void restored_backup_fini(struct restored_backup *r)

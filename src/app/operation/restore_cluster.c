@@ -3,6 +3,7 @@
 #include "app/operation/private_server.h"
 #include "app/operation/wal_lay.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/file.h"
 
 static enum gz_err lay_received(const struct restore_order *o, struct wal_laid *out,
@@ -11,9 +12,8 @@ static enum gz_err lay_received(const struct restore_order *o, struct wal_laid *
     char data[BACKUP_PATH_SIZE];
     TRY(path_join(o->folder, BACKUP_CLUSTER_FOLDER, data, sizeof data));
     if (wal_lay(o->journal, data, out) == GZ_OK) return GZ_OK;
-    TRY(buf_addf(why, "%s 中的 WAL 无法复制到 %s：请检查读取权限、两侧的磁盘与剩余空间", o->journal,
-                 o->folder));
-    return GZ_IO;
+    return refusef(why, GZ_IO, "%s 中的 WAL 无法复制到 %s：请检查读取权限、两侧的磁盘与剩余空间",
+                   o->journal, o->folder);
 }
 
 static enum gz_err read_recovered(const struct private_server *server, struct restored_backup *r,

@@ -1,5 +1,6 @@
 #include "app/people/absence.h"
 
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/people/stand_in.h"
@@ -67,8 +68,7 @@ enum gz_err absence_begin(const struct absence_desk *d, const json_t *body, stru
     s.last_day = date_to_days(to);
     if (s.last_day >= s.first_day && s.last_day >= date_to_days(d->today))
         return store_absence(d->db, &s);
-    TRY(buf_add_str(why, "“结束日期”不能早于开始日期或今日"));
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "“结束日期”不能早于开始日期或今日");
 }
 
 enum gz_err absence_end(const struct absence_desk *d)

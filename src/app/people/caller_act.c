@@ -3,6 +3,7 @@
 #include "app/audit_note.h"
 #include "app/people/caller_gate.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -28,9 +29,9 @@ static enum gz_err refuse_shared_source(void *ctx, const struct caller *other)
         if (!caller_owns_source(&other->terms.access, source) &&
             !caller_owns_source(&other->proposal.access, source))
             continue;
-        TRY(buf_addf(x->why, "来源 %.*s 已属于接入方 %s：请更换代号，或先变更该接入方",
-                     (int)source.n, (const char *)source.p, other->name));
-        return GZ_CONFLICT;
+        return refusef(x->why, GZ_CONFLICT,
+                       "来源 %.*s 已属于接入方 %s：请更换代号，或先变更该接入方", (int)source.n,
+                       (const char *)source.p, other->name);
     }
     return GZ_OK;
 }
@@ -65,7 +66,7 @@ static enum gz_err refuse_revoked_key(void *ctx, const struct caller_event *e)
 {
     struct caller_change *x = ctx;
     if (bytes_eq(e->act, BYTES_LIT("revoke_key")) && bytes_eq(e->detail, bytes_str(x->detail)))
-        return caller_refuse(x->why, GZ_CONFLICT, "该密钥已停用，不能再次登记：请生成新密钥");
+        return refuse(x->why, GZ_CONFLICT, "该密钥已停用，不能再次登记：请生成新密钥");
     return GZ_OK;
 }
 
@@ -82,13 +83,13 @@ static enum gz_err propose_key(struct caller_change *x)
     struct http_key      key;
     TRY(caller_form_read_key(x->form, &key, x->why));
     if (strcmp(key.key.name, x->caller.name) != 0)
-        return caller_refuse(x->why, GZ_MALFORMED, "“公钥”中的名称与本接入方不符：请核对");
+        return refuse(x->why, GZ_MALFORMED, "“公钥”中的名称与本接入方不符：请核对");
     remove_keys(t, http_keyid_write(&key.key, x->detail), x->form->today);
     TRY(caller_event_list(x->db, x->caller.name, refuse_revoked_key, x));
     if (t->keys_n == CALLER_KEYS_MAX)
-        return caller_refuse(x->why, GZ_CONFLICT, "已有两把密钥：请先停用其中一把");
+        return refuse(x->why, GZ_CONFLICT, "已有两把密钥：请先停用其中一把");
     if (t->keys_n > 0 && date_to_days(key.first) > caller_keys_last_day(t) + 1)
-        return caller_refuse(x->why, GZ_MALFORMED, "新旧密钥的有效期不衔接：请提前“密钥生效日”");
+        return refuse(x->why, GZ_MALFORMED, "新旧密钥的有效期不衔接：请提前“密钥生效日”");
     t->keys[t->keys_n++] = key;
     x->caller.has_proposal = true;
     return GZ_OK;
@@ -125,8 +126,7 @@ static enum gz_err register_caller(struct caller_change *x)
     struct caller   other;
     TRY(caller_form_read_key(x->form, &key, x->why));
     const enum gz_err e = caller_get(x->db, bytes_str(key.key.name), &other);
-    if (e == GZ_OK)
-        return caller_refuse(x->why, GZ_CONFLICT, "该名称已登记：请在清单中变更，或更换名称");
+    if (e == GZ_OK) return refuse(x->why, GZ_CONFLICT, "该名称已登记：请在清单中变更，或更换名称");
     if (e != GZ_MISSING) return e;
     memcpy(x->caller.name, key.key.name, CALLER_NAME_MAX);
     x->caller.state = CALLER_ASKED;
@@ -163,7 +163,7 @@ static enum gz_err go_live(struct caller_change *x)
     struct date day;
     TRY(date_decode(json_member_bytes(x->form->values, "assessed_on"), &day));
     if (date_to_days(day) + CALLER_ASSESSMENT_DAYS < date_to_days(x->form->today))
-        return caller_refuse(x->why, GZ_MALFORMED, "安全评估已超过一年：请重新评估");
+        return refuse(x->why, GZ_MALFORMED, "安全评估已超过一年：请重新评估");
     (void)date_encode(day, x->detail);
     x->caller.assessed_day = date_to_days(day);
     x->caller.state = CALLER_LIVE;
@@ -266,10 +266,10 @@ static enum gz_err check_approver(const struct caller_change *x, const struct ca
 {
     int64_t revision;
     if (x->caller.asked_by == o->who->id)
-        return caller_refuse(x->why, GZ_DENIED, "不能审批本人提出的申请：请由他人办理");
+        return refuse(x->why, GZ_DENIED, "不能审批本人提出的申请：请由他人办理");
     TRY(caller_revision(x->db, x->caller.name, &revision));
     if (json_integer_value(json_object_get(o->body, "revision")) != revision)
-        return caller_refuse(x->why, GZ_CONFLICT, "登记内容已有变动：请刷新页面，核对后再办理");
+        return refuse(x->why, GZ_CONFLICT, "登记内容已有变动：请刷新页面，核对后再办理");
     return GZ_OK;
 }
 
@@ -280,11 +280,11 @@ enum gz_err caller_act(struct db *db, const struct caller_order *o, struct buf *
     const struct caller_action  *a = caller_action_find(json_member_bytes(o->body, "act"));
     DB_BEGIN(db);
     const enum gz_err e = o->name.n == 0 ? GZ_OK : caller_get(db, o->name, &x.caller);
-    if (e == GZ_MISSING) return caller_refuse(why, e, "该接入方不存在");
+    if (e == GZ_MISSING) return refuse(why, e, "该接入方不存在");
     TRY(e);
-    if (a == NULL) return caller_refuse(why, GZ_MALFORMED, "不支持该操作：请刷新页面");
+    if (a == NULL) return refuse(why, GZ_MALFORMED, "不支持该操作：请刷新页面");
     if (!a->is_possible(&x.caller))
-        return caller_refuse(why, GZ_CONFLICT, "当前状态不能办理该操作：请刷新页面");
+        return refuse(why, GZ_CONFLICT, "当前状态不能办理该操作：请刷新页面");
     if (a->permission == ACT_CALLER_ALLOW) TRY(check_approver(&x, o));
     else x.caller.asked_by = o->who->id;
     if (a->ask != NULL) a->ask(&form, &x.caller);

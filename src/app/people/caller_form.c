@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "intake/item_builder.h"
@@ -13,12 +14,6 @@ const struct caller_right_name caller_right_names[3] = {
     {CALLER_MAY_READ, "read", "读取记录"},
     {CALLER_MAY_GET_TICKETS, "tickets", "申请登录票据"},
 };
-
-enum gz_err caller_refuse(struct buf *why, enum gz_err e, const char *sentence)
-{
-    TRY(buf_add_str(why, sentence));
-    return e;
-}
 
 const char *caller_sources_text(const struct caller_access *a, char out[CALLER_SOURCES_MAX + 1])
 {
@@ -118,9 +113,9 @@ enum gz_err caller_form_read_terms(const struct form *f, struct caller_terms *t,
             a->rights |= caller_right_names[i].right;
     t->quota = (struct caller_quota){read_quota(f, "per_second"), read_quota(f, "at_once"),
                                      read_quota(f, "mib_per_day")};
-    if (a->rights == 0) return caller_refuse(why, GZ_MALFORMED, "请至少授予一项权限");
+    if (a->rights == 0) return refuse(why, GZ_MALFORMED, "请至少授予一项权限");
     if ((a->rights & (CALLER_MAY_PUSH | CALLER_MAY_READ)) != 0 && a->sources[0] == 0)
-        return caller_refuse(why, GZ_MALFORMED, "授予推送或读取权限时，请填写“来源代号”");
+        return refuse(why, GZ_MALFORMED, "授予推送或读取权限时，请填写“来源代号”");
     return GZ_OK;
 }
 
@@ -161,6 +156,6 @@ enum gz_err caller_form_read_key(const struct form *f, struct http_key *out, str
     TRY(date_decode(json_member_bytes(f->values, "last"), &out->last));
     const int64_t last = date_to_days(out->last);
     if (last < date_to_days(out->first) || last < date_to_days(f->today))
-        return caller_refuse(why, GZ_MALFORMED, "“密钥到期日”不能早于生效日或今天");
+        return refuse(why, GZ_MALFORMED, "“密钥到期日”不能早于生效日或今天");
     return GZ_OK;
 }

@@ -20,5 +20,3 @@ enum gz_err caller_form_read_key(const struct form *f, struct http_key *out, str
 
 /* The sources as people type them, with blanks in between. */
 const char *caller_sources_text(const struct caller_access *a, char out[CALLER_SOURCES_MAX + 1]);
-/* Appends the sentence to *why and returns e. */
-enum gz_err caller_refuse(struct buf *why, enum gz_err e, const char *sentence);

@@ -3,6 +3,7 @@
 #include "app/people/assurance.h"
 #include "app/people/customer_loans.h"
 #include "app/record/lookup_hash.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 
@@ -42,12 +43,6 @@ static enum gz_err find_or_add_customer(struct db *db, const uint8_t person[PERS
     return loans.n > 0 ? account_add(db, who) : GZ_MISSING;
 }
 
-static enum gz_err refuse_entry(struct buf *why, const char *sentence)
-{
-    TRY(buf_add_str(why, sentence));
-    return GZ_DENIED;
-}
-
 /* GZ_MISSING: another request has just used the ticket. */
 static enum gz_err use_ticket(struct db *db, struct hash digest, struct time now,
                               struct account *who, struct buf *why)
@@ -57,10 +52,11 @@ static enum gz_err use_ticket(struct db *db, struct hash digest, struct time now
     TRY(customer_ticket_take(db, digest, time_to_ms(now), &visit));
     TRY(customer_visit_put(db, &visit));
     const enum gz_err e = find_or_add_customer(db, visit.person, who);
-    if (e == GZ_MISSING) return refuse_entry(why, "没有查到您的贷款。如有疑问，请联系贷款的支行。");
+    if (e == GZ_MISSING)
+        return refuse(why, GZ_DENIED, "没有查到您的贷款。如有疑问，请联系贷款的支行。");
     TRY(e);
     if (who->is_disabled || !account_may(who, ACT_PHONE_READ))
-        return refuse_entry(why, "您的账号已停用，请联系贷款的支行。");
+        return refuse(why, GZ_DENIED, "您的账号已停用，请联系贷款的支行。");
     return db_commit(db);
 }
 
@@ -73,7 +69,7 @@ enum gz_err customer_enter(const struct bank *bank, struct bytes ticket, struct 
     DB_SESSION(db, bank->pool);
     enum gz_err e = customer_ticket_get(db, digest, time_to_ms(now), &visit);
     if (e == GZ_OK) e = use_ticket(db, digest, now, who, why);
-    return e == GZ_MISSING ? refuse_entry(why, "这个链接已经用过，或者已经过期。") : e;
+    return e == GZ_MISSING ? refuse(why, GZ_DENIED, "这个链接已经用过，或者已经过期。") : e;
 }
 
 enum gz_err customer_check_is_fresh(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
@@ -83,6 +79,7 @@ enum gz_err customer_check_is_fresh(struct db *db, const uint8_t person[PERSON_H
     if (!people_are_named()) return GZ_OK;
     TRY(customer_visit_get(db, person, &visit));
     if (now.s - visit.checked_s <= FRESH_CHECK_S) return GZ_OK;
-    return refuse_entry(why, "需要再确认一次是您本人。请从手机银行重新进入（或者重新登录），"
-                             "然后马上再办一次。");
+    return refuse(why, GZ_DENIED,
+                  "需要再确认一次是您本人。请从手机银行重新进入（或者重新登录），"
+                  "然后马上再办一次。");
 }

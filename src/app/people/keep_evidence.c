@@ -1,10 +1,11 @@
 #include "app/people/keep_evidence.h"
 
 #include "app/loan/own_records.h"
+#include "app/people/sealed_file.h"
 #include "app/record/make_record.h"
 #include "app/record/staged_files.h"
-#include "app/people/sealed_file.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "core/json.h"
 #include "host/host.h"
@@ -32,12 +33,6 @@ bool kept_is_of(const struct loan_facts *f, const struct loan_person *me,
                 const struct voucher_record *r)
 {
     return bytes_eq(r->kind, BYTES_LIT(KEPT_KIND)) && own_record_is_shown(f, me, r);
-}
-
-static enum gz_err refuse_keeping(struct buf *why, enum gz_err e, const char *sentence)
-{
-    TRY(buf_add_str(why, sentence));
-    return e;
 }
 
 struct kept_item {
@@ -95,7 +90,7 @@ static enum gz_err check_kept_loan(const struct keeping *k, const struct intake_
     int64_t              loan_id = 0;
     TRY(matter_choose(k->bank, k->db, item, &choice, &matter));
     if (choice.is_stored) TRY(joined_matter_loan(k->db, matter.id, &loan_id));
-    return loan_id == k->facts->matter_id ? GZ_OK : refuse_keeping(why, GZ_CONFLICT, NOT_KEPT);
+    return loan_id == k->facts->matter_id ? GZ_OK : refuse(why, GZ_CONFLICT, NOT_KEPT);
 }
 
 static enum gz_err record_kept_item(const struct keeping *k, const char *event, size_t number,
@@ -116,7 +111,7 @@ static enum gz_err record_kept_item(const struct keeping *k, const char *event, 
     TRY(staged_files_add_original(&staged, k->bank, k->db, &item, &kept.values[kept.n - 1]));
     DB_BEGIN(k->db);
     TRY(record_make(k->bank, k->db, &item, 0, clock_now(), &answer));
-    if (answer.result != INTAKE_ACCEPTED) return refuse_keeping(why, GZ_CONFLICT, NOT_KEPT);
+    if (answer.result != INTAKE_ACCEPTED) return refuse(why, GZ_CONFLICT, NOT_KEPT);
     TRY(kept_evidence_add(k->db, answer.record.uuid, k->facts->matter_id));
     return staged_files_commit(&staged, k->db);
 }
@@ -129,10 +124,10 @@ enum gz_err keep_evidence(const struct keeping *k, struct buf *why)
     size_t            count = 0;
     const enum gz_err e = kept_court_key(k->db, &key);
     if (e == GZ_MISSING)
-        return refuse_keeping(why, GZ_CONFLICT, "法院还没有开通这项服务。请自己保管好原件。");
+        return refuse(why, GZ_CONFLICT, "法院还没有开通这项服务。请自己保管好原件。");
     TRY(e);
     if (k->sealed.n > KEPT_SEALED_MAX || sealed_file_check(k->sealed, key.id) != GZ_OK)
-        return refuse_keeping(why, GZ_MALFORMED, "文件没有锁好，没有留存。请刷新页面再试一次。");
+        return refuse(why, GZ_MALFORMED, "文件没有锁好，没有留存。请刷新页面再试一次。");
     text_to_hex((struct bytes){digest.b, EVENT_BYTES}, event);
     for (size_t i = 0; i < k->facts->rows.records_n; i++) {
         const struct voucher_record *r = &k->facts->rows.records[i];
@@ -141,6 +136,6 @@ enum gz_err keep_evidence(const struct keeping *k, struct buf *why)
         count++;
     }
     if (count >= KEPT_PER_PERSON_MAX)
-        return refuse_keeping(why, GZ_CONFLICT, "一笔贷款最多留存 50 份。其余的请自己保管好原件。");
+        return refuse(why, GZ_CONFLICT, "一笔贷款最多留存 50 份。其余的请自己保管好原件。");
     return record_kept_item(k, event, count + 1, why);
 }

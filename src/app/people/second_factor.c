@@ -5,6 +5,7 @@
 
 #include "app/outage.h"
 #include "app/people/staff_office.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -141,12 +142,6 @@ enum gz_err assurance_read(struct db *db, const struct account *who, struct assu
     return GZ_OK;
 }
 
-static enum gz_err refuse_code(struct buf *why, const char *sentence)
-{
-    TRY(buf_add_str(why, sentence));
-    return GZ_DENIED;
-}
-
 enum gz_err assurance_take_code(struct db *db, struct assurance *a, struct bytes code,
                                 struct time now, struct buf *why)
 {
@@ -155,14 +150,16 @@ enum gz_err assurance_take_code(struct db *db, struct assurance *a, struct bytes
     TRY(account_get_id(db, a->account, &s.account));
     TRY(staff_read(db, &s));
     if (!account_is_in_use(&s.life) || staff_is_locked(&s, now))
-        return refuse_code(why, "账号已锁定：请 30 分钟后重试，或联系安全管理员解锁");
+        return refuse(why, GZ_DENIED, "账号已锁定：请 30 分钟后重试，或联系安全管理员解锁");
     const enum totp_verdict verdict = second_factor_check(&s, code, now);
-    if (verdict == TOTP_FORM) return refuse_code(why, "动态口令为 6 位数字");
-    if (verdict == TOTP_USED) return refuse_code(why, "该动态口令已使用：请等待手机显示下一个");
+    if (verdict == TOTP_FORM) return refuse(why, GZ_DENIED, "动态口令为 6 位数字");
+    if (verdict == TOTP_USED)
+        return refuse(why, GZ_DENIED, "该动态口令已使用：请等待手机显示下一个");
     TRY(staff_count_attempt(db, &s, verdict == TOTP_GOOD, now));
     if (verdict == TOTP_GOOD) TRY(session_note_code(db, a->session, now.s));
     TRY(db_commit(db));
-    if (verdict != TOTP_GOOD) return refuse_code(why, "动态口令错误：连续错误 5 次将锁定账号");
+    if (verdict != TOTP_GOOD)
+        return refuse(why, GZ_DENIED, "动态口令错误：连续错误 5 次将锁定账号");
     a->has_code = true;
     a->code_at = now;
     return GZ_OK;

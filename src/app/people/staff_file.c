@@ -1,5 +1,6 @@
 #include "app/people/staff_file.h"
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -62,11 +63,10 @@ static enum gz_err update_listed_staff(const struct staff_import *x, const char 
     struct staff               s;
     TRY(staff_get(x->office->db, bytes_str(name), &s));
     if (strcmp(s.account.person, a->person) != 0 || s.life.post.role != a->event.post.role ||
-        strcmp(s.life.post.unit, a->event.post.unit) != 0) {
-        TRY(buf_addf(why, "该“工号”已有账号（%s，%s，%s），与本行不符：请核对，调岗须单独申请",
-                     s.account.person, role_label(s.life.post.role), s.life.post.unit));
-        return GZ_CONFLICT;
-    }
+        strcmp(s.life.post.unit, a->event.post.unit) != 0)
+        return refusef(why, GZ_CONFLICT,
+                       "该“工号”已有账号（%s，%s，%s），与本行不符：请核对，调岗须单独申请",
+                       s.account.person, role_label(s.life.post.role), s.life.post.unit);
     if (training.until <= s.life.trained_until || s.life.state == ACCOUNT_ASKED) {
         x->result->unchanged++;
         return GZ_OK;
@@ -80,10 +80,8 @@ static enum gz_err take_staff_answers(const struct staff_import *x, unsigned lin
 {
     const struct account_house *house = &x->office->house;
     const json_t               *earlier = json_object_get(x->lines, a->event.number);
-    if (earlier != NULL) {
-        TRY(buf_addf(why, "“工号”与第 %d 行重复", (int)json_integer_value(earlier)));
-        return GZ_CONFLICT;
-    }
+    if (earlier != NULL)
+        return refusef(why, GZ_CONFLICT, "“工号”与第 %d 行重复", (int)json_integer_value(earlier));
     if (json_object_set_new(x->lines, a->event.number, json_integer(line)) != 0) return GZ_MEMORY;
     for (size_t i = 0; i < house->n; i++)
         if (house->all[i].state != ACCOUNT_LEFT &&
@@ -100,8 +98,7 @@ static enum gz_err read_staff_cell(const struct row_cell *cell, const struct con
     enum cell_defect what = CELL_NONE;
     *out = cell->text;
     if (cell->defect == CELL_NONE) return conversion_apply(how, cell->text, arena, out, &what);
-    TRY(buf_add_str(why, cell_defect_hint(cell->defect)));
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, cell_defect_hint(cell->defect));
 }
 
 static enum gz_err take_staff_row(const struct staff_import *x, const struct row *row,
@@ -110,10 +107,8 @@ static enum gz_err take_staff_row(const struct staff_import *x, const struct row
     DEFER(json_unref) json_t *body = json_object();
     struct staff_answers      answers;
     struct bytes              text;
-    if (row->defects_n > 0) {
-        TRY(buf_add_str(why, cell_defect_hint(row->defects[0].what)));
-        return GZ_MALFORMED;
-    }
+    if (row->defects_n > 0)
+        return refuse(why, GZ_MALFORMED, cell_defect_hint(row->defects[0].what));
     TRY(read_staff_cell(&row->event, &x->mapping->event, arena, &text, why));
     json_member_set(body, "number", text);
     for (size_t i = 0; i < COUNT_OF(staff_keys); i++) {
@@ -126,8 +121,7 @@ static enum gz_err take_staff_row(const struct staff_import *x, const struct row
 
 static enum gz_err refuse_staff_file(const char *cause, struct buf *why)
 {
-    TRY(buf_add_all(why, "名单未导入：", cause));
-    return GZ_MALFORMED;
+    return refuse_all(why, GZ_MALFORMED, "名单未导入：", cause);
 }
 
 static enum gz_err refuse_staff_header(const struct batch_text *text, struct buf *why)
@@ -140,9 +134,9 @@ static enum gz_err refuse_staff_header(const struct batch_text *text, struct buf
     else if (head.what == CELL_HEADER_TWICE) TRY(buf_add_all(why, "“", head.column, "”列重复。"));
     else if (head.what == CELL_HEADER_OTHER)
         TRY(buf_addf(why, "无法识别第 %zu 列“%s”。", head.cell + 1, head.column));
-    TRY(buf_add_str(why, "表头须有工号、姓名、角色、机构，可另有登录名、培训有效期、部门、职务、"
-                         "备注；请删除其他列，或使用名单模板"));
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED,
+                  "表头须有工号、姓名、角色、机构，可另有登录名、培训有效期、部门、职务、"
+                  "备注；请删除其他列，或使用名单模板");
 }
 
 static enum gz_err take_staff_rows(const struct staff_import *x, struct row_reader *reader,

@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 
@@ -131,17 +132,14 @@ enum gz_err staff_form_read(const struct staff_site *site, enum account_event_ki
     (void)snprintf(e->post.unit, sizeof e->post.unit, "%.*s", (int)unit.n, (const char *)unit.p);
     if (!site->is_court || role_needs_house(e->post.role) || !bytes_eq(unit, site->house))
         return GZ_OK;
-    TRY(buf_add_str(why, "“机构”须为所在法院的代字，如 鲁9902"));
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "“机构”须为所在法院的代字，如 鲁9902");
 }
 
 enum gz_err staff_invite(struct staff_office *o, const struct staff_answers *a, struct buf *why)
 {
     struct staff s;
-    if (a->event.until != 0 && a->event.until < date_to_days(date_in_beijing(o->now))) {
-        TRY(buf_add_str(why, "“培训有效期”早于今日：请核对日期，尚未培训的留空"));
-        return GZ_CONFLICT;
-    }
+    if (a->event.until != 0 && a->event.until < date_to_days(date_in_beijing(o->now)))
+        return refuse(why, GZ_CONFLICT, "“培训有效期”早于今日：请核对日期，尚未培训的留空");
     TRY(staff_claim_name(o->db, a->name, a->person, &s, why));
     s.life.trained_until = a->event.until;
     return staff_apply(o, &s, a->event, why);

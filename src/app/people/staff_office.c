@@ -5,6 +5,7 @@
 
 #include "app/audit_note.h"
 #include "app/people/assurance.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "store/people/session.h"
@@ -62,10 +63,9 @@ enum gz_err staff_claim_name(struct db *db, const char *name, const char *person
     if (out->life.state == ACCOUNT_LEFT && out->life.used_on == 0) out->life.state = ACCOUNT_NONE;
     const bool is_own = staff_has_password(out) && strcmp(out->account.person, person) == 0 &&
                         out->account.role != ROLE_BORROWER;
-    if (out->life.state != ACCOUNT_NONE || (out->account.password[0] != 0 && !is_own)) {
-        TRY(buf_addf(why, "“登录名”%s 已由%s使用：请另填一个登录名", name, out->account.person));
-        return GZ_CONFLICT;
-    }
+    if (out->life.state != ACCOUNT_NONE || (out->account.password[0] != 0 && !is_own))
+        return refusef(why, GZ_CONFLICT, "“登录名”%s 已由%s使用：请另填一个登录名", name,
+                       out->account.person);
     (void)snprintf(out->account.name, sizeof out->account.name, "%s", name);
     (void)snprintf(out->life.name, sizeof out->life.name, "%s", name);
     (void)snprintf(out->account.person, sizeof out->account.person, "%s", person);
@@ -160,10 +160,7 @@ enum gz_err staff_apply(struct staff_office *o, struct staff *s, struct account_
     e.by = o->by == NULL ? (struct step_actor){o->now, BYTES_LIT(""), ROLE_TIMER}
                          : (struct step_actor){o->now, bytes_str(o->by->name), o->by->role};
     const enum step_refusal no = account_step(&o->house, &s->life, &e, &acts);
-    if (no != STEP_ACCEPTED) {
-        TRY(buf_add_str(why, account_refusal_text(no)));
-        return GZ_CONFLICT;
-    }
+    if (no != STEP_ACCEPTED) return refuse(why, GZ_CONFLICT, account_refusal_text(no));
     if (o->by != NULL) audit_note_thing(bytes_str(s->life.name));
     TRY(remember_life(o, &s->life));
     /* A rejected invitation frees its name, so that a corrected one can follow. */

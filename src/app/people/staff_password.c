@@ -3,6 +3,7 @@
 #include <ctype.h>
 
 #include "app/people/staff_office.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 
@@ -39,8 +40,7 @@ static size_t count_password_pieces(struct bytes text, size_t known_n)
 
 static enum gz_err refuse_password(struct buf *why, const char *sentence)
 {
-    TRY(buf_add_all(why, "“新密码”", sentence));
-    return GZ_MALFORMED;
+    return refuse_all(why, GZ_MALFORMED, "“新密码”", sentence);
 }
 
 static enum gz_err check_uncommon(const struct staff *s, struct bytes password, struct buf *why)

@@ -4,6 +4,7 @@
 #include "app/people/log_in.h"
 #include "app/people/staff_office.h"
 #include "app/people/staff_password.h"
+#include "base/refusal.h"
 
 #define SIGN_IN_REFUSED                                                                            \
     "登录名、密码或动态口令错误，或账号已锁定、停用。连续错误 5 次将锁定 30 分钟"
@@ -16,12 +17,6 @@ struct sign_in_attempt {
     struct buf               *why;
     struct staff              s; /* all zero for an unknown name */
 };
-
-static enum gz_err refuse_attempt(const struct sign_in_attempt *t, enum gz_err e, const char *text)
-{
-    TRY(buf_add_str(t->why, text));
-    return e;
-}
 
 static enum gz_err read_claimed_account(struct sign_in_attempt *t)
 {
@@ -52,7 +47,7 @@ static enum gz_err renew_password(struct sign_in_attempt *t)
     if (t->s.life.state != proved.life.state ||
         !bytes_eq(BYTES_OF(t->s.seed.b), BYTES_OF(proved.seed.b)) ||
         strcmp(t->s.account.password, proved.account.password) != 0)
-        return refuse_attempt(t, GZ_DENIED, "账号刚刚发生变更：请重试");
+        return refuse(t->why, GZ_DENIED, "账号刚刚发生变更：请重试");
     if (proved.last_step > t->s.last_step) t->s.last_step = proved.last_step;
     if (t->s.life.state == ACCOUNT_INVITED)
         TRY(staff_apply(&o, &t->s, (struct account_event){.kind = ACCOUNT_ACCEPT}, t->why));
@@ -69,9 +64,9 @@ static enum gz_err prove_by_password(struct sign_in_attempt *t)
     if (e != GZ_DENIED && wait_s == 0) return e;
     if (people_are_named()) {
         if (wait_s > 0 && password_verify(t->c->password, NULL) == GZ_MEMORY) return GZ_MEMORY;
-        return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
+        return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     }
-    if (wait_s == 0) return refuse_attempt(t, e, "登录名或密码错误，或账号已停用");
+    if (wait_s == 0) return refuse(t->why, e, "登录名或密码错误，或账号已停用");
     TRY(buf_addf(t->why, "密码连续输入错误，请 %lld 秒后重试", (long long)wait_s));
     return e;
 }
@@ -101,20 +96,20 @@ static enum gz_err prove_by_password_and_code(struct sign_in_attempt *t)
         password_verify(t->c->password, tried.is_disabled ? NULL : tried.password);
     if (e != GZ_DENIED) TRY(e);
     if (!is_account_open(t) || (e != GZ_OK && !has_good_code(t)))
-        return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
+        return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     DB_BEGIN(t->db);
     TRY(read_claimed_account(t));
-    if (!is_account_open(t)) return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
+    if (!is_account_open(t)) return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     if (e != GZ_OK || strcmp(tried.password, t->s.account.password) != 0 ||
         second_factor_check(&t->s, t->c->code, t->now) != TOTP_GOOD) {
         TRY(staff_count_attempt(t->db, &t->s, false, t->now));
         TRY(db_commit(t->db));
-        return refuse_attempt(t, GZ_DENIED, SIGN_IN_REFUSED);
+        return refuse(t->why, GZ_DENIED, SIGN_IN_REFUSED);
     }
     if (t->c->new_password.n > 0) return GZ_OK;
     if (!t->c->may_be_expired && people_are_named() &&
         date_to_days(date_in_beijing(t->now)) >= t->s.password_on + PASSWORD_DAYS)
-        return refuse_attempt(t, GZ_CONFLICT, "密码已使用满 90 天：请在登录页面设置新密码");
+        return refuse(t->why, GZ_CONFLICT, "密码已使用满 90 天：请在登录页面设置新密码");
     TRY(staff_count_attempt(t->db, &t->s, true, t->now));
     return db_commit(t->db);
 }
@@ -125,14 +120,14 @@ static enum gz_err check_invitation(const struct sign_in_attempt *t)
     const bool        is_held = t->s.life.state == ACCOUNT_INVITED &&
                          date_to_days(date_in_beijing(t->now)) <= t->s.life.invited_until &&
                          bytes_eq(BYTES_OF(given.b), BYTES_OF(t->s.invitation.b));
-    return is_held ? GZ_OK : refuse_attempt(t, GZ_DENIED, INVITATION_REFUSED);
+    return is_held ? GZ_OK : refuse(t->why, GZ_DENIED, INVITATION_REFUSED);
 }
 
 static enum gz_err prove_by_invitation(struct sign_in_attempt *t)
 {
     TRY(check_invitation(t));
     if (second_factor_check(&t->s, t->c->code, t->now) == TOTP_GOOD) return GZ_OK;
-    return refuse_attempt(t, GZ_MALFORMED, "动态口令不符：请扫描本页的二维码，并核对手机的时间");
+    return refuse(t->why, GZ_MALFORMED, "动态口令不符：请扫描本页的二维码，并核对手机的时间");
 }
 
 enum gz_err staff_sign_in(struct db *db, const struct credentials *c, struct time now,

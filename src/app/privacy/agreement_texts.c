@@ -1,5 +1,6 @@
 #include "app/privacy/agreement_texts.h"
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "intake/kind_file.h"
@@ -68,7 +69,7 @@ enum gz_err agreement_of_body(const struct privacy_call *x, enum agreement *out)
 {
     for (*out = 0; *out < AGREEMENTS; ++*out)
         if (json_member_is(x->body, "agreement", agreement_keys[*out])) return GZ_OK;
-    return privacy_refuse(x, GZ_MALFORMED, "没有这份协议，请返回后重新选择。");
+    return refuse(x->why, GZ_MALFORMED, "没有这份协议，请返回后重新选择。");
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */
@@ -108,18 +109,17 @@ static enum gz_err check_terms_for_kind(const struct privacy_call    *x,
     TRY(buf_add_str(x->why, "“必选用途”或“可选用途”须包含"));
     for (size_t i = 0; i < n; i++)
         TRY(buf_addf(x->why, "%s%.*s", i == 0 ? "" : "或", (int)wanted[i].n, wanted[i].p));
-    TRY(buf_addf(x->why, "，否则%.*s无法存证", (int)kind->label.n, kind->label.p));
-    return GZ_MALFORMED;
+    return refusef(x->why, GZ_MALFORMED, "，否则%.*s无法存证", (int)kind->label.n, kind->label.p);
 }
 
 static enum gz_err check_draft_purposes(const struct privacy_call *x, const struct agreement_row *r)
 {
     DEFER(pool_fini) struct pool pool = {0};
     const struct agreement_terms t = agreement_terms_of(r, &pool);
-    if (t.needed.n == 0) return privacy_refuse(x, GZ_MALFORMED, "“必选用途”至少填写一项");
+    if (t.needed.n == 0) return refuse(x->why, GZ_MALFORMED, "“必选用途”至少填写一项");
     POOL_EACH(item, t.free)
         if (consent_items_have(t.needed, *item))
-            return privacy_refuse(x, GZ_MALFORMED, "“可选用途”与必选用途重复：请删除重复项");
+            return refuse(x->why, GZ_MALFORMED, "“可选用途”与必选用途重复：请删除重复项");
     for (size_t i = 0; i < catalog_count_kinds(x->bank->catalog); i++) {
         const struct kind *kind = catalog_kind_at(x->bank->catalog, i);
         if (kind->consent.agreement == r->agreement) TRY(check_terms_for_kind(x, &t, kind));
@@ -136,7 +136,7 @@ static enum gz_err read_agreement_draft(const struct privacy_call *x, int64_t id
         *out = *r;
         return GZ_OK;
     }
-    return privacy_refuse(x, GZ_CONFLICT, "该草稿已发布、修改或删除：请刷新页面");
+    return refuse(x->why, GZ_CONFLICT, "该草稿已发布、修改或删除：请刷新页面");
 }
 
 static enum gz_err remove_agreement_draft(const struct privacy_call *x, int64_t id)
@@ -165,7 +165,7 @@ enum gz_err agreement_write(const struct privacy_call *x, int64_t id)
     DB_BEGIN(x->db);
     if (id != 0) TRY(remove_agreement_draft(x, id));
     const enum gz_err e = agreement_row_add(x->db, &r);
-    if (e == GZ_CONFLICT) return privacy_refuse(x, e, "“版本号”已使用：请填写新的版本号");
+    if (e == GZ_CONFLICT) return refuse(x->why, e, "“版本号”已使用：请填写新的版本号");
     TRY(e);
     return db_commit(x->db);
 }
@@ -207,10 +207,10 @@ enum gz_err agreement_review(const struct privacy_call *x, int64_t id, bool is_p
     TRY(read_agreement_draft(x, id, &texts, &r));
     const struct agreement_terms terms = agreement_terms_of(&r, &texts.pool);
     if (permit_is_same_person(x->permit, &(struct thing){.did = r.written_by}))
-        return privacy_refuse(x, GZ_DENIED, "不能审批本人起草的文本：请由另一人办理");
+        return refuse(x->why, GZ_DENIED, "不能审批本人起草的文本：请由另一人办理");
     if (!bytes_eq(terms.sm3, json_member_bytes(x->body, "sm3")) ||
         !json_member_is(x->body, "from", date_encode(r.from, day)) || r.objection[0] != 0)
-        return privacy_refuse(x, GZ_CONFLICT, "该草稿已修改或退回：请刷新页面后重新审阅");
+        return refuse(x->why, GZ_CONFLICT, "该草稿已修改或退回：请刷新页面后重新审阅");
     r.objection = json_member_str(form.values, "objection");
     if (is_published) {
         r.published_by = x->who->id;

@@ -6,6 +6,7 @@
 #include "app/privacy/agreement_texts.h"
 #include "app/privacy/privacy_paper.h"
 #include "app/record/running_contract.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -46,10 +47,10 @@ static enum gz_err read_consent_body(struct consent_work *w)
     struct consent_event      *e = &w->event;
     while (!json_member_is(x->body, "act", consent_rows[e->kind].name))
         if (++e->kind > CONSENT_WITHDRAW)
-            return privacy_refuse(x, GZ_MALFORMED, "act 须为 show、give、foresee、withdraw 或 ask");
+            return refuse(x->why, GZ_MALFORMED, "act 须为 show、give、foresee、withdraw 或 ask");
     TRY(agreement_of_body(x, &e->agreement));
     if (!data_subject_may_give(w->subject, e->agreement))
-        return privacy_refuse(x, GZ_CONFLICT, "这份授权只能由企业的代表人或经营者办理。");
+        return refuse(x->why, GZ_CONFLICT, "这份授权只能由企业的代表人或经营者办理。");
     TRY(form_read(&w->form, fields, x->why));
     const struct bytes until = json_member_bytes(w->form.values, "until");
     if (until.n > 0) TRY(date_decode(until, &e->until));
@@ -97,15 +98,14 @@ static enum gz_err explain_consent_refusal(const struct consent_work *w, enum st
 {
     const struct privacy_call *x = w->x;
     if (refusal == STEP_ITEMS)
-        return privacy_refuse(x, GZ_MALFORMED, "必选的用途都同意，才能授权。请核对所选的用途。");
-    if (refusal == STEP_PAST)
-        return privacy_refuse(x, GZ_MALFORMED, "“授权到哪一天”不能早于今天。");
-    if (refusal == STEP_ROLE) return privacy_refuse(x, GZ_DENIED, PERMISSION_REFUSAL);
+        return refuse(x->why, GZ_MALFORMED, "必选的用途都同意，才能授权。请核对所选的用途。");
+    if (refusal == STEP_PAST) return refuse(x->why, GZ_MALFORMED, "“授权到哪一天”不能早于今天。");
+    if (refusal == STEP_ROLE) return refuse(x->why, GZ_DENIED, PERMISSION_REFUSAL);
     const char *sentence = "请返回，重新阅读现行的全文，并在 30 分钟内确认。";
     if (w->showing.is_of_effects) sentence = "请返回，先看撤回的影响，并在 30 分钟内确认。";
     if (refusal == STEP_STATE) sentence = "这份授权现在没有生效，不需要撤回。";
     if (w->event.agreement == AGREEMENT_CONTRACT) sentence = "借款合同不是授权，不能在此办理。";
-    return privacy_refuse(x, GZ_CONFLICT, sentence);
+    return refuse(x->why, GZ_CONFLICT, sentence);
 }
 
 /* --- records ---------------------------------------------------------------------------------- */
@@ -167,7 +167,7 @@ static enum gz_err add_grant(struct consent_work *w)
     DEFER(buf_fini) struct buf purposes = {0};
     char                       number[ENTRY_ID_SIZE + 1];
     if (!x->is_on_phone && x->scan.n == 0)
-        return privacy_refuse(x, GZ_MALFORMED, "“授权书”未上传：请上传客户签字的扫描件");
+        return refuse(x->why, GZ_MALFORMED, "“授权书”未上传：请上传客户签字的扫描件");
     uuid_v7(x->now, number);
     POOL_EACH(item, w->event.items)
         TRY(buf_addf(&purposes, "%s%.*s", purposes.n == 0 ? "" : PURPOSE_SEPARATOR, (int)item->n,
@@ -190,7 +190,7 @@ static enum gz_err use_showing(void *work, const char *id)
     const struct consent_work *w = work;
     const enum gz_err          e = consent_showing_use(w->x->db, &w->showing);
     (void)id;
-    return e == GZ_MISSING ? privacy_refuse(w->x, GZ_CONFLICT, "刚才已经办好，请返回查看。") : e;
+    return e == GZ_MISSING ? refuse(w->x->why, GZ_CONFLICT, "刚才已经办好，请返回查看。") : e;
 }
 
 static enum gz_err record_consent(struct consent_work *w)

@@ -6,6 +6,7 @@
 #include "app/loan/loan_reach.h"
 #include "app/privacy/personal_data.h"
 #include "app/record/loan_text.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -113,7 +114,7 @@ enum gz_err data_request_ask(const struct privacy_call *x, const struct data_sub
     DEFER(form_fini) struct form form = {.body = x->body};
     TRY(form_read(&form, fields, x->why));
     if (loan_first_contract(s->loan) == NULL)
-        return privacy_refuse(x, GZ_CONFLICT, "这笔贷款的合同还没有登记，请联系贷款的支行。");
+        return refuse(x->why, GZ_CONFLICT, "这笔贷款的合同还没有登记，请联系贷款的支行。");
     struct data_request_row row = {.loan_id = s->loan->matter_id,
                                    .what = chosen_index(&form, "what", data_wish_choices),
                                    .asked_s = x->now.s};
@@ -127,7 +128,7 @@ enum gz_err data_request_ask(const struct privacy_call *x, const struct data_sub
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
     DB_BEGIN(x->db);
     const enum gz_err e = store_data_request(x, row, texts);
-    if (e == GZ_CONFLICT) return privacy_refuse(x, e, "同一类请求正在办理，请等答复以后再提。");
+    if (e == GZ_CONFLICT) return refuse(x->why, e, "同一类请求正在办理，请等答复以后再提。");
     TRY(e);
     return db_commit(x->db);
 }
@@ -164,7 +165,7 @@ static enum gz_err store_request_answer(void *answering, const char *record)
     char                            link[CUSTOMER_MESSAGE_TEXT_SIZE];
     json_member_set(r->texts, "record", bytes_str(record));
     const enum gz_err e = store_data_request(a->x, r->row, r->texts);
-    if (e == GZ_CONFLICT) return privacy_refuse(a->x, e, "该请求已答复：请刷新页面");
+    if (e == GZ_CONFLICT) return refuse(a->x->why, e, "该请求已答复：请刷新页面");
     TRY(e);
     (void)snprintf(link, sizeof link, "/phone/data/%s", r->loan);
     return customer_message_add(a->x->db, r->row.person, MESSAGE_REQUEST_ANSWERED, link, r->number,
@@ -181,13 +182,13 @@ static enum gz_err answer_with_correction(struct request_answering *a, const jso
     const char *field = json_member_str(values, "field"), *value = json_member_str(values, "value");
     const bool  is_note = strcmp(field, "note") == 0;
     if (field[0] == 0 || value[0] == 0)
-        return privacy_refuse(x, GZ_MALFORMED, "同意更正的，须填写“更正项目”和“更正为”");
+        return refuse(x->why, GZ_MALFORMED, "同意更正的，须填写“更正项目”和“更正为”");
     TRY(loan_facts_read_unlimited(x->bank, x->db, bytes_str(r->loan), &loan));
     /* The correction of an identity number leaves no party under the number that asked. */
     if (!loan_person_find(x->bank, &loan, r->row.person, &me))
         me.party = is_note ? loan_first_contract(&loan) : NULL;
     if (me.party == NULL)
-        return privacy_refuse(x, GZ_CONFLICT, "当事人的证件号码已变更：“更正项目”请选择其他");
+        return refuse(x->why, GZ_CONFLICT, "当事人的证件号码已变更：“更正项目”请选择其他");
     DEFER(json_unref)
     json_t *fields = is_note ? json_pack("{ss ss+++}", "reason", "补充说明", "note", "依客户请求 ",
                                          r->number, "：", value)
@@ -210,9 +211,9 @@ static enum gz_err check_erasable(const struct privacy_call *x, int64_t loan_id)
     char        day[DATE_TEXT_SIZE];
     TRY(loan_kept_until(x, loan_id, &until));
     if (date_to_days(until) < date_to_days(date_in_beijing(x->now))) return GZ_OK;
-    TRY(buf_addf(x->why, "保存期限至 %s，期满前不能销毁：“处理结果”请选择部分同意或不同意",
-                 date_encode(until, day)));
-    return GZ_CONFLICT;
+    return refusef(x->why, GZ_CONFLICT,
+                   "保存期限至 %s，期满前不能销毁：“处理结果”请选择部分同意或不同意",
+                   date_encode(until, day));
 }
 
 static enum gz_err answer_data_request(void *answering, const struct data_request *r)
@@ -229,7 +230,7 @@ static enum gz_err answer_data_request(void *answering, const struct data_reques
                                     .has_ground = true};
     if (consent_step(&(struct consents){.request = r->standing}, &e, &(struct step_acts){0}) !=
         STEP_ACCEPTED)
-        return privacy_refuse(x, GZ_CONFLICT, "该请求已答复：请刷新页面");
+        return refuse(x->why, GZ_CONFLICT, "该请求已答复：请刷新页面");
     a->request.row.outcome = e.outcome;
     a->request.row.answered_s = x->now.s;
     json_member_set(r->texts, "ground", json_member_bytes(form.values, "ground"));
@@ -247,5 +248,5 @@ enum gz_err data_request_answer(const struct privacy_call *x, int64_t id)
 {
     struct request_answering a = {.x = x};
     TRY(data_requests_each(x, REQUESTS_BY_ID, id, answer_data_request, &a));
-    return a.request.row.id != 0 ? GZ_OK : privacy_refuse(x, GZ_MISSING, "该请求不存在");
+    return a.request.row.id != 0 ? GZ_OK : refuse(x->why, GZ_MISSING, "该请求不存在");
 }

@@ -24,10 +24,3 @@ static inline struct step_actor privacy_actor(const struct privacy_call *x)
     const struct account *person = x->who;
     return (struct step_actor){x->now, bytes_str(person->name), person->role};
 }
-
-static inline enum gz_err privacy_refuse(const struct privacy_call *x, enum gz_err e,
-                                         const char *sentence)
-{
-    TRY(buf_add_str(x->why, sentence));
-    return e;
-}

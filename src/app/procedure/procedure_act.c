@@ -8,14 +8,15 @@
 #include "app/record/record_value.h"
 #include "app/record/seal_originals.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
-#include "store/people/exit_customer.h"
 #include "store/people/customer_message.h"
+#include "store/people/exit_customer.h"
 
 enum { CUSTOMER_OPEN_CASES_MAX = 10, CUSTOMER_STEPS_MAX = 100, ATTACHMENT_MAX = 20 << 20 };
 
@@ -64,24 +65,17 @@ static void procedure_turn_fini(struct procedure_turn *t)
     json_decref(t->event);
 }
 
-static enum gz_err refuse_turn(const struct procedure_turn *t, enum gz_err e, const char *sentence)
-{
-    TRY(buf_add_str(t->why, sentence));
-    return e;
-}
-
 static enum gz_err refuse_repeated_case(void *ctx, const struct procedure_row *row)
 {
     struct procedure_turn                           *t = ctx;
     DEFER(procedure_file_fini) struct procedure_file f = {.row = *row};
     if (strcmp(row->person, t->file.row.person) != 0) return GZ_OK;
     if (++t->own_cases >= CUSTOMER_OPEN_CASES_MAX)
-        return refuse_turn(t, GZ_CONFLICT, "您已有多件正在办理：请在其中补充，或拨打客服电话");
+        return refuse(t->why, GZ_CONFLICT, "您已有多件正在办理：请在其中补充，或拨打客服电话");
     TRY(procedure_file_replay(t->u->bank, t->u->db, &f));
     if (!json_member_is(json_array_get(f.events, 0), "reason", json_member_str(t->event, "reason")))
         return GZ_OK;
-    TRY(buf_add_all(t->why, "银行已经收到同样的内容，编号是 ", row->number));
-    return GZ_CONFLICT;
+    return refuse_all(t->why, GZ_CONFLICT, "银行已经收到同样的内容，编号是 ", row->number);
 }
 
 static enum gz_err begin_case(struct procedure_turn *t, struct date today)
@@ -91,7 +85,7 @@ static enum gz_err begin_case(struct procedure_turn *t, struct date today)
     struct db              *db = t->u->db;
     if (row->kind == PROCEDURE_EXIT) {
         const enum gz_err e = procedure_row_of_exit(db, &other);
-        if (e != GZ_MISSING) return e == GZ_OK ? refuse_turn(t, GZ_CONFLICT, "已有退出计划") : e;
+        if (e != GZ_MISSING) return e == GZ_OK ? refuse(t->why, GZ_CONFLICT, "已有退出计划") : e;
         TRY(exit_customers_clear(db));
     }
     TRY(procedure_totals_get(db, row->kind, &totals));
@@ -123,7 +117,7 @@ static enum gz_err note_exit_notice(struct procedure_turn *t)
     struct exit_roll roll;
     if (person == NULL && (!permit_reaches(&t->u->permit, &(struct thing){0}) ||
                            (t->e.kind == EXIT_RECEIPT && !is_published)))
-        return refuse_turn(t, GZ_MALFORMED, "请填写“客户证件号码”");
+        return refuse(t->why, GZ_MALFORMED, "请填写“客户证件号码”");
     if (t->e.kind == EXIT_RECEIPT) {
         TRY(exit_customers_count(db, person, &roll));
         t->file.machine.exit.customer_sent = roll.first_sent;
@@ -148,17 +142,17 @@ static enum gz_err check_turn(struct procedure_turn *t)
                                           ? STEP_STATE
                                           : procedure_check(&t->file.machine, &t->e);
     if (refusal != STEP_ACCEPTED)
-        return refuse_turn(t, refusal == STEP_ROLE ? GZ_DENIED : GZ_CONFLICT,
-                           procedure_refusal_text(refusal));
+        return refuse(t->why, refusal == STEP_ROLE ? GZ_DENIED : GZ_CONFLICT,
+                      procedure_refusal_text(refusal));
     if (json_member_is(t->event, "why", "mediation") && t->attachment == NULL)
-        return refuse_turn(t, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
+        return refuse(t->why, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
     if (is_grievance && t->e.kind == GRIEVANCE_ADD && procedure_user_is_customer(t->u) &&
         json_array_size(t->file.events) >= CUSTOMER_STEPS_MAX)
-        return refuse_turn(t, GZ_CONFLICT, "补充的次数太多：请拨打客服电话");
+        return refuse(t->why, GZ_CONFLICT, "补充的次数太多：请拨打客服电话");
     if (!is_of_fund || t->e.kind != FUND_RELEASE) return GZ_OK;
     TRY(new_business_stopped_since(t->u->db, &stopped_s));
     return stopped_s == 0 ? GZ_OK
-                          : refuse_turn(t, GZ_BUSY, NEW_BUSINESS_STOPPED "：恢复后才能转出");
+                          : refuse(t->why, GZ_BUSY, NEW_BUSINESS_STOPPED "：恢复后才能转出");
 }
 
 static bool turn_asks_for(const struct procedure_turn *t, enum procedure_verb verb)
@@ -226,7 +220,7 @@ static enum gz_err admit_turn(struct procedure_turn *t)
                                          who->name, "role", procedure_role_word(t->u))) != 0)
         return GZ_MEMORY;
     t->e = procedure_event_take(f->row.kind, &r);
-    if (r.is_wrong) return refuse_turn(t, GZ_MALFORMED, procedure_refusal_text(STEP_FORM));
+    if (r.is_wrong) return refuse(t->why, GZ_MALFORMED, procedure_refusal_text(STEP_FORM));
     if (f->row.number[0] == 0) TRY(begin_case(t, date_in_beijing(now)));
     TRY(procedure_file_replay(t->u->bank, t->u->db, f));
     if (procedure_is_notice(f->row.kind, t->e.kind)) TRY(note_exit_notice(t));
@@ -251,7 +245,7 @@ static enum gz_err open_compensation_for(const struct procedure_turn *g)
 {
     const json_t               *first = json_array_get(g->file.events, 0);
     const struct account_names *names = &g->file.machine.against;
-    if (g->e.fen == 0) return refuse_turn(g, GZ_MALFORMED, "客户有损失的，请填写“损失金额”");
+    if (g->e.fen == 0) return refuse(g->why, GZ_MALFORMED, "客户有损失的，请填写“损失金额”");
     json_t *against = json_array();
     for (size_t i = 0; i < names->n; i++)
         json_array_append_new(against, json_stringn((const char *)names->of[i].p, names->of[i].n));
@@ -271,9 +265,9 @@ static enum gz_err attach_to_turn(struct procedure_turn *t, const struct procedu
     const char                    *slash = strchr(content_type_of(file), '/');
     const struct procedure_member *m = form->members;
     while (m->field.key != NULL && m->slot != SLOT_FILE) m++;
-    if (m->field.key == NULL) return refuse_turn(t, GZ_MALFORMED, "此操作不能带附件");
+    if (m->field.key == NULL) return refuse(t->why, GZ_MALFORMED, "此操作不能带附件");
     if (slash == NULL || file.n > ATTACHMENT_MAX)
-        return refuse_turn(t, GZ_MALFORMED, "“附件”须为 20 MB 以内的 PDF、JPEG 或 PNG 文件");
+        return refuse(t->why, GZ_MALFORMED, "“附件”须为 20 MB 以内的 PDF、JPEG 或 PNG 文件");
     if (t->file.row.kind == PROCEDURE_GRIEVANCE || t->file.row.kind == PROCEDURE_COMPENSATION)
         TRY(file_opens_check(file, t->why));
     if (json_object_set_new(t->event, "file", json_sprintf("attachment.%s", slash + 1)) != 0)
@@ -314,7 +308,7 @@ enum gz_err procedure_act(const struct procedure_user *u, struct procedure_reque
     if (r->attachment.n > 0) TRY(attach_to_turn(&t, form, r->attachment, &attachment));
     if (form->act == ACT_EXIT_SIGN) json_object_set_new(t.event, "undone", json_integer(r->undone));
     if (!witness_clock_is_trusted(u->bank->clock))
-        return refuse_turn(&t, GZ_BUSY, "暂时无法与法院核对时钟：请稍后重试");
+        return refuse(t.why, GZ_BUSY, "暂时无法与法院核对时钟：请稍后重试");
 
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(u->bank->gate);
     if (t.attachment != NULL) TRY(stage_attachment(&t, &staged));

@@ -6,6 +6,7 @@
 
 #include "app/advice.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -122,8 +123,7 @@ enum gz_err robot_check_permission(const struct robot_office *o, struct bytes sy
     struct robot_permission p;
     const enum gz_err       e = robot_permission_get(o->db, system, &p);
     if (e != GZ_MISSING) return e;
-    TRY(buf_add_str(why, advice_on_page(ADVICE_NO_SITE_PERMISSION)));
-    return GZ_DENIED;
+    return refuse(why, GZ_DENIED, advice_on_page(ADVICE_NO_SITE_PERMISSION));
 }
 
 /* Where any flow files or follows suits: reading there needs the court's permission too. */

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/error_text.h"
 #include "witness/last_cosigned.h"
 #include "witness/log_address.h"
@@ -30,10 +31,9 @@ static enum gz_err open_side(struct log_sides *s, struct log_side *side, struct 
     struct chain_ground ground = {.size = UINT64_MAX};
     char                path[PATH_SIZE];
     TRY(path_join(side->folder, "chain/submissions", path, sizeof path));
-    if (access(path, F_OK) != 0) {
-        TRY(buf_add_str(why, "其中没有 chain/submissions：须是银行目录下的 log，或节点的 data"));
-        return GZ_MISSING;
-    }
+    if (access(path, F_OK) != 0)
+        return refuse(why, GZ_MISSING,
+                      "其中没有 chain/submissions：须是银行目录下的 log，或节点的 data");
     const enum gz_err e = governance_file_read(side->folder, genesis, &side->governance, why);
     if (e != GZ_MISSING) TRY(e);
     if (e == GZ_OK) {

@@ -1,6 +1,7 @@
 /* guzheng try-message: does the configuration of mail and chat work? */
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
 #include "process/process.h"
@@ -33,10 +34,8 @@ static enum gz_err try_mailbox(struct db *db, const struct reminder_ways *w,
     struct account    a;
     const enum gz_err e = account_get(db, bytes_str(m->account), &a);
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (e == GZ_MISSING || a.is_disabled) {
-        TRY(buf_add_str(why, "登录名不存在或已停用：请改正 mail_to"));
-        return GZ_MISSING;
-    }
+    if (e == GZ_MISSING || a.is_disabled)
+        return refuse(why, GZ_MISSING, "登录名不存在或已停用：请改正 mail_to");
     const struct mail_message trial = {m->address, BYTES_LIT(TRIAL_SUBJECT), text};
     return mail_send(&w->mail, &trial, why);
 }
@@ -47,10 +46,9 @@ static enum gz_err try_ways(const struct config *config, size_t *failed, struct 
     DEFER(db_close) struct db                     *db = NULL;
     DEFER(buf_fini) struct buf                     text = {0};
     TRY(reminder_ways_read(config, &w, why));
-    if (!reminder_ways_exist(&w)) {
-        TRY(buf_add_str(why, "未设置消息提醒：请在配置中填写 mail_url 或 chat_url_file\n"));
-        return GZ_MISSING;
-    }
+    if (!reminder_ways_exist(&w))
+        return refuse(why, GZ_MISSING,
+                      "未设置消息提醒：请在配置中填写 mail_url 或 chat_url_file\n");
     TRY(buf_add_all(&text, TRIAL_SUBJECT "\n期限即将届满且无人查看时，提醒将发送至此。\n",
                     "请测试以下链接：", (const char *)w.pages_url.p, "/today\n"));
     if (w.mailboxes_n > 0) TRY(process_open_database(config, &db, why));

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -54,8 +55,7 @@ static void custody_fini(struct custody *c)
 
 static enum gz_err refuse_custody(struct custody *c, const char *what)
 {
-    TRY(buf_addf(&c->why, "%s\n", what));
-    return GZ_DENIED;
+    return refusef(&c->why, GZ_DENIED, "%s\n", what);
 }
 
 static enum gz_err open_database(struct custody *c)

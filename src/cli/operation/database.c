@@ -6,6 +6,7 @@
 #include "app/evidence/check_store.h"
 #include "app/operation/backup_state.h"
 #include "app/operation/journal.h"
+#include "base/refusal.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -60,8 +61,7 @@ static void moving_fini(struct moving *m)
 
 static enum gz_err refuse_move(struct moving *m, const char *sentence)
 {
-    TRY(buf_add_all(&m->why, sentence, "\n"));
-    return GZ_DENIED;
+    return refuse_all(&m->why, GZ_DENIED, sentence, "\n");
 }
 
 static void say_progress(void *ctx, uint64_t done, uint64_t whole)

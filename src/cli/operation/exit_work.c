@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "app/operation/backup_opening.h"
+#include "base/refusal.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "host/file.h"
@@ -119,9 +120,9 @@ static enum gz_err unpack_export(const char *file, const struct unwrap_key *key,
     TRY(backup_opening_unlock(&o, &(struct envelope_opener){.key = key}, why));
     const enum gz_err e = backup_unpack(o.envelope, &o.label, folder, &is_over, &o.sums);
     if (e == GZ_OK) return GZ_OK;
-    TRY(buf_add_str(why, e == GZ_MISSING || e == GZ_MISMATCH ? "文件不完整或已损坏，请重新复制"
-                                                             : "读写失败，请检查磁盘及其剩余空间"));
-    return e;
+    return refuse(why, e,
+                  e == GZ_MISSING || e == GZ_MISMATCH ? "文件不完整或已损坏，请重新复制"
+                                                      : "读写失败，请检查磁盘及其剩余空间");
 }
 
 static int open_export(const char *file, const char *key_path, const char *folder)

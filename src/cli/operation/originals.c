@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
 #include "process/court_config.h"
@@ -43,8 +44,7 @@ static void originals_fini(struct originals *o)
 
 static enum gz_err refuse_originals(struct originals *o, const char *what)
 {
-    TRY(buf_add_all(&o->why, what, "\n"));
-    return GZ_DENIED;
+    return refuse_all(&o->why, GZ_DENIED, what, "\n");
 }
 
 static enum gz_err open_originals(struct originals *o)

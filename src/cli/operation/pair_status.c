@@ -1,6 +1,7 @@
 /* guzheng pair: which machine is active, and whether the other could take over. */
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "cli/commands.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
@@ -20,26 +21,22 @@ static enum gz_err read_pair_state(const struct config *c, struct lease_state *o
 {
     DEFER(pg_lease_close) struct pg_lease *lease = NULL;
     const struct db_server                 server = process_database_server(c);
-    if (!pair_is_configured(c)) {
-        TRY(buf_add_str(why, "配置中没有 shared_folder，不是主备部署"));
-        return GZ_CONFLICT;
-    }
+    if (!pair_is_configured(c))
+        return refuse(why, GZ_CONFLICT, "配置中没有 shared_folder，不是主备部署");
     TRY(pg_lease_open(&server, &(struct lease_member){0}, config_integer(c, "lease_time"), &lease,
                       why));
     const enum gz_err e = pg_lease_read(lease, out);
     if (e == GZ_OK || e == GZ_MISSING) return GZ_OK;
-    TRY(buf_add_all(why, "数据库不可用：", pg_lease_cause(lease)));
-    return e;
+    return refuse_all(why, e, "数据库不可用：", pg_lease_cause(lease));
 }
 
 static enum gz_err forget_other_machine(const struct config *c, const struct lease_state *s,
                                         struct buf *why)
 {
     const struct db_server own = process_home_server(c);
-    if (strcmp(s->active.home, own.home) != 0 || s->standby.is_alive) {
-        TRY(buf_add_str(why, "须在主机上执行，且备机已停止。备机在运行的，请修改它的配置后重启"));
-        return GZ_CONFLICT;
-    }
+    if (strcmp(s->active.home, own.home) != 0 || s->standby.is_alive)
+        return refuse(why, GZ_CONFLICT,
+                      "须在主机上执行，且备机已停止。备机在运行的，请修改它的配置后重启");
     TRY(pair_protections_forget_other(c, why));
     puts("已清除另一台机器的保护性配置：请重启本机的服务");
     return GZ_OK;

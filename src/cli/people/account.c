@@ -7,12 +7,13 @@
 
 #include "app/audit_entry.h"
 #include "app/people/staff_file.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
-#include "cli/shown_text.h"
 #include "cli/people/borrower_name.h"
 #include "cli/read_password.h"
+#include "cli/shown_text.h"
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -173,10 +174,8 @@ static enum gz_err set_new_password(struct account *a, struct buf *why)
 {
     DEFER(password_input_fini) struct buf password = {0};
     TRY(password_input_read(&password, why));
-    if (password_check(buf_bytes(&password)) != GZ_OK) {
-        (void)buf_add_str(why, "密码须有 12 至 128 个可以输入的字符\n");
-        return GZ_MALFORMED;
-    }
+    if (password_check(buf_bytes(&password)) != GZ_OK)
+        return refuse(why, GZ_MALFORMED, "密码须有 12 至 128 个可以输入的字符\n");
     return password_hash(buf_bytes(&password), a->password);
 }
 
@@ -185,19 +184,15 @@ static enum gz_err fill_new_account(const struct account_options *o, struct acco
 {
     if (strlen(o->name) > ACCOUNT_NAME_MAX || strlen(o->person) > ACCOUNT_PERSON_MAX ||
         strlen(o->branch) > ACCOUNT_BRANCH_MAX || !text_says_something(bytes_str(o->person)) ||
-        !text_says_something(bytes_str(o->branch))) {
-        (void)buf_add_str(why, "登录名至多 32 个字符；姓名与支行须填写，各至多 32 个汉字\n");
-        return GZ_MALFORMED;
-    }
+        !text_says_something(bytes_str(o->branch)))
+        return refuse(why, GZ_MALFORMED,
+                      "登录名至多 32 个字符；姓名与支行须填写，各至多 32 个汉字\n");
     if (!shown_text_is_plain(o->person) || !shown_text_is_plain(o->branch) ||
-        !shown_text_is_plain(o->by)) {
-        (void)buf_add_str(why, "--person、--branch 与 --by 须是 UTF-8，不能含有换行等不可见字符\n");
-        return GZ_MALFORMED;
-    }
-    if (role_of_account(o->role, &a->role) != GZ_OK) {
-        (void)buf_add_str(why, "--role 须为 --help 所列的角色\n");
-        return GZ_MALFORMED;
-    }
+        !shown_text_is_plain(o->by))
+        return refuse(why, GZ_MALFORMED,
+                      "--person、--branch 与 --by 须是 UTF-8，不能含有换行等不可见字符\n");
+    if (role_of_account(o->role, &a->role) != GZ_OK)
+        return refuse(why, GZ_MALFORMED, "--role 须为 --help 所列的角色\n");
     (void)snprintf(a->name, sizeof a->name, "%s", o->name);
     (void)snprintf(a->person, sizeof a->person, "%s", o->person);
     (void)snprintf(a->branch, sizeof a->branch, "%s", o->branch);
@@ -287,8 +282,7 @@ static enum gz_err check_named_order(struct db *db, const struct account_options
         TRY(say_account_error(staff_get(db, bytes_str(o->name), &s), o, why));
         if (s.life.state <= ACCOUNT_ASKED) return GZ_OK;
     }
-    (void)buf_add_str(why, "已启用实名管理 (people: named)：请在“人员与权限”页面办理\n");
-    return GZ_DENIED;
+    return refuse(why, GZ_DENIED, "已启用实名管理 (people: named)：请在“人员与权限”页面办理\n");
 }
 
 static enum gz_err run_account_order(struct account_options *o, struct buf *why)

@@ -4,6 +4,7 @@
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
 #include "base/identity_document.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "cli/read_password.h"
 #include "host/host.h"
@@ -34,11 +35,9 @@ enum gz_err borrower_name_read(const struct config *config, struct db *db,
     uint8_t                                        person[PERSON_HASH_SIZE];
     TRY(secret_input_read("身份证号码", &number, why));
     if (identity_document_check(DOCUMENTS, buf_bytes(&number), date_in_beijing(clock_now())) !=
-        CHECK_DIGIT_OK) {
-        (void)buf_add_str(why,
-                          "不是有效的证件号码：身份证号码为 18 位，校验位须相符，字母为大写\n");
-        return GZ_MALFORMED;
-    }
+        CHECK_DIGIT_OK)
+        return refuse(why, GZ_MALFORMED,
+                      "不是有效的证件号码：身份证号码为 18 位，校验位须相符，字母为大写\n");
     TRY(opened_vaults_init(config, db, &vaults, why));
     const struct bank bank = {.identity = vaults.list[SIDE_IDENTITY]};
     lookup_hash_person(&bank, buf_bytes(&number), person);

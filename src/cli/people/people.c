@@ -10,6 +10,7 @@
 #include "app/people/staff_form.h"
 #include "app/people/staff_password.h"
 #include "app/people/staff_sign_in.h"
+#include "base/refusal.h"
 #include "cli/commands.h"
 #include "cli/people/borrower_name.h"
 #include "cli/read_password.h"
@@ -90,10 +91,8 @@ static enum gz_err read_first_factors(const struct people_order *o, struct staff
     struct enrolment                      shown;
     TRY(secret_input_read("新密码", &password, o->why));
     TRY(secret_input_read("确认新密码", &repeated, o->why));
-    if (!bytes_eq(buf_bytes(&password), buf_bytes(&repeated))) {
-        TRY(buf_add_str(o->why, "两次输入的密码不一致"));
-        return GZ_MALFORMED;
-    }
+    if (!bytes_eq(buf_bytes(&password), buf_bytes(&repeated)))
+        return refuse(o->why, GZ_MALFORMED, "两次输入的密码不一致");
     TRY(staff_password_prepare(o->db, s, buf_bytes(&password), hash, o->why));
     TRY(second_factor_enrol(s, &shown));
     show_enrolment(&shown);
@@ -101,8 +100,7 @@ static enum gz_err read_first_factors(const struct people_order *o, struct staff
     /* The next person must not see this secret. */
     if (isatty(STDOUT_FILENO) == 1) fputs("\033[H\033[2J\033[3J", stdout);
     if (second_factor_check(s, buf_bytes(&code), clock_now()) == TOTP_GOOD) return GZ_OK;
-    TRY(buf_add_str(o->why, "动态口令不符：请核对手机与服务器的时间，再次执行本命令"));
-    return GZ_DENIED;
+    return refuse(o->why, GZ_DENIED, "动态口令不符：请核对手机与服务器的时间，再次执行本命令");
 }
 
 static enum gz_err begin_administrator(const struct people_order *o, enum role role)
@@ -160,10 +158,9 @@ static enum gz_err begin_people(const struct people_order *o, const struct confi
     }
     TRY(people_begin_named(o->db, clock_now()));
     puts("实名管理已启用，无须重启服务。请由安全管理员登录页面，登记各人的培训。");
-    if (strcmp(config_text(config, "people"), "named") != 0 && write_named_mode(config) != GZ_OK) {
-        TRY(buf_addf(o->why, "实名管理已启用，但无法改写 %s：请手工加入 people: named", o->config));
-        return GZ_IO;
-    }
+    if (strcmp(config_text(config, "people"), "named") != 0 && write_named_mode(config) != GZ_OK)
+        return refusef(o->why, GZ_IO, "实名管理已启用，但无法改写 %s：请手工加入 people: named",
+                       o->config);
     puts("配置已设为 people: named。");
     if (pair_is_configured(config))
         puts("请在备机的配置末尾也加入这一行，再先备机后主机重启，使两台机器的配置相同。");
@@ -220,17 +217,13 @@ static enum gz_err run_people_order(struct people_order o)
     const bool                                     is_court = o.site.is_court;
     TRY(config_read(o.config, is_court ? court_config : bank_config,
                     is_court ? court_config_n : bank_config_n, &config, o.why));
-    if (is_court && process_lacks_database(config)) {
-        TRY(buf_add_str(o.why, "受理平台尚未生成主密钥：请先启动一次，再执行本命令"));
-        return GZ_MISSING;
-    }
+    if (is_court && process_lacks_database(config))
+        return refuse(o.why, GZ_MISSING, "受理平台尚未生成主密钥：请先启动一次，再执行本命令");
     TRY((is_court ? process_open_court_database : process_open_database)(config, &db, o.why));
     bool is_named;
     TRY(process_people_are_named(config, db, &is_named));
-    if (o.rescued != NULL && !is_named) {
-        TRY(buf_add_str(o.why, "尚未启用实名管理：请用 guzheng account password 重设密码"));
-        return GZ_DENIED;
-    }
+    if (o.rescued != NULL && !is_named)
+        return refuse(o.why, GZ_DENIED, "尚未启用实名管理：请用 guzheng account password 重设密码");
     TRY(opened_vaults_init(config, db, &vaults, o.why));
     TRY(process_people_name_issuer(config));
     people_configure(true, vaults.list[SIDE_IDENTITY]);

@@ -5,13 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/learn_words.h"
 #include "cli/robot/robot_commands.h"
-#include "cli/robot/tried_draft.h"
 #include "cli/robot/run_remarks.h"
+#include "cli/robot/tried_draft.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -133,10 +134,9 @@ static enum gz_err admit_once(void *ctx, struct buf *why)
     bool                      is_local = false;
     TRY(browser_is_local(o->opened, &is_local));
     if (is_local) return GZ_OK;
-    (void)buf_add_str(why,
-                      "未提交：目标为真实网站，而该材料未经复核。如需立案，请在银行起草、复核，"
-                      "再用 guzheng case file 编号 --site 交办机器人；仅测试流程，请用 dry-run");
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  "未提交：目标为真实网站，而该材料未经复核。如需立案，请在银行起草、复核，"
+                  "再用 guzheng case file 编号 --site 交办机器人；仅测试流程，请用 dry-run");
 }
 
 /* --- running ---------------------------------------------------------------------------------- */

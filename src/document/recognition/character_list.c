@@ -3,6 +3,7 @@
 #include <limits.h>
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "host/file.h"
 #include "host/yaml.h"
 
@@ -76,9 +77,8 @@ enum gz_err character_list_read(const struct onnx_model *m, const char *model_pa
 {
     const enum gz_err e = find_characters(m, model_path, out);
     if (e == GZ_OK || e == GZ_MEMORY) return e;
-    (void)buf_addf(why,
+    return refusef(why, GZ_MISMATCH,
                    "%s 缺少字表：请将发布者随模型提供的 inference.yml 放在同一目录，与模型同名，"
                    "以 .yml 结尾",
                    model_path);
-    return GZ_MISMATCH;
 }

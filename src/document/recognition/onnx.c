@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/file.h"
 #include "host/host.h"
 
@@ -122,8 +123,7 @@ static enum gz_err onnx_try(const struct onnx *o, struct buf *why)
     TRY(e);
     if (n == 2 && t.shape[0] == 2 && t.shape[1] == 3 && type == FLOATS && data == values)
         return GZ_OK;
-    (void)buf_add_str(why, "图像识别的运行库与本程序不匹配");
-    return GZ_MISMATCH;
+    return refuse(why, GZ_MISMATCH, "图像识别的运行库与本程序不匹配");
 }
 
 /* Later releases send statistics to their maker unless they are told not to. What people's papers
@@ -137,11 +137,10 @@ static enum gz_err onnx_check_silent(const char *path, struct buf *why)
         char name[16] = ""; /* a whole name among those of the file, which end with NUL each */
         (void)snprintf(name + 1, sizeof name - 1, "%s", calls[i]);
         if (memmem(file.p, file.n, name, strlen(calls[i]) + 2) == NULL) continue;
-        (void)buf_addf(why,
+        return refusef(why, GZ_DENIED,
                        "%s 能够连接网络，不得用于识别客户资料："
                        "请使用随本程序提供的版本",
                        path);
-        return GZ_DENIED;
     }
     return GZ_OK;
 }
@@ -152,17 +151,11 @@ static enum gz_err onnx_load(struct onnx *o, const char *path, struct buf *why)
     TRY(onnx_check_silent(path, why));
     /* The runtime does not free its global tables, so each unloading would leak them. */
     o->library = dlopen(path, RTLD_NOW | RTLD_LOCAL | RTLD_NODELETE);
-    if (o->library == NULL) {
-        (void)buf_addf(why, "图像识别的运行库无法打开：%s", dlerror());
-        return GZ_IO;
-    }
+    if (o->library == NULL) return refusef(why, GZ_IO, "图像识别的运行库无法打开：%s", dlerror());
     void *entry = dlsym(o->library, "OrtGetApiBase");
     memcpy(&base, &entry, sizeof entry);
     void *const *table = base == NULL ? NULL : base()->table(API_VERSION);
-    if (table == NULL) {
-        (void)buf_addf(why, "%s 不是图像识别用的运行库", path);
-        return GZ_MISMATCH;
-    }
+    if (table == NULL) return refusef(why, GZ_MISMATCH, "%s 不是图像识别用的运行库", path);
     onnx_functions_take(o, table);
     TRY(onnx_end(o, o->call.env_new(LOG_FATAL, "guzheng", &o->env), why));
     TRY(onnx_end(o, o->call.disable_telemetry(o->env), why));
@@ -173,10 +166,8 @@ static enum gz_err onnx_load(struct onnx *o, const char *path, struct buf *why)
 
 enum gz_err onnx_open(const char *library, struct onnx **out, struct buf *why)
 {
-    if (access(library, R_OK) != 0) {
-        (void)buf_addf(why, "缺少图像识别的运行库 %s", library);
-        return GZ_MISSING;
-    }
+    if (access(library, R_OK) != 0)
+        return refusef(why, GZ_MISSING, "缺少图像识别的运行库 %s", library);
     DEFER(onnx_close) struct onnx *o = calloc(1, sizeof *o);
     if (o == NULL) return GZ_MEMORY;
     TRY(onnx_load(o, library, why));
@@ -209,10 +200,7 @@ static enum gz_err onnx_options(const struct onnx *o, void *options, struct buf 
 enum gz_err onnx_model_open(struct onnx *o, const char *path, struct onnx_model **out,
                             struct buf *why)
 {
-    if (access(path, R_OK) != 0) {
-        (void)buf_addf(why, "缺少图像识别的模型 %s", path);
-        return GZ_MISSING;
-    }
+    if (access(path, R_OK) != 0) return refusef(why, GZ_MISSING, "缺少图像识别的模型 %s", path);
     DEFER(onnx_model_close) struct onnx_model *m = calloc(1, sizeof *m);
     void                                      *options = NULL;
     if (m == NULL) return GZ_MEMORY;

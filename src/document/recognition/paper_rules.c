@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/refusal.h"
 #include "document/recognition/built_in_papers.h"
 #include "document/recognition/text_search.h"
 
@@ -161,10 +162,7 @@ enum gz_err paper_rules_new(struct bytes text, struct paper_rules **out, struct 
     if (text.n == 0) text = built_in_papers[0].content;
     TRY(yaml_tree_new(text, YAML_REFUSE_DUPLICATES, &r->tree, why));
     const struct yaml_node *root = yaml_tree_root(r->tree);
-    if (root->kind != YAML_MAP) {
-        (void)buf_add_str(why, "文件里没有规则\n");
-        return GZ_MALFORMED;
-    }
+    if (root->kind != YAML_MAP) return refuse(why, GZ_MALFORMED, "文件里没有规则\n");
     for (const struct yaml_node *k = root->first; k != NULL; k = k->next) {
         const enum recognition_kind kind = recognition_kind_named(k->key);
         if (kind == RECOGNITION_KINDS_N || kind == RECOGNITION_UNKNOWN) {

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "document/recognition/paper_fields.h"
 #include "document/recognition/paper_pages.h"
 #include "host/host.h"
@@ -57,18 +58,16 @@ enum gz_err recognition_check_installed(const char *folder, struct buf *why)
     for (size_t i = 0; i < COUNT_OF(models); i++) {
         (void)snprintf(path, sizeof path, "%s/%s", place, models[i]);
         if (access(path, R_OK) == 0) continue;
-        TRY(buf_addf(why,
-                     "缺少图像识别的模型 %s，扫描件无法识别：请按 docs/ops/install.md（影像识别）"
-                     "将模型放入一个目录，并在配置项 recognition 中填写该目录",
-                     path));
-        return GZ_MISSING;
+        return refusef(why, GZ_MISSING,
+                       "缺少图像识别的模型 %s，扫描件无法识别：请按 docs/ops/install.md（影像识别）"
+                       "将模型放入一个目录，并在配置项 recognition 中填写该目录",
+                       path);
     }
     library_find(place, path);
     if (access(path, R_OK) == 0) return GZ_OK;
-    TRY(buf_addf(
-        why, "缺少图像识别的运行库 %s，扫描件无法识别：请按 docs/ops/install.md（影像识别）安装",
-        path));
-    return GZ_MISSING;
+    return refusef(
+        why, GZ_MISSING,
+        "缺少图像识别的运行库 %s，扫描件无法识别：请按 docs/ops/install.md（影像识别）安装", path);
 }
 
 static enum gz_err engine_open(struct recognition *r, const char *folder, struct buf *why)
@@ -137,8 +136,7 @@ static enum gz_err recognition_find_lines(struct recognition *r, struct bytes fi
                                           struct buf *why)
 {
     if (file.n <= RECOGNITION_FILE_MAX) return paper_read(&r->reader, file, r->threads, p, why);
-    (void)buf_add_str(why, RECOGNITION_TOO_LARGE);
-    return GZ_LIMIT;
+    return refuse(why, GZ_LIMIT, RECOGNITION_TOO_LARGE);
 }
 
 static enum gz_err recognition_find_fields(struct recognition *r, struct paper *p,

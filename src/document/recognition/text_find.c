@@ -3,6 +3,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "base/refusal.h"
+
 enum {
     LONG_SIDE_MAX = 1280, /* at 960 a mark across the page hides some of the text below it */
     LONG_SIDE_MIN = 736,
@@ -247,10 +249,8 @@ enum gz_err text_finder_open(struct onnx *o, const char *path, struct onnx_model
     TRY(onnx_model_open(o, path, &m, why));
     const int64_t     shape[TENSOR_DIMENSIONS] = {1, 3, SIDE, SIDE};
     const enum gz_err e = onnx_model_run(m, blank, shape, &map);
-    if (e != GZ_OK || map.n != (size_t)SIDE * SIDE || map.shape[3] != SIDE) {
-        (void)buf_addf(why, "%s 不是 PP-OCR 找出文字位置的模型 (det)", path);
-        return GZ_MISMATCH;
-    }
+    if (e != GZ_OK || map.n != (size_t)SIDE * SIDE || map.shape[3] != SIDE)
+        return refusef(why, GZ_MISMATCH, "%s 不是 PP-OCR 找出文字位置的模型 (det)", path);
     *out = m;
     m = NULL;
     return GZ_OK;

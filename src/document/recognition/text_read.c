@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/twin_character.h"
 #include "document/recognition/character_list.h"
@@ -61,11 +62,10 @@ static enum gz_err text_reader_check(const struct text_reader *r, const char *pa
     const int64_t                    shape[TENSOR_DIMENSIONS] = {1, 3, STRIP_HEIGHT, WIDTH_MIN};
     const enum gz_err                e = onnx_model_run(r->model, line, shape, &out);
     if (e == GZ_OK && (size_t)out.shape[3] == r->n) return GZ_OK;
-    (void)buf_addf(why,
+    return refusef(why, GZ_MISMATCH,
                    "%s 不是 PP-OCR 识别文字的模型 (rec)，或字表不是它的：模型认 %lld 种字，字表加空"
                    "格和空白有 %zu 种",
                    path, (long long)out.shape[3], r->n);
-    return GZ_MISMATCH;
 }
 
 enum gz_err text_reader_open(struct onnx *o, const char *path, struct text_reader **out,

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "store/db/db_move_rows.h"
 #include "store/db/db_server.h"
 #include "store/db/migration.h"
@@ -98,8 +99,7 @@ static enum gz_err refuse_newer_schema(struct db *db, struct buf *why)
     uint64_t version = 0;
     TRY(migration_version(db, &version));
     if (version <= migration_newest(db)) return GZ_OK;
-    TRY(buf_add_str(why, "数据库已由更新的 guzheng 升级：请用该版本执行 (newer)\n"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, "数据库已由更新的 guzheng 升级：请用该版本执行 (newer)\n");
 }
 
 /* An administrator may have added what this program would leave behind. */
@@ -121,11 +121,10 @@ static enum gz_err compare_columns(const struct move_pass *p)
         (void)bytes_take_line(&a, &ours);
         (void)bytes_take_line(&b, &theirs);
         if (bytes_eq(ours, theirs)) continue;
-        TRY(buf_addf(p->move->why,
-                     "两边 %s 的表或列不同，SQLite 是 %.*s 之处，PostgreSQL 是 %.*s："
-                     "请先移走自行添加的表和列\n",
-                     p->from.schema, (int)ours.n, ours.p, (int)theirs.n, theirs.p));
-        return GZ_CONFLICT;
+        return refusef(p->move->why, GZ_CONFLICT,
+                       "两边 %s 的表或列不同，SQLite 是 %.*s 之处，PostgreSQL 是 %.*s："
+                       "请先移走自行添加的表和列\n",
+                       p->from.schema, (int)ours.n, ours.p, (int)theirs.n, theirs.p);
     }
     return GZ_OK;
 }
@@ -300,7 +299,7 @@ enum gz_err db_move_check_not_left(struct db *db, struct buf *why)
     if (!db_is_on_server(db)) return GZ_OK;
     TRY(pg_link_run(db->link, " SELECT to_regclass('guzheng.moved_away')", &mark));
     if (PQgetisnull(mark, 0, 0)) return GZ_OK;
-    TRY(buf_add_str(why, "该 PostgreSQL 数据库是数据迁出后留下的旧库：请核对 database_url，"
-                         "使用迁移之后的配置 (moved away)\n"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  "该 PostgreSQL 数据库是数据迁出后留下的旧库：请核对 database_url，"
+                  "使用迁移之后的配置 (moved away)\n");
 }

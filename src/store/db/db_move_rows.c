@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "store/db/pg_connection.h"
 #include "store/db/pg_text.h"
@@ -22,9 +23,8 @@ static void statement_free(sqlite3_stmt **q)
 static enum gz_err blame_store(const struct move_store *s)
 {
     const char *said = s->file != NULL ? sqlite3_errmsg(s->file) : PQerrorMessage(s->server);
-    TRY(buf_addf(s->why, "%s (%s)：%.*s\n", s->file != NULL ? "SQLite" : "PostgreSQL", s->schema,
-                 (int)strcspn(said, "\n"), said));
-    return GZ_IO;
+    return refusef(s->why, GZ_IO, "%s (%s)：%.*s\n", s->file != NULL ? "SQLite" : "PostgreSQL",
+                   s->schema, (int)strcspn(said, "\n"), said);
 }
 
 /* The detail of an error would repeat the row. Its context only names table, row and column. */
@@ -34,8 +34,7 @@ static enum gz_err judge_result(const struct move_store *s, const PGresult *r)
     const char *said = PQresultErrorField(r, PG_DIAG_MESSAGE_PRIMARY);
     const char *where = PQresultErrorField(r, PG_DIAG_CONTEXT);
     if (said == NULL || where == NULL) return blame_store(s);
-    TRY(buf_addf(s->why, "PostgreSQL (%s)：%s (%s)\n", s->schema, said, where));
-    return GZ_IO;
+    return refusef(s->why, GZ_IO, "PostgreSQL (%s)：%s (%s)\n", s->schema, said, where);
 }
 
 static int add_answer(void *answer, int columns, char **values, char **names)

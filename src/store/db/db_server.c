@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "base/refusal.h"
 #include "host/host.h"
 #include "store/db/migration.h"
 #include "store/db/pg_link.h"
@@ -10,8 +11,7 @@
 
 static enum gz_err refuse_server(struct buf *why, enum gz_err e, const char *sentence)
 {
-    TRY(buf_add_all(why, "database_url：", sentence, "\n"));
-    return e;
+    return refuse_all(why, e, "database_url：", sentence, "\n");
 }
 
 /* Texts are ordered by their bytes, as on SQLite: ranges of numbers and cursors rest on it. */
@@ -42,11 +42,10 @@ static enum gz_err check_alone(struct pg_link *link, struct buf *why)
     DEFER(pg_result_free) PGresult *r = NULL;
     TRY(pg_link_run(link, sql, &r));
     if (PQntuples(r) == 0) return GZ_OK;
-    TRY(buf_addf(why,
-                 "database_url：另一台机器或另一个目录正在使用该库 (%s)。演练请改用其他库；"
-                 "如需接替，请先将其关停，稍后重试\n",
-                 PQgetvalue(r, 0, 0)));
-    return GZ_CONFLICT;
+    return refusef(why, GZ_CONFLICT,
+                   "database_url：另一台机器或另一个目录正在使用该库 (%s)。演练请改用其他库；"
+                   "如需接替，请先将其关停，稍后重试\n",
+                   PQgetvalue(r, 0, 0));
 }
 
 /* After a handover, the predecessor's sessions take a moment to end. */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
@@ -17,8 +18,7 @@ enum { PASSWORD_MAX = 1024, OTHERS_MODE = 077, VERSION_MIN = 150000 };
 
 static enum gz_err refuse_login(struct buf *why, enum gz_err e, const char *sentence)
 {
-    TRY(buf_add_all(why, sentence, "\n"));
-    return e;
+    return refuse_all(why, e, sentence, "\n");
 }
 
 static void free_options(PQconninfoOption **options)
@@ -107,10 +107,9 @@ static enum gz_err read_password(const char *path, struct buf *out, struct buf *
         return refuse_login(
             why, GZ_DENIED,
             "database_password_file 无法读取：此处应填写文件路径，文件中仅含一行口令");
-    if ((s.st_mode & OTHERS_MODE) != 0) {
-        TRY(buf_addf(why, "database_password_file 可被其他用户读取：请执行 chmod 600 %s\n", path));
-        return GZ_DENIED;
-    }
+    if ((s.st_mode & OTHERS_MODE) != 0)
+        return refusef(why, GZ_DENIED,
+                       "database_password_file 可被其他用户读取：请执行 chmod 600 %s\n", path);
     struct bytes line = buf_bytes(&file);
     if (bytes_starts(line, mark)) line = bytes_slice(line, mark.n, line.n);
     while (line.n > 0 && (line.p[line.n - 1] == '\n' || line.p[line.n - 1] == '\r')) line.n--;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/refusal.h"
 #include "host/host.h"
 
 enum { LOOK_EVERY_MS = 250, TRIAL_WAIT_MS = 2000, SQL_SIZE = 256 };
@@ -54,10 +55,7 @@ enum gz_err pg_primary_open(const struct db_server *server, struct pg_primary **
     p->commits.who = (int64_t)(read_be64(who) >> 1);
     TRY(pg_login_init(server, &p->login, why));
     const enum gz_err e = pg_connection_find(&p->login, &p->last_found, first, p->cause);
-    if (e != GZ_OK) {
-        TRY(buf_addf(why, "%s：%s\n", advice_of(e), p->cause));
-        return e;
-    }
+    if (e != GZ_OK) return refusef(why, e, "%s：%s\n", advice_of(e), p->cause);
     p->host = pg_connection_host(*first);
     *out = p;
     p = NULL;

@@ -4,18 +4,19 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
+#include "app/docket.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
-#include "app/litigation/filing/court_rules.h"
-#include "app/litigation/filing/change_task.h"
-#include "app/litigation/filing/filing_store.h"
-#include "app/docket.h"
-#include "app/litigation/suit/held_suit.h"
 #include "app/litigation/draft/suit_papers.h"
+#include "app/litigation/filing/change_task.h"
+#include "app/litigation/filing/court_rules.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/suit/held_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -367,10 +368,8 @@ enum gz_err board_withdrawal(const struct board_view *v, struct bytes reference,
     DEFER(wiped_buf_fini) struct buf               text = {0};
     DEFER(suit_close) struct opened_suit          *opened = NULL;
     TRY(board_admit(v, reference, why));
-    if (!fact_has_word(BYTES_LIT("paid settled other"), reason)) {
-        (void)buf_add_str(why, "未选择撤诉理由：请选择后再打印");
-        return GZ_MALFORMED;
-    }
+    if (!fact_has_word(BYTES_LIT("paid settled other"), reason))
+        return refuse(why, GZ_MALFORMED, "未选择撤诉理由：请选择后再打印");
     TRY(suit_get(v->l->db, reference, &s));
     TRY(suit_standing_get(v->l->db, s.id, &at));
     TRY(suit_text_open(v->l->bank, v->l->db, &s, &text));

@@ -16,6 +16,7 @@
 #include "app/litigation/filing/file_suit.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/error_text.h"
 #include "host/json_ref.h"
@@ -24,8 +25,7 @@
 static enum gz_err check_court(const struct case_site *site, struct buf *why)
 {
     if (site->court != NULL) return GZ_OK;
-    (void)buf_add_str(why, advice_on_page(ADVICE_NO_COURT));
-    return GZ_MISSING;
+    return refuse(why, GZ_MISSING, advice_on_page(ADVICE_NO_COURT));
 }
 
 /* --- looking ---------------------------------------------------------------------------------- */
@@ -208,10 +208,8 @@ static enum gz_err post_file(void *ctx, struct page_call *call, json_t **answer)
     TRY(check_court(p->site, &call->why));
     TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who, &call->permit};
-    if (n == 0 || n > BOARD_TOGETHER_MAX) {
-        (void)buf_addf(&call->why, "请选择 1 至 %d 件案件后提交", BOARD_TOGETHER_MAX);
-        return GZ_MALFORMED;
-    }
+    if (n == 0 || n > BOARD_TOGETHER_MAX)
+        return refusef(&call->why, GZ_MALFORMED, "请选择 1 至 %d 件案件后提交", BOARD_TOGETHER_MAX);
     for (size_t i = 0; i < n; i++) {
         const char *reference = json_string_value(json_array_get(wanted, i));
         TRY(file_one(&v, call, reference == NULL ? "" : reference, filed, refused));
@@ -262,10 +260,8 @@ static enum gz_err open_withdrawal(void *ctx, struct page_call *call, void **sta
     struct suits_page *p = ctx;
     const char        *reference = http_query(call->request, "reference");
     TRY(check_court(p->site, &call->why));
-    if (reference == NULL || strlen(reference) > SUIT_REFERENCE_MAX) {
-        (void)buf_add_str(&call->why, "未指定案件：请从列表中重新打开");
-        return GZ_MALFORMED;
-    }
+    if (reference == NULL || strlen(reference) > SUIT_REFERENCE_MAX)
+        return refuse(&call->why, GZ_MALFORMED, "未指定案件：请从列表中重新打开");
     struct signed_request *w = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
     *state = w;
@@ -295,10 +291,8 @@ static enum gz_err end_request(void *state, json_t **answer, struct buf *why)
     struct signed_request                    *w = state;
     DEFER(litigation_give) struct litigation *l = NULL;
     const struct bytes                        request = buf_bytes(&w->request);
-    if (!bytes_starts(request, BYTES_LIT("%PDF-"))) {
-        (void)buf_add_str(why, "文件不是 PDF：请选择签章后的申请书，扫描件请保存为 PDF");
-        return GZ_MALFORMED;
-    }
+    if (!bytes_starts(request, BYTES_LIT("%PDF-")))
+        return refuse(why, GZ_MALFORMED, "文件不是 PDF：请选择签章后的申请书，扫描件请保存为 PDF");
     TRY(litigation_take(w->page->site->pool, &l, why));
     const struct board_view v = {l, w->page->board, &w->who, &w->permit};
     TRY(board_admit(&v, bytes_str(w->reference), why));

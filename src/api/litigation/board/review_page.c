@@ -10,10 +10,11 @@
 #include "api/person_request.h"
 #include "app/audit_note.h"
 #include "app/litigation/board/suit_overview.h"
-#include "app/litigation/filing/review_suit.h"
 #include "app/litigation/draft/suit_papers.h"
+#include "app/litigation/filing/review_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/error_text.h"
 #include "host/host.h"
@@ -155,10 +156,9 @@ static enum gz_err post_review(void *ctx, struct page_call *call, json_t **answe
                                        .reason = is_return ? request_text(call->body, "reason")
                                                            : (struct bytes){0}};
     TRY(board_admit(&v, review.reference, &call->why));
-    if (review.version == 0 || (!is_return && strcmp(act, "approve") != 0)) {
-        (void)buf_add_str(&call->why, "请写明 act（approve、return）和看过的版本 version");
-        return GZ_MALFORMED;
-    }
+    if (review.version == 0 || (!is_return && strcmp(act, "approve") != 0))
+        return refuse(&call->why, GZ_MALFORMED,
+                      "请写明 act（approve、return）和看过的版本 version");
     if (!is_return)
         TRY(review_queue_check(&r, review.reference, review.version, REVIEW_SINGLY, &call->why));
     return suit_review(l, &call->who, &review, call->now, &call->why);
@@ -192,10 +192,8 @@ static enum gz_err post_together(void *ctx, struct page_call *call, json_t **ans
     DEFER(json_unref) json_t                 *refused = json_array();
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(suits_page_check(p, call));
-    if (n == 0 || n > REVIEW_LISTED_MAX) {
-        (void)buf_addf(&call->why, "每次可批准 1 至 %d 件", REVIEW_LISTED_MAX);
-        return GZ_MALFORMED;
-    }
+    if (n == 0 || n > REVIEW_LISTED_MAX)
+        return refusef(&call->why, GZ_MALFORMED, "每次可批准 1 至 %d 件", REVIEW_LISTED_MAX);
     TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who, &call->permit};
     for (size_t i = 0; i < n; i++) TRY(approve_usual(&v, &r, json_array_get(wanted, i), refused));

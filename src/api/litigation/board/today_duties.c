@@ -5,6 +5,7 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/duty_words.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -25,8 +26,7 @@ enum gz_err duty_whose_decode(const char *text, enum duty_whose *out, struct buf
         [SHOW_MINE] = "mine", [SHOW_ALL] = "all", [SHOW_NONE] = "none"};
     for (*out = SHOW_MINE; *out < COUNT_OF(names); ++*out)
         if (text == NULL || strcmp(text, names[*out]) == 0) return GZ_OK;
-    (void)buf_add_str(why, "duties 请写 mine、all 或 none");
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "duties 请写 mine、all 或 none");
 }
 
 static enum gz_err decode_limit(const struct http_request *r, const char *name, uint64_t *out,
@@ -34,8 +34,7 @@ static enum gz_err decode_limit(const struct http_request *r, const char *name, 
 {
     const char *text = http_query(r, name);
     if (text == NULL || text_to_u64(bytes_str(text), DUTY_LISTED_MAX, out) == GZ_OK) return GZ_OK;
-    (void)buf_addf(why, "%s 请写 0 至 %d 的整数", name, DUTY_LISTED_MAX);
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "%s 请写 0 至 %d 的整数", name, DUTY_LISTED_MAX);
 }
 
 enum gz_err duty_view_decode(const struct http_request *r, struct duty_view *out, struct buf *why)
@@ -47,8 +46,7 @@ enum gz_err duty_view_decode(const struct http_request *r, struct duty_view *out
     TRY(decode_limit(r, "rows", &out->rows, why));
     TRY(decode_limit(r, "loans", &out->loans, why));
     if (on == NULL || date_decode(bytes_str(on), &out->on) == GZ_OK) return GZ_OK;
-    (void)buf_add_str(why, "日期格式应为 2026-12-01");
-    return GZ_MALFORMED;
+    return refuse(why, GZ_MALFORMED, "日期格式应为 2026-12-01");
 }
 
 /* --- rows ------------------------------------------------------------------------------------- */

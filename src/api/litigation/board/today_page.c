@@ -6,6 +6,7 @@
 #include "api/litigation/board/today_json.h"
 #include "app/litigation/board/hand_duties.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -169,10 +170,7 @@ static enum gz_err keep_named(struct duty_list *l, const char *whose, const char
                               struct buf *why)
 {
     DEFER(duty_choice_fini) struct duty_choice c = {.account = l->who->id};
-    if (key == NULL) {
-        (void)buf_add_str(why, "未指定待办 (key)：请刷新页面");
-        return GZ_MALFORMED;
-    }
+    if (key == NULL) return refuse(why, GZ_MALFORMED, "未指定待办 (key)：请刷新页面");
     TRY(duty_whose_decode(whose, &c.whose, why));
     if (strcmp(key, "mine") != 0) {
         c.keys = json_object();
@@ -180,9 +178,8 @@ static enum gz_err keep_named(struct duty_list *l, const char *whose, const char
     }
     duty_list_keep(l, is_chosen, &c);
     if (duty_list_size(l) > 0) return GZ_OK;
-    (void)buf_add_str(why,
-                      c.keys == NULL ? "您名下暂无待办事项" : "该待办已办结或已变更：请刷新页面");
-    return GZ_MISSING;
+    return refuse(why, GZ_MISSING,
+                  c.keys == NULL ? "您名下暂无待办事项" : "该待办已办结或已变更：请刷新页面");
 }
 
 static enum gz_err add_colleague(void *list, const struct account *a, size_t n)
@@ -224,10 +221,7 @@ static enum gz_err post_hand(void *ctx, struct page_call *call, json_t **answer)
     struct account           taker;
     const struct account    *to = json_integer_value(id) == 0 ? NULL : &taker;
     size_t                   handed = 0;
-    if (!json_is_integer(id)) {
-        (void)buf_add_str(&call->why, "请选择接收人 (to)");
-        return GZ_MALFORMED;
-    }
+    if (!json_is_integer(id)) return refuse(&call->why, GZ_MALFORMED, "请选择接收人 (to)");
     DB_SESSION(db, p->bank->pool);
     DEFER(duty_list_fini) struct duty_list l = {0};
     TRY(read_duties(p, db, call, &l));
@@ -235,10 +229,9 @@ static enum gz_err post_hand(void *ctx, struct page_call *call, json_t **answer)
                    json_string_value(json_object_get(call->body, "key")), &call->why));
     const enum gz_err e = to == NULL ? GZ_OK : account_get_id(db, json_integer_value(id), &taker);
     if (e != GZ_MISSING) TRY(e == GZ_OK ? duties_hand_over(&l, to, call->now, &handed) : e);
-    if (handed == 0) {
-        (void)buf_add_str(&call->why, "该人员无权办理此待办：请选择在职且有权办理该笔贷款的经办人");
-        return GZ_CONFLICT;
-    }
+    if (handed == 0)
+        return refuse(&call->why, GZ_CONFLICT,
+                      "该人员无权办理此待办：请选择在职且有权办理该笔贷款的经办人");
     *answer = json_pack("{s:I, s:o}", "handed", (json_int_t)handed, "says",
                         says_handed(to, handed, duty_list_size(&l)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -250,10 +243,9 @@ static enum gz_err post_seen(void *ctx, struct page_call *call, json_t **answer)
     const json_t                              *keys = json_object_get(call->body, "keys");
     DEFER(duty_choice_fini) struct duty_choice c = {.whose = SHOW_ALL, .keys = json_object()};
     (void)answer;
-    if (!json_is_array(keys) || json_array_size(keys) > TODAY_SEEN_MAX) {
-        (void)buf_addf(&call->why, "keys 请列出看过的行，一次最多 %d 行", TODAY_SEEN_MAX);
-        return GZ_MALFORMED;
-    }
+    if (!json_is_array(keys) || json_array_size(keys) > TODAY_SEEN_MAX)
+        return refusef(&call->why, GZ_MALFORMED, "keys 请列出看过的行，一次最多 %d 行",
+                       TODAY_SEEN_MAX);
     for (size_t i = 0; i < json_array_size(keys); i++) {
         const char *key = json_string_value(json_array_get(keys, i));
         if (json_object_set_new(c.keys, key == NULL ? "" : key, json_true()) != 0) return GZ_MEMORY;

@@ -11,6 +11,7 @@
 #include "app/record/loan_number.h"
 #include "app/record/stored_only.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/package_write.h"
@@ -52,10 +53,8 @@ static void export_archive_free(struct export_archive **a)
 
 static enum gz_err add_marked_pdf(struct export_archive *a, struct bytes label, struct bytes pdf)
 {
-    if (a->n == EXPORT_ROWS_MAX || a->size + pdf.n > PRINT_SIZE_MAX) {
-        TRY(buf_add_str(a->why, "导出文件超过 256 MiB：请减少贷款笔数，分批申请"));
-        return GZ_LIMIT;
-    }
+    if (a->n == EXPORT_ROWS_MAX || a->size + pdf.n > PRINT_SIZE_MAX)
+        return refuse(a->why, GZ_LIMIT, "导出文件超过 256 MiB：请减少贷款笔数，分批申请");
     const size_t at = a->n++;
     a->size += pdf.n;
     (void)snprintf(a->names[at], sizeof a->names[at], "第%02zu笔-%03zu-%.*s.pdf", a->loan_place,
@@ -149,8 +148,8 @@ static enum gz_err admit_exported_loan(const struct export_work *w, int64_t id, 
     TRY(loan_is_stored_only(w->l->bank, w->l->db, id, NULL, time_to_ms(w->now), &is_stored_only));
     if (!is_stored_only) return GZ_OK;
     w->why->n = 0;
-    TRY(buf_addf(w->why, "第 %zu 笔贷款的客户已请求删除，其信息只作保存：请去掉后重新申请", place));
-    return GZ_CONFLICT;
+    return refusef(w->why, GZ_CONFLICT,
+                   "第 %zu 笔贷款的客户已请求删除，其信息只作保存：请去掉后重新申请", place);
 }
 
 static enum gz_err select_loan(const struct export_work *w, struct bytes number, size_t place,
@@ -186,17 +185,17 @@ enum gz_err export_select(const struct export_work *w, struct bytes contracts,
             ++place > EXPORT_LOANS_MAX ? GZ_LIMIT : select_loan(w, number, place, x, selection);
         if (e == GZ_LIMIT || x->rows_n > EXPORT_ROWS_MAX) {
             w->why->n = 0;
-            TRY(buf_addf(w->why, "单次至多 %d 笔贷款、%d 条记录：请将第 %zu 笔起的贷款另行申请",
-                         EXPORT_LOANS_MAX, EXPORT_ROWS_MAX, place));
-            return GZ_LIMIT;
+            return refusef(w->why, GZ_LIMIT,
+                           "单次至多 %d 笔贷款、%d 条记录：请将第 %zu 笔起的贷款另行申请",
+                           EXPORT_LOANS_MAX, EXPORT_ROWS_MAX, place);
         }
         if (e != GZ_MISSING && e != GZ_ERASED) TRY(e);
         else TRY(buf_addf(w->why, "%s%zu", w->why->n == 0 ? "第 " : "、", place));
     }
     if (place > 0 && w->why->n == 0) return GZ_OK;
-    TRY(buf_add_str(w->why, place == 0 ? "请填写合同编号，每行一个"
-                                       : " 个合同不存在、属于其他支行或尚未完成存证：请核对"));
-    return GZ_MALFORMED;
+    return refuse(w->why, GZ_MALFORMED,
+                  place == 0 ? "请填写合同编号，每行一个"
+                             : " 个合同不存在、属于其他支行或尚未完成存证：请核对");
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */

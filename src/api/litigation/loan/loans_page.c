@@ -12,6 +12,7 @@
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -159,10 +160,7 @@ static enum gz_err show_record(void *ctx, struct page_call *call, json_t **answe
     DEFER(loan_call_fini) struct loan_call c = {0};
     TRY(open_loan(ctx, call, ALL_RECORDS, &c));
     const struct voucher_record *r = cited_record_of(&c.facts, call->names[1]);
-    if (r == NULL) {
-        TRY(buf_add_str(&call->why, "该笔贷款下无此记录"));
-        return GZ_MISSING;
-    }
+    if (r == NULL) return refuse(&call->why, GZ_MISSING, "该笔贷款下无此记录");
     *answer = loan_record_json(c.l, &c.facts, r, &call->who);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }

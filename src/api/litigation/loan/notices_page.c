@@ -7,14 +7,9 @@
 #include "app/litigation/notice/send_letter.h"
 #include "app/litigation/notice/write_letters.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-
-static enum gz_err refuse_notice(struct page_call *call, const char *words)
-{
-    TRY(buf_add_str(&call->why, words));
-    return GZ_MALFORMED;
-}
 
 /* --- the acts of a letter --------------------------------------------------------------------- */
 
@@ -24,16 +19,16 @@ static enum gz_err take_notice_day(struct page_call *call, struct date *out)
     *out = date_in_beijing(call->now);
     if (json_object_get(call->body, "on") == NULL) return GZ_OK;
     if (date_decode(json_member_bytes(call->body, "on"), out) == GZ_OK) return GZ_OK;
-    return refuse_notice(call, "日期格式应为 2026-01-05");
+    return refuse(&call->why, GZ_MALFORMED, "日期格式应为 2026-01-05");
 }
 
 static enum gz_err take_receipt(struct page_call *call, struct bytes *out)
 {
     if (page_call_file(call, "receipt", 2, out))
-        return refuse_notice(call, "“回执”只能上传一个文件：多页请扫描为一个 PDF");
+        return refuse(&call->why, GZ_MALFORMED, "“回执”只能上传一个文件：多页请扫描为一个 PDF");
     *out = (struct bytes){0};
     if (!page_call_file(call, "receipt", 1, out) || out->n > 0) return GZ_OK;
-    return refuse_notice(call, "“回执”文件为空：请重新扫描或拍照");
+    return refuse(&call->why, GZ_MALFORMED, "“回执”文件为空：请重新扫描或拍照");
 }
 
 static enum gz_err run_sending(const struct letter_desk *d, struct page_call *call,
@@ -55,7 +50,7 @@ static enum gz_err run_report(const struct letter_desk *d, struct page_call *cal
     struct letter_outcome o = {.state = state};
     /* Today in its place would have limitation run from too late a day. */
     if (state == LETTER_ARRIVED && json_object_get(call->body, "on") == NULL)
-        return refuse_notice(call, "请按回执填写“送达日”");
+        return refuse(&call->why, GZ_MALFORMED, "请按回执填写“送达日”");
     TRY(take_notice_day(call, &o.on));
     TRY(take_receipt(call, &o.receipt));
     TRY(letter_report(d, call->names[0], &o, &call->why));
@@ -81,8 +76,9 @@ static enum gz_err run_notice_act(const struct letter_desk *d, struct page_call 
     if (strcmp(act, "address") == 0 || strcmp(act, "again") == 0)
         return letter_rewrite(d, call->names[0], json_member_str(call->body, "address"), anew,
                               &call->why);
-    return refuse_notice(call, "请写明 act：post、message、hand、arrived、failed（result 是拒收或"
-                               "未送达）、address、again、rewrite 或 drop");
+    return refuse(&call->why, GZ_MALFORMED,
+                  "请写明 act：post、message、hand、arrived、failed（result 是拒收或"
+                  "未送达）、address、again、rewrite 或 drop");
 }
 
 /* --- the routes ------------------------------------------------------------------------------- */
@@ -129,7 +125,7 @@ static enum gz_err write_notices(void *ctx, struct page_call *call, json_t **ans
     struct letters_asked asked = {.loans = json_object_get(call->body, "loans"),
                                   .party = json_member_str(call->body, "party")};
     if (!notice_kind_named(json_member_bytes(call->body, "kind"), &asked.kind))
-        return refuse_notice(call, "请写明 kind：call、demand 或 guarantor");
+        return refuse(&call->why, GZ_MALFORMED, "请写明 kind：call、demand 或 guarantor");
     TRY(open_notice_call(ctx, call, &c));
     return letters_write(&c.desk, &asked, answer, &call->why);
 }

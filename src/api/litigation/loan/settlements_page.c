@@ -4,16 +4,15 @@
 #include "app/litigation/settlement/settlement_act.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "store/evidence/search.h"
 
 /* Borrowers have the same permissions, but only on the phone, which checks whose loan it is. */
 static enum gz_err admit_staff(const struct suits_page *p, struct page_call *call,
                                struct litigation **l)
 {
-    if (!account_may(&call->who, ACT_SUIT_READ)) {
-        TRY(buf_add_str(&call->why, PERMISSION_REFUSAL));
-        return GZ_DENIED;
-    }
+    if (!account_may(&call->who, ACT_SUIT_READ))
+        return refuse(&call->why, GZ_DENIED, PERMISSION_REFUSAL);
     TRY(suits_page_check(p, call));
     return litigation_take(p->site->pool, l, &call->why);
 }

@@ -11,6 +11,7 @@
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/suit/held_suit.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -33,8 +34,7 @@ static json_t *coming_hearing_json(const struct course_call *c, const struct acc
 static enum gz_err check_coming_hearing(const struct course_call *c, struct page_call *call)
 {
     if (c->hearing.facts != NULL) return GZ_OK;
-    (void)buf_add_str(&call->why, "本案暂无开庭安排：已收到传票的，请先在“期限”中登记");
-    return GZ_CONFLICT;
+    return refuse(&call->why, GZ_CONFLICT, "本案暂无开庭安排：已收到传票的，请先在“期限”中登记");
 }
 
 static enum gz_err get_hearing(void *ctx, struct page_call *call, json_t **answer)
@@ -56,8 +56,7 @@ static enum gz_err find_chosen_goer(const struct course_call *c, struct page_cal
         *out = list[i].goer;
         return GZ_OK;
     }
-    (void)buf_add_str(&call->why, "“出庭人员”须为本案代理人，或有权办理该笔贷款的人员");
-    return GZ_MALFORMED;
+    return refuse(&call->why, GZ_MALFORMED, "“出庭人员”须为本案代理人，或有权办理该笔贷款的人员");
 }
 
 /* A clash is told and not refused: the bank may mean to ask a court for another day. */
@@ -112,10 +111,8 @@ static enum gz_err get_calendar(void *ctx, struct page_call *call, json_t **answ
     const char              *whose = http_query(call->request, "whose");
     const bool               is_mine = whose != NULL && strcmp(whose, "mine") == 0;
     (void)answer;
-    if (whose != NULL && !is_mine && strcmp(whose, "all") != 0) {
-        (void)buf_add_str(&call->why, "whose 请写 mine 或 all");
-        return GZ_MALFORMED;
-    }
+    if (whose != NULL && !is_mine && strcmp(whose, "all") != 0)
+        return refuse(&call->why, GZ_MALFORMED, "whose 请写 mine 或 all");
     DB_SESSION(db, p->bank->pool);
     DEFER(hearing_list_fini) struct hearing_list l = {.db = db};
     TRY(read_all_hearings(p, call, &l));

@@ -10,6 +10,7 @@
 #include "app/litigation/deadline/enter_event.h"
 #include "app/litigation/history/entered_form.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
@@ -62,8 +63,7 @@ static enum gz_err get_days_withdrawn(void *ctx, struct page_call *call, json_t 
     DEFER(days_call_fini) struct days_call c = {0};
     TRY(open_days(ctx, call, &c));
     if (c.suit.id != 0) return deadline_withdrawn_json(&c.loan, c.suit.reference, answer);
-    TRY(buf_add_str(&call->why, "撤诉须指定案件：请填写案件编号"));
-    return GZ_MALFORMED;
+    return refuse(&call->why, GZ_MALFORMED, "撤诉须指定案件：请填写案件编号");
 }
 
 static const struct days_step {
@@ -86,11 +86,9 @@ static enum gz_err post_days(void *ctx, struct page_call *call, json_t **answer)
     while (step < days_steps + COUNT_OF(days_steps) &&
            !bytes_eq(bytes_str(step->act), json_member_bytes(call->body, "act")))
         step++;
-    if (step == days_steps + COUNT_OF(days_steps)) {
-        TRY(buf_add_str(&call->why,
-                        "请写明 act：enter、take_back、asked、waive、confirm、send_back"));
-        return GZ_MALFORMED;
-    }
+    if (step == days_steps + COUNT_OF(days_steps))
+        return refuse(&call->why, GZ_MALFORMED,
+                      "请写明 act：enter、take_back、asked、waive、confirm、send_back");
     DEFER(event_entering_fini)
     struct event_entering x = {.by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
                                .loan = &c.loan,

@@ -6,6 +6,7 @@
 #include "app/litigation/judged/enter_judged.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -88,15 +89,13 @@ static enum gz_err post_judged(void *ctx, struct page_call *call, json_t **answe
     while (act < judged_acts + COUNT_OF(judged_acts) &&
            !json_member_is(call->body, "act", act->act))
         act++;
-    if (act == judged_acts + COUNT_OF(judged_acts)) {
-        TRY(buf_add_str(&call->why, "请写明 act：in_full、upheld、judgment、settlement、transfer、"
-                                    "apart、lead、take_back"));
-        return GZ_MALFORMED;
-    }
-    if (c.debt == NULL) {
-        TRY(buf_add_str(&call->why, "本案尚无判决或调解书：已收到的，请先在“期限”中登记"));
-        return GZ_CONFLICT;
-    }
+    if (act == judged_acts + COUNT_OF(judged_acts))
+        return refuse(&call->why, GZ_MALFORMED,
+                      "请写明 act：in_full、upheld、judgment、settlement、transfer、"
+                      "apart、lead、take_back");
+    if (c.debt == NULL)
+        return refuse(&call->why, GZ_CONFLICT,
+                      "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
     struct judged_entering x = {.by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
                                 .suit = suit_of_call(&c),
                                 .loan_id = c.loan.facts.matter_id,

@@ -7,6 +7,7 @@
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/report/enter_fee.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "core/json.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -143,10 +144,8 @@ static enum gz_err enter_fee_batch(const struct suits_page *p, struct page_call 
     const json_t                             *items = json_object_get(call->body, "items");
     const size_t                              n = json_array_size(items);
     TRY(form_read(&form, fields, &call->why));
-    if (n == 0 || n > FEE_BATCH_MAX) {
-        TRY(buf_addf(&call->why, "每次请选择 1 至 %d 笔", FEE_BATCH_MAX));
-        return GZ_MALFORMED;
-    }
+    if (n == 0 || n > FEE_BATCH_MAX)
+        return refusef(&call->why, GZ_MALFORMED, "每次请选择 1 至 %d 笔", FEE_BATCH_MAX);
     struct fee_entry entry = {is_refund, .voucher = json_member_str(form.values, "voucher")};
     TRY(date_decode(json_member_bytes(form.values, "on"), &entry.on));
     TRY(litigation_take(p->site->pool, &l, &call->why));

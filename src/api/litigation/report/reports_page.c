@@ -8,6 +8,7 @@
 #include "app/audit_note.h"
 #include "app/litigation/report/report_lines.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_ref.h"
 
 enum { REPORT_SUITS_SHOWN = 200 };
@@ -23,18 +24,13 @@ static const char *report_query(const struct page_call *call, const char *name)
     return text == NULL ? "" : text;
 }
 
-static enum gz_err refuse_report(struct page_call *call, const char *sentence)
-{
-    TRY(buf_add_str(&call->why, sentence));
-    return GZ_MALFORMED;
-}
-
 static enum gz_err read_period_day(struct page_call *call, const char *name, struct date *day)
 {
     const struct bytes text = bytes_str(report_query(call, name));
     return text.n == 0 || (date_decode(text, day) == GZ_OK && day->year >= 1990)
                ? GZ_OK
-               : refuse_report(call, "统计期间的日期无效：请填写 1990 年以后的日期，如 2026-01-31");
+               : refuse(&call->why, GZ_MALFORMED,
+                        "统计期间的日期无效：请填写 1990 年以后的日期，如 2026-01-31");
 }
 
 static bool is_filed_in_period(const void *ctx, const struct suit_figures *f)
@@ -55,7 +51,7 @@ static enum gz_err read_period_suits(const struct suits_page *p, struct page_cal
         (struct date){period->to.year - (period->to.month < 12), period->to.month % 12 + 1, 1};
     TRY(read_period_day(call, "from", &period->from));
     if (day_number(period->from) > day_number(period->to))
-        return refuse_report(call, "起始日期晚于截止日期：请重新选择统计期间");
+        return refuse(&call->why, GZ_MALFORMED, "起始日期晚于截止日期：请重新选择统计期间");
     return reported_suits_read(&(struct report_source){p->board, p->days, &call->permit, today,
                                                        is_filed_in_period, period},
                                out);
@@ -126,7 +122,7 @@ static enum gz_err keep_suits_of_figure(struct page_call *call, struct reported_
     while (figure < SUIT_FIGURES_N && name[0] != 0 && strcmp(figure_shapes[figure].name, name) != 0)
         figure++;
     if (figure == SUIT_FIGURES_N || (axis == REPORT_AXES && by[0] != 0))
-        return refuse_report(call, "报表无此分组或指标：请返回报表，重新点击数字");
+        return refuse(&call->why, GZ_MALFORMED, "报表无此分组或指标：请返回报表，重新点击数字");
     for (size_t i = 0; i < suits->n; i++) {
         struct reported_suit *s = suits->all[i];
         if (s->figures.values[figure] != FIGURE_ABSENT &&

@@ -5,14 +5,15 @@
 #include "api/litigation/suit/correction_acts.h"
 #include "api/page_form.h"
 #include "app/litigation/brought/collected_facts.h"
-#include "app/litigation/suit/cited_records.h"
-#include "app/litigation/suit/corrected_suit.h"
 #include "app/litigation/correction/correct_suit.h"
 #include "app/litigation/correction/correction_story.h"
-#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/draft/suit_sources.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/litigation/suit/corrected_suit.h"
+#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -400,10 +401,9 @@ enum gz_err correction_page_take(const struct litigation *l, struct page_call *c
                                    .reference = v->s.reference,
                                    .body = call->body};
     for (struct bytes file; page_call_file(call, "file", r.files_n + 1, &file);) {
-        if (r.files_n == CORRECTION_FILES_MAX) {
-            TRY(buf_add_str(&call->why, "每次最多上传 10 个文件：请合并为一个 PDF，或分次上传"));
-            return GZ_MALFORMED;
-        }
+        if (r.files_n == CORRECTION_FILES_MAX)
+            return refuse(&call->why, GZ_MALFORMED,
+                          "每次最多上传 10 个文件：请合并为一个 PDF，或分次上传");
         r.files[r.files_n++] = file;
     }
     TRY(suit_correct(l, &r, &call->why));

@@ -3,12 +3,13 @@
 #include <string.h>
 
 #include "api/list_output.h"
-#include "api/litigation/suit/motion_json.h"
 #include "api/litigation/record_acts.h"
 #include "api/litigation/seal_json.h"
+#include "api/litigation/suit/motion_json.h"
 #include "api/page_form.h"
 #include "app/litigation/filing/platform_capabilities.h"
 #include "app/loan/loan_reach.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -49,14 +50,14 @@ static enum gz_err open_motions_suit(void *ctx, struct page_call *call, struct m
     enum gz_err e = suit_get(c->l->db, call->names[0], &c->suit);
     if (e == GZ_OK) e = loan_admit(c->l->bank, c->l->db, &call->permit, c->suit.matter_id);
     if (e != GZ_MISSING) return e;
-    return motion_work_refuse(&c->w, e, "该编号的案件不存在，或属于其他支行");
+    return refuse(c.w->why, e, "该编号的案件不存在，或属于其他支行");
 }
 
 static enum gz_err read_named_motion(struct motion_call *c, struct bytes reference)
 {
     motion_fini(&c->w.motion);
     const enum gz_err e = motion_read(c->l, &c->suit, reference, &c->w.motion);
-    return e == GZ_MISSING ? motion_work_refuse(&c->w, e, "本案无此申请：请刷新页面") : e;
+    return e == GZ_MISSING ? refuse(c.w->why, e, "本案无此申请：请刷新页面") : e;
 }
 
 static enum gz_err add_motion_json(struct motion_call *c, const char *reference, json_t *list)
@@ -151,7 +152,7 @@ static enum gz_err get_motion_paper(void *ctx, struct page_call *call, json_t **
     TRY(read_named_motion(&c, call->names[1]));
     TRY(motion_seals_print(&c.w, &seals));
     if (text_to_u64(call->names[2], seals.n, &number) != GZ_OK || number == 0)
-        return motion_work_refuse(&c.w, GZ_MISSING, "本申请无此文书");
+        return refuse(&c.w->why, GZ_MISSING, "本申请无此文书");
     struct paper_seal *p = &seals.papers[number - 1];
     if (p->has_sheets && http_query(call->request, "scan") != NULL)
         TRY(paper_sheets_pdf(c.l, &c.suit, p->text, pdf));
@@ -203,7 +204,7 @@ static enum gz_err run_scan(struct motion_call *c)
     while (o.files_n < SCANS_MAX &&
            page_call_file(c->call, "file", o.files_n + 1, &files[o.files_n]))
         o.files_n++;
-    if (o.files_n == 0) return motion_work_refuse(&c->w, GZ_MALFORMED, "请选择盖章后的扫描件");
+    if (o.files_n == 0) return refuse(c.w->why, GZ_MALFORMED, "请选择盖章后的扫描件");
     return motion_take_scans(&c->w, o);
 }
 
@@ -265,8 +266,8 @@ static enum gz_err post_new_motion(void *ctx, struct page_call *call, json_t **a
     TRY(open_motions_suit(ctx, call, &c));
     if (motion_kind_read(json_member_bytes(call->body, "kind"), &c.w.motion.kind))
         return take_motion_step(&c, &motion_steps[0], answer);
-    return motion_work_refuse(
-        &c.w, GZ_MALFORMED,
+    return refuse(
+        &c.w->why, GZ_MALFORMED,
         "请写明 kind：amendment、evidence、withdrawal、preservation、appeal、enforcement");
 }
 
@@ -281,12 +282,11 @@ static enum gz_err post_motion(void *ctx, struct page_call *call, json_t **answe
     while (step < end && !bytes_eq(json_member_bytes(call->body, "act"), bytes_str(step->act)))
         step++;
     if (step == end || version <= 0)
-        return motion_work_refuse(
-            &c.w, GZ_MALFORMED,
-            "请写明看过的版本 version 和 act：draft、submit、approve、return、"
-            "drop、seal、scan、vouch、file、counter");
+        return refuse(&c.w->why, GZ_MALFORMED,
+                      "请写明看过的版本 version 和 act：draft、submit、approve、return、"
+                      "drop、seal、scan、vouch、file、counter");
     if ((uint64_t)version != c.w.motion.row.version)
-        return motion_work_refuse(&c.w, GZ_CONFLICT, "本申请已重新起草：请先查看新版本");
+        return refuse(&c.w->why, GZ_CONFLICT, "本申请已重新起草：请先查看新版本");
     return take_motion_step(&c, step, answer);
 }
 

@@ -7,6 +7,7 @@
 #include "app/audit_note.h"
 #include "app/litigation/filing/seal_service.h"
 #include "app/loan/loan_reach.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "document/paper_page.h"
 #include "document/pdf_join.h"
@@ -52,19 +53,14 @@ static enum gz_err seal_call_begin(void *ctx, struct page_call *call, struct sea
     return litigation_take(c->page->suits->site->pool, &c->l, &call->why);
 }
 
-static enum gz_err refuse_seals(const struct seal_call *c, enum gz_err e, const char *sentence)
-{
-    (void)buf_add_str(&c->call->why, sentence);
-    return e;
-}
-
 static enum gz_err admit_suit(struct seal_call *c, struct bytes reference)
 {
     DEFER(suit_fini) struct suit s = {0};
-    if (c->n == PILE_SUITS_MAX) return refuse_seals(c, GZ_LIMIT, "每次最多办理 200 件：请分次办理");
+    if (c->n == PILE_SUITS_MAX)
+        return refuse(&c->call->why, GZ_LIMIT, "每次最多办理 200 件：请分次办理");
     enum gz_err e = reference.n == 0 ? GZ_MISSING : suit_get(c->l->db, reference, &s);
     if (e == GZ_OK) e = loan_admit(c->l->bank, c->l->db, &c->call->permit, s.matter_id);
-    if (e == GZ_MISSING) return refuse_seals(c, e, "该编号的案件不存在：请刷新页面");
+    if (e == GZ_MISSING) return refuse(&c->call->why, e, "该编号的案件不存在：请刷新页面");
     if (e == GZ_OK) c->suits[c->n++] = s.id;
     return e;
 }
@@ -177,7 +173,7 @@ static enum gz_err get_sealed_paper(void *ctx, struct page_call *call, json_t **
     TRY(suit_seals_read(c.l, &s, &seals));
     const struct paper_seal *p = suit_seals_find(&seals, call->names[1]);
     if (p == NULL || (!p->has_sheets && p->kept.state == SEAL_NONE))
-        return refuse_seals(&c, GZ_MISSING, "该文书暂无盖章件");
+        return refuse(&c.call->why, GZ_MISSING, "该文书暂无盖章件");
     struct sealed_part whole = p->kept;
     const bool         wants_scan =
         p->has_sheets && (whole.state == SEAL_NONE || http_query(call->request, "scan") != NULL);
@@ -216,7 +212,7 @@ static enum gz_err get_prints(void *ctx, struct page_call *call, json_t **answer
         rest = bytes_slice(rest, n < rest.n ? n + 1 : n, rest.n);
     }
     for (size_t i = 0; i < c.n; i++) TRY(print_suit(&c, c.suits[i], &stack));
-    if (stack.n == 0) return refuse_seals(&c, GZ_CONFLICT, "暂无待盖章的文书：请刷新页面");
+    if (stack.n == 0) return refuse(&c.call->why, GZ_CONFLICT, "暂无待盖章的文书：请刷新页面");
     TRY(pdf_stack_join(&stack, &call->reply->body));
     return answer_pdf(call->reply);
 }
@@ -274,7 +270,7 @@ static enum gz_err take_scans(struct seal_call *c)
     while (o.files_n < FILES_MAX &&
            page_call_file(c->call, "file", o.files_n + 1, &files[o.files_n]))
         o.files_n++;
-    if (o.files_n == 0) return refuse_seals(c, GZ_MALFORMED, "请选择盖章后的扫描件");
+    if (o.files_n == 0) return refuse(&c->call->why, GZ_MALFORMED, "请选择盖章后的扫描件");
     TRY(suit_get_id(c->l->db, c->suits[0], &s));
     /* In a pile of many, the sheets of one that has changed meanwhile hold up no other. */
     if (c->n == 1) TRY(suit_check_sealable(c->l, &c->call->who, &s, &c->call->why));
@@ -308,7 +304,7 @@ static enum gz_err post_seals(void *ctx, struct page_call *call, json_t **answer
     if (c.n > 0 && bytes_eq(act, BYTES_LIT("scan"))) return take_scans(&c);
     if (c.n == 1 && bytes_eq(act, BYTES_LIT("vouch"))) return vouch_for_scan(&c);
     if (c.n == 0 || !bytes_eq(act, BYTES_LIT("seal")))
-        return refuse_seals(&c, GZ_MALFORMED, "请写明 act（seal、scan、vouch）和 references");
+        return refuse(&c.call->why, GZ_MALFORMED, "请写明 act（seal、scan、vouch）和 references");
     audit_note_forget_things(); /* or the first seal would log all suits as sealed */
     for (size_t i = 0; i < c.n; i++) TRY(seal_one(&c, c.suits[i], refused));
     return GZ_OK;

@@ -3,10 +3,11 @@
 #include <string.h>
 
 #include "api/page_act.h"
-#include "app/litigation/settings_shelf.h"
 #include "app/litigation/settings/change_settings.h"
+#include "app/litigation/settings_shelf.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_reach.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -180,13 +181,10 @@ static enum gz_err post_settings(void *ctx, struct page_call *call, json_t **ans
     (void)answer;
     TRY(litigation_take(((struct case_site *)ctx)->pool, &l, &call->why));
     TRY(setting_places_list(l, NULL, &places));
-    if (!settings_may_change(&call->permit, places, c.names)) {
-        TRY(buf_add_str(&call->why, permission_refusal(ACT_SETTING_CHANGE)));
-        return GZ_DENIED;
-    }
+    if (!settings_may_change(&call->permit, places, c.names))
+        return refuse(&call->why, GZ_DENIED, permission_refusal(ACT_SETTING_CHANGE));
     if (c.form != NULL) return settings_change(l, &c, &call->why);
-    TRY(buf_add_str(&call->why, "表单不存在：请刷新页面后重试"));
-    return GZ_MALFORMED;
+    return refuse(&call->why, GZ_MALFORMED, "表单不存在：请刷新页面后重试");
 }
 
 const struct page_route settings_page_routes[] = {

@@ -6,15 +6,16 @@
 #include "api/litigation/suit/demand_acts.h"
 #include "api/page_act.h"
 #include "app/litigation/board/suit_standing.h"
+#include "app/litigation/correction/suit_changes.h"
+#include "app/litigation/draft/check_suit.h"
+#include "app/litigation/draft/contract_signature.h"
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/suit_demands.h"
-#include "app/litigation/draft/contract_signature.h"
-#include "app/litigation/draft/check_suit.h"
-#include "app/litigation/correction/suit_changes.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/notice/delivered_call.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -652,12 +653,6 @@ enum gz_err suit_now_set(const struct litigation *l, const struct page_call *cal
 
 /* --- answering -------------------------------------------------------------------------------- */
 
-static enum gz_err refuse_answer(struct page_call *call, enum gz_err e, const char *sentence)
-{
-    (void)buf_add_str(&call->why, sentence);
-    return e;
-}
-
 static json_t *find_asked(const struct now *n, const json_t *key)
 {
     for (size_t i = 0; i < json_array_size(n->demands.asked); i++)
@@ -684,8 +679,7 @@ static enum gz_err set_reason(struct page_call *call, size_t max, json_t *answer
     json_object_set_new(answer, "why", demand_line(json_member_bytes(call->body, "why")));
     const size_t n = json_member_bytes(answer, "why").n;
     if (n > 0 && n <= max) return GZ_OK;
-    TRY(buf_addf(&call->why, "请填写理由，最多 %zu 个字", max / 3));
-    return GZ_MALFORMED;
+    return refusef(&call->why, GZ_MALFORMED, "请填写理由，最多 %zu 个字", max / 3);
 }
 
 static enum gz_err set_done(struct page_call *call, json_t *answer)
@@ -694,7 +688,7 @@ static enum gz_err set_done(struct page_call *call, json_t *answer)
     const char        *did = demand_way_done(way);
     const bool         is_end = strcmp(json_member_str(answer, "key"), DEMAND_END) == 0;
     if (did == NULL || is_end != bytes_starts(way, BYTES_LIT("end:")))
-        return refuse_answer(call, GZ_MALFORMED, "不支持该处理方式：请刷新页面");
+        return refuse(&call->why, GZ_MALFORMED, "不支持该处理方式：请刷新页面");
     if (json_object_set(answer, "way", json_object_get(call->body, "way")) != 0) return GZ_MEMORY;
     return json_object_set_new(answer, "did", json_string(did)) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -704,8 +698,8 @@ static enum gz_err set_amended(const struct now *n, struct page_call *call, json
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     TRY(suit_changes_find(n->l, &n->v->s, &c));
     if (c.amended == NULL)
-        return refuse_answer(
-            call, GZ_CONFLICT,
+        return refuse(
+            &call->why, GZ_CONFLICT,
             "本版本之后尚无新的修改（还款等新增记录不计）：请先修改，或点击“不修改，说明理由”");
     DEFER(json_unref) json_t *left = suit_demands_unnamed(&n->demands, &n->v->s, c.amended);
     json_t *named = demand_changes_meant(json_member_str(answer, "words"), left, c.amended);
@@ -721,7 +715,7 @@ static enum gz_err answer_asked(const struct now *n, struct page_call *call, con
     if (strcmp(act, "again") == 0 && strcmp(json_member_str(asked, "from"), "court") == 0)
         return set_done(call, answer);
     if (strcmp(act, "mended") != 0)
-        return refuse_answer(call, GZ_MALFORMED, "本项不支持该答复方式：请刷新页面");
+        return refuse(&call->why, GZ_MALFORMED, "本项不支持该答复方式：请刷新页面");
     return set_amended(n, call, answer);
 }
 
@@ -741,7 +735,7 @@ static enum gz_err make_answer(const struct now *n, struct page_call *call, json
     if (asked != NULL) return answer_asked(n, call, asked, answer);
     if (strcmp(act, "explain") != 0 ||
         json_object_set_new(answer, "words", find_decidable(n, key)) != 0)
-        return refuse_answer(call, GZ_CONFLICT, "本项已不存在，或不支持该答复方式：请刷新页面");
+        return refuse(&call->why, GZ_CONFLICT, "本项已不存在，或不支持该答复方式：请刷新页面");
     return set_reason(call, DECISION_MAX, answer);
 }
 
@@ -766,8 +760,7 @@ enum gz_err suit_now_check_draft(const struct litigation *l, struct page_call *c
         return GZ_OK;
     TRY(suit_demands_read(l, v->facts.matter_id, &v->s, &d));
     if (suit_demands_open(&d) == 0) return GZ_OK;
-    TRY(buf_addf(&call->why,
-                 "尚有 %zu 项未答复，新版本将与原版本相同：请逐项修改，或点击“不修改，说明理由”",
-                 suit_demands_open(&d)));
-    return GZ_CONFLICT;
+    return refusef(&call->why, GZ_CONFLICT,
+                   "尚有 %zu 项未答复，新版本将与原版本相同：请逐项修改，或点击“不修改，说明理由”",
+                   suit_demands_open(&d));
 }

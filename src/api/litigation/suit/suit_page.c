@@ -16,6 +16,7 @@
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "document/complaint_docx.h"
 #include "host/json_ref.h"
@@ -174,15 +175,14 @@ static enum gz_err review_suit(struct suit_call *c, json_t **answer)
         if (r.version != 0)
             return suit_review(c->l, &c->page->who, &r, c->page->now, &c->page->why);
     }
-    (void)buf_add_str(&c->page->why, "请写明 act（approve、return、drop）和看过的版本 version");
-    return GZ_MALFORMED;
+    return refuse(&c->page->why, GZ_MALFORMED,
+                  "请写明 act（approve、return、drop）和看过的版本 version");
 }
 
 static enum gz_err check_court(struct suit_call *c)
 {
     if (c->site->court != NULL) return GZ_OK;
-    (void)buf_add_str(&c->page->why, advice_on_page(ADVICE_NO_COURT));
-    return GZ_MISSING;
+    return refuse(&c->page->why, GZ_MISSING, advice_on_page(ADVICE_NO_COURT));
 }
 
 static enum gz_err check_suit(struct suit_call *c, json_t **answer)
@@ -220,8 +220,7 @@ static enum gz_err run_on_suit(void *ctx, struct page_call *call, suit_operation
     TRY(litigation_take(c.site->pool, &c.l, &call->why));
     TRY(suit_view_open(c.l, &call->permit, call->names[0], call->now, &c.view, &call->why));
     if (wanted == LOAN_WILL_DO || c.view.s.id != 0) return run(&c, answer);
-    (void)buf_add_str(&call->why, "地址不存在，或该笔贷款尚未起草诉讼");
-    return GZ_MISSING;
+    return refuse(&call->why, GZ_MISSING, "地址不存在，或该笔贷款尚未起草诉讼");
 }
 
 static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -149,8 +150,7 @@ static bool is_absent(const json_t *value)
 
 static enum gz_err refuse_part(const char *what, const char *sentence, struct buf *why)
 {
-    TRY(buf_add_all(why, "“", what, "”", sentence));
-    return GZ_MALFORMED;
+    return refuse_all(why, GZ_MALFORMED, "“", what, "”", sentence);
 }
 
 static const struct form_field payment_columns[] = {

@@ -1,5 +1,6 @@
 #include "app/court/answer/defence_replies.h"
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -7,8 +8,7 @@
 static enum gz_err refuse_reply(const struct defence_question *q, const char *sentence,
                                 struct buf *why)
 {
-    TRY(buf_add_all(why, "“", q == NULL ? "答辩内容" : q->asks, "”", sentence));
-    return GZ_MALFORMED;
+    return refuse_all(why, GZ_MALFORMED, "“", q == NULL ? "答辩内容" : q->asks, "”", sentence);
 }
 
 static const struct defence_question *find_question(const struct defence_questions *all,
@@ -64,10 +64,9 @@ static enum gz_err apply_reply(const struct defence_question *q, const json_t *r
                    ? GZ_OK
                    : GZ_MEMORY;
     if (is_unsure) return GZ_OK;
-    if (is_yes && !json_member_is(reply, "claim", q->claim)) {
-        TRY(buf_add_all(why, "银行在“", q->asks, "”中的说法已经变更：请刷新页面后重新回答"));
-        return GZ_CONFLICT;
-    }
+    if (is_yes && !json_member_is(reply, "claim", q->claim))
+        return refuse_all(why, GZ_CONFLICT, "银行在“", q->asks,
+                          "”中的说法已经变更：请刷新页面后重新回答");
     if (q->rows_n > 0) return fill_rows(q, reply, json_object_get(answer, "rows"), why);
     json_t *row = row_reply_json(reply);
     return json_object_set_new(answer, q->subject == QUESTION_NOTICE ? "notice" : "other", row) == 0

@@ -7,14 +7,15 @@
 #include "app/court/case_system/case_order.h"
 #include "app/court/case_system/case_requests.h"
 #include "app/court/case_system/case_wire.h"
+#include "app/court/case_system/waiting_event.h"
 #include "app/court/court_files.h"
 #include "app/court/docket_double.h"
-#include "app/court/filing_status.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
 #include "app/court/unfiled_cases.h"
-#include "app/court/case_system/waiting_event.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
@@ -56,10 +57,8 @@ enum gz_err case_system_open(const char *url, const char *mapping, const char *k
     out->url = url;
     TRY(typed_json_file(mapping, MAPPING_MAX, &out->mapping, why));
     for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (json_object_get(out->mapping, members[i]) == NULL) {
-            (void)buf_addf(why, "%s: without %s\n", mapping, members[i]);
-            return GZ_MALFORMED;
-        }
+        if (json_object_get(out->mapping, members[i]) == NULL)
+            return refusef(why, GZ_MALFORMED, "%s: without %s\n", mapping, members[i]);
     const enum gz_err e = file_read(key, KEY_FILE_MAX, &out->key);
     if (e != GZ_OK) (void)buf_addf(why, "%s: %s\n", key, err_sentence(e));
     for (size_t n = out->key.n; n > 0 && (out->key.p[n - 1] == '\n' || out->key.p[n - 1] == '\r');)

@@ -3,30 +3,31 @@
 #include <stdio.h>
 #include <strings.h>
 
-#include "app/court/desk/shown_requests.h"
 #include "app/court/court_files.h"
-#include "app/court/filing_status.h"
+#include "app/court/desk/desk_trail.h"
+#include "app/court/desk/shown_requests.h"
+#include "app/court/filing/registration.h"
 #include "app/court/filing/suit_request.h"
+#include "app/court/filing/supplemented.h"
 #include "app/court/filing/told_entries.h"
+#include "app/court/filing_status.h"
 #include "app/court/unfiled_cases.h"
 #include "app/docket.h"
 #include "app/record/restored_backup.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
+#include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/court_correction.h"
 #include "litigation/working_day.h"
 #include "store/court/call_back.h"
 #include "store/court/case_link.h"
+#include "store/court/desk_step.h"
 #include "store/court/notice_due.h"
 #include "store/court/party_rows.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/outbox.h"
-#include "app/court/desk/desk_trail.h"
-#include "app/court/filing/registration.h"
-#include "app/court/filing/supplemented.h"
-#include "base/text.h"
-#include "litigation/court_correction.h"
-#include "store/court/desk_step.h"
 
 enum { SUPPLEMENT_DAYS = 7, PAPER_MAX = 20 * 1024 * 1024 };
 
@@ -57,8 +58,8 @@ static enum gz_err move_filing(struct doing *d, enum court_state to)
     const enum gz_err e = court_state_move(&d->f->state, d->entry.by, to);
     d->entry.code = court_state_name(to);
     if (e == GZ_OK) return GZ_OK;
-    return desk_refuse(d->why, e,
-                       e == GZ_DENIED ? "当前用户无权办理此操作" : "该申请的当前状态不允许此操作");
+    return refuse(d->why, e,
+                  e == GZ_DENIED ? "当前用户无权办理此操作" : "该申请的当前状态不允许此操作");
 }
 
 /* Somebody else may have decided since the page was opened, or the last day have come. */
@@ -69,12 +70,12 @@ static enum gz_err check_unchanged(const struct court_desk *d, const struct desk
     const enum gz_err e = case_link_get(d->db, f->id, &link);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && (f->state == COURT_RECEIVED || f->state == COURT_SUPPLEMENT_DUE))
-        return desk_refuse(why, GZ_CONFLICT, "该申请已同意立案，待分配案号");
+        return refuse(why, GZ_CONFLICT, "该申请已同意立案，待分配案号");
     /* A notice that is still owed is owed whatever the case system has told meanwhile. */
     bool is_owed = false;
     if (strcmp(o->act, "notice") == 0) TRY(notice_due_has(d->db, f->id, &is_owed));
     if (o->version == 0 || o->version == f->version || is_owed) return GZ_OK;
-    return desk_refuse(why, GZ_CONFLICT, "该申请在打开后已有变更：请查看最新情况后再作决定");
+    return refuse(why, GZ_CONFLICT, "该申请在打开后已有变更：请查看最新情况后再作决定");
 }
 
 /* The number comes from the case system alone; until then the docket says that it was approved. */
@@ -83,7 +84,7 @@ static enum gz_err act_accept(struct doing *d, enum court_state to)
     struct case_link link = {.filed_id = d->f->id, .next_ms = time_to_ms(d->desk->now)};
     enum court_state s = d->f->state;
     if (court_state_move(&s, BY_CASE_SYSTEM, to) != GZ_OK || d->f->about_id != 0)
-        return desk_refuse(d->why, GZ_CONFLICT, "该申请的当前状态不允许立案");
+        return refuse(d->why, GZ_CONFLICT, "该申请的当前状态不允许立案");
     d->entry.code = "approved";
     TRY(unfiled_cases_answer(d->desk->db, d->f, d->order->case_number, &link, d->why));
     TRY(filed_reader_set(d->desk->db, d->f->id, bytes_str(d->f->court),
@@ -96,10 +97,9 @@ static enum gz_err add_reason(const struct doing *d, struct bytes code, json_t *
     const struct court_policy *p =
         court_rules_on(d->desk->court->rules, date_in_beijing(d->desk->now));
     struct court_reason r;
-    if (!court_policy_reason(p, code, &r)) {
-        TRY(buf_addf(d->why, "补正理由不存在：%.*s", (int)code.n, (const char *)code.p));
-        return GZ_MALFORMED;
-    }
+    if (!court_policy_reason(p, code, &r))
+        return refusef(d->why, GZ_MALFORMED, "补正理由不存在：%.*s", (int)code.n,
+                       (const char *)code.p);
     json_t *j =
         json_pack("{s:s%, s:s%, s:s%, s:s}", "pointer", r.pointer.p, r.pointer.n, "code", code.p,
                   code.n, "detail", r.detail.p, r.detail.n, "hinders", "acceptance");
@@ -113,8 +113,7 @@ static enum gz_err act_supplement(struct doing *d, enum court_state to)
     const int                 days = o->days == 0 ? SUPPLEMENT_DAYS : o->days;
     DEFER(json_unref) json_t *reasons = json_array();
     char                      day[DATE_TEXT_SIZE];
-    if (o->reasons_n == 0)
-        return desk_refuse(d->why, GZ_MALFORMED, "请一次写明全部补正理由 (--reason)");
+    if (o->reasons_n == 0) return refuse(d->why, GZ_MALFORMED, "请一次写明全部补正理由 (--reason)");
     for (size_t i = 0; i < o->reasons_n; i++) TRY(add_reason(d, o->reasons[i], reasons));
     TRY(move_filing(d, to));
     const struct date due = working_day_after(date_in_beijing(d->desk->now), days).date;
@@ -144,9 +143,9 @@ static enum gz_err act_return(struct doing *d, enum court_state to)
         json_string_value(json_object_get(json_object_get(d->status, "supplement"), "due_by"));
     struct date due;
     if (text == NULL || date_decode(bytes_str(text), &due) != GZ_OK)
-        return desk_refuse(d->why, GZ_CONFLICT, "未要求过补正，不能退回");
+        return refuse(d->why, GZ_CONFLICT, "未要求过补正，不能退回");
     if (date_to_days(date_in_beijing(d->desk->now)) <= date_to_days(due))
-        return desk_refuse(d->why, GZ_CONFLICT, "补正期限未届满，不能退回");
+        return refuse(d->why, GZ_CONFLICT, "补正期限未届满，不能退回");
     if (d->entry.text == NULL) TRY(explain_return(d));
     return move_filing(d, to);
 }
@@ -158,7 +157,7 @@ static enum gz_err send_elsewhere(struct doing *d)
         court_rules_on(d->desk->court->rules, date_in_beijing(d->desk->now));
     struct court_row row;
     if (!court_policy_court(p, d->order->court, &row) || bytes_eq(row.code, bytes_str(d->f->court)))
-        return desk_refuse(d->why, GZ_MALFORMED, "请指定受移送法院 (--to 法院代字)");
+        return refuse(d->why, GZ_MALFORMED, "请指定受移送法院 (--to 法院代字)");
     d->entry.code = "transferred";
     TRY(filing_transfer(d->desk->db, d->f, row.code, d->desk->now));
     return suit_requests_follow(d->desk->db, d->f, &d->entry);
@@ -168,10 +167,10 @@ static enum gz_err act_transfer(struct doing *d, enum court_state to)
 {
     (void)to;
     if (d->f->state == COURT_ACCEPTED)
-        return desk_refuse(d->why, GZ_CONFLICT,
-                           "已立案的案件，请通过“更正登记”移送并写明理由 (court correct --to)");
+        return refuse(d->why, GZ_CONFLICT,
+                      "已立案的案件，请通过“更正登记”移送并写明理由 (court correct --to)");
     if (d->f->state != COURT_RECEIVED && d->f->state != COURT_SUPPLEMENT_DUE)
-        return desk_refuse(d->why, GZ_CONFLICT, "该申请的当前状态不允许移送");
+        return refuse(d->why, GZ_CONFLICT, "该申请的当前状态不允许移送");
     return send_elsewhere(d);
 }
 
@@ -183,14 +182,14 @@ static enum gz_err check_grantable(const struct doing *d)
     TRY(filing_row_get_id(d->desk->db, d->f->about_id, &suit));
     TRY(open_case_init(&c, d->desk, &suit));
     TRY(shown_request_obstacle(&c, d->f, &obstacle));
-    return obstacle == NULL ? GZ_OK : desk_refuse(d->why, GZ_CONFLICT, obstacle);
+    return obstacle == NULL ? GZ_OK : refuse(d->why, GZ_CONFLICT, obstacle);
 }
 
 /* What was asked of a suit. */
 static enum gz_err move_request(struct doing *d, enum court_state to)
 {
     if (d->f->state != COURT_RECEIVED)
-        return desk_refuse(d->why, GZ_CONFLICT, "该申请不在待裁定状态：请查看其当前状态");
+        return refuse(d->why, GZ_CONFLICT, "该申请不在待裁定状态：请查看其当前状态");
     if (to == COURT_ACCEPTED) TRY(check_grantable(d));
     d->f->state = to;
     d->entry.code = court_state_name(to);
@@ -204,7 +203,7 @@ static enum gz_err rule_on_both(struct doing *d)
     if (d->f->state == COURT_WITHDRAWN) return suit_withdrawal_grant(db, d->f, &d->entry);
     if (d->f->about_id == 0) return GZ_OK;
     const enum gz_err e = suit_request_rule(d->desk->court, db, d->f, &d->entry);
-    return e == GZ_CONFLICT ? desk_refuse(d->why, e, "原案已终结，不能再准许撤诉") : e;
+    return e == GZ_CONFLICT ? refuse(d->why, e, "原案已终结，不能再准许撤诉") : e;
 }
 
 bool desk_is_paper(struct bytes content)
@@ -227,7 +226,7 @@ static enum gz_err give_paper(struct doing *d, const char *slot, const char *nam
 /* No ruling, no act: neither a clerk nor a timer refuses a suit. */
 static enum gz_err act_rule(struct doing *d, enum court_state to)
 {
-    if (!has_paper(d)) return desk_refuse(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
+    if (!has_paper(d)) return refuse(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
     TRY(d->f->about_id == 0 ? move_filing(d, to) : move_request(d, to));
     TRY(give_paper(d, "ruling", "裁定书.pdf"));
     return rule_on_both(d);
@@ -238,7 +237,7 @@ static enum gz_err act_rule(struct doing *d, enum court_state to)
 static enum gz_err act_register(struct doing *d, enum court_state to)
 {
     if (!suit_request_is_registered(d->f))
-        return desk_refuse(d->why, GZ_CONFLICT, "仅上诉和申请执行可以登记：该申请须由法官裁定");
+        return refuse(d->why, GZ_CONFLICT, "仅上诉和申请执行可以登记：该申请须由法官裁定");
     TRY(move_request(d, to));
     return rule_on_both(d);
 }
@@ -247,9 +246,8 @@ static enum gz_err act_register(struct doing *d, enum court_state to)
 static enum gz_err act_notice(struct doing *d, enum court_state to)
 {
     if (d->f->state != to && d->f->state != COURT_CONCLUDED)
-        return desk_refuse(d->why, GZ_CONFLICT, "立案并取得案号后，方可发出受理案件通知书");
-    if (!has_paper(d))
-        return desk_refuse(d->why, GZ_MALFORMED, "须附受理案件通知书 (--file FILE.pdf)");
+        return refuse(d->why, GZ_CONFLICT, "立案并取得案号后，方可发出受理案件通知书");
+    if (!has_paper(d)) return refuse(d->why, GZ_MALFORMED, "须附受理案件通知书 (--file FILE.pdf)");
     d->entry.code = "notice";
     TRY(notice_due_end(d->desk->db, d->f->id));
     return give_paper(d, "notice", "受理案件通知书.pdf");
@@ -306,7 +304,7 @@ static enum gz_err enter_correction(struct doing *d, const char *way)
 {
     DEFER(json_unref) json_t *line = NULL;
     if (!text_says_something(d->order->text))
-        return desk_refuse(d->why, GZ_MALFORMED, "请填写理由，当事人可见 (--text)");
+        return refuse(d->why, GZ_MALFORMED, "请填写理由，当事人可见 (--text)");
     TRY(supplemented_line(d->desk, d->f, &line));
     TRY(buf_add(&d->reason, d->order->text));
     TRY(supplemented_mask(d->desk, d->f, line, &d->reason));
@@ -314,7 +312,7 @@ static enum gz_err enter_correction(struct doing *d, const char *way)
         TRY(correct_values(d, line));
         TRY(registration_mask(line, &d->reason));
     }
-    if (d->reason.n > DESK_TEXT_MAX) return desk_refuse(d->why, GZ_MALFORMED, "说明过长");
+    if (d->reason.n > DESK_TEXT_MAX) return refuse(d->why, GZ_MALFORMED, "说明过长");
     TRY(buf_add_byte(&d->reason, 0));
     d->entry.code = CORRECTION_CODE;
     d->entry.text = (const char *)d->reason.p;
@@ -338,23 +336,22 @@ static enum gz_err act_correct(struct doing *d, enum court_state to)
     const bool               has_changes = json_object_size(o->changes) > 0;
     const enum referral      referral = registration_referral(d->f);
     if (d->f->state != to && d->f->state != COURT_CONCLUDED)
-        return desk_refuse(d->why, GZ_CONFLICT, "仅已立案并取得案号的案件可以更正登记");
+        return refuse(d->why, GZ_CONFLICT, "仅已立案并取得案号的案件可以更正登记");
     if (has_changes + (o->court.n > 0) + o->is_for_judge != 1)
-        return desk_refuse(
-            d->why, GZ_MALFORMED,
-            "请选择一种更正方式：更正信息 (--set)、移送 (--to) 或提请法官审查 (--judge)");
+        return refuse(d->why, GZ_MALFORMED,
+                      "请选择一种更正方式：更正信息 (--set)、移送 (--to) 或提请法官审查 (--judge)");
     if (has_changes) return enter_correction(d, CORRECTION_DATA);
     if (d->f->state != to || referral == REFERRAL_DISMISSED)
-        return desk_refuse(d->why, GZ_CONFLICT, "本案已终结，只能更正信息");
+        return refuse(d->why, GZ_CONFLICT, "本案已终结，只能更正信息");
     if (referral == REFERRAL_OPEN)
-        return desk_refuse(d->why, GZ_CONFLICT, "本案已提请法官审查，请等待法官决定");
+        return refuse(d->why, GZ_CONFLICT, "本案已提请法官审查，请等待法官决定");
     return o->is_for_judge ? enter_correction(d, CORRECTION_REFERRED) : correct_court(d);
 }
 
 static enum gz_err check_referred(const struct doing *d)
 {
     if (registration_referral(d->f) == REFERRAL_OPEN) return GZ_OK;
-    return desk_refuse(d->why, GZ_CONFLICT, "本案未经立案人员提请法官审查，或已审查完毕");
+    return refuse(d->why, GZ_CONFLICT, "本案未经立案人员提请法官审查，或已审查完毕");
 }
 
 static enum gz_err act_uphold(struct doing *d, enum court_state to)
@@ -369,7 +366,7 @@ static enum gz_err act_dismiss(struct doing *d, enum court_state to)
 {
     (void)to;
     TRY(check_referred(d));
-    if (!has_paper(d)) return desk_refuse(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
+    if (!has_paper(d)) return refuse(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
     d->entry.code = DISMISSED_CODE;
     TRY(notice_due_end(d->desk->db, d->f->id));
     return give_paper(d, "ruling", "裁定书.pdf");
@@ -430,17 +427,17 @@ static enum gz_err run_act(struct doing *d)
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
         if (strcmp(acts[i].name, d->order->act) != 0) continue;
         if (!account_may(&d->desk->who, acts[i].act))
-            return desk_refuse(d->why, GZ_DENIED, permission_refusal(acts[i].act));
+            return refuse(d->why, GZ_DENIED, permission_refusal(acts[i].act));
         if ((acts[i].objects & (d->f->about_id == 0 ? OF_SUIT : OF_REQUEST)) == 0)
-            return desk_refuse(d->why, GZ_CONFLICT,
-                               d->f->about_id == 0
-                                   ? "准许仅适用于对已立案件提出的申请：请填写该申请的编号"
-                                   : "该申请属于另一案件：请在原案中办理");
+            return refuse(d->why, GZ_CONFLICT,
+                          d->f->about_id == 0
+                              ? "准许仅适用于对已立案件提出的申请：请填写该申请的编号"
+                              : "该申请属于另一案件：请在原案中办理");
         d->entry.by = account_may(&d->desk->who, ACT_DESK_RULE) ? BY_JUDGE : BY_CLERK;
         TRY(mask_remark(d));
         return acts[i].run(d, acts[i].to);
     }
-    return desk_refuse(d->why, GZ_MALFORMED, "不支持该操作");
+    return refuse(d->why, GZ_MALFORMED, "不支持该操作");
 }
 
 enum gz_err desk_note_act(const struct court_desk *d, const struct filing_row *f, const char *code,
@@ -469,7 +466,7 @@ static enum gz_err store_order(struct court_desk *d, const struct desk_order *o,
                                struct court_file paper, struct filing_row *out, struct buf *why)
 {
     char text[DESK_TEXT_MAX + 1];
-    if (o->text.n > DESK_TEXT_MAX) return desk_refuse(why, GZ_MALFORMED, "说明过长");
+    if (o->text.n > DESK_TEXT_MAX) return refuse(why, GZ_MALFORMED, "说明过长");
     (void)snprintf(text, sizeof text, "%.*s", (int)o->text.n, (const char *)o->text.p);
     TRY(desk_find(d, o->reference, out, why));
     TRY(check_unchanged(d, o, out, why));

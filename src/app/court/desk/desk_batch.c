@@ -8,6 +8,7 @@
 #include "app/court/desk/listed_suit.h"
 #include "app/court/filing_status.h"
 #include "app/docket.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -159,7 +160,7 @@ enum gz_err desk_batch_draw(const struct court_desk *d, const char *filer, struc
     TRY(find_waiting_suits(&w));
     TRY(visit_clean_suits(&w, add_to_draw, &draw));
     if (draw.n < BATCH_MEMBERS_MIN)
-        return desk_refuse(why, GZ_CONFLICT, "该申请人可供抽样的申请不足 5 件：请逐件审查");
+        return refuse(why, GZ_CONFLICT, "该申请人可供抽样的申请不足 5 件：请逐件审查");
     choose_batch_sample(&draw);
     DB_BEGIN(d->db);
     for (struct batch_member *m = draw.members; m < draw.members + draw.n; m++) {
@@ -277,15 +278,15 @@ enum gz_err desk_batch_accept(struct court_desk *d, int64_t batch, const json_t 
     size_t                                         i, texts = 0;
     json_array_foreach(references, i, reference) texts += json_is_string(reference);
     if (n == 0 || n > BATCH_MEMBERS_MAX || texts != n)
-        return desk_refuse(why, GZ_MALFORMED, "references 须列出 1 至 200 件申请的编号");
+        return refuse(why, GZ_MALFORMED, "references 须列出 1 至 200 件申请的编号");
     TRY(find_waiting_suits(&w));
     if (!id_set_has(&w.batch_ids, batch))
-        return desk_refuse(why, GZ_MISSING, "本院无此批次，或该批申请均已办理");
+        return refuse(why, GZ_MISSING, "本院无此批次，或该批申请均已办理");
     TRY(load_drawn_batch(&w, batch, &b));
     if (b.result == SAMPLE_WAITING)
-        return desk_refuse(why, GZ_CONFLICT, "抽查尚未完成：请先逐件审查并登记抽中的申请");
+        return refuse(why, GZ_CONFLICT, "抽查尚未完成：请先逐件审查并登记抽中的申请");
     if (b.result == SAMPLE_FAILED)
-        return desk_refuse(why, GZ_CONFLICT, "抽查未通过：该批申请须逐件审查");
+        return refuse(why, GZ_CONFLICT, "抽查未通过：该批申请须逐件审查");
     DB_BEGIN(d->db);
     json_array_foreach(references, i, reference) {
         const json_t     *row = find_batch_row(&b, reference);

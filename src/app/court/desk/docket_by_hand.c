@@ -2,18 +2,19 @@
 
 #include <stdio.h>
 
-#include "app/court/desk/desk_act.h"
 #include "app/court/court_files.h"
-#include "app/court/docket_double.h"
+#include "app/court/desk/desk_act.h"
 #include "app/court/desk/docket_form.h"
 #include "app/court/desk/domicile_question.h"
 #include "app/court/desk/findings.h"
-#include "app/court/make_receipt.h"
-#include "app/court/party/party_case.h"
+#include "app/court/docket_double.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
+#include "app/court/make_receipt.h"
+#include "app/court/party/party_case.h"
 #include "app/docket.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -42,12 +43,6 @@ static void entering_fini(struct entering *e)
     case_course_fini(&e->course);
     buf_fini(&e->text);
     staged_files_fini(&e->staged);
-}
-
-static enum gz_err refuse_entering(const struct entering *e, enum gz_err code, const char *text)
-{
-    TRY(buf_add_str(e->why, text));
-    return code;
 }
 
 static bool is_judge(const struct court_desk *d)
@@ -90,14 +85,14 @@ static enum gz_err enter_strike(struct entering *e)
     const size_t               at = (size_t)e->order->entry - 1;
     const struct docket_entry *wrong = at < docket->all_n ? &docket->all[at] : NULL;
     if (wrong == NULL)
-        return refuse_entering(e, GZ_MALFORMED, "请指定要撤销的流程记录序号，从 1 起 (--entry)");
+        return refuse(e->why, GZ_MALFORMED, "请指定要撤销的流程记录序号，从 1 起 (--entry)");
     if (!docket_may_strike(e->desk, docket, at))
-        return refuse_entering(e, GZ_CONFLICT,
-                               "无权撤销该记录：裁判、生效记录须由法官撤销；立案、结案、"
-                               "已发出的通知和申请人提交的记录不能撤销");
-    if (wrong->is_struck) return refuse_entering(e, GZ_CONFLICT, "该记录已撤销");
+        return refuse(e->why, GZ_CONFLICT,
+                      "无权撤销该记录：裁判、生效记录须由法官撤销；立案、结案、"
+                      "已发出的通知和申请人提交的记录不能撤销");
+    if (wrong->is_struck) return refuse(e->why, GZ_CONFLICT, "该记录已撤销");
     if (e->entry.text == NULL)
-        return refuse_entering(e, GZ_MALFORMED, "请填写理由，当事人可见 (--text)");
+        return refuse(e->why, GZ_MALFORMED, "请填写理由，当事人可见 (--text)");
     if (docket_is(wrong, DOCKET_BIT(FEE_PAID))) TRY(set_fee_paid(e->status, "0.00"));
     e->entry.more = e->members = docket_strike_members(docket_stored(e->status, wrong));
     return e->members == NULL ? GZ_MEMORY : filing_status_change(e->suit, e->status, &e->entry);
@@ -114,14 +109,14 @@ static enum gz_err fill_force(struct entering *e)
     struct date             on = force.on;
     char                    day[DATE_TEXT_SIZE];
     if (force.stage == FORCE_CONFIRMED)
-        return refuse_entering(e, GZ_CONFLICT, "生效已登记：如日期有误，请先撤销原记录");
+        return refuse(e->why, GZ_CONFLICT, "生效已登记：如日期有误，请先撤销原记录");
     const bool is_said = json_member_str(e->said, "on")[0] != 0;
     if (is_said && date_decode(json_member_bytes(e->said, "on"), &on) != GZ_OK)
         return GZ_OK; /* its form says how a day is written */
     const bool is_own = !is_computed || date_to_days(on) != date_to_days(force.on);
     if (is_own && (!is_said || e->entry.text == NULL))
-        return refuse_entering(
-            e, GZ_CONFLICT,
+        return refuse(
+            e->why, GZ_CONFLICT,
             "按已登记的送达和上诉情况，无法得出该生效日期：请先补全登记，或写明日期和理由");
     json_t *known = json_pack("{s:s}", "on", date_encode(on, day));
     if (json_member_str(e->said, "until")[0] == 0 &&
@@ -174,7 +169,7 @@ static enum gz_err enter_double(struct entering *e, const json_t *known)
     text_to_hex(BYTES_OF(e->paper.sm3.b), hex);
     if (e->order->paper.n == 0 || json_object_get(known, "files") != NULL ||
         memmem(e->suit->status.p, e->suit->status.n, hex, strlen(hex)) != NULL)
-        return refuse_entering(e, GZ_CONFLICT, "该节点已登记：如登记有误，请先撤销原记录");
+        return refuse(e->why, GZ_CONFLICT, "该节点已登记：如登记有误，请先撤销原记录");
     TRY(give_paper(e));
     e->entry.code = "notice";
     e->entry.when = NULL;
@@ -189,7 +184,7 @@ static enum gz_err check_single_end(const struct entering *e)
     if (e->course.decision == NULL ||
         case_course_since(&e->course, DOCKET_BIT(APPEAL_DECISION), 0) != NULL)
         return GZ_OK;
-    return refuse_entering(e, GZ_CONFLICT, "本案已有裁判：如登记有误，请先撤销原记录");
+    return refuse(e->why, GZ_CONFLICT, "本案已有裁判：如登记有误，请先撤销原记录");
 }
 
 /* A judge may stand in for a colleague, and a hearing may have been brought forward. More often
@@ -205,8 +200,7 @@ static enum gz_err check_unusual_decision(const struct entering *e)
              date_to_days(hearing) > date_to_days(date_in_beijing(e->desk->now)))
         TRY(buf_addf(e->why, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
     else return GZ_OK;
-    return refuse_entering(e, GZ_CONFLICT,
-                           "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
+    return refuse(e->why, GZ_CONFLICT, "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
 }
 
 /* Each move has an entry with the new state as its code. */
@@ -240,15 +234,14 @@ static enum gz_err check_form(const struct entering *e, const struct docket_form
 {
     const struct bytes paper = e->order->paper;
     if (form == NULL)
-        return refuse_entering(e, GZ_MALFORMED,
-                               "该节点不存在或不能在此登记：可登记的节点见 court case 的 forms");
+        return refuse(e->why, GZ_MALFORMED,
+                      "该节点不存在或不能在此登记：可登记的节点见 court case 的 forms");
     if ((form->flags & FORM_JUDGE) != 0 && !is_judge(e->desk))
-        return refuse_entering(e, GZ_DENIED, "该节点须由法官登记");
+        return refuse(e->why, GZ_DENIED, "该节点须由法官登记");
     const char *obstacle = docket_form_obstacle(form, &e->course);
-    if (obstacle != NULL) return refuse_entering(e, GZ_CONFLICT, obstacle);
+    if (obstacle != NULL) return refuse(e->why, GZ_CONFLICT, obstacle);
     if ((paper.n > 0 || (form->flags & FORM_PAPER) != 0) && !desk_is_paper(paper))
-        return refuse_entering(e, GZ_MALFORMED,
-                               "请附文书，须为 20 MB 以内的 PDF (--file FILE.pdf)");
+        return refuse(e->why, GZ_MALFORMED, "请附文书，须为 20 MB 以内的 PDF (--file FILE.pdf)");
     return GZ_OK;
 }
 
@@ -293,7 +286,7 @@ static enum gz_err enter_step(struct entering *e)
 /* A status names nobody. */
 static enum gz_err read_text(struct entering *e)
 {
-    if (e->order->text.n > DESK_TEXT_MAX) return refuse_entering(e, GZ_MALFORMED, "说明过长");
+    if (e->order->text.n > DESK_TEXT_MAX) return refuse(e->why, GZ_MALFORMED, "说明过长");
     (void)json_object_del(e->said, "text");
     if (!text_says_something(e->order->text)) return GZ_OK;
     TRY(buf_add(&e->text, e->order->text));
@@ -320,9 +313,9 @@ static enum gz_err open_case(struct entering *e)
     const struct desk_order *o = e->order;
     TRY(desk_find(e->desk, o->reference, e->suit, e->why));
     if (e->suit->about_id != 0)
-        return refuse_entering(e, GZ_CONFLICT, "该申请属于另一案件：请在原案中办理");
+        return refuse(e->why, GZ_CONFLICT, "该申请属于另一案件：请在原案中办理");
     if (o->version != 0 && o->version != e->suit->version)
-        return refuse_entering(e, GZ_CONFLICT, "本案在打开后已有变更：请查看最新情况后再登记");
+        return refuse(e->why, GZ_CONFLICT, "本案在打开后已有变更：请查看最新情况后再登记");
     e->status = filing_status_load(e->suit);
     e->said = json_is_object(o->said) ? json_deep_copy(o->said) : json_object();
     if (e->status == NULL || e->said == NULL) return GZ_CORRUPT;

@@ -6,6 +6,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/make_receipt.h"
 #include "app/form/form.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/fixing.h"
@@ -140,7 +141,7 @@ static enum gz_err draft_finding(const struct contest *c, struct findings *f, co
     const struct issue          *issue = NULL;
     for (size_t i = 0; i < c->issues_n; i++)
         if (json_member_is(order, "issue", c->issues[i].key)) issue = &c->issues[i];
-    if (issue == NULL) return desk_refuse(why, GZ_MALFORMED, "本案无此事项：请刷新页面后重试");
+    if (issue == NULL) return refuse(why, GZ_MALFORMED, "本案无此事项：请刷新页面后重试");
     if (json_member_is(order, "act", "clear")) {
         (void)json_object_del(f->by_issue, issue->key);
         return store_findings(c, f);
@@ -154,8 +155,8 @@ static enum gz_err draft_finding(const struct contest *c, struct findings *f, co
     TRY(form_finish(&form, why));
     if (json_member_is(form.values, "result", "proved") &&
         add_facts(form.values, &(struct found_facts){0}))
-        return desk_refuse(why, GZ_MALFORMED,
-                           "对原告主张予以认定的，不能同时调整金额：请改选部分认定或不予认定");
+        return refuse(why, GZ_MALFORMED,
+                      "对原告主张予以认定的，不能同时调整金额：请改选部分认定或不予认定");
     if (json_object_set(f->by_issue, issue->key, form.values) != 0) return GZ_MEMORY;
     return store_findings(c, f);
 }
@@ -267,10 +268,9 @@ enum gz_err findings_enter(const struct court_desk *d, struct filing_row *suit)
 static enum gz_err enter_after_judgment(struct contest *c, struct findings *f, struct buf *why)
 {
     const struct court_desk *d = &c->of.desk;
-    if (!may_enter(c, f))
-        return desk_refuse(why, GZ_CONFLICT, "认定随判决登记：请先保存认定并登记判决");
+    if (!may_enter(c, f)) return refuse(why, GZ_CONFLICT, "认定随判决登记：请先保存认定并登记判决");
     if (desk_is_other_judge(d, &c->of.open.course.docket))
-        return desk_refuse(why, GZ_DENIED, "认定须由承办法官登记");
+        return refuse(why, GZ_DENIED, "认定须由承办法官登记");
     TRY(enter_all(c, f));
     return call_back_now(d->db, &c->of.suit, d->now);
 }
@@ -282,15 +282,14 @@ enum gz_err findings_act(const struct court_desk *d, int64_t suit_id, const json
     DEFER(findings_fini) struct findings f = {0};
     const bool                           enters = json_member_is(order, "act", "enter");
     if (!enters && !json_member_is(order, "act", "save") && !json_member_is(order, "act", "clear"))
-        return desk_refuse(why, GZ_MALFORMED, "不支持该操作");
+        return refuse(why, GZ_MALFORMED, "不支持该操作");
     DB_BEGIN(d->db);
     TRY(contest_open(&c, d, suit_id));
     TRY(findings_read(&c, &f));
     if (findings_stage(&c, &f) == FINDINGS_ENTERED)
-        return desk_refuse(why, GZ_CONFLICT,
-                           "认定已随判决登记：如有错误，请在流程记录中撤销后补录");
+        return refuse(why, GZ_CONFLICT, "认定已随判决登记：如有错误，请在流程记录中撤销后补录");
     if (findings_stage(&c, &f) == FINDINGS_CLOSED)
-        return desk_refuse(why, GZ_CONFLICT, "本案尚未立案或已终结，不能作出认定");
+        return refuse(why, GZ_CONFLICT, "本案尚未立案或已终结，不能作出认定");
     TRY(enters ? enter_after_judgment(&c, &f, why) : draft_finding(&c, &f, order, why));
     TRY(db_commit(d->db));
     if (enters) d->court->changed(d->court->ctx);

@@ -9,6 +9,7 @@
 #include "app/docket.h"
 #include "base/beijing.h"
 #include "base/check_digit.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
@@ -169,17 +170,13 @@ static enum gz_err check_changes(const struct court_desk *d, const json_t *line,
     json_t                   *value;
     json_object_foreach((json_t *)(uintptr_t)changes, at, value) {
         const json_t *known = value_at(values, at);
-        if (known == NULL || !json_is_string(value)) {
-            TRY(buf_add_str(why,
-                            "可更正的项目为 /cause、/amount，以及 /participants/序号/ 下的 name、"
-                            "id_number、address、phone，均须为文本"));
-            return GZ_MALFORMED;
-        }
+        if (known == NULL || !json_is_string(value))
+            return refuse(why, GZ_MALFORMED,
+                          "可更正的项目为 /cause、/amount，以及 /participants/序号/ 下的 name、"
+                          "id_number、address、phone，均须为文本");
         const char *defect = value_defect(d, known, bytes_str(json_string_value(value)));
-        if (defect != NULL) {
-            TRY(buf_add_all(why, json_member_str(known, "label"), defect));
-            return GZ_MALFORMED;
-        }
+        if (defect != NULL)
+            return refuse_all(why, GZ_MALFORMED, json_member_str(known, "label"), defect);
         json_t *one =
             json_pack("{s:s, s:s, s:s, s:O}", "at", at, "label", json_member_str(known, "label"),
                       "before", json_member_str(known, "value"), "value", value);

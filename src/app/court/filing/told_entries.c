@@ -4,9 +4,10 @@
 #include <stdlib.h>
 
 #include "app/court/case_members.h"
-#include "app/court/filing_status.h"
 #include "app/court/filing/suit_request.h"
+#include "app/court/filing_status.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -377,25 +378,19 @@ static void deciding_fini(struct deciding *d)
     json_decref(d->told);
 }
 
-static enum gz_err refuse_entry(const struct deciding *d, enum gz_err e, const char *text)
-{
-    TRY(buf_add_str(d->why, text));
-    return e;
-}
-
 static enum gz_err find_told(struct deciding *d)
 {
     for (;;) {
         json_decref(d->told);
         d->told = NULL;
         const enum gz_err e = next_told(d->desk->db, d->f, d->status, &d->id, &d->told);
-        if (e == GZ_MISSING) return refuse_entry(d, e, "该申请无待当前用户补登的此节点");
+        if (e == GZ_MISSING) return refuse(d->why, e, "该申请无待当前用户补登的此节点");
         TRY(e);
         d->entry = json_object_get(d->told, "entry");
         const bool is_his = account_may(&d->desk->who, told_entry_act(d->entry));
         if (d->order->entry == 0 && is_his) return GZ_OK;
         if (d->order->entry != d->id) continue;
-        return is_his ? GZ_OK : refuse_entry(d, GZ_DENIED, PERMISSION_REFUSAL);
+        return is_his ? GZ_OK : refuse(d->why, GZ_DENIED, PERMISSION_REFUSAL);
     }
 }
 
@@ -420,7 +415,7 @@ static enum gz_err transfer_again(const struct deciding *d)
     struct court_row row;
     if (court[0] == 0) return GZ_OK; /* it went on from there */
     if (!court_policy_court(p, bytes_str(court), &row))
-        return refuse_entry(d, GZ_CONFLICT, "所指法院不存在：请否认该节点后重新移送");
+        return refuse(d->why, GZ_CONFLICT, "所指法院不存在：请否认该节点后重新移送");
     return filing_transfer(d->desk->db, d->f, row.code, d->desk->now);
 }
 
@@ -441,9 +436,8 @@ static enum gz_err move_again(const struct deciding *d, enum court_actor by)
         return GZ_OK;
     }
     if (court_state_move(&d->f->state, by, to) != GZ_OK)
-        return refuse_entry(
-            d, GZ_CONFLICT,
-            "该申请的当前状态尚不允许该节点：请先补登前序节点，或等待办案系统分配案号");
+        return refuse(d->why, GZ_CONFLICT,
+                      "该申请的当前状态尚不允许该节点：请先补登前序节点，或等待办案系统分配案号");
     return asked == NULL || json_object_set(d->status, "supplement", asked) == 0 ? GZ_OK
                                                                                  : GZ_MEMORY;
 }
@@ -471,8 +465,8 @@ static enum gz_err enter_told(const struct deciding *d)
     TRY(keep_papers(db, d->f, d->entry, &has_all));
     if (brings_notice(d->entry)) TRY(notice_due_end(db, d->f->id));
     if (!has_all)
-        return refuse_entry(d, GZ_CONFLICT,
-                            "该节点的文书尚未传回：请申请人重新上传，或否认该节点后重新办理");
+        return refuse(d->why, GZ_CONFLICT,
+                      "该节点的文书尚未传回：请申请人重新上传，或否认该节点后重新办理");
     TRY(move_again(d, by));
     TRY(filing_status_change(d->f, d->status, &e));
     TRY(filing_row_set(db, d->f));

@@ -8,8 +8,9 @@
 #include "app/court/party/party_event.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/party_forward.h"
-#include "base/content_type.h"
 #include "app/court/party/shared_papers.h"
+#include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -98,10 +99,10 @@ static enum gz_err check_agent(struct party_action *a)
     a->agent = party_agent_find(a->defendant, a->order->agent_id);
     if (a->order->agent_id == 0) return GZ_OK;
     if (a->agent == NULL || !party_agent_may_act(a->agent, a->of.open.today))
-        return desk_refuse(a->why, GZ_DENIED, "委托已解除或已到期，不能再代为办理");
+        return refuse(a->why, GZ_DENIED, "委托已解除或已到期，不能再代为办理");
     if (a->agent->powers == AGENT_SPECIAL || (kind != PARTY_PROPOSE && kind != PARTY_TAKE_BACK))
         return GZ_OK;
-    return desk_refuse(a->why, GZ_DENIED, "提出调解方案、撤回材料须有特别授权：请由被告本人办理");
+    return refuse(a->why, GZ_DENIED, "提出调解方案、撤回材料须有特别授权：请由被告本人办理");
 }
 
 /* Withdrawn papers count towards his limits, because the court keeps them. */
@@ -110,21 +111,20 @@ static enum gz_err check_new_paper(struct party_action *a)
     const struct case_defendant *d = a->defendant;
     struct party_event          *e = &a->typed.event;
     if (e->item != 0 && party_case_evidence(&a->of, e->item) == NULL)
-        return desk_refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
+        return refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
     e->items = e->item; /* The plaintiff's numbers may have gaps. */
     if (!a->typed.paper.is_on_paper)
         return d->step.last_number < PARTY_PAPERS_MAX &&
                        d->files_size + a->fresh.file.content.n <= PARTY_FILES_MAX
                    ? GZ_OK
-                   : desk_refuse(
-                         a->why, GZ_LIMIT,
-                         "网上提交的材料合计不能超过 500 份、200 MB：其余材料请交到法院窗口");
+                   : refuse(a->why, GZ_LIMIT,
+                            "网上提交的材料合计不能超过 500 份、200 MB：其余材料请交到法院窗口");
     const struct date filed_on = date_in_beijing(court_time_of_ms(a->of.suit.received_ms));
     const int64_t     day = date_to_days(e->day);
     if (!d->is_served || day >= date_to_days(filed_on) ||
         day >= date_to_days(d->standing.served_on))
         return GZ_OK;
-    return desk_refuse(a->why, GZ_MALFORMED, "“收到日期”早于起诉日期：请核对");
+    return refuse(a->why, GZ_MALFORMED, "“收到日期”早于起诉日期：请核对");
 }
 
 /* Reads the case afresh and applies the event in memory. */
@@ -155,8 +155,7 @@ static enum gz_err print_new_paper(struct party_action *a)
         party_paper_print(&a->of, a->defendant, &a->typed.paper, &by, &a->fresh.printed);
     return e != GZ_MISSING
                ? e
-               : desk_refuse(a->why, GZ_IO,
-                             "法院的系统缺少字体，无法生成文书，材料未提交：请联系法院");
+               : refuse(a->why, GZ_IO, "法院的系统缺少字体，无法生成文书，材料未提交：请联系法院");
 }
 
 static enum gz_err sign_receipt(struct party_action *a)
@@ -207,10 +206,9 @@ static enum gz_err admit_own_file(const struct party_action *a)
 static enum gz_err prepare_new_paper(struct party_action *a)
 {
     if (!witness_clock_is_trusted(a->desk->court->records->clock))
-        return desk_refuse(a->why, GZ_BUSY,
-                           "法院的系统正在校对时间，暂时无法出具回执：请稍后重新提交");
+        return refuse(a->why, GZ_BUSY, "法院的系统正在校对时间，暂时无法出具回执：请稍后重新提交");
     if (!brings_own_file(a) && a->order->file.n > 0)
-        return desk_refuse(a->why, GZ_MALFORMED, "该材料不能附带文件：请将文件作为证据另行提交");
+        return refuse(a->why, GZ_MALFORMED, "该材料不能附带文件：请将文件作为证据另行提交");
     TRY(brings_own_file(a) ? admit_own_file(a) : print_new_paper(a));
     a->fresh.file =
         court_file_of(brings_own_file(a) ? a->order->file : buf_bytes(&a->fresh.printed));
@@ -353,7 +351,7 @@ enum gz_err party_forward_all(const struct court_desk *d, int64_t suit_id, const
         is_valid &=
             place > 0 && place <= PARTY_PLACE_MAX && json_is_integer(json_object_get(one, "paper"));
     }
-    if (!is_valid) return desk_refuse(why, GZ_MALFORMED, "请选择要转送的材料，一次至多 500 份");
+    if (!is_valid) return refuse(why, GZ_MALFORMED, "请选择要转送的材料，一次至多 500 份");
     json_array_foreach(papers, i, one) TRY(forward_listed_paper(d, suit_id, one, refusals));
     return GZ_OK;
 }
@@ -365,6 +363,6 @@ enum gz_err party_order_open(const struct court_desk *d, const struct party_orde
     TRY(party_case_open(c, d, o->suit_id));
     *defendant = party_case_defendant(c, o->place);
     if (json_object_get(c->open.status, "case_number") == NULL)
-        return desk_refuse(why, GZ_CONFLICT, "尚未立案：取得案号后方可办理");
-    return *defendant != NULL ? GZ_OK : desk_refuse(why, GZ_MISSING, "本案没有该被告");
+        return refuse(why, GZ_CONFLICT, "尚未立案：取得案号后方可办理");
+    return *defendant != NULL ? GZ_OK : refuse(why, GZ_MISSING, "本案没有该被告");
 }

@@ -4,6 +4,7 @@
 
 #include "app/court/party/party_actor.h"
 #include "base/identity_document.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "store/court/party_rows.h"
 
@@ -64,14 +65,13 @@ static enum gz_err check_agent_event(const struct party_case *c, const struct ca
     e.principal = principal.number;
     switch (entry_step(&house, &e, &answer)) {
     case STEP_ACCEPTED: return GZ_OK;
-    case STEP_PAST: return desk_refuse(why, GZ_MALFORMED, "“委托期限”早于今日：请核对");
-    case STEP_SAME_PERSON:
-        return desk_refuse(why, GZ_DENIED, "该委托由您登记，须由另一名立案人员审核");
+    case STEP_PAST: return refuse(why, GZ_MALFORMED, "“委托期限”早于今日：请核对");
+    case STEP_SAME_PERSON: return refuse(why, GZ_DENIED, "该委托由您登记，须由另一名立案人员审核");
     case STEP_STATE:
-        return desk_refuse(why, GZ_CONFLICT,
-                           e.kind == ENTRY_APPOINT ? "已委托过该代理人：如需变更，请先解除委托"
-                                                   : "该代理人已通过审核");
-    default: return desk_refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
+        return refuse(why, GZ_CONFLICT,
+                      e.kind == ENTRY_APPOINT ? "已委托过该代理人：如需变更，请先解除委托"
+                                              : "该代理人已通过审核");
+    default: return refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
     }
 }
 
@@ -104,11 +104,11 @@ static enum gz_err appoint_party_agent(const struct party_case *c, const struct 
     TRY(date_decode(json_member_bytes(form.values, "until"), &e.until));
     TRY(check_agent_event(c, d, e, why));
     if (c->suit.state != COURT_ACCEPTED)
-        return desk_refuse(why, GZ_CONFLICT, "本案已终结，不能再委托代理人");
+        return refuse(why, GZ_CONFLICT, "本案已终结，不能再委托代理人");
     if (strcasecmp(json_member_str(form.values, "number"), d->number) == 0)
-        return desk_refuse(why, GZ_MALFORMED, "这是被告本人的证件号码：请填写代理人的号码");
+        return refuse(why, GZ_MALFORMED, "这是被告本人的证件号码：请填写代理人的号码");
     if (d->agents_n == PARTY_AGENTS_MAX)
-        return desk_refuse(why, GZ_CONFLICT, "最多可以委托两名代理人：请先解除其中一人的委托");
+        return refuse(why, GZ_CONFLICT, "最多可以委托两名代理人：请先解除其中一人的委托");
     if (author == FORM_BY_STAFF)
         json_member_set(form.values, "appointed_by", bytes_str(c->desk.who.name));
     TRY(party_case_seal(c, "agent", d->place, form.values, &sealed));
@@ -125,8 +125,8 @@ static enum gz_err allow_or_revoke(const struct party_case *c, const struct case
     const struct party_agent *a =
         party_agent_find(d, json_integer_value(json_object_get(body, "agent")));
     if (!allows && !json_member_is(body, "act", "revoke"))
-        return desk_refuse(why, GZ_MALFORMED, "不支持该操作");
-    if (a == NULL) return desk_refuse(why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
+        return refuse(why, GZ_MALFORMED, "不支持该操作");
+    if (a == NULL) return refuse(why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
     const struct entry_event e = {allows ? ENTRY_ALLOW : ENTRY_REVOKE,
                                   .number = bytes_str(a->number)};
     TRY(check_agent_event(c, d, e, why));
@@ -139,7 +139,7 @@ enum gz_err party_agent_act(const struct court_desk *d, const struct party_order
 {
     DEFER(party_case_fini) struct party_case c = {0};
     struct case_defendant                   *defendant;
-    if (o->agent_id != 0) return desk_refuse(why, GZ_DENIED, "委托和解除委托须由被告本人办理");
+    if (o->agent_id != 0) return refuse(why, GZ_DENIED, "委托和解除委托须由被告本人办理");
     DB_BEGIN(d->db);
     TRY(party_order_open(d, o, &c, &defendant, why));
     TRY(json_member_is(o->body, "act", "appoint") ? appoint_party_agent(&c, defendant, o->body, why)

@@ -1,5 +1,6 @@
 #include "app/court/party/party_draft.h"
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/glyph.h"
@@ -24,11 +25,10 @@ enum gz_err party_draft_save(const struct party_case *c, int place, const json_t
                              struct buf *why)
 {
     DEFER(buf_fini) struct buf sealed = {0};
-    if (!json_is_object(draft)) return desk_refuse(why, GZ_MALFORMED, "draft 须是一个 JSON 对象");
+    if (!json_is_object(draft)) return refuse(why, GZ_MALFORMED, "draft 须是一个 JSON 对象");
     TRY(party_case_seal(c, "draft", place, draft, &sealed));
     if (sealed.n > PARTY_DRAFT_MAX + VAULT_OVERHEAD)
-        return desk_refuse(why, GZ_LIMIT,
-                           "草稿过长，未能保存：请删减文字，较长的材料可作为 PDF 提交");
+        return refuse(why, GZ_LIMIT, "草稿过长，未能保存：请删减文字，较长的材料可作为 PDF 提交");
     DB_BEGIN(c->desk.db);
     TRY(party_draft_set(c->desk.db, (struct party_key){c->suit.id, place}, buf_bytes(&sealed)));
     return db_commit(c->desk.db);
@@ -61,8 +61,7 @@ enum gz_err party_answer_read(const json_t *typed, struct date today, enum form_
                               json_t **out, struct buf *why)
 {
     DEFER(defence_fini) struct defence answer = {0};
-    if (!json_is_object(typed))
-        return desk_refuse(why, GZ_MALFORMED, "尚未填写答辩内容：请先回答问题");
+    if (!json_is_object(typed)) return refuse(why, GZ_MALFORMED, "尚未填写答辩内容：请先回答问题");
     TRY(defence_read(typed, today, author, &answer, why));
     *out = defence_encode(&answer);
     return *out == NULL ? GZ_MEMORY : GZ_OK;

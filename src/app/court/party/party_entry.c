@@ -9,6 +9,7 @@
 #include "app/court/party/party_agent.h"
 #include "app/court/party/party_file.h"
 #include "base/folded_number.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -182,7 +183,7 @@ enum gz_err party_ticket_issue(const struct court_desk *d, const json_t *body,
     DEFER(court_filer_fini) struct court_filer parties = {0};
     DEFER(wiped_buf_fini) struct buf           text = {0}, sealed = {0};
     const char                                *fault = ticket_request_fault(body, d->now);
-    if (fault != NULL) return desk_refuse(why, GZ_MALFORMED, fault);
+    if (fault != NULL) return refuse(why, GZ_MALFORMED, fault);
     DEFER(json_unref)
     json_t *holder =
         json_pack("{s:O, s:O, s:O*}", "number", json_object_get(body, "number"), "firms",
@@ -247,15 +248,14 @@ enum gz_err party_code_hand_out(const struct court_desk *d, const struct party_o
     struct case_defendant                   *defendant;
     struct party_code                        row = {0};
     uint32_t                                 random[3];
-    if (!account_may(&d->who, ACT_DESK_PASS))
-        return desk_refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
+    if (!account_may(&d->who, ACT_DESK_PASS)) return refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
     DB_BEGIN(d->db);
     TRY(party_order_open(d, o, &c, &defendant, why));
     const struct party_agent *agent = party_agent_find(defendant, o->agent_id);
     if (c.suit.state != COURT_ACCEPTED)
-        return desk_refuse(why, GZ_CONFLICT, "本案已终结，不能再发放访问码");
+        return refuse(why, GZ_CONFLICT, "本案已终结，不能再发放访问码");
     if (o->agent_id != 0 && (agent == NULL || !party_agent_may_act(agent, c.open.today)))
-        return desk_refuse(why, GZ_CONFLICT, "该代理人尚未通过审核，或委托已经终止");
+        return refuse(why, GZ_CONFLICT, "该代理人尚未通过审核，或委托已经终止");
     const char              *number = agent != NULL ? agent->number : defendant->number;
     const struct case_person of = {c.suit.id, party_person_hash(d->court, bytes_str(number))};
     random_bytes((uint8_t *)random, sizeof random);
@@ -314,8 +314,8 @@ enum gz_err party_enter(const struct court_desk *d, const json_t *body, int64_t 
     const enum gz_err e =
         has_ticket ? enter_with_ticket(d, body, visit_id) : enter_with_code(d, body, visit_id, why);
     if (e != GZ_MISSING && e != GZ_CONFLICT) return e;
-    if (!has_ticket) return desk_refuse(why, GZ_DENIED, NO_CODE);
-    return desk_refuse(why, GZ_DENIED, e == GZ_MISSING ? NO_CASE : NO_TICKET);
+    if (!has_ticket) return refuse(why, GZ_DENIED, NO_CODE);
+    return refuse(why, GZ_DENIED, e == GZ_MISSING ? NO_CASE : NO_TICKET);
 }
 
 bool party_seat_is_own(const struct party_seat *s)

@@ -2,6 +2,7 @@
 
 #include "app/court/party/party_actor.h"
 #include "app/court/party/party_draft.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 
 void typed_party_event_fini(struct typed_party_event *t)
@@ -58,7 +59,7 @@ static enum gz_err read_new_paper(const struct court_desk *d, struct form *form,
 static enum gz_err read_decision(struct form *form, struct typed_party_event *t, struct buf *why)
 {
     const json_t *granted = json_object_get(form->body, "granted");
-    if (!json_is_boolean(granted)) return desk_refuse(why, GZ_MALFORMED, "请选择准许或不予准许");
+    if (!json_is_boolean(granted)) return refuse(why, GZ_MALFORMED, "请选择准许或不予准许");
     t->event.is_granted = json_is_true(granted);
     form_read_field(form, &(struct form_field){"text", "理由", .type = TYPED_LONG,
                                                .is_optional = t->event.is_granted});
@@ -77,8 +78,8 @@ enum gz_err party_event_read(const struct court_desk *d, const json_t *body,
     *e = (struct party_event){PARTY_EXTEND, .by = party_actor_of(d)};
     while (e->kind < PARTY_CLOSE && !json_member_is(body, "act", party_rows[e->kind].name))
         e->kind++;
-    if (e->kind == PARTY_CLOSE) return desk_refuse(why, GZ_MALFORMED, "不支持该操作");
-    if (!party_actor_may(d, e->kind)) return desk_refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
+    if (e->kind == PARTY_CLOSE) return refuse(why, GZ_MALFORMED, "不支持该操作");
+    if (!party_actor_may(d, e->kind)) return refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
     switch (e->kind) {
     case PARTY_EXTEND:
         e->is_of_proof =
@@ -134,6 +135,6 @@ enum gz_err party_event_apply(struct defendant *d, const struct party_event *e, 
     struct step_acts        acts = {0};
     const enum step_refusal refusal = party_step(d, e, &acts);
     if (refusal == STEP_ACCEPTED) return GZ_OK;
-    return desk_refuse(why, refusal == STEP_UNKNOWN ? GZ_MISSING : GZ_CONFLICT,
-                       refusal_sentence(refusal, d, e));
+    return refuse(why, refusal == STEP_UNKNOWN ? GZ_MISSING : GZ_CONFLICT,
+                  refusal_sentence(refusal, d, e));
 }

@@ -7,6 +7,7 @@
 #include "app/record/issue_certificate.h"
 #include "app/verify/report_fixing.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "host/json_ref.h"
 
 enum gz_err party_filer_open(const struct court *c, struct db *db, struct court_filer *out)
@@ -24,15 +25,13 @@ static bool is_iso_media(struct bytes file)
 
 enum gz_err party_file_admit(struct bytes file, struct buf *why)
 {
-    if (file.n == 0)
-        return desk_refuse(why, GZ_MALFORMED, "未附文件，或文件为空：请选择照片或 PDF");
-    if (file.n > PARTY_FILE_MAX) return desk_refuse(why, GZ_LIMIT, PARTY_FILE_TOO_LARGE);
+    if (file.n == 0) return refuse(why, GZ_MALFORMED, "未附文件，或文件为空：请选择照片或 PDF");
+    if (file.n > PARTY_FILE_MAX) return refuse(why, GZ_LIMIT, PARTY_FILE_TOO_LARGE);
     if (content_type_of(file)[0] != 0) return file_opens_check(file, why);
     TRY(buf_add_str(why, "只接收 JPG、PNG 照片和 PDF 文件："));
-    return desk_refuse(why, GZ_MALFORMED,
-                       is_iso_media(file)
-                           ? "HEIC 照片请转为 JPG 或截图后提交，录音、录像请交到法院窗口"
-                           : "请拍照、截图或另存为 PDF 后提交");
+    return refuse(why, GZ_MALFORMED,
+                  is_iso_media(file) ? "HEIC 照片请转为 JPG 或截图后提交，录音、录像请交到法院窗口"
+                                     : "请拍照、截图或另存为 PDF 后提交");
 }
 
 enum gz_err party_file_read(const struct court_desk *d, const struct submitted_paper *p,
@@ -58,13 +57,12 @@ enum gz_err party_certificate_read(const struct court_desk *d, const char *recor
     DEFER(issued_certificate_fini) struct issued_certificate issued = {0};
     const struct certificate_choice choice = {.names = BYTES_LIT("file/1")};
     const char                     *detail;
-    if (record_id[0] == 0)
-        return desk_refuse(why, GZ_MISSING, "该材料不是证据，只有回执，没有存证证书");
+    if (record_id[0] == 0) return refuse(why, GZ_MISSING, "该材料不是证据，只有回执，没有存证证书");
     const enum gz_err e = issue_certificate(d->court->records, d->db, bytes_str(record_id), &choice,
                                             &issued, &detail);
     if (e == GZ_BUSY && !outage_explains(e))
-        return desk_refuse(why, GZ_CONFLICT,
-                           "存证尚未完成，请稍后再下载证书。法院已收到该材料，提交时间以回执为准");
+        return refuse(why, GZ_CONFLICT,
+                      "存证尚未完成，请稍后再下载证书。法院已收到该材料，提交时间以回执为准");
     TRY(e);
     return buf_add(out, buf_bytes(&issued.gzcert));
 }

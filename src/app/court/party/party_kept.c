@@ -2,6 +2,7 @@
 
 #include "app/kept_holder.h"
 #include "app/people/sealed_file.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "store/court/kept_file.h"
@@ -63,8 +64,8 @@ enum gz_err party_kept_receive(const struct court_desk *d, const struct court_fi
     struct kept_file                             row = {0};
     const enum gz_err                            e = find_named_rows(d->db, filer->id, body, &row);
     if (e == GZ_MISSING)
-        return desk_refuse(why, GZ_MALFORMED,
-                           "about 须是本机构起诉的编号，sm3 与 certificate 须是已上传文件的 SM3");
+        return refuse(why, GZ_MALFORMED,
+                      "about 须是本机构起诉的编号，sm3 与 certificate 须是已上传文件的 SM3");
     TRY(e);
     TRY(verify_kept_file(d, &row, &k));
     const enum gate_result result = k.certificate.result;
@@ -73,8 +74,8 @@ enum gz_err party_kept_receive(const struct court_desk *d, const struct court_fi
     if ((!gate_result_proves(result) && result != GATE_KEY_REVOKED) ||
         !bytes_eq(k.certificate.report.entry.kind, BYTES_LIT(KEPT_KIND)) ||
         json_member_is(k.fields, "holder.id_number", ""))
-        return desk_refuse(why, GZ_MALFORMED,
-                           "certificate 须是该文件的有效证书，类别为 party.sealed，并披露留存人");
+        return refuse(why, GZ_MALFORMED,
+                      "certificate 须是该文件的有效证书，类别为 party.sealed，并披露留存人");
     DB_BEGIN(d->db);
     TRY(upload_keep(d->db, row.file_id, row.filed_id));
     TRY(upload_keep(d->db, row.certificate_id, row.filed_id));
@@ -111,8 +112,8 @@ enum gz_err kept_exhibit_open(const struct court *c, const struct kept_exhibit *
             : sealed_file_open(buf_bytes(&sealed), c->seal_secret, c->seal_key.id, &plain);
     if (e == GZ_MEMORY) return e;
     if (e != GZ_OK || !bytes_starts(buf_bytes(&plain), bytes_str(tag.text)))
-        return desk_refuse(why, GZ_CONFLICT,
-                           "法院打不开这份留存的证据：请改交您手里的原件，并把这个情况告诉法院");
+        return refuse(why, GZ_CONFLICT,
+                      "法院打不开这份留存的证据：请改交您手里的原件，并把这个情况告诉法院");
     return buf_add(out, bytes_slice(buf_bytes(&plain), strlen(tag.text), plain.n));
 }
 

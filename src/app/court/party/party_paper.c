@@ -2,6 +2,7 @@
 
 #include "app/court/answer/defence.h"
 #include "app/court/filing/open_case.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -154,10 +155,9 @@ enum gz_err paper_content_read(enum party_paper_kind kind, const json_t *body, b
     else read_paper_fields(kind, is_on_paper, &form);
     TRY(form_finish(&form, why));
     if (kind == PARTY_PAPER_DISPUTE && decode_codes(denied, find_point) == 0)
-        return desk_refuse(why, GZ_MALFORMED,
-                           "请在真实性、合法性、关联性中至少选择一项，且不要重复");
+        return refuse(why, GZ_MALFORMED, "请在真实性、合法性、关联性中至少选择一项，且不要重复");
     if (rows != NULL && decode_codes(rows, defence_row_find) == 0)
-        return desk_refuse(why, GZ_MALFORMED, "证据所针对的起诉状栏目有误：请重新选择");
+        return refuse(why, GZ_MALFORMED, "证据所针对的起诉状栏目有误：请重新选择");
     DEFER(json_unref)
     json_t *content = json_pack("{s:s, s:O*, s:O*}", "kind", party_paper_kind_name(kind), "points",
                                 denied, "rows", rows);

@@ -1,5 +1,6 @@
 #include "app/court/party/shared_papers.h"
 
+#include "base/refusal.h"
 #include "litigation/personal_paper.h"
 
 /* A kind that is not named here reaches no co-defendant, so a new kind is private too.
@@ -91,9 +92,9 @@ enum gz_err shared_paper_mark(const struct party_case *c, struct submitted_paper
 {
     const struct sharing_advice advice = shared_paper_advice(p);
     if (is_shared != NULL && !json_is_boolean(is_shared))
-        return desk_refuse(why, GZ_MALFORMED, "请选择是否发送其他被告");
+        return refuse(why, GZ_MALFORMED, "请选择是否发送其他被告");
     if (json_is_true(is_shared) && advice.sharing == SHARING_NEVER)
-        return desk_refuse(why, GZ_CONFLICT, advice.why);
+        return refuse(why, GZ_CONFLICT, advice.why);
     p->is_shared = is_shared != NULL ? json_is_true(is_shared)
                                      : advice.sharing == SHARING_USUAL && c->defendants_n > 1;
     return json_object_set_new(p->stored, "is_shared", json_boolean(p->is_shared)) == 0 ? GZ_OK
@@ -110,8 +111,8 @@ enum gz_err shared_paper_change(const struct court_desk *d, const struct party_o
     TRY(party_order_open(d, o, &c, &author, why));
     const struct submitted_paper *found =
         case_defendant_paper(author, json_integer_value(json_object_get(o->body, "paper")));
-    if (found == NULL) return desk_refuse(why, GZ_MISSING, "无此材料，或被告已撤回");
-    if (!found->step.is_sent) return desk_refuse(why, GZ_CONFLICT, "该材料尚未转送：请先转送");
+    if (found == NULL) return refuse(why, GZ_MISSING, "无此材料，或被告已撤回");
+    if (!found->step.is_sent) return refuse(why, GZ_CONFLICT, "该材料尚未转送：请先转送");
     struct submitted_paper p = *found;
     TRY(shared_paper_mark(&c, &p, is_shared != NULL ? is_shared : json_null(), why));
     TRY(party_case_put_paper(&c, o->place, &p, 0));

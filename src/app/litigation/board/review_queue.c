@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/suit/suit_text.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -300,12 +301,6 @@ enum gz_err review_queue_list(const struct reviewer *r, struct date today, size_
 
 /* --- one of them ------------------------------------------------------------------------------ */
 
-static enum gz_err refuse_waiting(struct buf *why, const char *sentence)
-{
-    (void)buf_add_str(why, sentence);
-    return GZ_CONFLICT;
-}
-
 static enum gz_err find_waiting(struct review_look *x, struct bytes reference, uint64_t version,
                                 struct waiting_draft **out, struct buf *why)
 {
@@ -314,9 +309,9 @@ static enum gz_err find_waiting(struct review_look *x, struct bytes reference, u
         if (!bytes_eq(bytes_str(d->reference), reference)) continue;
         *out = d;
         return d->version == version ? GZ_OK
-                                     : refuse_waiting(why, "本案已重新起草：请先查看新版本");
+                                     : refuse(why, GZ_CONFLICT, "本案已重新起草：请先查看新版本");
     }
-    return refuse_waiting(why, "本案不在您的待复核列表中：已由他人办理，或须先由经办人处理");
+    return refuse(why, GZ_CONFLICT, "本案不在您的待复核列表中：已由他人办理，或须先由经办人处理");
 }
 
 enum gz_err review_queue_open(const struct reviewer *r, const struct suit *s, struct buf *why)
@@ -336,10 +331,11 @@ enum gz_err review_queue_check(const struct reviewer *r, struct bytes reference,
     struct waiting_draft                      *d;
     TRY(find_waiting(&x, reference, version, &d, why));
     if (way == REVIEW_SINGLY)
-        return d->is_opened ? GZ_OK : refuse_waiting(why, "您尚未查看本版本的文书：请查看后再批准");
-    if (d->marks != 0) return refuse_waiting(why, "本案须重点复核：请打开后单独批准");
+        return d->is_opened ? GZ_OK
+                            : refuse(why, GZ_CONFLICT, "您尚未查看本版本的文书：请查看后再批准");
+    if (d->marks != 0) return refuse(why, GZ_CONFLICT, "本案须重点复核：请打开后单独批准");
     for (size_t i = 0; i < x.his->n; i++)
         if (x.his->list[i].marks != 0 && x.his->list[i].lot <= d->lot)
-            return refuse_waiting(why, "“重点复核”尚未完成：完成后方可批量批准");
+            return refuse(why, GZ_CONFLICT, "“重点复核”尚未完成：完成后方可批量批准");
     return GZ_OK;
 }

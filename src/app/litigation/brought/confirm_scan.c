@@ -7,6 +7,7 @@
 #include "app/litigation/brought/scan_faults.h"
 #include "app/litigation/brought/scan_subject.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
@@ -24,12 +25,6 @@ static enum gz_err open_paper(const struct litigation *l, int64_t id, struct sca
     return e == GZ_OK ? scan_open(l->bank, l->db, p, about) : e;
 }
 
-static enum gz_err refuse_answer(struct buf *why, enum gz_err e, const char *text)
-{
-    TRY(buf_add_str(why, text));
-    return e;
-}
-
 static enum gz_err open_answered(const struct litigation *l, const struct scan_answer *a,
                                  struct scanned_paper *p, json_t **about, struct buf *why)
 {
@@ -37,10 +32,10 @@ static enum gz_err open_answered(const struct litigation *l, const struct scan_a
     if (a->record == NULL) return open_paper(l, a->id, p, about, why);
     TRY(scanned_paper_get(l->db, a->id, p));
     if (p->state != SCANNED_RECORDED)
-        return refuse_answer(why, GZ_CONFLICT, "该材料未存证，无需更正：请刷新页面");
+        return refuse(why, GZ_CONFLICT, "该材料未存证，无需更正：请刷新页面");
     TRY(scan_open(l->bank, l->db, p, about));
     if (strcmp(json_string_value(json_object_get(*about, "record")), a->record) == 0) return GZ_OK;
-    return refuse_answer(why, GZ_CONFLICT, "该材料在您打开后已被他人更正：请刷新页面后查看");
+    return refuse(why, GZ_CONFLICT, "该材料在您打开后已被他人更正：请刷新页面后查看");
 }
 
 /* --- corrections --------------------------------------------------------------------------------
@@ -53,22 +48,17 @@ static enum gz_err correct_field(json_t *fields, const char *name, const json_t 
     const char *text = json_string_value(value);
     json_t     *f;
     size_t      i;
-    if (text == NULL || json_string_length(value) > SCAN_VALUE_MAX) {
-        (void)buf_addf(why, "%s不是文本，或内容过长", name);
-        return GZ_MALFORMED;
-    }
-    if (field_has_hidden(bytes_str(text))) {
-        (void)buf_addf(why, "%s含有换行或不可见字符：请删除", name);
-        return GZ_MALFORMED;
-    }
+    if (text == NULL || json_string_length(value) > SCAN_VALUE_MAX)
+        return refusef(why, GZ_MALFORMED, "%s不是文本，或内容过长", name);
+    if (field_has_hidden(bytes_str(text)))
+        return refusef(why, GZ_MALFORMED, "%s含有换行或不可见字符：请删除", name);
     json_array_foreach(fields, i, f) {
         if (strcmp(json_string_value(json_object_get(f, "name")), name) != 0) continue;
         *changed |= strcmp(json_string_value(json_object_get(f, "text")), text) != 0;
         json_object_set_new(f, "text", json_string(text));
         return GZ_OK;
     }
-    (void)buf_addf(why, "该类材料无“%s”项", name);
-    return GZ_MALFORMED;
+    return refusef(why, GZ_MALFORMED, "该类材料无“%s”项", name);
 }
 
 static enum gz_err correct_fields(json_t *read, const json_t *corrections, bool *changed,
@@ -79,7 +69,7 @@ static enum gz_err correct_fields(json_t *read, const json_t *corrections, bool 
     const json_t *value;
     size_t        i;
     if (strcmp(json_string_value(json_object_get(read, "kind")), "unknown") == 0)
-        return refuse_answer(why, GZ_MALFORMED, "材料类型未确定：请先选择材料类型，由系统重新识别");
+        return refuse(why, GZ_MALFORMED, "材料类型未确定：请先选择材料类型，由系统重新识别");
     json_object_foreach((json_t *)(uintptr_t)corrections, name, value)
         TRY(correct_field(fields, name, value, changed, why));
     json_array_foreach(fields, i, f) recognition_field_settle(f);
@@ -108,9 +98,9 @@ static enum gz_err settle_faults(const struct scan_answer *a, json_t *about, str
         json_t *name = json_object_get(fault, "name");
         if (json_array_append(names, name) != 0) return GZ_MEMORY;
         if (is_said_as_is(a, name)) continue;
-        (void)buf_addf(why, "%s：%s，逐位核对。与原件一致的，请点击“与原件一致，按原样存证”",
+        return refusef(why, GZ_MALFORMED,
+                       "%s：%s，逐位核对。与原件一致的，请点击“与原件一致，按原样存证”",
                        json_string_value(name), json_string_value(json_object_get(fault, "why")));
-        return GZ_MALFORMED;
     }
     return json_object_set(about, "as_is", names) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -122,10 +112,8 @@ static enum gz_err note_correction(const struct scan_answer *a, const struct acc
     const struct bytes reason = bytes_str(a->reason);
     size_t             characters = 0;
     for (size_t at = 0; at < reason.n; characters++) (void)text_next_rune(reason, &at);
-    if (!text_says_something(reason) || characters > SCAN_REASON_MAX) {
-        (void)buf_addf(why, "请填写更正原因，%d 字以内", SCAN_REASON_MAX);
-        return GZ_MALFORMED;
-    }
+    if (!text_says_something(reason) || characters > SCAN_REASON_MAX)
+        return refusef(why, GZ_MALFORMED, "请填写更正原因，%d 字以内", SCAN_REASON_MAX);
     if (json_object_get(about, "corrections") == NULL)
         (void)json_object_set_new(about, "corrections", json_array());
     json_t *one = json_pack("{s:s, s:s, s:s}", "record", a->record, "person", by->person, "reason",
@@ -144,7 +132,7 @@ enum gz_err scan_confirm(const struct litigation *l, const struct account *by,
     TRY(open_answered(l, a, &p, &about, why));
     TRY(correct_fields(json_object_get(about, "result"), a->fields, &is_corrected, why));
     if (a->record != NULL && !is_corrected)
-        return refuse_answer(why, GZ_MALFORMED, "尚未修改：请先更正识别有误的项目");
+        return refuse(why, GZ_MALFORMED, "尚未修改：请先更正识别有误的项目");
     if (a->record != NULL) TRY(note_correction(a, by, about, why));
     TRY(settle_faults(a, about, now, why));
     json_object_set_new(about, "person", json_string(by->person));
@@ -170,7 +158,7 @@ enum gz_err scan_check(const struct litigation *l, const struct scan_answer *a, 
     TRY(scan_faults(read, date_in_beijing(now), &faults));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     const enum gz_err e = loan_facts_read(l->bank, l->db, true, bytes_str(number), &f, &said);
-    if (e != GZ_OK) return refuse_answer(why, e, said);
+    if (e != GZ_OK) return refuse(why, e, said);
     const char *doubt = scan_subject_of(&f, read).doubt;
     *out = json_pack("{s:O, s:s}", "faults", faults, "doubt", doubt == NULL ? "" : doubt);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
@@ -203,19 +191,15 @@ enum gz_err scan_read_as(const struct litigation *l, const struct account *by, i
                          const char *kind, struct time now, struct buf *why)
 {
     const enum recognition_kind k = recognition_kind_named(bytes_str(kind));
-    if (k == RECOGNITION_KINDS_N || k == RECOGNITION_UNKNOWN) {
-        (void)buf_add_str(why, "请从列表中选择材料类型");
-        return GZ_MALFORMED;
-    }
+    if (k == RECOGNITION_KINDS_N || k == RECOGNITION_UNKNOWN)
+        return refuse(why, GZ_MALFORMED, "请从列表中选择材料类型");
     return decide_scan(l, by, id, SCANNED_WAITING, "as", recognition_kind_word(k), now, why);
 }
 
 enum gz_err scan_drop(const struct litigation *l, const struct account *by, int64_t id,
                       const char *reason, struct time now, struct buf *why)
 {
-    if (form_trim(bytes_str(reason)).n == 0 || strlen(reason) > (size_t)4 * SCAN_REASON_MAX) {
-        (void)buf_addf(why, "请填写不予采用的原因，%d 字以内", SCAN_REASON_MAX);
-        return GZ_MALFORMED;
-    }
+    if (form_trim(bytes_str(reason)).n == 0 || strlen(reason) > (size_t)4 * SCAN_REASON_MAX)
+        return refusef(why, GZ_MALFORMED, "请填写不予采用的原因，%d 字以内", SCAN_REASON_MAX);
     return decide_scan(l, by, id, SCANNED_DROPPED, "why", reason, now, why);
 }

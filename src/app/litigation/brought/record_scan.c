@@ -8,6 +8,7 @@
 #include "app/loan/verify_evidence.h"
 #include "app/record/make_record.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/read_fields.h"
 #include "document/recognition/recognition.h"
@@ -184,10 +185,7 @@ static enum gz_err item_record(const struct litigation *l, struct scan_item *x, 
     struct intake_answer answer;
     TRY(record_as(l, x, "image.recognition", now, &answer));
     if (answer.result == INTAKE_REFUSED) TRY(record_as(l, x, "case.scan", now, &answer));
-    if (answer.result != INTAKE_ACCEPTED) {
-        (void)buf_add_str(why, answer.hint);
-        return GZ_CONFLICT;
-    }
+    if (answer.result != INTAKE_ACCEPTED) return refuse(why, GZ_CONFLICT, answer.hint);
     (void)snprintf(record, ENTRY_ID_SIZE + 1, "%s", answer.record.uuid);
     return GZ_OK;
 }
@@ -217,10 +215,7 @@ enum gz_err scan_record(const struct litigation *l, struct scanned_paper *p, jso
     if (said != NULL) (void)buf_add_str(why, said);
     TRY(e);
     const struct scan_subject s = scan_subject_of(&f, json_object_get(about, "result"));
-    if (by == NULL && s.doubt != NULL) {
-        (void)buf_add_str(why, s.doubt);
-        return GZ_DENIED;
-    }
+    if (by == NULL && s.doubt != NULL) return refuse(why, GZ_DENIED, s.doubt);
     struct scan_item x = {.about = about,
                           .subject = &s,
                           .by = by,

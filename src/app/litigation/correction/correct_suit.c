@@ -2,12 +2,13 @@
 
 #include <string.h>
 
-#include "app/litigation/suit/cited_records.h"
 #include "app/litigation/correction/correction_act.h"
-#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/draft/smaller_copy.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/litigation/suit/suit_corrections.h"
 #include "base/beijing.h"
 #include "base/identity_document.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -28,14 +29,12 @@ static enum gz_err check_number(const struct correction_act *x, const char *memb
     if (check_digit_passes(found) || (*is_as_printed && correction_typed(x, "as_printed")[0] != 0))
         return GZ_OK;
     if (*is_as_printed)
-        return correction_refuse(
-            x, GZ_MALFORMED,
-            "号码校验位有误：请对照证件逐位核对。确与证件一致的，请选择“与证件一致，"
-            "按原样录入”");
-    return correction_refuse(x, GZ_MALFORMED,
-                             is_code
-                                 ? "统一社会信用代码应为 18 位数字和大写字母：请对照营业执照核对"
-                                 : "证件号码无效，位数或出生日期有误：请对照证件核对");
+        return refuse(x->why, GZ_MALFORMED,
+                      "号码校验位有误：请对照证件逐位核对。确与证件一致的，请选择“与证件一致，"
+                      "按原样录入”");
+    return refuse(x->why, GZ_MALFORMED,
+                  is_code ? "统一社会信用代码应为 18 位数字和大写字母：请对照营业执照核对"
+                          : "证件号码无效，位数或出生日期有误：请对照证件核对");
 }
 
 static enum gz_err check_fact_number(const struct correction_act *x, bool *is_as_printed)
@@ -43,14 +42,12 @@ static enum gz_err check_fact_number(const struct correction_act *x, bool *is_as
     const json_t *other = next_draft_party(&x->m, correction_typed(x, "value"));
     TRY(check_number(x, x->fact->member, correction_typed(x, "value"), is_as_printed));
     if (*is_as_printed && x->r->files_n == 0)
-        return correction_refuse(x, GZ_MALFORMED,
-                                 "按原样录入的，请上传证件照片或扫描件作为证明材料");
+        return refuse(x->why, GZ_MALFORMED, "按原样录入的，请上传证件照片或扫描件作为证明材料");
     /* A shop's operator or a firm's head may also be a defendant, with the same number. */
     if (other == NULL || other == x->party || strchr(x->fact->member, '/') != NULL ||
         strcmp(defendant_key(other), correction_typed(x, "value")) != 0)
         return GZ_OK;
-    return correction_refuse(x, GZ_MALFORMED,
-                             "该号码属于另一被告：确为同一人的，请点击“不列为被告”");
+    return refuse(x->why, GZ_MALFORMED, "该号码属于另一被告：确为同一人的，请点击“不列为被告”");
 }
 
 static enum gz_err correct_party(const struct correction_act *x,
@@ -117,7 +114,7 @@ static enum gz_err correct_fact(struct correction_act *x)
     const json_t *value = json_object_get(x->values, "value");
     bool          is_as_printed = false;
     if (x->r->files_n > 1)
-        return correction_refuse(x, GZ_MALFORMED, "证明材料只能上传一个文件：其余请在“证据”中补充");
+        return refuse(x->why, GZ_MALFORMED, "证明材料只能上传一个文件：其余请在“证据”中补充");
     if (x->fact->type == TYPED_NUMBER) TRY(check_fact_number(x, &is_as_printed));
     if (json_equal(is_as_printed ? json_object_get(x->party, "as_printed") : before, value))
         return correction_refuse_same(x);
@@ -147,11 +144,9 @@ static enum gz_err read_defendant(const struct correction_act *x, json_t **out)
     TRY(correction_check_room(x, json_object_get(x->m.suit, "defendants")));
     TRY(check_number(x, member, json_string_value(number), &is_as_printed));
     if (!is_person && correction_typed(x, "head")[0] == 0)
-        return correction_refuse(x, GZ_MALFORMED,
-                                 "“法定代表人”未填写：请填写法定代表人或经营者的姓名");
+        return refuse(x->why, GZ_MALFORMED, "“法定代表人”未填写：请填写法定代表人或经营者的姓名");
     if (json_equal(number, json_path_get(x->m.suit, "plaintiff/credit_code")))
-        return correction_refuse(x, GZ_MALFORMED,
-                                 "该号码为原告的信用代码：请对照被告的营业执照核对");
+        return refuse(x->why, GZ_MALFORMED, "该号码为原告的信用代码：请对照被告的营业执照核对");
     json_t *d = *out = TYPED_MEMBERS(x, "role", "kind", "name", "address", "phone");
     json_object_set(d, member, number);
     json_object_set_new(d, "sued", json_true());
@@ -184,7 +179,7 @@ static enum gz_err add_defendant_by_hand(struct correction_act *x)
     DEFER(json_unref) json_t *d = NULL;
     TRY(read_defendant(x, &d));
     if (next_draft_party(&x->m, correction_typed(x, "number")) != NULL)
-        return correction_refuse(x, GZ_MALFORMED, "该当事人已是被告：如需修改其信息，请点击“更正”");
+        return refuse(x->why, GZ_MALFORMED, "该当事人已是被告：如需修改其信息，请点击“更正”");
     return join_suit(x, d, json_string(word_of_role(d)));
 }
 
@@ -200,12 +195,12 @@ static enum gz_err add_successor(struct correction_act *x)
         earlier != NULL ? json_member_str(earlier, "name") : defendant_name(x->party);
     TRY(read_defendant(x, &d));
     if (known == x->party)
-        return correction_refuse(x, GZ_MALFORMED, "该号码为其本人的号码：请填写其债务的承担人");
+        return refuse(x->why, GZ_MALFORMED, "该号码为其本人的号码：请填写其债务的承担人");
     if (other[0] != 0 && strcmp(other, name) != 0)
-        return correction_refuse(x, GZ_CONFLICT,
-                                 "该当事人已承担另一人的债务，起诉状中一名被告只能承担一人的债务："
-                                 "请由其承担借款人的债务，对另一人点击“不列为被告”，"
-                                 "并在“文书”中添加补充内容说明；仍无法表述清楚的，请由律师起草");
+        return refuse(x->why, GZ_CONFLICT,
+                      "该当事人已承担另一人的债务，起诉状中一名被告只能承担一人的债务："
+                      "请由其承担借款人的债务，对另一人点击“不列为被告”，"
+                      "并在“文书”中添加补充内容说明；仍无法表述清楚的，请由律师起草");
     if (strcmp(json_member_str(known, "role"), "borrower") != 0)
         json_object_set(d, "role", json_object_get(x->party, "role"));
     if (json_object_get(known, "guarantee") == NULL)
@@ -226,17 +221,16 @@ static enum gz_err check_may_go(const struct correction_act *x)
     size_t        i, borrowers = 0;
     json_array_foreach(json_object_get(x->m.suit, "collateral"), i, other)
         if (strcmp(json_member_str(other, "owner"), defendant_name(x->party)) == 0)
-            return correction_refuse(x, GZ_CONFLICT,
-                                     "仍在对该被告的担保物主张权利：请先删除该担保物");
+            return refuse(x->why, GZ_CONFLICT, "仍在对该被告的担保物主张权利：请先删除该担保物");
     json_array_foreach(json_object_get(x->m.suit, "defendants"), i, other)
         borrowers += other != x->party && strcmp(json_member_str(other, "role"), "borrower") == 0;
     /* Removing a successor restores the original party, so a borrower remains. */
     if (borrowers > 0 || strcmp(json_member_str(x->party, "role"), "borrower") != 0 ||
         json_object_get(x->party, "stands_for") != NULL)
         return GZ_OK;
-    return correction_refuse(x, GZ_CONFLICT,
-                             "该被告是唯一的借款人，必须列为被告。已死亡或注销的，"
-                             "请点击“已死亡或注销，变更被告”；仅起诉保证人的，请由律师起草");
+    return refuse(x->why, GZ_CONFLICT,
+                  "该被告是唯一的借款人，必须列为被告。已死亡或注销的，"
+                  "请点击“已死亡或注销，变更被告”；仅起诉保证人的，请由律师起草");
 }
 
 static enum gz_err leave_out_party(struct correction_act *x)
@@ -282,7 +276,7 @@ static enum gz_err correct_guarantee(struct correction_act *x)
     if (json_object_get(g, "title") == NULL)
         (void)json_object_set(g, "title", json_path_get(x->m.suit, "contract/title"));
     if (demanded[0] != 0 && strcmp(demanded, correction_typed(x, "signed_on")) < 0)
-        return correction_refuse(x, GZ_MALFORMED, "“请求日”早于签订日：请核对这两个日期");
+        return refuse(x->why, GZ_MALFORMED, "“请求日”早于签订日：请核对这两个日期");
     if (json_equal(before, g) && x->r->files_n == 0) return correction_refuse_same(x);
     TRY(correction_attach_files(x, json_pack("{s:s, s:s}", "kind", "guarantee", "about", name),
                                 correction_typed(x, "signed_on")));
@@ -305,8 +299,8 @@ static enum gz_err check_named_party(const struct correction_act *x, const char 
     json_array_foreach(json_object_get(x->m.suit, "collateral"), i, thing)
         if (json_equal(json_object_get(thing, "owner"), json_object_get(x->values, key)))
             return GZ_OK;
-    return correction_refuse(x, GZ_MALFORMED,
-                             "请选择担保物所属的被告；所有人尚未列为被告的，请先添加被告");
+    return refuse(x->why, GZ_MALFORMED,
+                  "请选择担保物所属的被告；所有人尚未列为被告的，请先添加被告");
 }
 
 static enum gz_err correct_thing(struct correction_act *x)
@@ -320,8 +314,8 @@ static enum gz_err correct_thing(struct correction_act *x)
                                                     : correction_check_room(x, list));
     TRY(check_named_party(x, "owner"));
     if ((correction_typed(x, "max")[0] == 0) != (correction_typed(x, "fixed_on")[0] == 0))
-        return correction_refuse(
-            x, GZ_MALFORMED, "最高额担保须有“最高债权额”和“债权确定日”：请同时填写，或均不填写");
+        return refuse(x->why, GZ_MALFORMED,
+                      "最高额担保须有“最高债权额”和“债权确定日”：请同时填写，或均不填写");
     if (json_equal(before, thing) && x->r->files_n == 0) return correction_refuse_same(x);
     TRY(correction_attach_files(
         x, json_pack("{s:s, s:s}", "kind", "security", "about", correction_typed(x, "owner")),
@@ -411,8 +405,7 @@ static enum gz_err add_evidence_by_hand(struct correction_act *x)
     if (proves[0] != 0 && json_object_get(item, "called") == NULL)
         json_object_set_new(item, "called", evidence_shown(kind, ""));
     if (proves[0] == 0 && strcmp(kind, "other") == 0)
-        return correction_refuse(x, GZ_MALFORMED,
-                                 "其他材料须写明证明目的：请在“证据”中点击“补充证据”");
+        return refuse(x->why, GZ_MALFORMED, "其他材料须写明证明目的：请在“证据”中点击“补充证据”");
     TRY(correction_attach_files(x, json_incref(item), correction_typed(x, "on")));
     json_t *after = json_sprintf("补充%s%s%s", correction_typed(x, "called"),
                                  proves[0] != 0 ? "，证明" : "", proves);
@@ -521,12 +514,10 @@ static enum gz_err add_cost(struct correction_act *x)
     size_t                     i;
     TRY(correction_check_room(x, x->m.costs));
     if (suit_cost_is_courts(bytes_str(name)))
-        return correction_refuse(x, GZ_MALFORMED,
-                                 "法院收取的费用不计入标的额：起诉状已请求由被告负担");
+        return refuse(x->why, GZ_MALFORMED, "法院收取的费用不计入标的额：起诉状已请求由被告负担");
     json_array_foreach(x->m.costs, i, other)
         if (json_equal(other, cost))
-            return correction_refuse(x, GZ_MALFORMED,
-                                     "该笔费用已存在：同日同额的两笔，请合并为一笔");
+            return refuse(x->why, GZ_MALFORMED, "该笔费用已存在：同日同额的两笔，请合并为一笔");
     TRY(money_decode(bytes_str(correction_typed(x, "amount")), &amount));
     TRY(buf_add_all(&proves, "原告支出", name));
     TRY(money_add_grouped(amount, &proves));
@@ -630,10 +621,9 @@ static enum gz_err choose_handler(struct correction_act *x, const struct correct
     while (m < handlers + COUNT_OF(handlers) && strcmp(m->form, correction_named(x, "form")) != 0)
         m++;
     if (m == handlers + COUNT_OF(handlers))
-        return correction_refuse(x, GZ_MALFORMED, "不支持该修改方式：请刷新页面，使用页面上的按钮");
+        return refuse(x->why, GZ_MALFORMED, "不支持该修改方式：请刷新页面，使用页面上的按钮");
     if (x->m.suit == NULL)
-        return correction_refuse(x, GZ_CONFLICT,
-                                 "该笔贷款暂无法生成起诉状：请先处理页面上方列出的问题");
+        return refuse(x->why, GZ_CONFLICT, "该笔贷款暂无法生成起诉状：请先处理页面上方列出的问题");
     if (m->of != OF_SUIT) x->party = next_draft_party(&x->m, correction_named(x, "party"));
     x->fact = party_fact_find(json_member_str(x->party, "kind"), correction_named(x, "member"));
     if ((m->of == OF_PARTY && x->party == NULL) || !correction_form_get(m->form, x->fact, &x->form))

@@ -5,6 +5,7 @@
 
 #include "app/litigation/suit/suit_corrections.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -16,20 +17,14 @@ void correction_act_fini(struct correction_act *x)
     json_decref(x->steps);
 }
 
-enum gz_err correction_refuse(const struct correction_act *x, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(x->why, words));
-    return e;
-}
-
 enum gz_err correction_refuse_outdated(const struct correction_act *x)
 {
-    return correction_refuse(x, GZ_CONFLICT, "本项刚被他人修改：请刷新页面，查看当前内容");
+    return refuse(x->why, GZ_CONFLICT, "本项刚被他人修改：请刷新页面，查看当前内容");
 }
 
 enum gz_err correction_refuse_same(const struct correction_act *x)
 {
-    return correction_refuse(x, GZ_MALFORMED, "与当前内容相同，未作修改：无需修改的请点击“取消”");
+    return refuse(x->why, GZ_MALFORMED, "与当前内容相同，未作修改：无需修改的请点击“取消”");
 }
 
 const char *correction_typed(const struct correction_act *x, const char *key)
@@ -122,8 +117,7 @@ enum gz_err correction_check_room(const struct correction_act *x, const json_t *
 {
     return json_array_size(list) < CORRECTION_ITEMS_MAX
                ? GZ_OK
-               : correction_refuse(x, GZ_MALFORMED,
-                                   "已达 40 项上限：请合并同类项目，或删除不需要的项目");
+               : refuse(x->why, GZ_MALFORMED, "已达 40 项上限：请合并同类项目，或删除不需要的项目");
 }
 
 /* --- records ---------------------------------------------------------------------------------- */
@@ -138,13 +132,12 @@ enum gz_err correction_check_files(const struct correction_act *x)
     const struct form_field *f = x->form.fields;
     while (f->key != NULL && f->type != TYPED_FILE) f++;
     if (f->key == NULL && x->r->files_n > 0)
-        return correction_refuse(x, GZ_MALFORMED, "本项不支持上传文件");
+        return refuse(x->why, GZ_MALFORMED, "本项不支持上传文件");
     if (f->key != NULL && !f->is_optional && x->r->files_n == 0)
-        return correction_refuse(x, GZ_MALFORMED, "未选择文件");
+        return refuse(x->why, GZ_MALFORMED, "未选择文件");
     for (size_t i = 0; i < x->r->files_n; i++)
         if (content_type_of(x->r->files[i])[0] == 0)
-            return correction_refuse(x, GZ_MALFORMED,
-                                     "文件须为 PDF、JPG 或 PNG：请另存或扫描后上传");
+            return refuse(x->why, GZ_MALFORMED, "文件须为 PDF、JPG 或 PNG：请另存或扫描后上传");
     return GZ_OK;
 }
 

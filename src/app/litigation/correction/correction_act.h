@@ -31,7 +31,6 @@ struct correction_told {
 };
 
 void        correction_act_fini(struct correction_act *x);
-enum gz_err correction_refuse(const struct correction_act *x, enum gz_err e, const char *words);
 enum gz_err correction_refuse_outdated(const struct correction_act *x);
 enum gz_err correction_refuse_same(const struct correction_act *x);
 /* correction_typed returns a checked field, correction_named a raw member of the request body. Both

@@ -4,19 +4,20 @@
 #include <string.h>
 
 #include "app/litigation/brought/loan_collected.h"
+#include "app/litigation/correction/correction_story.h"
+#include "app/litigation/correction/suit_difference.h"
 #include "app/litigation/draft/adverse_records.h"
+#include "app/litigation/history/judgment.h"
+#include "app/litigation/history/loan_history.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/compose_suit.h"
-#include "app/litigation/history/judgment.h"
-#include "app/litigation/history/loan_history.h"
-#include "app/litigation/correction/correction_story.h"
 #include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/correction/suit_difference.h"
-#include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -526,9 +527,9 @@ enum gz_err suit_changes_refuse(const struct suit_changes *c, struct buf *why)
 {
     if (c->rows == NULL) return GZ_OK;
     TRY(suit_changes_say(c, why));
-    TRY(buf_add_str(why, c->is_settled ? "。已无逾期未还款项：请放弃起诉；法院已收件的，请撤诉"
-                                       : "。请重新起草，再由另一人复核"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  c->is_settled ? "。已无逾期未还款项：请放弃起诉；法院已收件的，请撤诉"
+                                : "。请重新起草，再由另一人复核");
 }
 
 enum gz_err suit_check_no_news(struct db *db, const struct suit *s, uint64_t seq, struct buf *why)
@@ -536,6 +537,5 @@ enum gz_err suit_check_no_news(struct db *db, const struct suit *s, uint64_t seq
     struct loan_news news;
     TRY(loan_news_behind(db, s->matter_id, seq, &news));
     if (news.seq == 0) return GZ_OK;
-    TRY(buf_add_str(why, "该笔贷款刚有新记录，尚未核对：请重试"));
-    return GZ_BUSY;
+    return refuse(why, GZ_BUSY, "该笔贷款刚有新记录，尚未核对：请重试");
 }

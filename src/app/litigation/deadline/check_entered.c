@@ -5,6 +5,7 @@
 #include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
+#include "base/refusal.h"
 
 struct entry_check {
     const struct loan_history *history;
@@ -20,15 +21,8 @@ static enum gz_err refuse_day(const struct entry_check *x, const char *key, cons
     struct entered_place at = {0};
     while (entered_next_place(&rest, &at) && strcmp(at.member->key, key) != 0) {
     }
-    TRY(buf_add_all(x->why, "“", at.label, "”", words, day_text(day).text,
-                    "：请对照证明材料核对日期"));
-    return GZ_MALFORMED;
-}
-
-static enum gz_err refuse_course(const struct entry_check *x, const char *words)
-{
-    TRY(buf_add_str(x->why, words));
-    return GZ_CONFLICT;
+    return refuse_all(x->why, GZ_MALFORMED, "“", at.label, "”", words, day_text(day).text,
+                      "：请对照证明材料核对日期");
 }
 
 static enum gz_err check_days(const struct entry_check *x, struct date today)
@@ -59,7 +53,8 @@ static enum gz_err check_days(const struct entry_check *x, struct date today)
 static enum gz_err check_filing(const struct entry_check *x, const char *suit)
 {
     if (suit_progress_last(x->history, suit, ON(FILED)) != NULL)
-        return refuse_course(x, "本案已提交法院：补正请登记“已提交补正材料”，另行起诉请选择“另案”");
+        return refuse(x->why, GZ_CONFLICT,
+                      "本案已提交法院：补正请登记“已提交补正材料”，另行起诉请选择“另案”");
     POOL_EACH(e, x->history->events)
         if (event_name_is(e->suit, suit) && loan_event_day(e) < loan_event_day(x->event))
             return refuse_day(x, "on", "晚于本案的后续事项 ", e->on);
@@ -74,12 +69,14 @@ static enum gz_err check_course(const struct entry_check *x)
     if (x->event->kind == EVENT_FILED) return check_filing(x, suit);
     const struct loan_event *filed = suit_progress_last(x->history, suit, ON(FILED));
     if (filed == NULL)
-        return refuse_course(x, "该笔贷款下无已提交法院的此案件：请先登记“已在窗口起诉”");
+        return refuse(x->why, GZ_CONFLICT,
+                      "该笔贷款下无已提交法院的此案件：请先登记“已在窗口起诉”");
     if (on < loan_event_day(filed)) return refuse_day(x, "on", "早于法院收件日 ", filed->on);
     if (x->event->kind == EVENT_ABROAD &&
         suit_progress_domicile(x->history, x->event->suit, x->event->party) != NULL)
-        return refuse_course(x, "该被告的住所已登记：法院登记有误的，请联系法院更正；"
-                                "本行登记有误的，请撤销原记录");
+        return refuse(x->why, GZ_CONFLICT,
+                      "该被告的住所已登记：法院登记有误的，请联系法院更正；"
+                      "本行登记有误的，请撤销原记录");
     const struct date decided = loan_event_on(suit_progress_last(x->history, suit, ON(DECIDED)));
     if (loan_event_is(x->event, ON(DECISION_SERVED) | ON(FINAL_SERVED) | ON(EFFECTIVE)) &&
         on < day_number(decided) &&
@@ -100,6 +97,6 @@ enum gz_err entered_check(const struct loan_history *history, const json_t *entr
     if (json_object_get(entry, "case_no") != NULL) return GZ_OK; /* the number may be new */
     POOL_EACH(known, history->events)
         if (loan_events_are_equal(known, &event))
-            return refuse_course(&x, "该记录已存在，无需重复登记");
+            return refuse(x.why, GZ_CONFLICT, "该记录已存在，无需重复登记");
     return GZ_OK;
 }

@@ -4,11 +4,12 @@
 #include <string.h>
 
 #include "app/litigation/deadline/check_entered.h"
+#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/entered_form.h"
-#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
@@ -21,12 +22,6 @@ void event_entering_fini(struct event_entering *x)
 {
     json_decref(x->entry);
     x->entry = NULL;
-}
-
-static enum gz_err refuse_event(const struct event_entering *x, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(x->why, words));
-    return e;
 }
 
 /* --- recording -------------------------------------------------------------------------------- */
@@ -51,7 +46,7 @@ static enum gz_err store_step(void *ctx, const char *record)
                    about[0] == 0 ? "" : " about ", about);
     if (s->to == WAIVER_WAITS) TRY(waiver_add(x->by.db, &made));
     const enum gz_err e = s->to > WAIVER_WAITS ? waiver_move(x->by.db, &s->waiver, s->to) : GZ_OK;
-    if (e == GZ_CONFLICT) return refuse_event(x, e, DECIDED_MEANWHILE);
+    if (e == GZ_CONFLICT) return refuse(x->why, e, DECIDED_MEANWHILE);
     TRY(e);
     return audit_add(x->by.db, &(struct audit){.at_ms = time_to_ms(x->by.now),
                                                .action = bytes_str(s->action),
@@ -92,7 +87,7 @@ static enum gz_err need_reason(const struct event_entering *x)
 {
     return json_object_get(x->entry, "reason") != NULL
                ? GZ_OK
-               : refuse_event(x, GZ_MALFORMED, "“理由”未填写：请写明原因");
+               : refuse(x->why, GZ_MALFORMED, "“理由”未填写：请写明原因");
 }
 
 /* --- entering --------------------------------------------------------------------------------- */
@@ -137,7 +132,7 @@ static enum gz_err complete_filing(const struct event_entering *x, const json_t 
         json_object_set_new(typed, "suit", new_reference(x->loan));
     else if (!json_equal(unfiled, json_object_get(typed, "suit")) &&
              suit_progress_last(x->loan->history, said, ON(FILED)) == NULL)
-        return refuse_event(x, GZ_MALFORMED, "“所属案件”不属于该笔贷款：请从列表中选择");
+        return refuse(x->why, GZ_MALFORMED, "“所属案件”不属于该笔贷款：请从列表中选择");
     return GZ_OK;
 }
 
@@ -161,11 +156,11 @@ static enum gz_err find_standing(const struct event_entering *x, const char *mem
                                  const json_t **out)
 {
     *out = loan_deadlines_entry(x->loan, json_member_str(x->said, member));
-    if (*out == NULL) return refuse_event(x, GZ_MALFORMED, "该笔贷款未登记过该条记录：请刷新页面");
+    if (*out == NULL) return refuse(x->why, GZ_MALFORMED, "该笔贷款未登记过该条记录：请刷新页面");
     const char *state = json_member_str(*out, "state");
     return strcmp(state, "counts") == 0 || strcmp(state, "waits") == 0
                ? GZ_OK
-               : refuse_event(x, GZ_CONFLICT, "该条记录已更正、撤销或退回：请刷新页面");
+               : refuse(x->why, GZ_CONFLICT, "该条记录已更正、撤销或退回：请刷新页面");
 }
 
 static enum gz_err check_proof(const struct event_entering *x, const struct entered_form *form,
@@ -174,10 +169,10 @@ static enum gz_err check_proof(const struct event_entering *x, const struct ente
     if (old != NULL) TRY(need_reason(x));
     if (x->scan.n > 0 || json_object_get(old, "scan") != NULL) return GZ_OK;
     if (form->needs_scan)
-        return refuse_event(x, GZ_MALFORMED,
-                            "“证明材料”未上传：该事项关系到权利是否存续，请上传扫描件");
+        return refuse(x->why, GZ_MALFORMED,
+                      "“证明材料”未上传：该事项关系到权利是否存续，请上传扫描件");
     if (json_object_get(x->entry, "reason") != NULL) return GZ_OK;
-    return refuse_event(x, GZ_MALFORMED, "“证明材料”未上传：无文书的，请在说明中写明信息来源");
+    return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：无文书的，请在说明中写明信息来源");
 }
 
 /* Refuses an entry after which the loan's deadlines could no longer be counted. */
@@ -189,7 +184,7 @@ static enum gz_err check_counted(const struct event_entering *x, const struct lo
     TRY(pool_check(&scratch));
     const enum gz_err e = deadline_rows_of(history, x->loan->today, &more, &rows);
     if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
-    return refuse_event(x, e, "登记该条后将无法计算期限：请核对各项内容");
+    return refuse(x->why, e, "登记该条后将无法计算期限：请核对各项内容");
 }
 
 /* A payment notes the fee that it covers, and a correction keeps that sum (entered_events.c). */
@@ -210,7 +205,7 @@ enum gz_err enter_event(struct event_entering *x)
         json_object_del(typed, "event");
     if (json_object_get(typed, "replaces") != NULL) TRY(find_standing(x, "replaces", &old));
     if (old != NULL && !event_is_among(old, json_member_str(typed, "event")))
-        return refuse_event(x, GZ_MALFORMED, "更正不能改变事项类型：请撤销该条后另行登记");
+        return refuse(x->why, GZ_MALFORMED, "更正不能改变事项类型：请撤销该条后另行登记");
     DEFER(event_list_fini) struct event_list others = {0};
     TRY(copy_other_events(x->loan->history, old, &others));
     struct loan_history without_old = *x->loan->history; /* borrows all but its events */
@@ -258,11 +253,11 @@ enum gz_err take_back_event(struct event_entering *x)
     TRY(begin_answer(x, "taken_back", &old));
     TRY(need_reason(x));
     if (event_is_among(old, "filed") && has_sequel(x->loan, old))
-        return refuse_event(x, GZ_CONFLICT,
-                            "本案仍登记有后续事项：请先撤销后续事项；仅填写有误的，请更正");
+        return refuse(x->why, GZ_CONFLICT,
+                      "本案仍登记有后续事项：请先撤销后续事项；仅填写有误的，请更正");
     if (entered_status(old) != NULL && !json_member_is(old, "state", "waits"))
-        return refuse_event(x, GZ_CONFLICT,
-                            "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
+        return refuse(x->why, GZ_CONFLICT,
+                      "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
     if (!event_is_among(old, "waived") && entered_status(old) == NULL) return record_step(x, step);
     TRY(waiver_get(x->by.db, json_member_bytes(old, "record"), &step.waiver));
     step.to = WAIVER_TAKEN_BACK;
@@ -294,10 +289,10 @@ static enum gz_err review_waiver(struct event_entering *x, const char *event,
     const json_t *asked;
     TRY(begin_answer(x, event, &asked));
     if (strcmp(json_member_str(asked, "state"), "waits") != 0)
-        return refuse_event(x, GZ_CONFLICT, "该条记录不是待复核状态：请刷新页面");
+        return refuse(x->why, GZ_CONFLICT, "该条记录不是待复核状态：请刷新页面");
     TRY(waiver_get(x->by.db, json_member_bytes(asked, "record"), &step.waiver));
     if (permit_is_same_person(x->by.permit, &(struct thing){.did = step.waiver.asked_by}))
-        return refuse_event(x, GZ_DENIED, "本人提出的申请须由另一人复核");
+        return refuse(x->why, GZ_DENIED, "本人提出的申请须由另一人复核");
     if (step.to == WAIVER_SENT_BACK) TRY(need_reason(x));
     step.waiver.state = WAIVER_WAITS;
     return entered_status(asked) != NULL ? review_status(x, asked, step) : record_step(x, step);
@@ -329,12 +324,12 @@ enum gz_err ask_for_status(struct event_entering *x)
     assert(status != NULL);
     (void)date_encode(x->loan->today, today);
     if (strcmp(json_member_str(x->entry, "on"), today) > 0)
-        return refuse_event(x, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
+        return refuse(x->why, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
     if (strcmp(json_member_str(x->entry, "until"), today) > 0)
-        return refuse_event(x, GZ_MALFORMED, "“转让通知送达日”晚于今日：请在送达后补填");
+        return refuse(x->why, GZ_MALFORMED, "“转让通知送达日”晚于今日：请在送达后补填");
     json_array_foreach(x->loan->entries, i, other)
         if (entered_status(other) == status && json_member_is(other, "state", "waits"))
-            return refuse_event(x, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
+            return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
     return record_step(x, (struct recorded_step){
                               .action = "loan_status_asked", .title = status, .to = WAIVER_WAITS});
 }
@@ -355,8 +350,8 @@ static enum gz_err read_about_row(struct event_entering *x, const char *event, c
         *row = json_array_get(x->loan->rows, i);
         n++;
     }
-    if (n == 0) return refuse_event(x, GZ_CONFLICT, "该笔贷款当前无此期限：请刷新页面");
-    if (n > 1) return refuse_event(x, GZ_MALFORMED, "存在多项同类期限：请指定借据、当事人或财产");
+    if (n == 0) return refuse(x->why, GZ_CONFLICT, "该笔贷款当前无此期限：请刷新页面");
+    if (n > 1) return refuse(x->why, GZ_MALFORMED, "存在多项同类期限：请指定借据、当事人或财产");
     return json_object_update_new(x->entry, entered_row_members(*row)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -365,7 +360,7 @@ enum gz_err note_court_asked(struct event_entering *x)
     const json_t *row = NULL;
     TRY(read_about_row(x, "asked", &row));
     if (strcmp(json_member_str(row, "who"), "court") != 0)
-        return refuse_event(x, GZ_CONFLICT, "该期限不是法院的期限，询问不会使其中止：请办理或放弃");
+        return refuse(x->why, GZ_CONFLICT, "该期限不是法院的期限，询问不会使其中止：请办理或放弃");
     return record_step(x, (struct recorded_step){.action = "suit_court_asked",
                                                  .title = entered_form_of("asked")->title});
 }
@@ -394,7 +389,7 @@ enum gz_err waive_right(struct event_entering *x)
     const json_t *row = NULL;
     TRY(read_about_row(x, "waived", &row));
     const char *obstacle = waive_right_obstacle(x->loan->history, row, x->loan->today);
-    if (obstacle != NULL) return refuse_event(x, GZ_CONFLICT, obstacle);
+    if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);
     TRY(need_reason(x));
     return record_step(x, (struct recorded_step){.action = "suit_waiver_asked",
                                                  .title = entered_form_of("waived")->title,

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -245,6 +246,5 @@ enum gz_err right_findings_refuse(const struct suit_findings *f, struct buf *why
         is_stopped = true;
     }
     if (!is_stopped) return GZ_OK;
-    TRY(buf_add_str(why, advice_on_page(ADVICE_RIGHT_OVER)));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, advice_on_page(ADVICE_RIGHT_OVER));
 }

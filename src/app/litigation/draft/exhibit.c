@@ -7,6 +7,7 @@
 #include "app/record/make_record.h"
 #include "app/record/publish_stop.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "intake/json_item.h"
@@ -86,15 +87,11 @@ static enum gz_err exhibit_record(struct recording *x, const char *text, struct 
     struct intake_item           item;
     struct intake_answer         answer;
     TRY(json_item_read(x->reader, bytes_str(text), 0, now, &parts, &item));
-    if (item.defects_n > 0) {
-        (void)buf_addf(why, "%s：%s", e->title, item.defects[0].hint);
-        return GZ_MALFORMED;
-    }
+    if (item.defects_n > 0)
+        return refusef(why, GZ_MALFORMED, "%s：%s", e->title, item.defects[0].hint);
     TRY(record_make_of(x->bank, x->db, &item, &help, 0, now, &answer));
-    if (answer.result != INTAKE_ACCEPTED) {
-        (void)buf_addf(why, "%s：%s", e->title, answer.hint);
-        return GZ_CONFLICT;
-    }
+    if (answer.result != INTAKE_ACCEPTED)
+        return refusef(why, GZ_CONFLICT, "%s：%s", e->title, answer.hint);
     (void)snprintf(e->id, sizeof e->id, "%s", answer.record.uuid);
     return matter_session_keep(x->db, &matter);
 }

@@ -3,11 +3,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/docket.h"
 #include "app/form/form.h"
 #include "app/litigation/filing/filing_news.h"
-#include "app/docket.h"
 #include "app/litigation/filing/site_news.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -141,8 +142,8 @@ enum gz_err changed_filing_check_sending(const struct litigation *l, int64_t fil
     const bool is_redrafted = !hash_eq(f.approved, s.content);
     if (!is_redrafted) TRY(suit_changes_find(l, &s, &c));
     if (!is_redrafted && c.rows == NULL) return GZ_OK;
-    TRY(buf_add_str(why, is_redrafted ? "本案已重新起草，原材料未提交：请复核后再提交" : NOT_SENT));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  is_redrafted ? "本案已重新起草，原材料未提交：请复核后再提交" : NOT_SENT);
 }
 
 /* --- what was told ---------------------------------------------------------------------------- */
@@ -326,11 +327,10 @@ enum gz_err changed_filing_pass(struct db *db, const struct suit *s, struct amen
 static enum gz_err give_reason(struct db *db, const struct account *by, struct changed_filing *c,
                                struct bytes reason, struct buf *why)
 {
-    if (form_trim(reason).n == 0 || reason.n > DECISION_MAX) {
-        TRY(buf_add_str(why, "按原内容继续须写明理由（最多133个汉字），再由另一位复核人确认；"
-                             "或向法院申请变更、撤诉"));
-        return GZ_MALFORMED;
-    }
+    if (form_trim(reason).n == 0 || reason.n > DECISION_MAX)
+        return refuse(why, GZ_MALFORMED,
+                      "按原内容继续须写明理由（最多133个汉字），再由另一位复核人确认；"
+                      "或向法院申请变更、撤诉");
     c->task.reason_by = by->id;
     (void)snprintf(c->task.reason, sizeof c->task.reason, "%.*s", (int)reason.n,
                    (const char *)reason.p);
@@ -342,10 +342,8 @@ static enum gz_err confirm_reason(struct db *db, const struct account *by,
                                   const struct changed_filing *c, struct bytes reason,
                                   struct buf *why)
 {
-    if (reason.n > 0 && !bytes_eq(reason, bytes_str(c->task.reason))) {
-        TRY(buf_add_str(why, "待确认的理由已变更：请先查看当前理由"));
-        return GZ_CONFLICT;
-    }
+    if (reason.n > 0 && !bytes_eq(reason, bytes_str(c->task.reason)))
+        return refuse(why, GZ_CONFLICT, "待确认的理由已变更：请先查看当前理由");
     TRY(change_task_end(db, c->filing.id));
     return note_act(db, &c->filing, by->name, "suit_change_confirmed", c->task.reason);
 }

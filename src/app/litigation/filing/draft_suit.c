@@ -5,23 +5,24 @@
 #include <string.h>
 #include <time.h>
 
+#include "app/litigation/correction/correction_story.h"
 #include "app/litigation/deadline/business_stop.h"
+#include "app/litigation/draft/adverse_records.h"
+#include "app/litigation/draft/check_suit.h"
+#include "app/litigation/draft/contract_signature.h"
+#include "app/litigation/draft/loan_findings.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/filing/suit_demands.h"
-#include "app/litigation/draft/adverse_records.h"
-#include "app/litigation/draft/contract_signature.h"
-#include "app/litigation/draft/check_suit.h"
-#include "app/litigation/draft/loan_findings.h"
-#include "app/litigation/correction/correction_story.h"
-#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/join_matters.h"
 #include "app/record/publish_stop.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -155,10 +156,7 @@ enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_re
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     bool is_held;
     TRY(business_stop_holds(l, d->loan.facts.matter_id, now, &is_held));
-    if (is_held) {
-        TRY(buf_add_str(why, BUSINESS_STOP_REFUSAL));
-        return GZ_BUSY;
-    }
+    if (is_held) return refuse(why, GZ_BUSY, BUSINESS_STOP_REFUSAL);
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     suit_findings_decide(&d->loan.findings, r->decisions);
     d->mended = json_object();
@@ -167,10 +165,7 @@ enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_re
     TRY(suit_demands_take_in(l, &d->loan, d->mended));
     TRY(loan_findings_set_books(&d->loan.claim, &d->loan.findings, d->loan.suit));
     TRY(join_rules(&d->loan));
-    if (d->loan.findings.stops > 0) {
-        (void)buf_add_str(why, "筛查未通过，未起草");
-        return GZ_CONFLICT;
-    }
+    if (d->loan.findings.stops > 0) return refuse(why, GZ_CONFLICT, "筛查未通过，未起草");
     TRY(filings_wait_known(l, why));
     TRY(evidence_link(l, &d->loan.facts, &d->loan.claim, d->loan.suit, &d->links));
     TRY(evidence_links_tell(d->links, &d->loan.findings));
@@ -216,10 +211,8 @@ static enum gz_err check_unchanged(const struct litigation *l, const struct acco
     DEFER(suit_fini) struct suit now = {0};
     TRY(suit_get(l->db, bytes_str(d->suit.reference), &now));
     if (now.version != d->suit.version || now.state != d->suit.state ||
-        suit_step(&now.state, SUIT_DRAFT) != GZ_OK) {
-        (void)buf_add_str(why, "本案已被他人同时办理：请先查看当前状态");
-        return GZ_CONFLICT;
-    }
+        suit_step(&now.state, SUIT_DRAFT) != GZ_OK)
+        return refuse(why, GZ_CONFLICT, "本案已被他人同时办理：请先查看当前状态");
     return note_draft(l, by, d);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/advice.h"
+#include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/court_rules.h"
@@ -16,11 +17,11 @@
 #include "app/litigation/filing/site_news.h"
 #include "app/litigation/filing/suit_demands.h"
 #include "app/litigation/filing/upload_files.h"
-#include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/verify_evidence.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -34,12 +35,6 @@
 #include "store/robot/robot_task.h"
 
 static const char nothing_new[] = "无新材料可补交：请先修改材料并经复核";
-
-static enum gz_err refuse_filing(struct buf *why, enum gz_err e, const char *sentence)
-{
-    (void)buf_add_str(why, sentence);
-    return e;
-}
 
 /* --- what a court has already ----------------------------------------------------------------- */
 
@@ -98,7 +93,7 @@ static enum gz_err find_suit(const struct litigation *l, struct bytes reference,
                              struct buf *why)
 {
     const enum gz_err e = suit_get(l->db, reference, s);
-    return e == GZ_MISSING ? refuse_filing(why, e, "该编号的案件不存在") : e;
+    return e == GZ_MISSING ? refuse(why, e, "该编号的案件不存在") : e;
 }
 
 static enum gz_err find_court(const struct litigation *l, struct bytes name,
@@ -107,8 +102,8 @@ static enum gz_err find_court(const struct litigation *l, struct bytes name,
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(l->db, &feed));
     const enum gz_err e = court_code_of(&feed, name, code);
-    if (e == GZ_BUSY) return refuse_filing(why, e, "尚未获取法院的受理规则：请稍后重试");
-    return e == GZ_MISSING ? refuse_filing(why, e, "受诉法院不在在线受理的法院之列") : e;
+    if (e == GZ_BUSY) return refuse(why, e, "尚未获取法院的受理规则：请稍后重试");
+    return e == GZ_MISSING ? refuse(why, e, "受诉法院不在在线受理的法院之列") : e;
 }
 
 static enum gz_err make_parcel(const struct litigation *l, const struct suit *s,
@@ -124,8 +119,7 @@ static enum gz_err make_parcel(const struct litigation *l, const struct suit *s,
         e = filing_parcel_of_suit(l, suit, s, code, out);
     }
     if (e == GZ_MALFORMED) /* such as one that was taken over from the court's list */
-        return refuse_filing(why, GZ_CONFLICT,
-                             "原稿不完整，无法生成文书：请先重新起草，由另一人复核");
+        return refuse(why, GZ_CONFLICT, "原稿不完整，无法生成文书：请先重新起草，由另一人复核");
     return e;
 }
 
@@ -139,12 +133,11 @@ enum gz_err filing_check_sizes(const struct litigation *l, const struct filing_p
     const uint64_t max = court_file_max(&feed, "code", json_member_bytes(p->filing, "court"));
     for (size_t i = 0; i < p->files_n; i++) {
         if (p->files[i].size <= max) continue;
-        TRY(buf_addf(why,
-                     "有一份文件为 %llu MB，法院在线收件上限为 %llu MB：请重新起草，"
-                     "改用缩小的副本；无法生成副本的，请携原件到立案窗口提交",
-                     (unsigned long long)((p->files[i].size + MB - 1) / MB),
-                     (unsigned long long)(max / MB)));
-        return GZ_CONFLICT;
+        return refusef(why, GZ_CONFLICT,
+                       "有一份文件为 %llu MB，法院在线收件上限为 %llu MB：请重新起草，"
+                       "改用缩小的副本；无法生成副本的，请携原件到立案窗口提交",
+                       (unsigned long long)((p->files[i].size + MB - 1) / MB),
+                       (unsigned long long)(max / MB));
     }
     return GZ_OK;
 }
@@ -195,7 +188,7 @@ static enum gz_err make_supplement(const struct suit_filings *has, const struct 
     DEFER(supplement_request_fini) struct supplement_request request = {0};
     TRY(read_request(has, p->filing, &request));
     DEFER(json_unref) json_t *added = asked_supplement_members(&request.asked);
-    if (json_object_size(added) == 0) return refuse_filing(why, GZ_CONFLICT, nothing_new);
+    if (json_object_size(added) == 0) return refuse(why, GZ_CONFLICT, nothing_new);
     TRY(add_replies(has->l, s, request.status, added));
     json_t *line =
         json_pack("{s:s, s:s, s:O, s:s}", "reference", f->reference, "kind", "supplement", "court",
@@ -230,9 +223,9 @@ static enum gz_err check_way(const struct litigation *l, const struct suit_filin
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (site != NULL) site->first = s;
     if ((e == GZ_OK) == (site != NULL)) return GZ_OK;
-    return refuse_filing(why, GZ_CONFLICT,
-                         site == NULL ? advice_on_page(ADVICE_FILE_ON_SITE)
-                                      : "本案已通过法院接口提交，不能再通过网站提交");
+    return refuse(why, GZ_CONFLICT,
+                  site == NULL ? advice_on_page(ADVICE_FILE_ON_SITE)
+                               : "本案已通过法院接口提交，不能再通过网站提交");
 }
 
 /* The filing keeps what a robot types and hands in, as it keeps a line for the interface. */
@@ -279,7 +272,7 @@ static enum gz_err keep_named_papers(const json_t *filing, struct site_parcel *p
     for (size_t i = n; i < p->n; i++) buf_fini(&p->papers[i].pdf);
     p->n = n;
     if (n > 0) return GZ_OK;
-    return refuse_filing(why, GZ_CONFLICT, nothing_new);
+    return refuse(why, GZ_CONFLICT, nothing_new);
 }
 
 /* Robots have it from here on: nothing else sends it. In the transaction. */
@@ -366,7 +359,7 @@ static enum gz_err check_approved(const struct litigation *l, const struct suit 
     DEFER(suit_fini) struct suit now = {0};
     TRY(suit_get(l->db, bytes_str(s->reference), &now));
     if (now.state == SUIT_APPROVED && hash_eq(now.content, s->content)) return GZ_OK;
-    return refuse_filing(why, GZ_CONFLICT, "只能提交已复核的诉讼：请先由另一人批准");
+    return refuse(why, GZ_CONFLICT, "只能提交已复核的诉讼：请先由另一人批准");
 }
 
 /* The suit whose papers are handed in, as it was found before they were made. */
@@ -379,8 +372,8 @@ struct approved_papers {
 static enum gz_err refuse_if_told(enum filing_task told, struct buf *why)
 {
     if (told == FILING_TASK_NONE) return GZ_OK;
-    return refuse_filing(why, told == FILING_TASK_IN_FLIGHT ? GZ_BUSY : GZ_CONFLICT,
-                         filing_task_sentence(told));
+    return refuse(why, told == FILING_TASK_IN_FLIGHT ? GZ_BUSY : GZ_CONFLICT,
+                  filing_task_sentence(told));
 }
 
 static enum gz_err store_filing(const struct litigation *l, const struct account *by,
@@ -438,7 +431,7 @@ static enum gz_err name_batch(struct filing *f, struct filing_parcel *p, struct 
 {
     if (batch.n == 0) return GZ_OK;
     if (batch.n > FILING_BATCH_MAX)
-        return refuse_filing(why, GZ_MALFORMED, "批次名称最多 20 个字：请缩短");
+        return refuse(why, GZ_MALFORMED, "批次名称最多 20 个字：请缩短");
     memcpy(f->batch, batch.p, batch.n);
     f->batch[batch.n] = 0;
     json_t *name = json_stringn((const char *)batch.p, batch.n);
@@ -470,10 +463,10 @@ static enum gz_err choose_filing(const struct suit_filings *has, const struct su
         return GZ_OK;
     }
     if (filing_court_says(&has->first, BYTES_LIT("returned refused withdrawn deemed_withdrawn")))
-        return refuse_filing(why, GZ_CONFLICT,
-                             "本案在法院已了结：如需重新起诉，请先放弃本案，再为该笔贷款重新起草");
+        return refuse(why, GZ_CONFLICT,
+                      "本案在法院已了结：如需重新起诉，请先放弃本案，再为该笔贷款重新起草");
     if (!filing_court_says(&has->first, BYTES_LIT("supplement_due")))
-        return refuse_filing(why, GZ_CONFLICT, filing_task_sentence(FILING_TASK_USE_SUPPLEMENT));
+        return refuse(why, GZ_CONFLICT, filing_task_sentence(FILING_TASK_USE_SUPPLEMENT));
     return name_filing(f, s, "supplement", "B", has->n);
 }
 
@@ -516,7 +509,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     if (site != NULL) TRY(keep_named_papers(p.filing, &site->parcel, why));
     TRY(name_batch(&f, &p, batch, why));
     const enum gz_err e = filing_seal(l->bank, l->db, &f, &p);
-    if (e == GZ_LIMIT) return refuse_filing(why, e, "案件数据超过法院一件申请的上限");
+    if (e == GZ_LIMIT) return refuse(why, e, "案件数据超过法院一件申请的上限");
     TRY(e);
     return store_filing(l, by, &approved, &f, &p, site, why);
 }
@@ -555,7 +548,7 @@ enum gz_err suit_has_interface(const struct litigation *l, struct bytes referenc
     TRY(suit_open(buf_bytes(&text), &suit));
     TRY(court_feed_get(l->db, &feed));
     const enum gz_err e = court_code_of(&feed, suit_facts_of(suit)->court, code);
-    if (e == GZ_BUSY) return refuse_filing(why, e, "尚未获取法院的受理规则：请稍后重试");
+    if (e == GZ_BUSY) return refuse(why, e, "尚未获取法院的受理规则：请稍后重试");
     *has = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -580,19 +573,18 @@ static enum gz_err choose_request(const struct suit_filings *has, const struct s
     const struct filing      *last = what == SUIT_WITHDRAWAL ? &has->withdrawal : &has->amendment;
     struct site_filing        on_site;
     if (site_filing_get(has->l->db, has->first.id, &on_site) == GZ_OK)
-        return refuse_filing(why, GZ_CONFLICT, advice_on_page(r->on_site));
+        return refuse(why, GZ_CONFLICT, advice_on_page(r->on_site));
     if (has->first.context.state != FILING_FILED)
-        return refuse_filing(why, GZ_CONFLICT, advice_on_page(r->not_there));
+        return refuse(why, GZ_CONFLICT, advice_on_page(r->not_there));
     const bool is_there = last->context.state == FILING_FILED;
     if (what == SUIT_WITHDRAWAL && is_there && !filing_court_says(last, BYTES_LIT("refused")))
-        return refuse_filing(why, GZ_CONFLICT, "撤诉申请已提交：请等待法院办理");
+        return refuse(why, GZ_CONFLICT, "撤诉申请已提交：请等待法院办理");
     TRY(name_filing(f, s, r->kind, r->mark, has->n));
     if (last->id == 0 || is_there || last->context.state == FILING_DROPPED) return GZ_OK;
     bool is_of_motion = false;
     TRY(motion_row_exists(has->l->db, bytes_str(last->reference), &is_of_motion));
     if (is_of_motion)
-        return refuse_filing(why, GZ_CONFLICT,
-                             "已有一份同类申请在办理中：请先在案件页办结或放弃该申请");
+        return refuse(why, GZ_CONFLICT, "已有一份同类申请在办理中：请先在案件页办结或放弃该申请");
     f->id = last->id;
     (void)snprintf(f->reference, sizeof f->reference, "%s", last->reference);
     return GZ_OK;
@@ -608,7 +600,7 @@ enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
     if (!bytes_starts(request.pdf, BYTES_LIT("%PDF-")))
-        return refuse_filing(why, GZ_MALFORMED, advice_on_page(r->no_paper));
+        return refuse(why, GZ_MALFORMED, advice_on_page(r->no_paper));
     TRY(find_suit(l, reference, &s, why));
     TRY(filings_wait_known(l, why));
     TRY(read_filings(l, s.id, &has));
@@ -675,8 +667,7 @@ static enum gz_err refuse_at_obstacle(const struct court_answer *a, struct buf *
 {
     const char *obstacle = court_obstacle(a);
     if (obstacle == NULL) return GZ_OK;
-    TRY(buf_add_str(why, obstacle));
-    return GZ_IO;
+    return refuse(why, GZ_IO, obstacle);
 }
 
 static enum gz_err ask_for_check(struct court_client *c, const struct filing_parcel *p,
@@ -689,10 +680,9 @@ static enum gz_err ask_for_check(struct court_client *c, const struct filing_par
     TRY(court_call(c, "/v1/check", "application/x-ndjson", buf_bytes(&line), &a));
     TRY(refuse_at_obstacle(&a, why));
     json_t *first = json_array_get(json_object_get(a.body, "results"), 0);
-    if (a.outcome != COURT_DONE || first == NULL) {
-        (void)buf_addf(why, "法院平台未答复：请稍后重试 (%s)", a.code[0] == 0 ? "-" : a.code);
-        return GZ_IO;
-    }
+    if (a.outcome != COURT_DONE || first == NULL)
+        return refusef(why, GZ_IO, "法院平台未答复：请稍后重试 (%s)",
+                       a.code[0] == 0 ? "-" : a.code);
     json_decref(*result);
     *result = json_incref(first);
     return GZ_OK;

@@ -10,6 +10,7 @@
 #include "app/loan/loan_facts.h"
 #include "app/record/lookup_hash.h"
 #include "app/record/notice_lost_time.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -43,10 +44,8 @@ enum gz_err filings_wait_known(const struct litigation *l, struct buf *why)
     while (!is_known) {
         TRY(are_known(l, &is_known));
         if (is_known) return GZ_OK;
-        if (clock_monotonic_ms() > until_ms) {
-            (void)buf_add_str(why, "正在向法院核对本行已提交的诉讼，以免重复起诉：请稍后重试");
-            return GZ_BUSY;
-        }
+        if (clock_monotonic_ms() > until_ms)
+            return refuse(why, GZ_BUSY, "正在向法院核对本行已提交的诉讼，以免重复起诉：请稍后重试");
         litigation_pause(l, KNOWN_POLL_MS);
     }
     return GZ_OK;
@@ -193,10 +192,8 @@ enum gz_err found_filing_settle(struct db *db, const struct account *by, struct 
                                 struct buf *why)
 {
     DEFER(found_filing_fini) struct found_filing f = {0};
-    if (!account_may(by, ACT_RESTORE_SETTLE)) {
-        (void)buf_add_str(why, permission_refusal(ACT_RESTORE_SETTLE));
-        return GZ_DENIED;
-    }
+    if (!account_may(by, ACT_RESTORE_SETTLE))
+        return refuse(why, GZ_DENIED, permission_refusal(ACT_RESTORE_SETTLE));
     DB_BEGIN(db);
     TRY(get_open(db, reference, &f, why));
     f.state = FOUND_NOTED;
@@ -212,8 +209,7 @@ static enum gz_err check_is_suit(struct db *db, struct bytes reference, struct b
     TRY(get_open(db, reference, &f, why));
     DEFER(json_unref) json_t *status = json_loadb((const char *)f.status.p, f.status.n, 0, NULL);
     if (strcmp(json_member_str(status, "kind"), "first_instance") == 0) return GZ_OK;
-    (void)buf_add_str(why, "该申请属于另一案件：请先指定该案件的贷款，本申请随后自动接管");
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, "该申请属于另一案件：请先指定该案件的贷款，本申请随后自动接管");
 }
 
 enum gz_err found_filing_assign(const struct litigation *l, const struct account *by,

@@ -6,6 +6,7 @@
 #include "app/litigation/filing/seal_service.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/record/loan_text.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
@@ -129,8 +130,7 @@ enum gz_err seals_refuse_open(const struct suit_seals *s, struct buf *why)
         TRY(buf_add_all(why, between, p->title));
         between = "、";
     }
-    TRY(buf_add_str(why, "尚未盖章：请打印盖章，通过“上传盖章件”上传后再提交"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, "尚未盖章：请打印盖章，通过“上传盖章件”上传后再提交");
 }
 
 const struct paper_seal *suit_seals_find(const struct suit_seals *s, struct bytes name)
@@ -204,8 +204,7 @@ enum gz_err suit_check_sealable(const struct litigation *l, const struct account
 {
     uint64_t seq;
     if (s->state == SUIT_APPROVED) return suit_check_fresh(l, by, s, &seq, why);
-    (void)buf_add_str(why, "批准后方可盖章：请先由另一人复核");
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, "批准后方可盖章：请先由另一人复核");
 }
 
 /* --- what goes to a court --------------------------------------------------------------------- */

@@ -4,15 +4,16 @@
 #include <string.h>
 
 #include "app/advice.h"
+#include "app/litigation/correction/suit_changes.h"
+#include "app/litigation/deadline/right_findings.h"
+#include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/suit_demands.h"
-#include "app/litigation/deadline/right_findings.h"
-#include "app/litigation/correction/suit_changes.h"
-#include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/join_matters.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "store/evidence/audit.h"
@@ -22,12 +23,6 @@
 static const char wrong_state[] = "本案当前状态不支持该操作";
 static const char drafted_anew[] = "本案已重新起草：请先查看新版本";
 
-static enum gz_err refuse_review(struct buf *why, enum gz_err e, const char *sentence)
-{
-    (void)buf_add_str(why, sentence);
-    return e;
-}
-
 /* A suit is dropped by whoever has drafted it, or could review it. */
 static enum gz_err check_reviewer(const struct account *by, enum suit_act act, const struct suit *s,
                                   struct buf *why)
@@ -36,9 +31,8 @@ static enum gz_err check_reviewer(const struct account *by, enum suit_act act, c
     const bool is_own = permit_is_same_person(&review, &(struct thing){.did = s->drafted_by});
     if (act == SUIT_DROP && is_own) return GZ_OK;
     const enum act asked = act == SUIT_DROP ? ACT_SUIT_DROP : ACT_SUIT_REVIEW;
-    if (!account_may(by, ACT_SUIT_REVIEW))
-        return refuse_review(why, GZ_DENIED, permission_refusal(asked));
-    return is_own ? refuse_review(why, GZ_DENIED, "本人起草的诉讼须由另一人复核") : GZ_OK;
+    if (!account_may(by, ACT_SUIT_REVIEW)) return refuse(why, GZ_DENIED, permission_refusal(asked));
+    return is_own ? refuse(why, GZ_DENIED, "本人起草的诉讼须由另一人复核") : GZ_OK;
 }
 
 enum gz_err suit_may_review(const struct account *by, enum suit_act act, const struct suit *s,
@@ -46,7 +40,7 @@ enum gz_err suit_may_review(const struct account *by, enum suit_act act, const s
 {
     enum suit_state state = s->state;
     TRY(check_reviewer(by, act, s, why));
-    return suit_step(&state, act) == GZ_OK ? GZ_OK : refuse_review(why, GZ_CONFLICT, wrong_state);
+    return suit_step(&state, act) == GZ_OK ? GZ_OK : refuse(why, GZ_CONFLICT, wrong_state);
 }
 
 /* What was read for an approval before its transaction. */
@@ -69,7 +63,7 @@ static enum gz_err check_content(const struct litigation *l, const struct suit_r
     DEFER(suit_close) struct opened_suit *suit = NULL;
     const struct suit_defects            *defects;
     bool                                  has_notices = basis->findings.warnings > 0;
-    if (!hash_eq(basis->content, s->content)) return refuse_review(why, GZ_CONFLICT, drafted_anew);
+    if (!hash_eq(basis->content, s->content)) return refuse(why, GZ_CONFLICT, drafted_anew);
     TRY(right_findings_refuse(&basis->findings, why));
     TRY(suit_text_open(l->bank, l->db, s, &text));
     TRY(suit_open(buf_bytes(&text), &suit));
@@ -77,11 +71,11 @@ static enum gz_err check_content(const struct litigation *l, const struct suit_r
     for (const struct suit_defect *d = defects->first; d != NULL; d = d->next) {
         if (right_findings_replace(d->rule)) continue;
         if (finding_row(d->rule)->level == FINDING_STOP)
-            return refuse_review(why, GZ_CONFLICT, advice_on_page(ADVICE_NOT_PASSED));
+            return refuse(why, GZ_CONFLICT, advice_on_page(ADVICE_NOT_PASSED));
         has_notices = true;
     }
     if (has_notices && !r->is_confirmed)
-        return refuse_review(why, GZ_CONFLICT, advice_on_page(ADVICE_UNCONFIRMED));
+        return refuse(why, GZ_CONFLICT, advice_on_page(ADVICE_UNCONFIRMED));
     return GZ_OK;
 }
 
@@ -89,10 +83,9 @@ static enum gz_err check_review(const struct account *by, const struct suit_revi
                                 const struct suit *s, struct buf *why)
 {
     TRY(check_reviewer(by, r->act, s, why));
-    if (r->version != 0 && r->version != s->version)
-        return refuse_review(why, GZ_CONFLICT, drafted_anew);
+    if (r->version != 0 && r->version != s->version) return refuse(why, GZ_CONFLICT, drafted_anew);
     if (r->act != SUIT_APPROVE && (!text_says_something(r->reason) || r->reason.n > SUIT_NOTE_MAX))
-        return refuse_review(why, GZ_MALFORMED, "请说明理由，最多166个汉字");
+        return refuse(why, GZ_MALFORMED, "请说明理由，最多166个汉字");
     return GZ_OK;
 }
 
@@ -150,9 +143,8 @@ static enum gz_err check_replies(const struct litigation *l, const struct suit *
     DEFER(suit_demands_fini) struct suit_demands d = {0};
     TRY(suit_demands_read(l, s->matter_id, s, &d));
     if (!d.has_other_replies) return GZ_OK;
-    return refuse_review(
-        why, GZ_CONFLICT,
-        "起草后对法院的答复有变更，补正说明仍为原内容：请重新起草，再由另一人复核");
+    return refuse(why, GZ_CONFLICT,
+                  "起草后对法院的答复有变更，补正说明仍为原内容：请重新起草，再由另一人复核");
 }
 
 /* An agreement drops the draft that exists. This stops one that was begun at the same moment. */
@@ -164,7 +156,7 @@ static enum gz_err check_no_settlement(struct db *db, const struct suit *s, stru
     if (!settlement_holds(state)) return GZ_OK;
     const enum gz_err e = filing_get(db, bytes_str(s->reference), &f);
     if (e != GZ_MISSING) return e;
-    return refuse_review(why, GZ_CONFLICT, "和解方案履行中：借款人违约后方可起诉");
+    return refuse(why, GZ_CONFLICT, "和解方案履行中：借款人违约后方可起诉");
 }
 
 enum gz_err suit_check_fresh(const struct litigation *l, const struct account *by,
@@ -179,7 +171,7 @@ enum gz_err suit_check_fresh(const struct litigation *l, const struct account *b
     if (!c.is_settled || drop_settled(l, by, s, c.seq) != GZ_OK)
         return suit_changes_refuse(&c, why);
     TRY(suit_changes_say(&c, why));
-    return refuse_review(why, GZ_CONFLICT, "。已无逾期未还款项，本案已放弃起诉");
+    return refuse(why, GZ_CONFLICT, "。已无逾期未还款项，本案已放弃起诉");
 }
 
 /* Before the transaction, since it may read the whole loan. What else is wrong is told there. */
@@ -207,7 +199,7 @@ enum gz_err suit_review(const struct litigation *l, const struct account *by,
     const bool may_be_pending = r->act == SUIT_DROP && !suit_progress_has_ended(l, r->reference);
     DB_BEGIN(l->db);
     enum gz_err e = suit_get(l->db, r->reference, &s);
-    if (e == GZ_MISSING) return refuse_review(why, e, "该编号的案件不存在");
+    if (e == GZ_MISSING) return refuse(why, e, "该编号的案件不存在");
     TRY(e);
     TRY(check_review(by, r, &s, why));
     if (r->act == SUIT_APPROVE) {
@@ -221,7 +213,7 @@ enum gz_err suit_review(const struct litigation *l, const struct account *by,
         return GZ_CONFLICT;
     }
     e = suit_step(&s.state, r->act);
-    if (e != GZ_OK) return refuse_review(why, e, wrong_state);
+    if (e != GZ_OK) return refuse(why, e, wrong_state);
     TRY(store_review(l, by, r, now.s * 1000 + now.ns / 1000000, &s));
     return db_commit(l->db);
 }

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/pdf_tool.h"
 #include "document/recognition/stamped_sheet.h"
@@ -314,13 +315,11 @@ static enum gz_err read_next_sheet(const struct pile_work *w, struct buf *why)
     DEFER(pile_sheet_fini) struct pile_sheet s = {.number = p->read + 1};
     const struct pile_file                  *file = p->files;
     unsigned                                 page = p->read;
-    if (w->r == NULL && p->sheets != p->pages_n) {
-        (void)buf_addf(why,
+    if (w->r == NULL && p->sheets != p->pages_n)
+        return refusef(why, GZ_CONFLICT,
                        "需盖章的文书共 %zu 页，扫描件为 %u 页。本机未启用图像识别，"
                        "只能按打印顺序对应：请按顺序单面重新扫描，或逐份上传",
                        p->pages_n, p->sheets);
-        return GZ_CONFLICT;
-    }
     for (; page >= file->sheets; file++) page -= file->sheets;
     const enum gz_err e = stamped_sheet_read(w->r, buf_bytes(&file->content), page, &s.read);
     if (e == GZ_MALFORMED || e == GZ_LIMIT) return note_stranger(w, s.number);
@@ -422,10 +421,8 @@ static enum gz_err copy_order(const struct pile_order *o, struct pile *p, struct
     for (size_t i = 0; i < o->files_n; i++) {
         struct pile_file *f = &p->files[p->files_n++];
         TRY(scan_count_sheets(o->files[i], &f->sheets, why));
-        if (f->sheets > PILE_SHEETS_MAX - p->sheets) {
-            (void)buf_addf(why, "每次最多上传 %d 页：请分次上传", PILE_SHEETS_MAX);
-            return GZ_LIMIT;
-        }
+        if (f->sheets > PILE_SHEETS_MAX - p->sheets)
+            return refusef(why, GZ_LIMIT, "每次最多上传 %d 页：请分次上传", PILE_SHEETS_MAX);
         TRY(buf_add(&f->content, o->files[i]));
         p->sheets += f->sheets;
         p->size += f->content.n;

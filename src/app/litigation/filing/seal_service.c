@@ -2,6 +2,7 @@
 
 #include "app/litigation/filing/seal_pile.h"
 #include "app/litigation/suit/suit_text.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "document/pdf_pages.h"
@@ -49,8 +50,7 @@ static enum gz_err write_request(const struct seal_order *o, const struct paper_
 
 static enum gz_err refuse_silence(struct buf *why)
 {
-    (void)buf_add_str(why, "签章服务响应超时，本案未盖章：请稍后重试" ON_PAPER);
-    return GZ_BUSY;
+    return refuse(why, GZ_BUSY, "签章服务响应超时，本案未盖章：请稍后重试" ON_PAPER);
 }
 
 static enum gz_err ask_service(const struct seal_order *o, struct bytes body,
@@ -79,8 +79,7 @@ static enum gz_err ask_service(const struct seal_order *o, struct bytes body,
     }
     if (e == GZ_OK) (void)buf_addf(why, "签章服务拒绝盖章（答复 %d）", out->status);
     else (void)buf_add_str(why, e == GZ_LIMIT ? "签章服务的答复过长" : "无法连接签章服务");
-    (void)buf_add_str(why, "，本案未盖章：请联系管理员，稍后重试" ON_PAPER);
-    return GZ_BUSY;
+    return refuse(why, GZ_BUSY, "，本案未盖章：请联系管理员，稍后重试" ON_PAPER);
 }
 
 static enum gz_err seal_paper(struct seal_order *o, const struct paper_seal *p, struct buf *why)
@@ -98,9 +97,9 @@ static enum gz_err seal_paper(struct seal_order *o, const struct paper_seal *p, 
     const enum gz_err              e = pdf_seal_check(&q, &fault);
     if (e == GZ_MISMATCH) {
         log_line(LOG_ERROR, "seal", "the signing service's answer is refused: %s", fault);
-        (void)buf_addf(why, "签章服务返回的%s不可用（%s），本案未盖章：请联系管理员" ON_PAPER,
-                       p->title, fault);
-        return GZ_CONFLICT;
+        return refusef(why, GZ_CONFLICT,
+                       "签章服务返回的%s不可用（%s），本案未盖章：请联系管理员" ON_PAPER, p->title,
+                       fault);
     }
     TRY(e);
     struct sealed_part *part = &o->sealed[o->n++];
@@ -115,10 +114,8 @@ static enum gz_err seal_paper(struct seal_order *o, const struct paper_seal *p, 
 static enum gz_err seal_papers(struct seal_order *o, struct seal_scope scope, struct buf *why)
 {
     const struct paper_seal *only = suit_seals_find(o->seals, scope.paper);
-    if (scope.paper.n > 0 && only == NULL) {
-        (void)buf_add_str(why, "本案需盖章的文书中无此文书");
-        return GZ_MISSING;
-    }
+    if (scope.paper.n > 0 && only == NULL)
+        return refuse(why, GZ_MISSING, "本案需盖章的文书中无此文书");
     TRY(http_client_new(&o->client));
     for (const struct paper_seal *p = o->seals->papers; p < o->seals->papers + o->seals->n; p++) {
         if (only != NULL && p != only) continue;
@@ -130,8 +127,7 @@ static enum gz_err seal_papers(struct seal_order *o, struct seal_scope scope, st
 static enum gz_err check_service(const struct litigation *l, struct buf *why)
 {
     if (seals_have_service(l)) return GZ_OK;
-    (void)buf_add_str(why, "本行未接入电子印章：请打印盖章后上传扫描件");
-    return GZ_MISSING;
+    return refuse(why, GZ_MISSING, "本行未接入电子印章：请打印盖章后上传扫描件");
 }
 
 enum gz_err seals_put_by_service(const struct litigation *l, const struct account *by,
@@ -166,10 +162,8 @@ enum gz_err suit_seal_for_filing(const struct litigation *l, const struct accoun
 {
     DEFER(suit_seals_fini) struct suit_seals seals = {0};
     struct seal_piles                       *piles = l->sealing == NULL ? NULL : l->sealing->piles;
-    if (piles != NULL && seal_piles_have_suit(piles, s->id)) {
-        (void)buf_add_str(why, "本案的盖章扫描件仍在识别中：请在识别完成后提交");
-        return GZ_CONFLICT;
-    }
+    if (piles != NULL && seal_piles_have_suit(piles, s->id))
+        return refuse(why, GZ_CONFLICT, "本案的盖章扫描件仍在识别中：请在识别完成后提交");
     bool is_required = false;
     TRY(suit_requires_seals(l, s, &is_required));
     if (!is_required) return GZ_OK;

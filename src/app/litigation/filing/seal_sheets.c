@@ -1,16 +1,11 @@
 #include "app/litigation/filing/seal_sheets.h"
 
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/pdf_join.h"
 #include "document/pdf_pages.h"
 #include "document/recognition/stamped_sheet.h"
 #include "host/host.h"
-
-static enum gz_err refuse_sheets(struct buf *why, enum gz_err e, const char *sentence)
-{
-    (void)buf_add_str(why, sentence);
-    return e;
-}
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
@@ -169,10 +164,9 @@ enum gz_err scan_count_sheets(struct bytes file, unsigned *n, struct buf *why)
 {
     const enum gz_err e = stamped_sheets_count(file, n);
     if (e == GZ_MALFORMED)
-        return refuse_sheets(why, e, "文件不是扫描件，或已损坏、已加密：请使用 PDF、JPEG 或 PNG");
-    if (e == GZ_LIMIT) return refuse_sheets(why, e, "扫描件过大：请以 200 至 300 dpi 重新扫描");
-    if (e == GZ_IO || e == GZ_BUSY)
-        return refuse_sheets(why, e, "暂时无法读取 PDF：请稍后重新上传");
+        return refuse(why, e, "文件不是扫描件，或已损坏、已加密：请使用 PDF、JPEG 或 PNG");
+    if (e == GZ_LIMIT) return refuse(why, e, "扫描件过大：请以 200 至 300 dpi 重新扫描");
+    if (e == GZ_IO || e == GZ_BUSY) return refuse(why, e, "暂时无法读取 PDF：请稍后重新上传");
     return e;
 }
 
@@ -187,11 +181,9 @@ static enum gz_err put_whole_scan(const struct litigation *l, const struct accou
     TRY(scan_count_sheets(word->scan, &n, why));
     TRY(paper_seal_print(l->fonts, p, &pdf));
     TRY(pdf_count_pages(buf_bytes(&pdf), &pages));
-    if (n != pages) {
-        (void)buf_addf(why, "%s共 %zu 页，扫描件为 %u 页：请单独扫描该文书，不得缺页", p->title,
-                       pages, n);
-        return GZ_CONFLICT;
-    }
+    if (n != pages)
+        return refusef(why, GZ_CONFLICT, "%s共 %zu 页，扫描件为 %u 页：请单独扫描该文书，不得缺页",
+                       p->title, pages, n);
     for (unsigned i = 0; i < n; i++) {
         DEFER(stamped_sheet_fini) struct stamped_sheet read = {0};
         TRY(stamped_sheet_read(NULL, word->scan, i, &read));
@@ -220,13 +212,13 @@ enum gz_err seals_vouch(const struct litigation *l, const struct account *by,
     const struct suit       *s = seals->suit;
     const struct paper_seal *p = suit_seals_find(seals, word->paper);
     struct paper_sheets      sheets;
-    if (p == NULL) return refuse_sheets(why, GZ_MISSING, "本案需盖章的文书中无此文书");
+    if (p == NULL) return refuse(why, GZ_MISSING, "本案需盖章的文书中无此文书");
     if (word->scan.n > 0) TRY(put_whole_scan(l, by, seals, word, why));
     TRY(paper_sheets_read(l->db, s->id, p->text, &sheets));
     if (word->scan.n == 0 && (sheets.n == 0 || sheets.newest_ms != word->seen_ms))
-        return refuse_sheets(why, GZ_CONFLICT, "该扫描件已被替换或已处理完毕：请刷新页面后查看");
+        return refuse(why, GZ_CONFLICT, "该扫描件已被替换或已处理完毕：请刷新页面后查看");
     if (sheets.n < sheets.pages)
-        return refuse_sheets(why, GZ_CONFLICT, "该文书仍有缺页：请先补扫所列页面");
+        return refuse(why, GZ_CONFLICT, "该文书仍有缺页：请先补扫所列页面");
     return complete_paper(l, by, s, &sheets,
                           (struct sealed_part){.text = p->text,
                                                .state = SEAL_VOUCHED,

@@ -5,6 +5,7 @@
 
 #include "app/advice.h"
 #include "app/litigation/filing/filing_line.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -266,10 +267,7 @@ enum gz_err site_application_make(struct opened_suit *s, json_t **out, struct bu
     TRY(list_names(application));
     TRY(choose_agent(application, why));
     TRY(check_application(application, why));
-    if (why->n > before) {
-        TRY(buf_add_str(why, advice_on_page(ADVICE_MEND_FOR_SITE)));
-        return GZ_CONFLICT;
-    }
+    if (why->n > before) return refuse(why, GZ_CONFLICT, advice_on_page(ADVICE_MEND_FOR_SITE));
     *out = json_incref(application);
     return GZ_OK;
 }

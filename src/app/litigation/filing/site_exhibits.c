@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/refusal.h"
 #include "document/pdf_archive.h"
 #include "document/signature/pdf_signature_find.h"
 
@@ -100,11 +101,10 @@ static enum gz_err count_signed(const struct pdf_stack *exhibits, size_t size_ma
         if (!is_signed(&exhibits->pdfs[i])) continue;
         ++*n;
         if (exhibits->pdfs[i].n <= size_max) continue;
-        TRY(buf_addf(why,
-                     "证据 %zu 带有电子签名，超过网站 %zu MB 的上限，拆分将使签名失效："
-                     "请到立案窗口提交",
-                     i + 1, size_max / MB));
-        return GZ_CONFLICT;
+        return refusef(why, GZ_CONFLICT,
+                       "证据 %zu 带有电子签名，超过网站 %zu MB 的上限，拆分将使签名失效："
+                       "请到立案窗口提交",
+                       i + 1, size_max / MB);
     }
     return GZ_OK;
 }
@@ -124,6 +124,6 @@ enum gz_err site_exhibits_pack(const struct pdf_stack *exhibits, struct site_roo
             TRY(visit(ctx, notes[p.kinds.p[i]], buf_bytes(&p.files.pdfs[i])));
         return GZ_OK;
     }
-    TRY(buf_add_str(why, "证据材料过大，或含有加密的 PDF，网站不予接收：请到立案窗口提交"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  "证据材料过大，或含有加密的 PDF，网站不予接收：请到立案窗口提交");
 }

@@ -8,6 +8,7 @@
 #include "app/litigation/filing/site_exhibits.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "document/pdf_join.h"
 #include "document/signature/pdf_signature_find.h"
 
@@ -95,11 +96,10 @@ static enum gz_err add_exhibit(const struct litigation *l, const struct suit_exh
     TRY(evidence_file(l->bank, l->db, e->id, e->file > 1 ? (unsigned)e->file : 1, &original));
     const bool        is_pdf = content_is_pdf(buf_bytes(&original));
     const enum gz_err drawn = is_pdf ? GZ_OK : pdf_of_picture(buf_bytes(&original), &page);
-    if (drawn == GZ_MALFORMED || drawn == GZ_LIMIT) {
-        TRY(buf_addf(why, "证据 %llu 不是 PDF 或图片，网站不予接收：请到立案窗口提交",
-                     (unsigned long long)e->number));
-        return GZ_CONFLICT;
-    }
+    if (drawn == GZ_MALFORMED || drawn == GZ_LIMIT)
+        return refusef(why, GZ_CONFLICT,
+                       "证据 %llu 不是 PDF 或图片，网站不予接收：请到立案窗口提交",
+                       (unsigned long long)e->number);
     TRY(drawn);
     const struct bytes pdf = buf_bytes(is_pdf ? &original : &page);
     if (bytes_eq(e->kind, BYTES_LIT("identity"))) TRY(stack_add(&all->of[IDENTITY], pdf));
@@ -150,8 +150,8 @@ static enum gz_err put_stack(struct site_parcel *p, const struct pdf_stack *s, e
     enum gz_err                e = s->n == 0 ? GZ_OK : pdf_stack_join(s, &whole);
     if (e == GZ_OK && s->n > 0) e = pdf_split(buf_bytes(&whole), slots[slot].size, add_file, &f);
     if (e != GZ_MALFORMED && e != GZ_LIMIT && count_files(p, slot) <= slots[slot].files) return e;
-    TRY(buf_addf(why, "%s过大，或含有加密的 PDF，网站不予接收：请到立案窗口提交", name));
-    return GZ_CONFLICT;
+    return refusef(why, GZ_CONFLICT, "%s过大，或含有加密的 PDF，网站不予接收：请到立案窗口提交",
+                   name);
 }
 
 /* Signed papers under their titles, then the others as one. */

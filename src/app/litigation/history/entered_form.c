@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "app/form/form.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -355,10 +356,7 @@ static enum gz_err read_entry(const struct loan_history *history, struct form gi
     const struct entered_form   *kind = entered_form_of(json_member_str(given.body, "event"));
     struct member_reading        x = {.history = history};
     DEFER(form_fini) struct form form = given;
-    if (kind == NULL) {
-        TRY(buf_add_str(why, "事项类型不存在：请从“登记”中选择"));
-        return GZ_MALFORMED;
-    }
+    if (kind == NULL) return refuse(why, GZ_MALFORMED, "事项类型不存在：请从“登记”中选择");
     DEFER(json_unref) json_t *entry = json_pack("{s:s}", "event", kind->event);
     form.ctx = &x;
     for (struct bytes rest = bytes_str(kind->members); entered_next_place(&rest, &x.at);)

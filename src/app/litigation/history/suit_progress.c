@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_member.h"
 
@@ -80,9 +81,8 @@ enum gz_err suit_progress_check_unfiled(const struct litigation *l, const struct
     DEFER(loan_history_free) struct loan_history *history = NULL;
     TRY(loan_history_read(l, s->matter_id, date_in_beijing(clock_now()), &history));
     if (!suit_progress_is_at_counter(history, s->reference)) return GZ_OK;
-    TRY(buf_add_str(why,
-                    "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“期限”中撤销"));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT,
+                  "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“期限”中撤销");
 }
 
 enum gz_err suit_progress_check_withdrawal(const struct litigation *l, const struct suit *s,
@@ -91,8 +91,7 @@ enum gz_err suit_progress_check_withdrawal(const struct litigation *l, const str
     DEFER(loan_history_free) struct loan_history *history = NULL;
     TRY(loan_history_read(l, s->matter_id, date_in_beijing(clock_now()), &history));
     if (!suit_progress_is_appealed(history, s->reference)) return GZ_OK;
-    TRY(buf_add_str(why, suit_progress_stop));
-    return GZ_CONFLICT;
+    return refuse(why, GZ_CONFLICT, suit_progress_stop);
 }
 
 const struct loan_event *suit_progress_domicile(const struct loan_history *history,

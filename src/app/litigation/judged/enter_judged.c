@@ -3,23 +3,18 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/judged/judged_debt.h"
-#include "app/litigation/judged/read_part.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/judgment_entries.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/read_part.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
 
 #define CHANGED_MEANWHILE "本项已被他人登记、更正或撤销：请刷新页面"
-
-static enum gz_err refuse_judged(const struct judged_entering *x, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(x->why, words));
-    return e;
-}
 
 static const json_t *entries_of_suit(const struct judged_suit *s)
 {
@@ -87,7 +82,7 @@ static enum gz_err enter_part(struct judged_entering *x, const char *paper, cons
     DEFER(json_unref) json_t *entry = json_object();
     const json_t             *old = judgment_part(x->suit.history, x->suit.reference);
     if (!json_member_is(said, "replaces", json_member_str(old, "record")))
-        return refuse_judged(x, GZ_CONFLICT, CHANGED_MEANWHILE);
+        return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
     TRY(read_judged_part(&x->suit, paper, said, entry, x->why));
     return record_part(x, entry);
 }
@@ -130,8 +125,7 @@ enum gz_err enter_judgment_in_full(struct judged_entering *x)
     const json_t             *field;
     size_t                    i;
     if (!judged_may_be_in_full(&x->suit))
-        return refuse_judged(x, GZ_CONFLICT,
-                             "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
+        return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
     json_array_foreach(form, i, field)
         json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
     return enter_part(x, JUDGMENT_PAPER, said);
@@ -140,7 +134,7 @@ enum gz_err enter_judgment_in_full(struct judged_entering *x)
 enum gz_err enter_judgment_upheld(struct judged_entering *x)
 {
     if (!judged_may_be_upheld(&x->suit))
-        return refuse_judged(x, GZ_CONFLICT, "暂无待登记的二审判决：请刷新页面");
+        return refuse(x->why, GZ_CONFLICT, "暂无待登记的二审判决：请刷新页面");
     DEFER(json_unref)
     json_t *entry = json_deep_copy(judgment_last_part(x->suit.history, x->suit.reference));
     json_object_set_new(entry, "reason", json_string("驳回上诉，维持原判"));
@@ -183,16 +177,16 @@ enum gz_err enter_transfer(struct judged_entering *x)
         suit_progress_last(x->suit.history, x->suit.reference, ON(FILED));
     TRY(read_judged_entry(x, judged_ask_transfer, &entry));
     if (judgment_day(entry, "day") < loan_event_day(filed))
-        return refuse_judged(x, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
+        return refuse(x->why, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
     const int32_t seized = judgment_day(entry, "seized_on");
     if (seized != 0 && (seized < loan_event_day(filed) || seized > judgment_day(entry, "day")))
-        return refuse_judged(x, GZ_MALFORMED,
-                             "“划拨或成交裁定日”须在法院收件日与到账日之间：请对照裁定核对日期");
+        return refuse(x->why, GZ_MALFORMED,
+                      "“划拨或成交裁定日”须在法院收件日与到账日之间：请对照裁定核对日期");
     if (judgment_fen(entry, "amount") == 0)
-        return refuse_judged(x, GZ_MALFORMED, "“金额”为 0：请填写到账金额");
+        return refuse(x->why, GZ_MALFORMED, "“金额”为 0：请填写到账金额");
     if (is_entered_already(&x->suit, "transfer", entry, members))
-        return refuse_judged(x, GZ_CONFLICT,
-                             "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
+        return refuse(x->why, GZ_CONFLICT,
+                      "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
     return record_judged(x, entry,
                          (struct judged_step){"transfer", "登记执行款", "transfer_entered", x});
 }
@@ -210,7 +204,7 @@ enum gz_err enter_money_apart(struct judged_entering *x)
                 x, entry,
                 (struct judged_step){"apart", "还款不是执行款", "repayment_set_apart", x});
         }
-    return refuse_judged(x, GZ_CONFLICT, "该笔还款未计入执行款：请刷新页面");
+    return refuse(x->why, GZ_CONFLICT, "该笔还款未计入执行款：请刷新页面");
 }
 
 /* --- leads, and taking back ------------------------------------------------------------------- */
@@ -221,7 +215,7 @@ enum gz_err enter_lead(struct judged_entering *x)
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judged_entry(x, judged_ask_lead, &entry));
     if (is_entered_already(&x->suit, "lead", entry, members))
-        return refuse_judged(x, GZ_CONFLICT, "该线索已登记");
+        return refuse(x->why, GZ_CONFLICT, "该线索已登记");
     return record_judged(x, entry, (struct judged_step){"lead", "登记财产线索", "lead_entered", x});
 }
 
@@ -234,10 +228,10 @@ enum gz_err take_back_judged(struct judged_entering *x)
     json_array_foreach(entries_of_suit(&x->suit), i, old) {
         if (!json_member_is(old, "record", json_member_str(x->said, "record"))) continue;
         if (!json_member_is(old, "state", "counts"))
-            return refuse_judged(x, GZ_CONFLICT, CHANGED_MEANWHILE);
+            return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
         json_object_set(entry, "about", json_object_get(old, "record"));
         return record_judged(
             x, entry, (struct judged_step){"taken_back", "撤销登记", "judged_entry_taken_back", x});
     }
-    return refuse_judged(x, GZ_MALFORMED, "本案未登记过该条记录：请刷新页面");
+    return refuse(x->why, GZ_MALFORMED, "本案未登记过该条记录：请刷新页面");
 }

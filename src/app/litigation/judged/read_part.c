@@ -3,19 +3,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/judged/judged_orders.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-
-static enum gz_err refuse_part(struct buf *why, const char *words)
-{
-    TRY(buf_add_str(why, words));
-    return GZ_MALFORMED;
-}
 
 static enum gz_err check_part_days(const struct judged_suit *s, const json_t *entry,
                                    struct buf *why)
@@ -26,14 +21,15 @@ static enum gz_err check_part_days(const struct judged_suit *s, const json_t *en
     bool          is_lent = suit_progress_last(s->history, "", ON(LENT)) == NULL;
     POOL_EACH(e, s->history->events)
         is_lent |= e->kind == EVENT_LENT && loan_event_day(e) <= counted;
-    if (!is_lent) return refuse_part(why, "“计息截止日”早于放款日：请对照文书核对日期");
+    if (!is_lent) return refuse(why, GZ_MALFORMED, "“计息截止日”早于放款日：请对照文书核对日期");
     /* A settlement may fix the interest up to its last instalment. */
     if (counted > decided && json_member_is(entry, "paper", JUDGMENT_PAPER))
-        return refuse_part(why, "“计息截止日”晚于判决日：请对照文书核对日期；"
-                                "利息计至此后某日的，请在“后续利息计至”中选择");
+        return refuse(why, GZ_MALFORMED,
+                      "“计息截止日”晚于判决日：请对照文书核对日期；"
+                      "利息计至此后某日的，请在“后续利息计至”中选择");
     if (deducted != 0 && ((deducted < counted && counted <= decided) || deducted > decided))
-        return refuse_part(
-            why, "“还款扣减截止日”须在计息截止日与文书作出日之间：不属于此情形的，请留空");
+        return refuse(why, GZ_MALFORMED,
+                      "“还款扣减截止日”须在计息截止日与文书作出日之间：不属于此情形的，请留空");
     return GZ_OK;
 }
 
@@ -58,14 +54,15 @@ static enum gz_err set_part_rates(const json_t *asked, json_t *entry, struct buf
     char               text[RATE_TEXT_SIZE];
     json_object_set(entry, "day_base", json_object_get(asked, "day_base"));
     if (!is_named && typed.n > 0)
-        return refuse_part(why, "“另定利率”不适用：请删除，或将后续利息选为按另定的年利率");
+        return refuse(why, GZ_MALFORMED,
+                      "“另定利率”不适用：请删除，或将后续利息选为按另定的年利率");
     if (json_member_is(entry, "runs", RUNS_AS_CONTRACT))
         json_object_set(entry, "compound_rate", json_object_get(asked, "compound_rate"));
     if (!is_named && !json_member_is(entry, "runs", RUNS_NOT))
         json_object_set(entry, "rate", json_object_get(asked, "rate"));
     if (!is_named) return GZ_OK;
     if (!judged_rate_decode(typed, judgment_day_base(entry), &rate))
-        return refuse_part(why, "“另定利率”" RATE_ADVICE);
+        return refuse(why, GZ_MALFORMED, "“另定利率”" RATE_ADVICE);
     json_object_set_new(entry, "rate_text", words_of_rate(&rate, json_member_str(entry, "rate")));
     if (rate.term != LPR_NONE) json_object_del(entry, "rate");
     else json_object_set_new(entry, "rate", json_string(rate_encode(rate.fixed, text)));
@@ -79,13 +76,13 @@ static enum gz_err check_interest_end(json_t *entry, struct buf *why)
     if (day != 0 && json_object_get(entry, "runs_until") == NULL)
         json_object_set_new(entry, "runs_until", json_string(UNTIL_A_DAY));
     if (json_member_is(entry, "runs", RUNS_NOT) && json_object_get(entry, "runs_until") != NULL)
-        return refuse_part(why,
-                           "“后续利息计至”不适用：不再计息的，请选择实际清偿之日，并删除指定日期");
+        return refuse(why, GZ_MALFORMED,
+                      "“后续利息计至”不适用：不再计息的，请选择实际清偿之日，并删除指定日期");
     if (json_member_is(entry, "runs_until", UNTIL_A_DAY) != (day != 0))
-        return refuse_part(
-            why, "“指定日期”与“后续利息计至”不一致：计至指定日期的须填写，其他情形请留空");
+        return refuse(why, GZ_MALFORMED,
+                      "“指定日期”与“后续利息计至”不一致：计至指定日期的须填写，其他情形请留空");
     if (day != 0 && day <= judgment_day(entry, "counted_until"))
-        return refuse_part(why, "“指定日期”须晚于计息截止日：请对照文书核对日期");
+        return refuse(why, GZ_MALFORMED, "“指定日期”须晚于计息截止日：请对照文书核对日期");
     return GZ_OK;
 }
 
@@ -122,10 +119,11 @@ static enum gz_err set_part_bases(const struct judged_suit *s, json_t *entry, st
         json_object_set_new(entry, "bases", bases_before_repayments(s, entry));
     if (json_array_size(json_object_get(entry, "bases")) == 0) json_object_del(entry, "bases");
     json_array_foreach(json_object_get(entry, "bases"), i, row) {
-        if (!runs) return refuse_part(why, "“分段计息”不适用：不再计息的，请删除");
-        if (i == OWED_BASES_MAX) return refuse_part(why, "“分段计息”段数过多：请对照文书填写");
+        if (!runs) return refuse(why, GZ_MALFORMED, "“分段计息”不适用：不再计息的，请删除");
+        if (i == OWED_BASES_MAX)
+            return refuse(why, GZ_MALFORMED, "“分段计息”段数过多：请对照文书填写");
         if (judgment_day(row, "on") <= before)
-            return refuse_part(why, "“分段计息”的日期须晚于计息截止日，并按先后填写");
+            return refuse(why, GZ_MALFORMED, "“分段计息”的日期须晚于计息截止日，并按先后填写");
         before = judgment_day(row, "on");
     }
     return GZ_OK;
@@ -138,12 +136,13 @@ static enum gz_err set_late_penalty(json_t *entry, struct buf *why)
     struct judged_rate rate;
     if ((typed[0] != 0 || judgment_fen(entry, "late_sum") > 0) &&
         !json_member_is(entry, "delay", DELAY_IS_REPLACED))
-        return refuse_part(why, "“迟延履行加倍利息”不能与调解书的违约责任同时主张：请选择不计");
+        return refuse(why, GZ_MALFORMED,
+                      "“迟延履行加倍利息”不能与调解书的违约责任同时主张：请选择不计");
     if (typed[0] == 0 && json_object_get(entry, "late_from") != NULL)
-        return refuse_part(why, "“逾期利率”未填写：填写了逾期利息起算日的，请一并填写");
+        return refuse(why, GZ_MALFORMED, "“逾期利率”未填写：填写了逾期利息起算日的，请一并填写");
     if (typed[0] == 0) return GZ_OK;
     if (!judged_rate_decode(bytes_str(typed), judgment_day_base(entry), &rate))
-        return refuse_part(why, "“逾期利率”" RATE_ADVICE);
+        return refuse(why, GZ_MALFORMED, "“逾期利率”" RATE_ADVICE);
     json_object_set_new(entry, "late_rate", words_of_rate(&rate, typed));
     return GZ_OK;
 }
@@ -165,8 +164,8 @@ static enum gz_err set_part_liable(const json_t *asked, json_t *entry, struct bu
         (void)snprintf(key, sizeof key, "max_principal.%zu", i + 1);
         const bool has_principal = !is_free && judgment_fen(entry, key) > 0;
         if (has_max && has_principal)
-            return refuse_part(why,
-                               "同一被告的最高额和本金最高额只能填写一项：请对照文书删除另一项");
+            return refuse(why, GZ_MALFORMED,
+                          "同一被告的最高额和本金最高额只能填写一项：请对照文书删除另一项");
         json_t *one = json_pack("{s:O, s:s, s:O*, s:O*}", "key", json_object_get(party, "key"),
                                 "part", part, "max", max, "max_principal",
                                 has_principal ? json_object_get(entry, key) : NULL);
@@ -174,7 +173,7 @@ static enum gz_err set_part_liable(const json_t *asked, json_t *entry, struct bu
         has_any |= !is_free;
     }
     if (has_any || i == 0 || judged_total(entry) == 0) return GZ_OK;
-    return refuse_part(why, "无任何被告承担责任：请求被全部驳回的，各项金额请填 0");
+    return refuse(why, GZ_MALFORMED, "无任何被告承担责任：请求被全部驳回的，各项金额请填 0");
 }
 
 /* A record's text has one line. */
@@ -207,16 +206,15 @@ static enum gz_err check_part_plan(const json_t *entry, struct buf *why)
         sum += judgment_fen(row, "amount");
         if (i == 0 || judgment_day(json_array_get(plan, i - 1), "on") < judgment_day(row, "on"))
             continue;
-        TRY(buf_addf(why, "“分期”的第 %zu 期不晚于前一期：请按日期先后填写", i + 1));
-        return GZ_MALFORMED;
+        return refusef(why, GZ_MALFORMED, "“分期”的第 %zu 期不晚于前一期：请按日期先后填写", i + 1);
     }
     if (sum != total && sum != total + judgment_fen(entry, "fee")) {
         TRY(judged_say_yuan("“分期”合计", sum, why));
         TRY(judged_say_yuan("，不等于上述各项的合计", total, why));
-        return refuse_part(why, "（可含诉讼费）：请对照调解书核对");
+        return refuse(why, GZ_MALFORMED, "（可含诉讼费）：请对照调解书核对");
     }
     if (json_object_get(entry, "on_default") == NULL)
-        return refuse_part(why, "“任一期未付”未选择：分期履行的，请对照调解书选择");
+        return refuse(why, GZ_MALFORMED, "“任一期未付”未选择：分期履行的，请对照调解书选择");
     return GZ_OK;
 }
 
@@ -230,7 +228,8 @@ enum gz_err read_judged_part(const struct judged_suit *s, const char *paper, con
     TRY(judged_form_read(ask, s, said, entry, why));
     if (judgment_fen(entry, "principal") > judgment_fen(asked, "principal") &&
         json_object_get(entry, "grounds") == NULL)
-        return refuse_part(why, "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
+        return refuse(why, GZ_MALFORMED,
+                      "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
     TRY(check_part_days(s, entry, why));
     TRY(set_part_rates(asked, entry, why));
     TRY(check_interest_end(entry, why));

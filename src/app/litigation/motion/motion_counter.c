@@ -1,8 +1,9 @@
-#include "app/litigation/motion/motion_turn.h"
 #include "app/litigation/deadline/enter_event.h"
 #include "app/litigation/filing/response_task.h"
 #include "app/litigation/history/entered_form.h"
+#include "app/litigation/motion/motion_turn.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -17,11 +18,11 @@ static enum gz_err check_counter_day(const struct motion_work *w, struct bytes d
     const struct date drafted = date_in_beijing((struct time){w->motion.row.drafted_ms / 1000, 0});
     struct date       on;
     if (date_decode(day, &on) != GZ_OK)
-        return motion_work_refuse(w, GZ_MALFORMED, "“法院收件日”日期格式有误：请按收件凭证填写");
+        return refuse(w->why, GZ_MALFORMED, "“法院收件日”日期格式有误：请按收件凭证填写");
     if (date_to_days(on) > date_to_days(date_in_beijing(clock_now())))
-        return motion_work_refuse(w, GZ_MALFORMED, "“法院收件日”晚于今日：请在提交后登记");
+        return refuse(w->why, GZ_MALFORMED, "“法院收件日”晚于今日：请在提交后登记");
     if (date_to_days(on) < date_to_days(drafted))
-        return motion_work_refuse(w, GZ_MALFORMED, "“法院收件日”早于本申请的起草日：请核对");
+        return refuse(w->why, GZ_MALFORMED, "“法院收件日”早于本申请的起草日：请核对");
     return GZ_OK;
 }
 
@@ -106,7 +107,7 @@ enum gz_err motion_note_counter(struct motion_work *w, const struct permit *perm
         .by = {w->l->bank, w->l->db, w->by, permit, clock_now()}, .scan = scan, .why = w->why};
     TRY(motion_check_act(w, MOTION_ACT_COUNTER));
     TRY(check_counter_day(w, day));
-    if (scan.n == 0) return motion_work_refuse(w, GZ_MALFORMED, "“收件凭证”未上传：请上传其扫描件");
+    if (scan.n == 0) return refuse(w->why, GZ_MALFORMED, "“收件凭证”未上传：请上传其扫描件");
     TRY(find_covered(w, &covered));
     TRY(record_receipt(w, &x, day));
     DEFER(json_unref)

@@ -3,6 +3,7 @@
 
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/motion/motion_turn.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -16,12 +17,12 @@ static enum gz_err check_none_in_hand(const struct motion_work *w, enum motion_k
     TRY(motion_heads_of_suit(w->l->db, w->suit->id, &list));
     const size_t n = motion_heads_in(&list, &heads);
     if (n >= MOTIONS_MAX)
-        return motion_work_refuse(w, GZ_LIMIT, "本案申请数量超过上限：请另行起草，到法院窗口提交");
+        return refuse(w->why, GZ_LIMIT, "本案申请数量超过上限：请另行起草，到法院窗口提交");
     for (size_t i = 0; i < n; i++) {
         if (!motion_state_is_in_hand(heads[i].state)) continue;
         if (strcmp(heads[i].kind, motion_kind_code(kind)) != 0) continue;
         TRY(buf_add_all(w->why, "已有一份", motion_kind_title(kind), "在办理中"));
-        return motion_work_refuse(w, GZ_CONFLICT, "：请修改该申请，或先予放弃");
+        return refuse(w->why, GZ_CONFLICT, "：请修改该申请，或先予放弃");
     }
     return GZ_OK;
 }

@@ -10,6 +10,7 @@
 #include "app/litigation/motion/motion_turn.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/loan/verify_evidence.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -66,7 +67,7 @@ static enum gz_err add_sealed_papers(const struct motion_work *w, struct filing_
     DEFER(suit_seals_fini) struct suit_seals seals = {0};
     struct seal_piles *piles = w->l->sealing == NULL ? NULL : w->l->sealing->piles;
     if (piles != NULL && seal_piles_have_suit(piles, w->suit->id))
-        return motion_work_refuse(w, GZ_CONFLICT, "盖章扫描件仍在识别中：请在识别完成后提交");
+        return refuse(w->why, GZ_CONFLICT, "盖章扫描件仍在识别中：请在识别完成后提交");
     TRY(motion_seals_print(w, &seals));
     if (seals.open_n > 0 && seals_are_required(w->l)) return seals_refuse_open(&seals, w->why);
     for (struct paper_seal *one = seals.papers; one < seals.papers + seals.n; one++) {
@@ -161,7 +162,7 @@ enum gz_err motion_check_sending(const struct litigation *l, int64_t filing_id, 
     const enum gz_err e = motion_read(l, &s, bytes_str(f.reference), &w.motion);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     if (w.motion.state == MOTION_COUNTER)
-        return motion_work_refuse(&w, GZ_CONFLICT, "本申请已在窗口提交，未重复提交");
+        return refuse(w.why, GZ_CONFLICT, "本申请已在窗口提交，未重复提交");
     return motion_basis_check(&w, &basis);
 }
 
@@ -212,8 +213,7 @@ enum gz_err motion_file(struct motion_work *w)
     TRY(filings_wait_known(w->l, w->why));
     TRY(find_road(w, &road));
     if (road.way == MOTION_AT_COUNTER)
-        return motion_work_refuse(w, GZ_CONFLICT,
-                                  "该法院不在线接收此类申请：请打印盖章，到窗口提交");
+        return refuse(w->why, GZ_CONFLICT, "该法院不在线接收此类申请：请打印盖章，到窗口提交");
     const bool by_robot = road.way == MOTION_BY_ROBOT;
     if (by_robot)
         TRY(w->robots->check(w->robots->ctx, w->l->db, road.site.system, r->kind, w->why));
@@ -222,7 +222,7 @@ enum gz_err motion_file(struct motion_work *w)
     TRY(by_robot ? make_site_motion(w, &basis, &p, &for_site)
                  : filing_check_sizes(w->l, &p, w->why));
     const enum gz_err e = filing_seal(w->l->bank, w->l->db, &f, &p);
-    if (e == GZ_LIMIT) return motion_work_refuse(w, e, "内容超过法院在线收件的上限：请到窗口提交");
+    if (e == GZ_LIMIT) return refuse(w->why, e, "内容超过法院在线收件的上限：请到窗口提交");
     TRY(e);
     /* The task that an amendment answers may not have been told yet. */
     if (w->motion.kind == MOTION_AMENDMENT) TRY(changed_filing_tell(w->l, w->suit));

@@ -5,6 +5,7 @@
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -44,11 +45,11 @@ bool motion_kind_read(struct bytes code, enum motion_kind *out)
 static enum gz_err ask_kind(struct motion_writing *d, enum motion_kind kind)
 {
     if (motion_last_event(d, ON(FILED)) == NULL)
-        return motion_refuse(d, GZ_CONFLICT, "法院尚未收到本案：如需修改，请重新起草");
+        return refuse(d->why, GZ_CONFLICT, "法院尚未收到本案：如需修改，请重新起草");
     if (d->file.parties == NULL) TRY(court_file_of_suit(d->m, &d->file));
     if (json_object_get(d->file.parties, "plaintiff") == NULL)
-        return motion_refuse(d, GZ_CONFLICT,
-                             "本行缺少本案的起诉材料，无法生成申请书：请自行起草并提交法院");
+        return refuse(d->why, GZ_CONFLICT,
+                      "本行缺少本案的起诉材料，无法生成申请书：请自行起草并提交法院");
     d->form = json_pack("{s:s, s:[]}", "name", kinds[kind]->name, "fields");
     d->values = json_object();
     d->basis = json_object();
@@ -143,8 +144,8 @@ enum gz_err motion_check_fresh(const struct motion_suit *m, enum motion_kind kin
     TRY(ask_kind(&d, kind));
     const char *what = find_change(&d, text);
     if (what == NULL) return GZ_OK;
-    TRY(buf_add_all(why, "起草后，", basis_label(what), "发生变化：请重新起草，再由另一人复核"));
-    return GZ_CONFLICT;
+    return refuse_all(why, GZ_CONFLICT, "起草后，", basis_label(what),
+                      "发生变化：请重新起草，再由另一人复核");
 }
 
 /* --- what goes to the court ------------------------------------------------------------------- */

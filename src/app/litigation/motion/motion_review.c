@@ -1,5 +1,6 @@
-#include "app/litigation/motion/motion_turn.h"
 #include "app/form/form.h"
+#include "app/litigation/motion/motion_turn.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/error_text.h"
 
@@ -12,15 +13,15 @@ bool motion_is_own(const struct motion *m, const struct account *who)
 static enum gz_err check_reviewer(const struct motion_work *w)
 {
     if (!account_may(w->by, ACT_SUIT_REVIEW))
-        return motion_work_refuse(w, GZ_DENIED, permission_refusal(ACT_SUIT_REVIEW));
+        return refuse(w->why, GZ_DENIED, permission_refusal(ACT_SUIT_REVIEW));
     if (!motion_is_own(&w->motion, w->by)) return GZ_OK;
-    return motion_work_refuse(w, GZ_DENIED, "本人起草的申请须由另一人复核");
+    return refuse(w->why, GZ_DENIED, "本人起草的申请须由另一人复核");
 }
 
 static enum gz_err check_reason(const struct motion_work *w, struct bytes reason)
 {
     if (form_trim(reason).n > 0 && reason.n <= MOTION_REASON_MAX) return GZ_OK;
-    return motion_work_refuse(w, GZ_MALFORMED, "请填写“理由”，最多166个汉字");
+    return refuse(w->why, GZ_MALFORMED, "请填写“理由”，最多166个汉字");
 }
 
 enum gz_err motion_submit(struct motion_work *w)

@@ -1,4 +1,5 @@
 #include "app/litigation/motion/motion_turn.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_member.h"
 
@@ -61,7 +62,7 @@ enum gz_err motion_take_scans(const struct motion_work *w, struct pile_order ord
 {
     DEFER(suit_seals_fini) struct suit_seals seals = {0};
     if (w->l->sealing == NULL || w->l->sealing->piles == NULL)
-        return motion_work_refuse(w, GZ_MISSING, "本机无法识别盖章扫描件：请联系管理员");
+        return refuse(w->why, GZ_MISSING, "本机无法识别盖章扫描件：请联系管理员");
     TRY(print_to_seal(w, &seals));
     order.by = w->by;
     order.suits_n = 1;

@@ -2,9 +2,10 @@
 
 #include <stdio.h>
 
-#include "app/litigation/history/loan_history.h"
 #include "app/litigation/correction/suit_changes.h"
+#include "app/litigation/history/loan_history.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -18,17 +19,11 @@ void motion_work_fini(struct motion_work *w)
     motion_fini(&w->motion);
 }
 
-enum gz_err motion_work_refuse(const struct motion_work *w, enum gz_err e, const char *sentence)
-{
-    TRY(buf_add_str(w->why, sentence));
-    return e;
-}
-
 enum gz_err motion_check_act(const struct motion_work *w, enum motion_act act)
 {
     if (motion_state_allows(w->motion.state, act)) return GZ_OK;
     TRY(buf_add_all(w->why, "本申请当前状态为“", motion_state_label(w->motion.state), "”"));
-    return motion_work_refuse(w, GZ_CONFLICT, "，不能执行该操作：请刷新页面");
+    return refuse(w->why, GZ_CONFLICT, "，不能执行该操作：请刷新页面");
 }
 
 /* --- the loan --------------------------------------------------------------------------------- */
@@ -75,7 +70,7 @@ enum gz_err motion_turn_prepare(struct motion_work *w, const struct motion_turn 
 {
     struct motion *m = &w->motion;
     if (json_array_size(m->story) >= MOTION_STEPS_MAX && t->to != MOTION_DROPPED)
-        return motion_work_refuse(w, GZ_LIMIT, "本申请修改次数超过上限：请放弃后另行起草");
+        return refuse(w->why, GZ_LIMIT, "本申请修改次数超过上限：请放弃后另行起草");
     m->row.state = t->to;
     m->row.changed_ms = time_to_ms(clock_now());
     json_t *step =
@@ -112,7 +107,7 @@ enum gz_err motion_end_filing(const struct motion_work *w, bool *is_free)
     const enum gz_err e = filing_get(w->l->db, bytes_str(w->motion.row.reference), &f);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     if (f.context.state == FILING_FILED)
-        return motion_work_refuse(w, GZ_CONFLICT, "法院已收到本申请：请刷新页面");
+        return refuse(w->why, GZ_CONFLICT, "法院已收到本申请：请刷新页面");
     return filing_give_up(w->l->db, &f, is_free, w->why);
 }
 
@@ -120,7 +115,7 @@ enum gz_err motion_turn_put(struct motion_work *w, const struct motion_turn *t)
 {
     if (t->seq != 0) TRY(suit_check_no_news(w->l->db, w->suit, t->seq, w->why));
     const enum gz_err e = motion_row_put(w->l->db, &w->motion.row);
-    if (e == GZ_CONFLICT) return motion_work_refuse(w, e, "本申请刚由他人办理：请刷新页面后查看");
+    if (e == GZ_CONFLICT) return refuse(w->why, e, "本申请刚由他人办理：请刷新页面后查看");
     TRY(e);
     return audit_turn(w, t);
 }

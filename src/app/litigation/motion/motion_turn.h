@@ -5,7 +5,6 @@
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/motion/motion_work.h"
 
-enum gz_err motion_work_refuse(const struct motion_work *w, enum gz_err e, const char *sentence);
 /* GZ_CONFLICT: its state does not allow the act. */
 enum gz_err motion_check_act(const struct motion_work *w, enum motion_act act);
 

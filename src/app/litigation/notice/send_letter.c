@@ -5,9 +5,9 @@
 
 #include "app/evidence/enter_record.h"
 #include "app/litigation/notice/letter_text.h"
-#include "litigation/loan/loan_field.h"
 #include "base/beijing.h"
 #include "base/content_type.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
@@ -15,15 +15,10 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
+#include "litigation/loan/loan_field.h"
 #include "litigation/suit_fact.h"
 
 enum { MOBILE_DIGITS = 11 };
-
-static enum gz_err refuse_sending(struct buf *why, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(why, words));
-    return e;
-}
 
 /* --- the record ------------------------------------------------------------------------------- */
 
@@ -107,12 +102,11 @@ static enum gz_err check_letter_day(const struct letter_desk *d, struct date day
                                     const char *what, struct buf *why)
 {
     if (date_to_days(day) > date_to_days(date_in_beijing(d->now)))
-        return refuse_sending(why, GZ_MALFORMED, "日期晚于今日：请填写今日或此前的日期");
+        return refuse(why, GZ_MALFORMED, "日期晚于今日：请填写今日或此前的日期");
     if (date_to_days(day) >= date_to_days(first)) return GZ_OK;
     TRY(buf_add_str(why, "本通知于"));
     TRY(fact_add_date(first, why));
-    TRY(buf_add_all(why, what, "，所填日期不能早于该日：请核对日期"));
-    return GZ_MALFORMED;
+    return refuse_all(why, GZ_MALFORMED, what, "，所填日期不能早于该日：请核对日期");
 }
 
 /* --- how it has fared ------------------------------------------------------------------------- */
@@ -135,8 +129,8 @@ static enum gz_err draw_with_receipt(const struct letter_desk *d, const json_t *
     if (receipt.n > 0) e = add_receipt_pages(receipt, pdf);
     if (e == GZ_OK) e = pdf_stack_join(&stack, &r->paper);
     if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
-    return refuse_sending(why, GZ_MALFORMED,
-                          "“回执”无法打开：须为未加密的 PDF、JPG 或 PNG，请重新扫描或拍照");
+    return refuse(why, GZ_MALFORMED,
+                  "“回执”无法打开：须为未加密的 PDF、JPG 或 PNG，请重新扫描或拍照");
 }
 
 /* r->fields say already how it was sent. */
@@ -170,9 +164,9 @@ enum gz_err letter_report(const struct letter_desk *d, struct bytes number,
     TURN_TAKE(letter_turn);
     TRY(letter_open(d, number, &x, why));
     const char *obstacle = obstacle_to_report(&x.course, o->state);
-    if (obstacle != NULL) return refuse_sending(why, GZ_CONFLICT, obstacle);
+    if (obstacle != NULL) return refuse(why, GZ_CONFLICT, obstacle);
     if (o->state == LETTER_ARRIVED && o->receipt.n == 0 && x.course.vague_report == NULL)
-        return refuse_sending(why, GZ_MALFORMED, "请上传“回执”：缺少回执无法证明送达");
+        return refuse(why, GZ_MALFORMED, "请上传“回执”：缺少回执无法证明送达");
     for (size_t i = 0; i < COUNT_OF(as_sent); i++)
         json_member_set(r.fields, as_sent[i], loan_fact(&x.facts, x.course.sending, as_sent[i]));
     TRY(loan_day(json_member_bytes(r.fields, "occurred_at"), &sent_on));
@@ -202,12 +196,10 @@ static enum gz_err describe_post(const json_t *letter, struct bytes tracking, js
 {
     char number[LETTER_TRACKING_MAX + 1];
     if (json_member_bytes(letter, "address").n == 0)
-        return refuse_sending(why, GZ_CONFLICT, "缺少收件人地址：请先填写地址");
-    if (!read_grouped_number(tracking, number) || strlen(number) < LETTER_TRACKING_MIN) {
-        TRY(buf_addf(why, "“快递单号”须为 %d 至 %d 位字母和数字：请按面单填写", LETTER_TRACKING_MIN,
-                     LETTER_TRACKING_MAX));
-        return GZ_MALFORMED;
-    }
+        return refuse(why, GZ_CONFLICT, "缺少收件人地址：请先填写地址");
+    if (!read_grouped_number(tracking, number) || strlen(number) < LETTER_TRACKING_MIN)
+        return refusef(why, GZ_MALFORMED, "“快递单号”须为 %d 至 %d 位字母和数字：请按面单填写",
+                       LETTER_TRACKING_MIN, LETTER_TRACKING_MAX);
     json_object_set_new(fields, "delivery_source", json_sprintf("邮寄单号 %s", number));
     return GZ_OK;
 }
@@ -217,7 +209,7 @@ static enum gz_err describe_message(struct bytes phone, json_t *fields, struct b
     char number[LETTER_TRACKING_MAX + 1];
     if (!read_grouped_number(phone, number) || strlen(number) != MOBILE_DIGITS ||
         strspn(number, "0123456789") != MOBILE_DIGITS || number[0] != '1')
-        return refuse_sending(why, GZ_MALFORMED, "“手机号”须为 1 开头的 11 位数字");
+        return refuse(why, GZ_MALFORMED, "“手机号”须为 1 开头的 11 位数字");
     json_member_set(fields, "target", bytes_str(number));
     return GZ_OK;
 }
@@ -232,8 +224,7 @@ static enum gz_err describe_sending(const json_t *letter, const struct letter_se
     describe_letter(letter, fields);
     if (s->way == LETTER_BY_MESSAGE) return describe_message(s->phone, fields, why);
     if (s->way == LETTER_BY_HAND)
-        return s->receipt.n > 0 ? GZ_OK
-                                : refuse_sending(why, GZ_MALFORMED, "请上传收件人签字的“回执”");
+        return s->receipt.n > 0 ? GZ_OK : refuse(why, GZ_MALFORMED, "请上传收件人签字的“回执”");
     json_member_set(fields, "target", json_member_bytes(letter, "address"));
     return describe_post(letter, s->tracking, fields, why);
 }
@@ -249,7 +240,7 @@ enum gz_err letter_send(const struct letter_desk *d, struct bytes number,
     TURN_TAKE(letter_turn);
     TRY(letter_open(d, number, &x, why));
     if (x.course.state != LETTER_WRITTEN)
-        return refuse_sending(why, GZ_CONFLICT, "本通知已登记寄出，无需重复提交");
+        return refuse(why, GZ_CONFLICT, "本通知已登记寄出，无需重复提交");
     TRY(check_letter_day(d, s->on, letter_day(x.letter), "起草", why));
     TRY(describe_sending(x.letter, s, r.fields, why));
     set_notice_day(r.fields, "occurred_at", s->on);

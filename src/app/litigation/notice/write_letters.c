@@ -8,6 +8,7 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -17,12 +18,6 @@
 #include "store/evidence/search.h"
 
 enum { NUMBER_LETTERS = 8, NUMBER_SIZE = 48, ADDRESS_MIN = 5 };
-
-static enum gz_err refuse_letters(struct buf *why, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(why, words));
-    return e;
-}
 
 /* "TZ20261222-7K3M9QXA". By chance, since a count would repeat after a restore, when letters with
  * later numbers are already out. */
@@ -191,10 +186,9 @@ enum gz_err letters_write(const struct letter_desk *d, const struct letters_aske
                           json_t **out, struct buf *why)
 {
     DEFER(json_unref) json_t *answer = json_pack("{s:[], s:[]}", "letters", "skipped");
-    if (!is_list_of_texts(asked->loans, LETTER_LOANS_MAX)) {
-        TRY(buf_addf(why, "每次可为 1 至 %d 笔贷款起草通知：超出的请分次办理", LETTER_LOANS_MAX));
-        return GZ_MALFORMED;
-    }
+    if (!is_list_of_texts(asked->loans, LETTER_LOANS_MAX))
+        return refusef(why, GZ_MALFORMED, "每次可为 1 至 %d 笔贷款起草通知：超出的请分次办理",
+                       LETTER_LOANS_MAX);
     for (size_t i = 0; i < json_array_size(asked->loans); i++)
         TRY(write_for_loan(d, asked, json_string_value(json_array_get(asked->loans, i)), answer));
     *out = json_incref(answer);
@@ -221,10 +215,9 @@ enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, st
 {
     DEFER(json_unref) json_t        *letters = json_array();
     DEFER(wiped_buf_fini) struct buf overtaken = {0};
-    if (!is_list_of_texts(numbers, LETTERS_PRINT_MAX)) {
-        TRY(buf_addf(why, "每次可打印 1 至 %d 份通知：超出的请分次打印", LETTERS_PRINT_MAX));
-        return GZ_MALFORMED;
-    }
+    if (!is_list_of_texts(numbers, LETTERS_PRINT_MAX))
+        return refusef(why, GZ_MALFORMED, "每次可打印 1 至 %d 份通知：超出的请分次打印",
+                       LETTERS_PRINT_MAX);
     for (size_t i = 0; i < json_array_size(numbers); i++) {
         json_t *letter = NULL;
         TRY(letter_read(d, bytes_str(json_string_value(json_array_get(numbers, i))), &letter, why));
@@ -274,16 +267,14 @@ enum gz_err letter_rewrite(const struct letter_desk *d, struct bytes number, con
     DEFER(json_unref) json_t                      *old = NULL;
     TURN_TAKE(letter_turn);
     TRY(letter_read(d, number, &old, why));
-    if (address != NULL && !is_postal_address(bytes_str(address))) {
-        TRY(buf_addf(why, "“地址”须填写完整，不换行，%d 至 %d 个字", ADDRESS_MIN,
-                     LETTER_ADDRESS_MAX));
-        return GZ_MALFORMED;
-    }
+    if (address != NULL && !is_postal_address(bytes_str(address)))
+        return refusef(why, GZ_MALFORMED, "“地址”须填写完整，不换行，%d 至 %d 个字", ADDRESS_MIN,
+                       LETTER_ADDRESS_MAX);
     TRY(open_lettered_loan(d, json_member_str(old, "loan"), &x));
     const enum letter_state state = letter_course_of(&x.loan.facts, old).state;
     struct letter_order     order = {letter_kind(old), addressee_of(&x, old), NULL, address};
     const char             *obstacle = obstacle_to_rewriting(&x, &order, state);
-    if (obstacle != NULL) return refuse_letters(why, GZ_CONFLICT, obstacle);
+    if (obstacle != NULL) return refuse(why, GZ_CONFLICT, obstacle);
     if (address == NULL) order.address = json_member_str(old, "address");
     if (order.address[0] == 0) order.address = address_for(&x, order.party);
     return keep_new_letter(d, &x, order, state == LETTER_SENT ? NULL : old, out);
@@ -295,6 +286,6 @@ enum gz_err letter_drop(const struct letter_desk *d, struct bytes number, struct
     TURN_TAKE(letter_turn);
     TRY(letter_open(d, number, &o, why));
     if (o.course.state == LETTER_SENT || o.course.state == LETTER_ARRIVED)
-        return refuse_letters(why, GZ_CONFLICT, "本通知已寄出：请登记送达或未送达");
+        return refuse(why, GZ_CONFLICT, "本通知已寄出：请登记送达或未送达");
     return letter_replace(d, o.facts.matter_id, o.letter, NULL);
 }

@@ -5,6 +5,7 @@
 #include "app/litigation/settings_shelf.h"
 #include "app/loan/find_loans.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "intake/field_value.h"
@@ -124,12 +125,6 @@ bool settings_may_change(const struct permit *p, const json_t *places, const jso
 
 /* --- a change --------------------------------------------------------------------------------- */
 
-static enum gz_err refuse_change(struct buf *why, enum gz_err e, const char *words)
-{
-    TRY(buf_add_str(why, words));
-    return e;
-}
-
 /* Appends a row for each field of the form that differs between two rows of settings. `whose`,
  * unless empty, is put before each label. */
 static void add_differing_values(const struct setting_form *form, const char *whose,
@@ -223,12 +218,12 @@ static enum gz_err check_changing(const struct litigation *l, const struct setti
 {
     const struct kind_field reason = {.type = FIELD_TEXT, .max = SETTING_REASON_MAX};
     if (!has_names_of(c->form, c->names))
-        return refuse_change(why, GZ_MALFORMED, "未指定支行或合同文本：请刷新页面后重试");
+        return refuse(why, GZ_MALFORMED, "未指定支行或合同文本：请刷新页面后重试");
     if (form_trim(c->reason).n == 0 || field_check_text(&reason, c->reason) == CELL_LENGTH ||
         field_has_hidden(c->reason))
-        return refuse_change(why, GZ_MALFORMED, "请简要填写修改原因，200 字以内");
+        return refuse(why, GZ_MALFORMED, "请简要填写修改原因，200 字以内");
     if (!is_overtaken(l, c)) return GZ_OK;
-    return refuse_change(why, GZ_CONFLICT, "这些项目刚被他人修改：请刷新页面，查看后再修改");
+    return refuse(why, GZ_CONFLICT, "这些项目刚被他人修改：请刷新页面，查看后再修改");
 }
 
 enum gz_err settings_change(const struct litigation *l, const struct settings_changing *c,
@@ -247,8 +242,8 @@ enum gz_err settings_change(const struct litigation *l, const struct settings_ch
                             .who = bytes_str(c->who->name),
                             .detail = buf_bytes(&detail)};
     const enum gz_err  e = settings_shelf_add(l->shelf, l->db, l->settings, change, &a);
-    if (e == GZ_MALFORMED) return refuse_change(why, e, "与当前设置相同，无需保存");
-    if (e == GZ_CONFLICT) return refuse_change(why, e, "设置刚被他人修改：请重新提交");
+    if (e == GZ_MALFORMED) return refuse(why, e, "与当前设置相同，无需保存");
+    if (e == GZ_CONFLICT) return refuse(why, e, "设置刚被他人修改：请重新提交");
     TRY(e);
     /* The cached overviews are dropped after the change, or the old settings could rebuild them. */
     DB_BEGIN(l->db);

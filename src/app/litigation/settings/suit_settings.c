@@ -8,6 +8,7 @@
 #include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
+#include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -99,13 +100,11 @@ static enum gz_err check_lpr(const char *path, const json_t *settings, struct bu
     size_t           i;
     json_array_foreach(json_object_get(settings, "lpr"), i, row) {
         const int64_t day = suit_settings_decode_lpr(row, &quote) ? date_to_days(quote.from) : 0;
-        if (day <= before || day > today) {
-            (void)buf_addf(why,
+        if (day <= before || day > today)
+            return refusef(why, GZ_MALFORMED,
                            "%s: lpr 第 %zu 项不能使用：on 是公布日，须按先后排列且不晚于今日；"
                            "one_year 和 five_years 是加引号的百分数，不超过 10\n",
                            path, i + 1);
-            return GZ_MALFORMED;
-        }
         before = day;
     }
     return GZ_OK;
@@ -119,8 +118,8 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
     for (size_t i = 0; i < COUNT_OF(lists); i++) {
         const json_t *list = json_object_get(settings, lists[i]);
         if (list == NULL || json_is_array(list)) continue;
-        (void)buf_addf(why, "%s: %s: 须是列表：[ … ] (a list is wanted)\n", path, lists[i]);
-        return GZ_MALFORMED;
+        return refusef(why, GZ_MALFORMED, "%s: %s: 须是列表：[ … ] (a list is wanted)\n", path,
+                       lists[i]);
     }
     /* The clauses of texts stay as they were signed. */
     if (trim_all(json_object_get(settings, "branches")) != 0 ||

@@ -4,6 +4,7 @@
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/settlement/settlement_plan.h"
 #include "app/loan/join_matters.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -25,25 +26,18 @@ struct settling {
     struct buf                      *why;
 };
 
-static enum gz_err refuse_settling(const struct settling *x, enum gz_err e, const char *sentence)
-{
-    TRY(buf_add_str(x->why, sentence));
-    return e;
-}
-
 static enum gz_err explain_refusal(const struct settling *x, enum step_refusal refusal)
 {
     const char *sentence = "和解方案已有变化：请刷新页面，查看最新情况";
     if (refusal == STEP_ACCEPTED) return GZ_OK;
-    if (refusal == STEP_ROLE) return refuse_settling(x, GZ_DENIED, PERMISSION_REFUSAL);
-    if (refusal == STEP_CHIEF)
-        return refuse_settling(x, GZ_DENIED, "还款总额少于欠款：须由负责人审批");
+    if (refusal == STEP_ROLE) return refuse(x->why, GZ_DENIED, PERMISSION_REFUSAL);
+    if (refusal == STEP_CHIEF) return refuse(x->why, GZ_DENIED, "还款总额少于欠款：须由负责人审批");
     if (refusal == STEP_TWICE) sentence = "已同意该方案，无需重复提交";
     if (refusal == STEP_TIME) sentence = "系统时间早于上一次操作：请稍后重试";
     if (refusal == STEP_IN_FLIGHT)
         sentence = x->is_customer ? "银行正在处理这笔贷款，请 15 分钟以后再试"
                                   : "起诉材料正在提交法院：请在结果明确后重试，一般不超过 15 分钟";
-    return refuse_settling(x, GZ_CONFLICT, sentence);
+    return refuse(x->why, GZ_CONFLICT, sentence);
 }
 
 const char *settlement_obstacle(const struct checked_settlement *c, bool is_customer)
@@ -84,7 +78,7 @@ static enum gz_err read_offered_plan(const struct settling *x, struct settlement
 {
     struct checked_settlement *c = x->checked;
     const char                *obstacle = settlement_obstacle(c, x->is_customer);
-    if (obstacle != NULL) return refuse_settling(x, GZ_CONFLICT, obstacle);
+    if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);
     return settlement_plan_read(x->request->body, c->today, money_of_fen(c->debt.sums.total),
                                 &c->s.pool, out, x->why);
 }
@@ -206,8 +200,7 @@ static enum gz_err agree_settlement(struct settling *x)
     struct checked_settlement *c = x->checked;
     struct loan_settlement    *s = &c->s;
     TRY(make_move(x, (struct settlement_event){.kind = SETTLEMENT_AGREE}, BYTES_LIT("")));
-    if (c->debt.is_sold)
-        return refuse_settling(x, GZ_CONFLICT, settlement_obstacle(c, x->is_customer));
+    if (c->debt.is_sold) return refuse(x->why, GZ_CONFLICT, settlement_obstacle(c, x->is_customer));
     if (!x->is_customer) s->approver = x->request->who->id;
     if (!is_called_for(x, DO_RECORD_SETTLEMENT)) return settlement_store(c, audited_name(x));
     s->agreed = s->machine.holding;
@@ -235,8 +228,8 @@ static enum gz_err run_settlement_act(struct settling *x)
             return explain_refusal(x, STEP_CHANGED);
         return acts[i].run(x);
     }
-    return refuse_settling(
-        x, GZ_MALFORMED, "请写明 act（preview、propose、agree、refuse 或 note）和方案序号 number");
+    return refuse(x->why, GZ_MALFORMED,
+                  "请写明 act（preview、propose、agree、refuse 或 note）和方案序号 number");
 }
 
 enum gz_err settlement_act(const struct litigation *l, const struct settlement_request *r,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "litigation/deadline/period.h"
@@ -62,12 +63,11 @@ enum gz_err settlement_plan_read(const json_t *body, struct date today, struct m
     const int64_t total = answered_fen(&form, "total", money_fen(owed));
     const int64_t named = answered_fen(&form, "first", 0);
     const int64_t each = named == 0 || n == 1 ? total / n : (total - named) / (n - 1);
-    if (each <= 0 || (n == 1 && named != 0 && named != total)) {
-        TRY(buf_add_str(why, named == 0 ? "“还款总额”太少，不够分期：请核对金额"
-                             : n == 1   ? "只有一期的，请不填“首期还款额”"
-                                      : "“首期还款额”须少于还款总额，并为其余各期留有余额"));
-        return GZ_MALFORMED;
-    }
+    if (each <= 0 || (n == 1 && named != 0 && named != total))
+        return refuse(why, GZ_MALFORMED,
+                      named == 0 ? "“还款总额”太少，不够分期：请核对金额"
+                      : n == 1   ? "只有一期的，请不填“首期还款额”"
+                               : "“首期还款额”须少于还款总额，并为其余各期留有余额");
     struct settlement_instalment *plan = pool_alloc(pool, (size_t)n * sizeof *plan);
     if (plan == NULL) return GZ_MEMORY;
     int64_t left = total;

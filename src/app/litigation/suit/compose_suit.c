@@ -4,10 +4,11 @@
 #include <string.h>
 
 #include "app/litigation/brought/collected_facts.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/corrected_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
-#include "app/litigation/settings/suit_settings.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -76,11 +77,9 @@ static enum gz_err answer_suit(const struct loan_facts *f, json_t *suit, const j
         json_t *there = json_object_get(suit, member);
         /* Which loan it is about, and what the claim has already. */
         if (strcmp(member, "contract_no") == 0 || strcmp(member, "costs") == 0) continue;
-        if (is_reckoned(member)) {
-            (void)buf_addf(why, "%s 由存证记录和计算得出，不能填写：请删除该项，或更正记录",
-                           member);
-            return GZ_MALFORMED;
-        }
+        if (is_reckoned(member))
+            return refusef(why, GZ_MALFORMED,
+                           "%s 由存证记录和计算得出，不能填写：请删除该项，或更正记录", member);
         if (strcmp(member, "defendants") == 0) {
             for (size_t i = 0; i < json_array_size(value); i++)
                 TRY(answer_defendant(f, there, json_array_get(value, i)));
@@ -229,10 +228,9 @@ static enum gz_err set_branch(json_t *suit, const struct loan_facts *f, const js
 {
     static const char *const members[] = {"form", "court", "mediation", "plaintiff"};
     const json_t            *branch = suit_settings_branch(settings, f);
-    if (branch == NULL) {
-        (void)buf_add_str(why, "该支行的原告和受诉法院尚未设置：请分行复核人在“设置”中补填");
-        return GZ_MISSING;
-    }
+    if (branch == NULL)
+        return refuse(why, GZ_MISSING,
+                      "该支行的原告和受诉法院尚未设置：请分行复核人在“设置”中补填");
     for (size_t i = 0; i < COUNT_OF(members); i++) {
         json_t *value = json_object_get(branch, members[i]);
         if (value != NULL) json_object_set_new(suit, members[i], json_deep_copy(value));

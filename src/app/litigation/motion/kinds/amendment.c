@@ -1,11 +1,12 @@
 /* 变更诉讼请求. LAW 民事诉讼法#54 民诉解释#232 */
 #include <stdlib.h>
 
+#include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/draft/check_suit.h"
 #include "app/litigation/motion/kinds/changed_contacts.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/kinds/new_evidence.h"
-#include "app/litigation/draft/check_suit.h"
-#include "app/litigation/deadline/deadline_rows.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -56,8 +57,7 @@ static enum gz_err find_members(struct motion_writing *d, const struct recounted
     if (json_equal(suit, bare)) newest = json_incref(line);
     else if (e == GZ_OK) e = suit_line_members(suit, &newest);
     if (e == GZ_MALFORMED)
-        return motion_refuse(d, GZ_CONFLICT,
-                             "案件信息不全，无法生成诉讼请求：请先在“当事人”中补填");
+        return refuse(d->why, GZ_CONFLICT, "案件信息不全，无法生成诉讼请求：请先在“当事人”中补填");
     TRY(e);
     json_t *elements = json_object_get(line, "elements");
     json_object_set(elements, "claims_text", json_path_get(newest, "elements/claims_text"));
@@ -186,16 +186,16 @@ static enum gz_err ask_amendment(struct motion_writing *d)
     const char                                      *reason;
     TRY(motion_check_alive(d));
     if (motion_suit_is_decided(d))
-        return motion_refuse(d, GZ_CONFLICT,
-                             "法院已作出裁判，不能再变更诉讼请求：此后的还款在执行时扣减");
+        return refuse(d->why, GZ_CONFLICT,
+                      "法院已作出裁判，不能再变更诉讼请求：此后的还款在执行时扣减");
     TRY(suit_recount(d, &now));
     TRY(recounted_suit_judge(d, &now, &notices));
     TRY(find_reason(d, &now, &reason));
     TRY(find_members(d, &now, &line));
     DEFER(json_unref) json_t *contacts = changed_contacts_find(&d->file, now.suit, line);
     if (reason == NULL && json_array_size(contacts) == 0)
-        return motion_refuse(d, GZ_CONFLICT,
-                             "无需变更：法院现有的请求与记录一致，后续利息已包含在请求中");
+        return refuse(d->why, GZ_CONFLICT,
+                      "无需变更：法院现有的请求与记录一致，后续利息已包含在请求中");
     TRY(motion_rest_on_payments(d));
     motion_rest_on(d, "法院现有的请求", json_incref(json_object_get(d->file.claim, "amount")));
     motion_rest_on(d, "欠款的计算", json_incref(json_path_get(line, "elements/claims_text")));

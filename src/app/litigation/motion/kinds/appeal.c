@@ -1,10 +1,11 @@
 /* 上诉. LAW 民事诉讼法#157 #171 */
-#include "app/litigation/filing/court_rules.h"
-#include "app/litigation/motion/kinds/motion_writing.h"
-#include "app/litigation/history/judgment.h"
 #include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/filing/court_rules.h"
+#include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_fee.h"
@@ -66,21 +67,21 @@ static bool has_happened_since(const struct loan_event *event, const struct loan
 static enum gz_err check_appealable(struct motion_writing *d, const struct appealable *a)
 {
     if (a == NULL && motion_suit_is_decided(d))
-        return motion_refuse(d, GZ_CONFLICT,
-                             "本案无判决：调解书不能上诉；已有判决但未显示的，请先在“期限”中登记");
+        return refuse(d->why, GZ_CONFLICT,
+                      "本案无判决：调解书不能上诉；已有判决但未显示的，请先在“期限”中登记");
     if (a == NULL)
-        return motion_refuse(d, GZ_CONFLICT,
-                             "无可上诉的裁判：仅判决及不予受理、驳回起诉、管辖权的裁定可以上诉");
+        return refuse(d->why, GZ_CONFLICT,
+                      "无可上诉的裁判：仅判决及不予受理、驳回起诉、管辖权的裁定可以上诉");
     const struct loan_event *made = motion_last_event(d, a->events);
     if (loan_event_has(motion_last_event(d, ON(ACCEPTED)), WAY_SMALL))
-        return motion_refuse(d, GZ_CONFLICT,
-                             "小额诉讼一审终审，不能上诉：认为有错误的，可以申请再审");
+        return refuse(d->why, GZ_CONFLICT,
+                      "小额诉讼一审终审，不能上诉：认为有错误的，可以申请再审");
     if (judgment_of(d->m->history, d->m->suit->reference).is_second ||
         has_happened_since(motion_last_event(d, ON(FINAL_SERVED) | ON(EFFECTIVE)), made))
-        return motion_refuse(d, GZ_CONFLICT, "裁判已生效，不能上诉：认为有错误的，可以申请再审");
+        return refuse(d->why, GZ_CONFLICT, "裁判已生效，不能上诉：认为有错误的，可以申请再审");
     if (strcmp(d->file.asked_on[MOTION_APPEAL], day_text(loan_event_on(made)).text) > 0 ||
         has_happened_since(last_own_event(d, ON(APPEALED)), made))
-        return motion_refuse(d, GZ_CONFLICT, "本行已上诉：请等待二审法院办理");
+        return refuse(d->why, GZ_CONFLICT, "本行已上诉：请等待二审法院办理");
     return GZ_OK;
 }
 
@@ -159,7 +160,7 @@ static enum gz_err write_appeal(struct motion_writing *d)
     const char              *last = json_member_str(d->found, "last");
     json_t                  *above = json_object_get(d->values, "above");
     if (json_equal(above, json_object_get(d->file.parties, "court")))
-        return motion_refuse(d, GZ_MALFORMED, "“二审法院”与原审法院相同：请填写其上一级法院");
+        return refuse(d->why, GZ_MALFORMED, "“二审法院”与原审法院相同：请填写其上一级法院");
     json_object_set_new(d->text, "says",
                         json_sprintf("不服%s，向%s上诉", a->name, json_string_value(above)));
     motion_add_figure(d, "上诉请求", NULL,

@@ -1,10 +1,11 @@
 /* 申请执行, and its resumption. LAW 民事诉讼法#247 #250 民诉解释#517 */
+#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/history_json.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
-#include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -21,28 +22,27 @@ static enum gz_err check_enforceable(struct motion_writing *d, const json_t *deb
     const struct loan_event *last = motion_last_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     const char              *from = json_member_str(debt, "enforce_from");
     if (json_is_true(json_object_get(debt, "is_paid")))
-        return motion_refuse(d, GZ_CONFLICT, "已全部履行，无需执行");
+        return refuse(d->why, GZ_CONFLICT, "已全部履行，无需执行");
     /* LAW 民法典#547: the right under the judgment passes to the buyer of the claim. */
     if (json_object_get(debt, "is_sold") != NULL)
-        return motion_refuse(d, GZ_CONFLICT,
-                             "本案债权已转让：应由受让人申请执行；已转回的，请先补录贷款状态");
+        return refuse(d->why, GZ_CONFLICT,
+                      "本案债权已转让：应由受让人申请执行；已转回的，请先补录贷款状态");
     if (d->file.asked_on[MOTION_ENFORCEMENT][0] != 0 && last == NULL)
-        return motion_refuse(d, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
+        return refuse(d->why, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
     if (loan_event_is(last, ON(ENFORCEMENT)))
-        return motion_refuse(d, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
+        return refuse(d->why, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
     if (json_object_get(debt, "effective_on") == NULL)
-        return motion_refuse(d, GZ_CONFLICT, "裁判尚未生效：生效且付款期限届满后，方可申请执行");
-    if (strcmp(date_encode(d->m->today, today), from) < 0) {
-        TRY(buf_add_all(d->why, "付款期限尚未届满：", spoken_day(from).text, "起可以申请执行"));
-        return GZ_CONFLICT;
-    }
+        return refuse(d->why, GZ_CONFLICT, "裁判尚未生效：生效且付款期限届满后，方可申请执行");
+    if (strcmp(date_encode(d->m->today, today), from) < 0)
+        return refuse_all(d->why, GZ_CONFLICT, "付款期限尚未届满：", spoken_day(from).text,
+                          "起可以申请执行");
     if (!json_is_true(json_object_get(debt, "is_entered")))
-        return motion_refuse(d, GZ_CONFLICT, "判项尚未登记：请先在“判决”中对照裁判文书登记");
+        return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先在“判决”中对照裁判文书登记");
     if (json_object_get(debt, "is_penalty_open") != NULL && json_member_is(debt, "due", "0.00"))
-        return motion_refuse(d, GZ_CONFLICT,
-                             "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
+        return refuse(d->why, GZ_CONFLICT,
+                      "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
     if (json_array_size(json_object_get(debt, "orders")) == 0)
-        return motion_refuse(d, GZ_CONFLICT, "裁判未支持本行任何款项，无需执行");
+        return refuse(d->why, GZ_CONFLICT, "裁判未支持本行任何款项，无需执行");
     return GZ_OK;
 }
 
@@ -68,8 +68,8 @@ static enum gz_err check_respondents(struct motion_writing *d)
     const bool has_gone = json_array_size(gone) > 0;
     motion_rest_on(d, "被申请人", has_gone ? motion_join(gone, "name", "、") : NULL);
     if (has_living || !has_gone) return GZ_OK;
-    return motion_refuse(
-        d, GZ_CONFLICT,
+    return refuse(
+        d->why, GZ_CONFLICT,
         "被执行人已死亡或注销：须以其遗产管理人、继承人或权利义务承受人为被申请人，请由律师起草");
 }
 
@@ -111,7 +111,7 @@ static enum gz_err ask_enforcement(struct motion_writing *d)
                                                         : "每行一项。不掌握的可不填，由法院查询。"};
     const enum gz_err e = judged_debt_read(d->m->l, d->m->suit, d->m->history, d->day, &d->found);
     if (e == GZ_MISSING)
-        return motion_refuse(d, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
+        return refuse(d->why, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
     TRY(e);
     TRY(check_enforceable(d, d->found));
     TRY(check_respondents(d));

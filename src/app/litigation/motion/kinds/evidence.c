@@ -1,6 +1,7 @@
 /* 补充证据. LAW 民事诉讼法#68 */
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/motion/kinds/new_evidence.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -35,11 +36,10 @@ static enum gz_err ask_evidence(struct motion_writing *d)
         TRY(loan_debt_on(d->m->history, (struct debt_scope){.suit = d->m->suit->reference},
                          d->m->today, &judged));
     if (judged.is_in_force)
-        return motion_refuse(d, GZ_CONFLICT,
-                             "裁判已生效，不能再补充证据：有新证据的，可以申请再审");
+        return refuse(d->why, GZ_CONFLICT, "裁判已生效，不能再补充证据：有新证据的，可以申请再审");
     TRY(suit_recount(d, &now));
     TRY(new_evidence_find(d, &now, &items));
-    if (json_array_size(items) == 0) return motion_refuse(d, GZ_CONFLICT, nothing_new);
+    if (json_array_size(items) == 0) return refuse(d->why, GZ_CONFLICT, nothing_new);
     motion_rest_on(d, "法院还没有的证据", json_incref(items));
     motion_rest_on(d, "法院的裁判", json_boolean(motion_suit_is_decided(d)));
     DEFER(json_unref) json_t *names = motion_join(items, "name", "、");
@@ -57,7 +57,7 @@ static enum gz_err write_evidence(struct motion_writing *d)
     TRY(suit_recount_signed(d, &now));
     TRY(new_evidence_add(d, &now, WITHOUT_CALCULATION, json_object_get(d->values, "remark")));
     const json_t *items = json_path_get(d->text, "line/evidence");
-    if (items == NULL) return motion_refuse(d, GZ_CONFLICT, nothing_new);
+    if (items == NULL) return refuse(d->why, GZ_CONFLICT, nothing_new);
     json_object_set_new(d->text, "says", json_sprintf("补充证据 %zu 项", json_array_size(items)));
     json_array_foreach(items, i, item) {
         DEFER(json_unref)

@@ -3,10 +3,11 @@
 #include <stdio.h>
 
 #include "app/litigation/filing/paper_seals.h"
-#include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -21,12 +22,6 @@ void motion_writing_fini(struct motion_writing *d)
 }
 
 /* --- the course ------------------------------------------------------------------------------- */
-
-enum gz_err motion_refuse(struct motion_writing *d, enum gz_err e, const char *sentence)
-{
-    TRY(buf_add_str(d->why, sentence));
-    return e;
-}
 
 const struct loan_event *motion_last_event(const struct motion_writing *d, uint64_t kinds)
 {
@@ -49,7 +44,7 @@ bool motion_day_is_past(const struct motion_writing *d, const char *day)
 enum gz_err motion_check_alive(struct motion_writing *d)
 {
     if (suit_progress_end(d->m->history, d->m->suit->reference) == NULL) return GZ_OK;
-    return motion_refuse(d, GZ_CONFLICT, "本案在法院已了结：如需继续主张，请重新起诉");
+    return refuse(d->why, GZ_CONFLICT, "本案在法院已了结：如需继续主张，请重新起诉");
 }
 
 /* --- the form --------------------------------------------------------------------------------- */

@@ -38,8 +38,6 @@ extern const struct motion_rules amendment_rules, evidence_rules, withdrawal_rul
 
 /* --- asking. Whatever is given as json_t * is taken over. ------------------------------------- */
 
-/* The sentence goes to *why. */
-enum gz_err motion_refuse(struct motion_writing *d, enum gz_err e, const char *sentence);
 /* The suit's latest event of these names (suit_progress.h). NULL: it has none. */
 const struct loan_event *motion_last_event(const struct motion_writing *d, uint64_t kinds);
 /* Has the court judged, settled or otherwise concluded it? */

@@ -1,12 +1,13 @@
 #include "app/litigation/motion/kinds/new_evidence.h"
 
 #include "app/litigation/correction/correction_form.h"
+#include "app/litigation/draft/link_evidence.h"
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/suit/cited_records.h"
-#include "app/litigation/draft/link_evidence.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/verify_evidence.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
@@ -140,7 +141,7 @@ static enum gz_err record_linked(struct motion_writing *d, const struct loan_fac
         if (is_linked(links, &links->exhibits[i]))
             memcpy(links->exhibits[i].id, chosen[k++].id, sizeof chosen->id);
     const enum gz_err e = exhibits_wait(l, chosen, n, PUBLISH_WAIT_MS);
-    return e == GZ_BUSY ? motion_refuse(d, e, exhibits_late(l)) : e;
+    return e == GZ_BUSY ? refuse(d->why, e, exhibits_late(l)) : e;
 }
 
 /* --- its list --------------------------------------------------------------------------------- */
@@ -156,11 +157,9 @@ static enum gz_err add_line_item(struct motion_writing *d, const json_t *item, j
     char                             sm3[2 * HASH_SIZE + 1];
     const json_int_t                 number =
         court_file_next_number(d->file.evidence) + (json_int_t)json_array_size(line);
-    if (!json_member_is(item, "check", "一致")) {
-        TRY(buf_add_all(d->why, json_string_value(json_array_get(row, LIST_NAME)),
-                        "核验不一致：请停用该文件，从原系统重新获取"));
-        return GZ_CONFLICT;
-    }
+    if (!json_member_is(item, "check", "一致"))
+        return refuse_all(d->why, GZ_CONFLICT, json_string_value(json_array_get(row, LIST_NAME)),
+                          "核验不一致：请停用该文件，从原系统重新获取");
     const struct evidence_file file = suit_evidence_file(item);
     TRY(evidence_file(l->bank, l->db, file.id, file.n, &original));
     const struct hash digest = hash_of(SUITE_GM, buf_bytes(&original));
@@ -183,8 +182,7 @@ static enum gz_err add_list(struct motion_writing *d, const json_t *suit, json_t
     TRY(suit_evidence_set(listed, items));
     const enum gz_err e = kept_paper_of_suit(listed, PAPER_EVIDENCE, &list);
     if (e == GZ_MALFORMED)
-        return motion_refuse(d, GZ_CONFLICT,
-                             "案件信息不全，无法生成证据清单：请先在“当事人”中补填");
+        return refuse(d->why, GZ_CONFLICT, "案件信息不全，无法生成证据清单：请先在“当事人”中补填");
     TRY(e);
     TRY(motion_fill_form(d, "forms/motion-evidence", json_pack("{s:O*}", "reasons", remarks),
                          &head));

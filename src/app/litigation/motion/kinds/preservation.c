@@ -2,11 +2,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/history/debt_json.h"
-#include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -130,7 +131,7 @@ static enum gz_err ask_preservation(struct motion_writing *d)
     size_t        i;
     TRY(motion_check_alive(d));
     if (loan_event_has(motion_last_event(d, ON(ENFORCEMENT_ENDED)), HOW_PAID))
-        return motion_refuse(d, GZ_CONFLICT, "本案已执行完毕，无需保全");
+        return refuse(d->why, GZ_CONFLICT, "本案已执行完毕，无需保全");
     TRY(motion_rest_on_payments(d));
     TRY(find_preserved(d, &d->found));
     motion_rest_on(d, "法院现有的请求", json_incref(json_object_get(d->file.claim, "amount")));
@@ -183,10 +184,8 @@ static enum gz_err take_renewals(struct motion_writing *d, struct asked_things *
         DEFER(json_unref) json_t *key = renewal_key(thing, i), *time = say_renewal_time(d, thing);
         const char               *name = json_member_str(thing, "name");
         if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
-        if (days_until(d, thing, "until") < 0) {
-            TRY(buf_add_all(d->why, name, json_string_value(time)));
-            return GZ_MALFORMED;
-        }
+        if (days_until(d, thing, "until") < 0)
+            return refuse_all(d->why, GZ_MALFORMED, name, json_string_value(time));
         json_t *text = add_thing(t, json_integer_value(json_object_get(thing, "number")), name,
                                  json_member_str(thing, "kind"));
         json_array_append_new(t->renewed, json_pack("{s:o, s:O}", "text", text, "until",
@@ -211,10 +210,9 @@ static enum gz_err take_new_things(struct motion_writing *d, const struct form_f
     const json_t             *name;
     size_t                    i;
     json_array_foreach(names, i, name) {
-        if (count_runes(json_string_value(name)) > THING_CHARACTERS_MAX) {
-            TRY(buf_add_all(d->why, "“", f->label, "”每项最多 500 个字：请精简内容"));
-            return GZ_MALFORMED;
-        }
+        if (count_runes(json_string_value(name)) > THING_CHARACTERS_MAX)
+            return refuse_all(d->why, GZ_MALFORMED, "“", f->label,
+                              "”每项最多 500 个字：请精简内容");
         json_t *text = add_thing(t, 0, json_string_value(name), f->key);
         json_array_append_new(t->added, text);
         motion_add_figure(d, f->label, NULL, json_incref(text));
@@ -238,10 +236,9 @@ static enum gz_err check_amount(struct motion_writing *d, struct money amount)
         motion_paid_since(d, date_encode(date_of_days(date_to_days(last) + 1), next));
     const struct money most =
         is_judged || money_fen(owed.sum) > claimed ? owed.sum : money_of_fen(claimed);
-    if (money_cmp(amount, most) > 0) {
-        TRY(buf_add_all(d->why, "“保全金额”超过请求范围：最多", spoken_yuan(most).text));
-        return GZ_MALFORMED;
-    }
+    if (money_cmp(amount, most) > 0)
+        return refuse_all(d->why, GZ_MALFORMED, "“保全金额”超过请求范围：最多",
+                          spoken_yuan(most).text);
     if (money_fen(paid) > 0)
         motion_add_notice(
             d, json_sprintf("法院现有的请求尚未扣除此后归还的%s：超额保全的，本行须赔偿损失。",
@@ -277,8 +274,8 @@ static enum gz_err write_preservation(struct motion_writing *d)
         TRY(take_new_things(d, &thing_fields[i], &t));
     const size_t n = json_array_size(t.line);
     if (n == 0)
-        return motion_refuse(d, GZ_MALFORMED, "未填写需保全的财产：请至少填写一项，或选择一项续行");
-    if (n > THINGS_MAX) return motion_refuse(d, GZ_MALFORMED, "每次最多 100 项财产：请分次申请");
+        return refuse(d->why, GZ_MALFORMED, "未填写需保全的财产：请至少填写一项，或选择一项续行");
+    if (n > THINGS_MAX) return refuse(d->why, GZ_MALFORMED, "每次最多 100 项财产：请分次申请");
     const char *verb = json_array_size(t.added) == 0     ? "续行保全"
                        : json_array_size(t.renewed) == 0 ? "保全"
                                                          : "保全和续行保全";

@@ -3,13 +3,14 @@
 #include <stdio.h>
 
 #include "app/litigation/brought/loan_collected.h"
-#include "app/litigation/suit/compose_suit.h"
-#include "app/litigation/draft/exhibit.h"
 #include "app/litigation/draft/check_suit.h"
+#include "app/litigation/draft/exhibit.h"
 #include "app/litigation/draft/loan_findings.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
-#include "app/litigation/settings/suit_settings.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -210,7 +211,7 @@ static enum gz_err count_recounted(struct motion_writing *d, struct date cutoff,
         e = loan_claim_count(&r->facts, suit_settings_terms(l->settings, &r->facts), cutoff,
                              &r->claim);
     if (e == GZ_LIMIT) sentence = "记录或借据过多，无法重新计算：请自行起草申请书并提交法院";
-    if (e != GZ_OK) return motion_refuse(d, e, sentence);
+    if (e != GZ_OK) return refuse(d->why, e, sentence);
     TRY(suit_corrections_read(l->bank, l->db, r->facts.matter_id, &mendings));
     DEFER(json_unref) json_t *costs = costs_now(&d->file, mendings);
     TRY(loan_claim_narrow(&r->claim, json_object_get(d->file.claim, "subject"), costs, d->why));
@@ -251,7 +252,7 @@ enum gz_err suit_recount_signed(struct motion_writing *d, struct recounted_suit 
     recounted_suit_fini(out);
     TRY(suit_recount(d, out));
     return out->facts.rows.unpublished == 0 ? GZ_OK
-                                            : motion_refuse(d, GZ_BUSY, exhibits_late(d->m->l));
+                                            : refuse(d->why, GZ_BUSY, exhibits_late(d->m->l));
 }
 
 /* --- what speaks against it ------------------------------------------------------------------- */
@@ -282,11 +283,9 @@ enum gz_err recounted_suit_judge(struct motion_writing *d, const struct recounte
         if (level == FINDING_FIXED || finding_is(row, FINDING_SCREEN_NOT_OVERDUE) ||
             is_of_other_note(d, row))
             continue;
-        if (level == FINDING_STOP && finding_row(finding_of(row))->who != FINDING_BY_PERSON) {
-            TRY(buf_add_all(d->why, "无法重新计算：", json_member_str(row, "words"),
-                            finding_is(row, FINDING_PAPER_LEDGER) ? other_order : ""));
-            return GZ_CONFLICT;
-        }
+        if (level == FINDING_STOP && finding_row(finding_of(row))->who != FINDING_BY_PERSON)
+            return refuse_all(d->why, GZ_CONFLICT, "无法重新计算：", json_member_str(row, "words"),
+                              finding_is(row, FINDING_PAPER_LEDGER) ? other_order : "");
         json_array_append(told, json_object_get(row, level == FINDING_STOP ? "reason" : "words"));
     }
     *notices = json_incref(told);

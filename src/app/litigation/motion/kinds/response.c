@@ -10,6 +10,7 @@
 #include "app/litigation/motion/motion.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/response.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -164,10 +165,10 @@ static enum gz_err ask_response(struct motion_writing *d, enum response_kind kin
 {
     TRY(motion_check_alive(d));
     if (motion_suit_is_decided(d))
-        return motion_refuse(d, GZ_CONFLICT, "法院已作出裁判或调解书，不再接收此类意见");
+        return refuse(d->why, GZ_CONFLICT, "法院已作出裁判或调解书，不再接收此类意见");
     TRY(find_open_papers(d, kind));
     if (json_array_size(d->found) == 0)
-        return motion_refuse(d, GZ_CONFLICT, response_words[kind].none);
+        return refuse(d->why, GZ_CONFLICT, response_words[kind].none);
     json_t *keys = json_array();
     motion_rest_on(d, response_words[kind].papers, keys);
     for (size_t i = 0; i < json_array_size(d->found); i++) {

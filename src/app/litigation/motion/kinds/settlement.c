@@ -2,6 +2,7 @@
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/litigation/settlement/loan_settlement.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 
 /* Returns a new reference to the facts that the form prints. */
@@ -24,14 +25,14 @@ static enum gz_err ask_settlement(struct motion_writing *d)
     DEFER(loan_settlement_fini) struct loan_settlement s = {0};
     TRY(motion_check_alive(d));
     if (motion_suit_is_decided(d))
-        return motion_refuse(d, GZ_CONFLICT, "法院已作出裁判或调解书，不能再申请调解");
+        return refuse(d->why, GZ_CONFLICT, "法院已作出裁判或调解书，不能再申请调解");
     TRY(loan_settlement_read(d->m->l->bank, d->m->l->db, d->m->facts->matter_id, &s));
     if (!settlement_holds(s.machine.state))
-        return motion_refuse(d, GZ_CONFLICT, "没有履行中的和解方案：请先在“和解”中达成方案");
+        return refuse(d->why, GZ_CONFLICT, "没有履行中的和解方案：请先在“和解”中达成方案");
     if (motion_last_event(d, ON(ACCEPTED)) == NULL)
-        return motion_refuse(d, GZ_CONFLICT, "法院尚未立案：请在立案后申请，或撤回起诉");
+        return refuse(d->why, GZ_CONFLICT, "法院尚未立案：请在立案后申请，或撤回起诉");
     if (d->file.waits[MOTION_SETTLEMENT])
-        return motion_refuse(d, GZ_CONFLICT, "调解申请已提交：请等待法院办理");
+        return refuse(d->why, GZ_CONFLICT, "调解申请已提交：请等待法院办理");
     d->found = agreement_facts(&s);
     motion_rest_on(d, "和解方案", json_integer(s.agreed.number));
     json_object_set_new(d->form, "says",

@@ -1,8 +1,9 @@
 /* 撤诉. LAW 民事诉讼法#148 */
-#include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
+#include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_fee.h"
@@ -97,11 +98,11 @@ static enum gz_err ask_withdrawal(struct motion_writing *d)
 {
     TRY(motion_check_alive(d));
     if (suit_progress_is_appealed(d->m->history, d->m->suit->reference))
-        return motion_refuse(d, GZ_CONFLICT, suit_progress_stop);
+        return refuse(d->why, GZ_CONFLICT, suit_progress_stop);
     if (motion_suit_is_decided(d))
-        return motion_refuse(d, GZ_CONFLICT, "法院已作出裁判：撤诉只能在宣判前申请");
+        return refuse(d->why, GZ_CONFLICT, "法院已作出裁判：撤诉只能在宣判前申请");
     TRY(motion_rest_on_payments(d));
-    if (is_asked_already(d)) return motion_refuse(d, GZ_CONFLICT, "撤诉申请已提交：请等待法院办理");
+    if (is_asked_already(d)) return refuse(d->why, GZ_CONFLICT, "撤诉申请已提交：请等待法院办理");
     motion_rest_on(d, "起诉状的送达", served_parties(d));
     TRY(say_rights(d, &d->found));
     json_object_set_new(d->form, "says", motion_join(d->found, NULL, ""));
@@ -115,7 +116,7 @@ static enum gz_err write_withdrawal(struct motion_writing *d)
     const char               *reason = json_member_str(d->values, "reason");
     const bool                is_other = strcmp(reason, "other") == 0;
     if (is_other && json_string_length(words) == 0)
-        return motion_refuse(d, GZ_MALFORMED, "已选择“其他原因”：请在“理由表述”中写明");
+        return refuse(d->why, GZ_MALFORMED, "已选择“其他原因”：请在“理由表述”中写明");
     const struct form_choice *chosen = reasons;
     while (strcmp(chosen->code, reason) != 0) chosen++;
     json_object_set_new(d->text, "says", json_sprintf("撤回起诉：%s", chosen->word));
