@@ -6,8 +6,8 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "document/spreadsheet.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { LIST_NAME_MAX = 60, LIST_LINE_MAX = 256 * 1024, LIST_BODY_MAX = 128 * 1024 * 1024 };
 #define LIST_TOO_LARGE "清单超过 100 万行或 128 MB，或单项内容过长：请缩小筛选范围后分次导出"
@@ -92,7 +92,7 @@ static enum gz_err take_list_head(struct list_file *f, const json_t *list)
         TRY(read_column_type(json_array_get(columns, i), &head.columns[i].type));
     }
     f->columns_n = head.columns_n;
-    f->awaits_total = json_is_true(json_object_get(list, "has_total"));
+    f->awaits_total = json_member_flag(list, "has_total");
     return spreadsheet_begin(&head, &f->sheet);
 }
 

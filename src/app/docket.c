@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "base/money.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "litigation/loan/loan_field.h"
 
@@ -43,7 +43,7 @@ struct docket_entry docket_entry_decode(const json_t *stored)
                              .text = json_member_str(stored, "text"),
                              .judge = json_member_str(stored, "judge"),
                              .room = json_member_str(stored, "room"),
-                             .is_entered = json_is_true(json_object_get(stored, "entered")),
+                             .is_entered = json_member_flag(stored, "entered"),
                              .has_set_aside = json_object_get(stored, "set_aside") != NULL};
     e.code = docket_code_of(e.code_name);
     const json_t *result = json_object_get(stored, "result");
@@ -187,8 +187,7 @@ static bool is_same_entry(const json_t *a, const json_t *b)
 {
     static const char *const times[] = {"at", "when"};
     if (!json_equal(json_object_get(a, "code"), json_object_get(b, "code"))) return false;
-    if (json_integer_value(json_object_get(a, "party")) !=
-        json_integer_value(json_object_get(b, "party")))
+    if (json_member_int(a, "party") != json_member_int(b, "party"))
         return false; /* two parties may be served on one day */
     if (strcmp(json_member_str(a, "thing"), json_member_str(b, "thing")) != 0) return false;
     for (size_t i = 0; i < COUNT_OF(times); i++)

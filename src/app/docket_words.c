@@ -4,7 +4,7 @@
 
 #include "base/buf.h"
 #include "base/date.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/court_correction.h"
 
 const char *docket_entry_words(const json_t *labels, const struct docket_entry *e)
@@ -80,5 +80,5 @@ json_t *docket_entry_details(const json_t *status, const struct docket_entry *e,
     const json_t *party = e->party < 1 ? NULL : json_array_get(participants, (size_t)e->party - 1);
     const json_t *set_aside = json_object_get(docket_stored(status, e), "set_aside");
     if (add_details(e, json_member_str(party, "name"), set_aside, &text) != GZ_OK) return NULL;
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+    return json_of_bytes(buf_bytes(&text));
 }

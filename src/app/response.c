@@ -1,7 +1,7 @@
 #include "app/response.h"
 
 #include "base/buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 const char *response_kind_code(enum response_kind kind)
 {
@@ -41,15 +41,15 @@ json_t *opinion_words(const json_t *response)
             if (json_member_is(response, p->code, s->code) &&
                 buf_add_all(&words, words.n == 0 ? "" : "，", p->label, s->label) != GZ_OK)
                 return NULL;
-    return json_stringn(words.n == 0 ? "" : (const char *)words.p, words.n);
+    return json_of_bytes(buf_bytes(&words));
 }
 
 /* --- keys ------------------------------------------------------------------------------------- */
 
 struct paper_key paper_key_decode(const json_t *object)
 {
-    return (struct paper_key){(int)json_integer_value(json_object_get(object, "party")),
-                              json_integer_value(json_object_get(object, "paper"))};
+    return (struct paper_key){(int)json_member_int(object, "party"),
+                              json_member_int(object, "paper")};
 }
 
 json_t *paper_key_json(struct paper_key key)

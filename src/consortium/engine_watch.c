@@ -10,6 +10,7 @@
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/worker.h"
 
 enum { URL_SIZE = 512 };
@@ -35,7 +36,7 @@ static uint64_t ask_height(struct engine_watch *w, struct bytes node)
         a.status != 200)
         return 0;
     status = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
-    const json_int_t height = json_integer_value(json_object_get(status, "height"));
+    const json_int_t height = json_member_int(status, "height");
     return height < 0 ? 0 : (uint64_t)height;
 }
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 json_t *alarm_encode(const struct alarm *a)
 {
@@ -39,7 +39,7 @@ json_t *alarm_encode_standing(void)
 
 static struct time decode_moment(const json_t *object, const char *name)
 {
-    const json_int_t ms = json_integer_value(json_object_get(object, name));
+    const json_int_t ms = json_member_int(object, name);
     return ms <= 0 ? (struct time){0} : (struct time){ms / 1000, (int32_t)(ms % 1000) * 1000000};
 }
 
@@ -53,8 +53,8 @@ enum gz_err alarm_decode(const json_t *object, struct alarm *out)
 {
     struct alarm a = {.since = decode_moment(object, "since_ms"),
                       .noted_at = decode_moment(object, "noted_at_ms"),
-                      .is_relayed = json_is_true(json_object_get(object, "relayed")),
-                      .has_evidence = json_is_true(json_object_get(object, "has_evidence"))};
+                      .is_relayed = json_member_flag(object, "relayed"),
+                      .has_evidence = json_member_flag(object, "has_evidence")};
     TRY(alarm_code_decode(json_member_bytes(object, "code"), &a.code));
     TRY(alarm_level_decode(json_member_bytes(object, "level"), &a.level));
     TRY(alarm_level_decode(json_member_bytes(object, "cause"), &a.cause));

@@ -5,6 +5,7 @@
 #include "app/litigation/board/suit_overview.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "jobs/job.h"
 
 enum { LOANS_MAX = 200, PAUSE_MS = 100, LOOK_MS = 10 * 60 * 1000, AGAIN_MS = 60 * 1000 };
@@ -41,7 +42,7 @@ static enum gz_err ask_robots(const struct collect_job *j, json_int_t *asked)
     TRY(overview_uncollected(j->office.db, LOANS_MAX, take_loan, &l));
     const struct robot_wish wish = {contracts, j->from};
     TRY(robot_collect(&j->office, &the_bank, &wish, clock_now(), &answer));
-    *asked = json_integer_value(json_object_get(answer, "asked"));
+    *asked = json_member_int(answer, "asked");
     return GZ_OK;
 }
 

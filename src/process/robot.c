@@ -12,6 +12,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "process/commands.h"
 #include "process/process.h"
 #include "process/process_config.h"
@@ -212,8 +213,8 @@ static enum gz_err do_task(struct lane *l, const json_t *lease)
     const struct flow *flow = id == NULL ? NULL : flow_shelf_find(l->robot->flows, id);
     json_t            *account = json_object_get(lease, "account");
     if (flow == NULL) return GZ_MISSING;
-    robot_link_hold(l->link, json_integer_value(json_object_get(task, "lease")));
-    robot_host_begin(&l->host, json_integer_value(json_object_get(task, "id")));
+    robot_link_hold(l->link, json_member_int(task, "lease"));
+    robot_host_begin(&l->host, json_member_int(task, "id"));
     TRY(prepare_task(l, flow, lease, parameters));
     if (!json_equal(l->account, account)) flow_session_end(&l->session);
     json_decref(l->account);

@@ -6,6 +6,7 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { BEAT_MS = 3000, ASK_S = 1, ASK_MS_MAX = 15 * 60 * 1000 };
 
@@ -21,7 +22,7 @@ bool robot_host_goes_on(void *ctx)
     json_decref(h->steps);
     h->steps = json_array();
     const enum gz_err e = robot_link_call(h->link, "beat", said, &answer);
-    h->goes_on = e == GZ_OK && json_is_true(json_object_get(answer, "goes_on"));
+    h->goes_on = e == GZ_OK && json_member_flag(answer, "goes_on");
     return h->goes_on;
 }
 
@@ -49,7 +50,7 @@ static json_t *encode_content(struct bytes content)
 {
     DEFER(buf_fini) struct buf text = {0};
     if (base64_add(BASE64_STD_PADDED, content, &text) != GZ_OK) return NULL;
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+    return json_of_bytes(buf_bytes(&text));
 }
 
 static enum gz_err send_picture(void *ctx, const char *what, struct bytes png, int64_t *number)
@@ -60,7 +61,7 @@ static enum gz_err send_picture(void *ctx, const char *what, struct bytes png, i
                         json_pack("{s:I, s:s, s:s, s:o}", "task", (json_int_t)h->task, "kind",
                                   "picture", "name", what, "content", encode_content(png)),
                         &answer));
-    *number = json_integer_value(json_object_get(answer, "number"));
+    *number = json_member_int(answer, "number");
     return GZ_OK;
 }
 
@@ -85,20 +86,15 @@ static enum gz_err ask_people(void *ctx, const char *question, struct bytes png,
     return GZ_BUSY;
 }
 
-static json_t *text_json(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
-
 static void note_step(void *ctx, const struct flow_note *n)
 {
     struct robot_host *h = ctx;
     const json_int_t   now = time_to_ms(clock_now());
     json_t *step = json_pack("{s:I, s:i, s:s, s:o}", "at", now, "line", (int)n->line, "verb",
-                             n->verb, "what", text_json(n->what));
+                             n->verb, "what", json_of_bytes(n->what));
     if (step == NULL) return;
     json_object_set_new(step, "end", json_string(err_name(n->end)));
-    json_object_set_new(step, "why", text_json(n->why));
+    json_object_set_new(step, "why", json_of_bytes(n->why));
     json_object_set_new(step, "ms", json_integer(n->ms));
     json_array_append_new(h->steps, step);
 }

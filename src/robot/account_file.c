@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/yaml.h"
 #include "robot/flow_value.h"
 #include "robot/site_address.h"
@@ -58,7 +59,7 @@ static enum gz_err take_values(const char *path, const struct yaml_node *node, j
                                struct buf *why)
 {
     if (node->kind == YAML_SCALAR) {
-        *out = flow_json_text(node->text);
+        *out = json_of_bytes(node->text);
         return *out == NULL ? GZ_MEMORY : GZ_OK;
     }
     DEFER(json_unref) json_t *all = node->kind == YAML_MAP ? json_object() : json_array();

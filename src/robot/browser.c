@@ -11,6 +11,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/browser_files.h"
 #include "robot/browser_launch.h"
 #include "robot/loopback.h"
@@ -306,11 +307,6 @@ static bool is_unanswered(const struct browser *b, enum gz_err e)
     return e == GZ_MALFORMED && webdriver_is_late(b->web);
 }
 
-static bool has_flag(const json_t *answer, const char *name)
-{
-    return json_is_true(json_object_get(answer, name));
-}
-
 /* Of the frame that has answered last. */
 static const char *answering_frame(const struct browser *b)
 {
@@ -326,9 +322,11 @@ static enum gz_err look_at_page(struct browser *b, json_t **answer)
     TRY(prepare_page(b));
     TRY(page_world_call(b->web, b->front, "arrive", arguments, answer));
     TRY(page_loading_note(&b->loading, *answer));
-    if (!has_flag(*answer, "hasFrames")) page_frames_forget(&b->frames);
-    else if (has_flag(*answer, "isSettled")) TRY(page_frames_find(&b->frames, b->web, b->front));
-    for (size_t i = 1; i < page_frames_count(&b->frames) && has_flag(*answer, "isSettled"); i++) {
+    if (!json_member_flag(*answer, "hasFrames")) page_frames_forget(&b->frames);
+    else if (json_member_flag(*answer, "isSettled"))
+        TRY(page_frames_find(&b->frames, b->web, b->front));
+    for (size_t i = 1; i < page_frames_count(&b->frames) && json_member_flag(*answer, "isSettled");
+         i++) {
         json_decref(*answer);
         *answer = NULL;
         TRY(page_world_call(b->web, page_frames_id(&b->frames, i), "arrive", arguments, answer));
@@ -346,12 +344,12 @@ static enum gz_err settle_page(struct browser *b)
         const enum gz_err         e = look_at_page(b, &answer);
         if (e == GZ_IO || is_unanswered(b, e)) return e;
         if (e == GZ_MISSING) TRY(follow_windows(b));
-        b->is_still = e == GZ_OK && has_flag(answer, "isSettled");
-        b->has_failed = has_flag(answer, "hasFailed");
+        b->is_still = e == GZ_OK && json_member_flag(answer, "isSettled");
+        b->has_failed = json_member_flag(answer, "hasFailed");
         if (b->is_still) return GZ_OK;
         if (!goes_on(b)) return GZ_BUSY;
         const int64_t waited = clock_monotonic_ms() - begun;
-        if (!has_flag(answer, "isLoading") && waited >= SETTLE_MS_MAX) return GZ_OK;
+        if (!json_member_flag(answer, "isLoading") && waited >= SETTLE_MS_MAX) return GZ_OK;
         if (waited >= PAGE_MS_MAX + SETTLE_MS_MAX) return page_loading_give_up(b->web);
         if (e != GZ_OK) pause_ms(POLL_MS); /* the page is just being replaced */
     }
@@ -365,14 +363,15 @@ static enum gz_err ask_frames(struct browser *b, const char *act, const json_t *
     if (page_frames_count(&b->frames) == 0) {
         DEFER(json_unref) json_t *arguments = json_pack("[s,O?,i]", act, options, (int)wait_ms);
         TRY(page_world_call(b->web, b->front, "run", arguments, value));
-        if (!has_flag(*value, "hasFrames")) return GZ_OK;
+        if (!json_member_flag(*value, "hasFrames")) return GZ_OK;
         json_decref(*value);
         *value = NULL;
     }
     if (!page_frames_goes_on(&b->frames, act, options))
         TRY(page_frames_find(&b->frames, b->web, b->front));
     TRY(page_frames_ask(&b->frames, b->web, act, options, value));
-    if (wait_ms > 0 && has_flag(*value, "again") && json_object_get(*value, "point") == NULL)
+    if (wait_ms > 0 && json_member_flag(*value, "again") &&
+        json_object_get(*value, "point") == NULL)
         pause_ms(FRAMES_POLL_MS);
     return GZ_OK;
 }
@@ -381,13 +380,13 @@ static enum gz_err ask_page(struct browser *b, const char *act, const json_t *op
                             unsigned wait_ms, json_t **value)
 {
     TRY(ask_frames(b, act, options, wait_ms, value));
-    if (has_flag(*value, "isLoading")) {
+    if (json_member_flag(*value, "isLoading")) {
         json_decref(*value);
         *value = NULL;
         TRY(settle_page(b));
         TRY(ask_frames(b, act, options, wait_ms, value));
     }
-    b->is_still = json_is_object(*value) && !has_flag(*value, "again");
+    b->is_still = json_is_object(*value) && !json_member_flag(*value, "again");
     json_decref(b->where);
     b->where = json_pack("{s:O?, s:O?}", "title", json_object_get(*value, "title"), "address",
                          json_object_get(*value, "address"));
@@ -410,7 +409,7 @@ static enum gz_err click_at(struct browser *b, const json_t *point)
 {
     static const char *const events[] = {"mouseMoved", "mousePressed", "mouseReleased"};
     b->is_still = false;
-    for (size_t i = 0; i < (has_flag(point, "isHover") ? 1 : COUNT_OF(events)); i++) {
+    for (size_t i = 0; i < (json_member_flag(point, "isHover") ? 1 : COUNT_OF(events)); i++) {
         json_t *event = json_pack("{s:s, s:O, s:O, s:s, s:i}", "type", events[i], "x",
                                   json_object_get(point, "x"), "y", json_object_get(point, "y"),
                                   "button", i == 0 ? "none" : "left", "clickCount", i > 0);
@@ -443,10 +442,10 @@ static enum gz_err ask_once(struct browser *b, const char *act, const json_t *op
     if (e != GZ_OK) return GZ_OK;
     TRY(lift_point(b, *value));
     const json_t *point = json_object_get(*value, "point");
-    const bool    again = json_is_true(json_object_get(*value, "again")) || json_is_null(point);
+    const bool    again = json_member_flag(*value, "again") || json_is_null(point);
     if (json_is_object(point)) {
         TRY(click_at(b, point));
-        if (!json_is_true(json_object_get(*value, "isQuick"))) TRY(follow_click(b));
+        if (!json_member_flag(*value, "isQuick")) TRY(follow_click(b));
     }
     *is_over = !again;
     return GZ_OK;
@@ -567,7 +566,8 @@ static bool is_file_awaited(struct browser *b)
 {
     DEFER(json_unref) json_t *answer = NULL;
     if (has_new_window(b) || page_loading_is_awaited(b->web)) return true;
-    return ask_page(b, "awaitsFile", NULL, 0, &answer) == GZ_OK && has_flag(answer, "isAwaited");
+    return ask_page(b, "awaitsFile", NULL, 0, &answer) == GZ_OK &&
+           json_member_flag(answer, "isAwaited");
 }
 
 /* Waits longer while more of it comes: a branch's line is slow, and a file may be large. Where a
@@ -615,7 +615,7 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
             const enum gz_err clicked = click_at(b, json_object_get(answer, "point"));
             if (clicked == GZ_MALFORMED) say_refusal(b, why);
             TRY(clicked);
-            if (!json_is_true(json_object_get(answer, "again"))) break;
+            if (!json_member_flag(answer, "again")) break;
         }
         if (clock_monotonic_ms() >= until) return GZ_MISSING;
         if (!goes_on(b)) return GZ_BUSY;
@@ -655,7 +655,8 @@ static enum gz_err cover_page(struct browser *b, const json_t *names)
         DEFER(json_unref) json_t *covered = NULL;
         const enum gz_err         e = ask_page(b, "cover", options, 0, &covered);
         if (e == GZ_IO || is_unanswered(b, e)) return e;
-        if (e == GZ_OK && json_is_object(covered) && !has_flag(covered, "again")) return GZ_OK;
+        if (e == GZ_OK && json_is_object(covered) && !json_member_flag(covered, "again"))
+            return GZ_OK;
     }
     return GZ_MISSING;
 }
@@ -706,11 +707,9 @@ enum gz_err browser_is_local(struct browser *b, bool *is_local)
 {
     DEFER(json_unref) json_t *wanted = json_pack("{s:s}", "type", "performance");
     DEFER(json_unref) json_t *entries = NULL;
-    const json_t             *entry;
-    size_t                    i;
     TRY(webdriver_call(b->web, "/se/log", wanted, &entries));
     *is_local = page_frames_are_local(&b->frames);
-    json_array_foreach(entries, i, entry) {
+    JSON_EACH(entry, entries) {
         if (is_from_elsewhere(json_string_value(json_object_get(entry, "message"))))
             *is_local = false;
     }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/download.h"
 #include "robot/flow_draft.h"
 #include "robot/flow_lacking.h"
@@ -79,9 +80,7 @@ static json_t *click_options(const struct player *p, const struct flow_act *a)
 /* Menus that open under the pointer, one after the other. */
 static enum gz_err open_menus(struct player *p, const struct flow_act *a, struct buf *why)
 {
-    const json_t *head;
-    size_t        i;
-    json_array_foreach(json_object_get(a->options, "悬停"), i, head) {
+    JSON_EACH(head, json_object_get(a->options, "悬停")) {
         DEFER(json_unref) json_t *options = json_pack("{s:o}", "words", words_for(p, head));
         TRY(player_ask(p, "hover", options, player_wait_ms(a), NULL, why));
     }
@@ -196,7 +195,7 @@ static enum gz_err act_see(struct player *p, const struct flow_act *a, json_t **
     json_t *options =
         is_button ? json_pack("{s:o}", "words", words) : json_pack("{s:[o]}", "any", words);
     TRY(player_ask(p, is_button ? "has" : "see", options, 0, &seen, why));
-    const bool is_there = json_integer_value(json_object_get(seen, "seen")) >= 0;
+    const bool is_there = json_member_int(seen, "seen") >= 0;
     *answer = json_boolean(is_there == (strcmp(key, "没看到") != 0));
     return GZ_OK;
 }
@@ -387,7 +386,7 @@ static enum gz_err act_ask(struct player *p, const struct flow_act *a, json_t **
         host->ask(host->ctx, json_string_value(a->argument), buf_bytes(&png), &said);
     if (e == GZ_BUSY) (void)buf_add_str(why, "无人应答");
     TRY(e);
-    *answer = flow_json_text(buf_bytes(&said));
+    *answer = json_of_bytes(buf_bytes(&said));
     return *answer == NULL ? GZ_MALFORMED : GZ_OK;
 }
 

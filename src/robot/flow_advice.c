@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_model.h"
 
 /* What going through the steps in their order has met so far. */
@@ -179,7 +179,7 @@ static enum gz_err advise_faults(void *ctx, const struct yaml_node *step, enum f
 
 static unsigned line_of_reading(const json_t *reading)
 {
-    return (unsigned)json_integer_value(json_object_get(reading, "line"));
+    return (unsigned)json_member_int(reading, "line");
 }
 
 /* The names of the reading that the bank's own flows never go without; else its first. */
@@ -219,10 +219,8 @@ static enum gz_err advise_must(const struct adviser *a, const json_t *models, co
 /* The reading that hands back what `wanted` does. The bank takes files under any name. */
 static const json_t *find_counterpart(const json_t *readings, const json_t *wanted)
 {
-    const bool    is_file = strcmp(json_member_str(wanted, "verb"), "下载") == 0;
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(readings, i, one) {
+    const bool is_file = strcmp(json_member_str(wanted, "verb"), "下载") == 0;
+    JSON_EACH(one, readings) {
         if (!json_equal(json_object_get(one, "verb"), json_object_get(wanted, "verb"))) continue;
         if (is_file && *json_member_str(one, "result") != 0) return one;
         if (json_equal(json_object_get(one, "result"), json_object_get(wanted, "result")) &&
@@ -235,14 +233,12 @@ static const json_t *find_counterpart(const json_t *readings, const json_t *want
 /* By its file's name, its own, that of its system, or by a result that the bank takes. */
 static bool replaces_model(const struct flow *f, const json_t *model)
 {
-    const char   *slash = strrchr(f->path, '/');
-    const json_t *wanted;
-    size_t        i;
+    const char *slash = strrchr(f->path, '/');
     if (strcmp(slash == NULL ? f->path : slash + 1, json_member_str(model, "file")) == 0 ||
         bytes_eq(f->name, json_member_bytes(model, "name")) ||
         bytes_eq(f->system, json_member_bytes(model, "system")))
         return true;
-    json_array_foreach(json_object_get(model, "readings"), i, wanted) {
+    JSON_EACH(wanted, json_object_get(model, "readings")) {
         if (f->results != NULL && list_has(f->results, json_member_bytes(wanted, "result")))
             return true;
     }
@@ -290,9 +286,7 @@ static enum gz_err advise_names(const struct adviser *a, const json_t *wanted, c
 static enum gz_err advise_for_bank(const struct adviser *a, const json_t *model,
                                    const json_t *readings)
 {
-    const json_t *wanted;
-    size_t        i;
-    json_array_foreach(json_object_get(model, "readings"), i, wanted) {
+    JSON_EACH(wanted, json_object_get(model, "readings")) {
         if (*json_member_str(wanted, "result") == 0) continue;
         const json_t *own = find_counterpart(readings, wanted);
         TRY(own == NULL ? advise_result(a, wanted) : advise_names(a, wanted, own));
@@ -308,15 +302,13 @@ enum gz_err flow_advise(const struct flow *f, struct buf *out)
     DEFER(json_unref) json_t *models = flow_models();
     DEFER(json_unref) json_t *readings = flow_readings(f);
     struct adviser            a = {.f = f, .out = out};
-    const json_t             *one;
-    size_t                    i;
     if (models == NULL || readings == NULL) return GZ_MEMORY;
     TRY(advise_log_in(&a));
     TRY(flow_visit(f->steps, advise_comparing, &a));
     /* Where a flow only reads, red words are data: 未结清. */
     if (f->purpose == FLOW_FILE) TRY(flow_visit(f->steps, advise_faults, &a));
-    json_array_foreach(readings, i, one) TRY(advise_must(&a, models, one));
-    json_array_foreach(models, i, one) {
+    JSON_EACH(one, readings) TRY(advise_must(&a, models, one));
+    JSON_EACH(one, models) {
         if (f->purpose == FLOW_COLLECT && replaces_model(f, one))
             TRY(advise_for_bank(&a, one, readings));
     }

@@ -2,6 +2,7 @@
 
 #include "base/refusal.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { BOX_PAGES_MAX = 50, STEPS_MAX = 20, LINES_MAX = 200, LOAD_MS = 30000 };
 /* Some sites number a draft only when its first step is saved. Later pages number other things. */
@@ -86,7 +87,7 @@ static enum gz_err open_own_draft(struct player *p, const struct flow_act *a, bo
     for (int page = 0; page < BOX_PAGES_MAX && has_moved; page++) {
         DEFER(json_unref) json_t *found = NULL;
         TRY(player_ask(p, "ownDraft", options, LOAD_MS, &found, why));
-        *is_open = json_is_true(json_object_get(found, "isFound"));
+        *is_open = json_member_flag(found, "isFound");
         if (*is_open || (page > 1 && json_equal(before, json_object_get(found, "sign")))) break;
         json_decref(before);
         before = json_incref(json_object_get(found, "sign"));
@@ -105,7 +106,7 @@ static enum gz_err return_to_first_step(struct player *p, struct buf *why)
     for (int step = 0; step < STEPS_MAX && has_moved; step++) {
         DEFER(json_unref) json_t *found = NULL;
         TRY(player_ask(p, "isFirstStep", options, LOAD_MS, &found, why));
-        if (json_is_true(json_object_get(found, "isIt"))) return GZ_OK;
+        if (json_member_flag(found, "isIt")) return GZ_OK;
         TRY(click_if_there(p, "上一步", &has_moved, why));
     }
     return refuse(why, GZ_CONFLICT,

@@ -1,7 +1,7 @@
 #include "robot/flow_lacking.h"
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_model.h"
 #include "robot/flow_survey.h"
 #include "robot/flow_value.h"
@@ -18,7 +18,7 @@ static json_t *change_json(const struct words *w, struct bytes name, struct byte
     DEFER(words_edit_fini) struct words_edit e = {0};
     if (w == NULL || words_edit(words_text(w), name, word, &e) != GZ_OK) return NULL;
     return json_pack("{s:s, s:i, s:o, s:b}", "file", words_path(w), "line", (int)e.line, "text",
-                     flow_json_text(e.reads), "is_new", e.is_new);
+                     json_of_bytes(e.reads), "is_new", e.is_new);
 }
 
 static json_t *public_words(const json_t *choices)
@@ -27,7 +27,7 @@ static json_t *public_words(const json_t *choices)
     size_t  i;
     json_array_foreach(choices, i, choice) {
         if (json_array_size(words) == WORDS_TOLD_MAX) break;
-        if (!json_is_true(json_object_get(choice, "isPrivate")))
+        if (!json_member_flag(choice, "isPrivate"))
             json_array_append(words, json_object_get(choice, "word"));
     }
     return words;
@@ -36,8 +36,8 @@ static json_t *public_words(const json_t *choices)
 static const json_t *likely_choice(const json_t *lack)
 {
     const json_t *first = json_array_get(json_object_get(lack, "choices"), 0);
-    const bool    is_told = json_is_true(json_object_get(first, "isLikely")) &&
-                         !json_is_true(json_object_get(first, "isPrivate"));
+    const bool    is_told =
+        json_member_flag(first, "isLikely") && !json_member_flag(first, "isPrivate");
     return is_told ? first : NULL;
 }
 
@@ -78,7 +78,7 @@ static bool is_listed(const json_t *list, const struct flow_act *a, const json_t
 {
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *one = json_array_get(list, i);
-        if (json_integer_value(json_object_get(one, "line")) == a->line &&
+        if (json_member_int(one, "line") == a->line &&
             json_equal(json_object_get(one, "name"), name))
             return true;
     }
@@ -88,11 +88,9 @@ static bool is_listed(const json_t *list, const struct flow_act *a, const json_t
 static enum gz_err list_lacks(struct player *p, const struct flow_act *a, enum survey_time when)
 {
     DEFER(json_unref) json_t *found = NULL;
-    const json_t             *lack;
-    size_t                    i;
     TRY(flow_survey(p, a, when, &found));
     DEFER(json_unref) json_t *optional = optional_names(a);
-    json_array_foreach(json_object_get(found, "lacks"), i, lack) {
+    JSON_EACH(lack, json_object_get(found, "lacks")) {
         if (may_lack(optional, lack) && likely_choice(lack) == NULL) continue;
         DEFER(json_unref) json_t *one = lacking_json(p, a, json_member_str(found, "page"), lack);
         if (one == NULL) return GZ_MEMORY;
@@ -111,7 +109,7 @@ enum gz_err flow_lacking_note(struct player *p, const struct flow_act *a)
 void flow_lacking_forget(struct player *p)
 {
     for (size_t i = json_array_size(p->out->lacking); i-- > 0;)
-        if (json_is_true(json_object_get(json_array_get(p->out->lacking, i), "stops")))
+        if (json_member_flag(json_array_get(p->out->lacking, i), "stops"))
             json_array_remove(p->out->lacking, i);
 }
 
@@ -129,7 +127,7 @@ static enum gz_err add_page_words(const json_t *one, struct buf *out)
 
 static int change_line(const json_t *one)
 {
-    return (int)json_integer_value(json_object_get(json_object_get(one, "change"), "line"));
+    return (int)json_member_int(json_object_get(one, "change"), "line");
 }
 
 enum gz_err flow_lacking_advice(const json_t *one, struct buf *out)
@@ -143,8 +141,7 @@ enum gz_err flow_lacking_advice(const json_t *one, struct buf *out)
     if (change == NULL) return GZ_OK;
     return buf_addf(out, "。%s，请将 %s 第 %d 行%s：%s",
                     likely[0] != 0 ? "核对无误后" : "如有其他名称", json_member_str(change, "file"),
-                    change_line(one),
-                    json_is_true(json_object_get(change, "is_new")) ? "添加" : "改为",
+                    change_line(one), json_member_flag(change, "is_new") ? "添加" : "改为",
                     json_member_str(change, "text"));
 }
 

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/built_in_flows.h"
 
 bool flow_names_have(const json_t *names, const char *name)
@@ -72,10 +72,8 @@ static enum gz_err add_reading_step(struct reading_walk *w, const struct yaml_no
 static void hand_back_reading(struct reading_walk *w, const struct yaml_node *value,
                               const char *result, const char *part)
 {
-    json_t *reading;
-    size_t  i;
     if (value->kind != YAML_SCALAR || !flow_names_have(w->results, result)) return;
-    json_array_foreach(w->readings, i, reading) {
+    JSON_EACH(reading, w->readings) {
         DEFER(json_unref) json_t *variable = json_sprintf("${%s}", json_member_str(reading, "as"));
         if (variable != NULL && bytes_eq(value->text, bytes_str(json_string_value(variable))))
             json_object_update_new(reading,
@@ -129,10 +127,8 @@ json_t *flow_models(void)
 
 const json_t *flow_model_reading(const json_t *models, const char *as)
 {
-    const json_t *model, *reading;
-    size_t        i, k;
-    json_array_foreach(models, i, model) {
-        json_array_foreach(json_object_get(model, "readings"), k, reading) {
+    JSON_EACH(model, models) {
+        JSON_EACH(reading, json_object_get(model, "readings")) {
             if (strcmp(json_member_str(reading, "as"), as) == 0) return reading;
         }
     }

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_player_inside.h"
 #include "robot/flow_reading.h"
 #include "robot/flow_sought.h"
@@ -108,7 +109,7 @@ static enum gz_err tell_broken(struct player *p, struct buf *why)
     DEFER(json_unref) json_t  *seen = NULL;
     DEFER(json_unref) json_t  *options = json_pack("{s:[o]}", "any", closing_words());
     TRY(browser_ask(p->play->browser, "see", options, 0, &seen, &none));
-    p->is_closed = json_integer_value(json_object_get(seen, "seen")) >= 0;
+    p->is_closed = json_member_int(seen, "seen") >= 0;
     why->n = 0;
     return refuse(why, GZ_MALFORMED, p->is_closed ? "网站正在维护" : "网站出错或无响应");
 }
@@ -165,9 +166,9 @@ static enum gz_err find_trouble(struct player *p, struct buf *why)
     if (!p->is_signing_in && has_said(p, lost)) return tell_lost(why);
     TRY(browser_check_page(p->play->browser, why));
     TRY(browser_ask(p->play->browser, "trouble", options, 0, &found, &none));
-    if (!p->is_signing_in && json_is_true(json_object_get(found, "lost"))) return tell_lost(why);
-    if (json_is_true(json_object_get(found, "broken"))) return tell_broken(p, why);
-    return json_integer_value(json_object_get(found, "calm")) >= CALM_MS ? GZ_MISSING : GZ_OK;
+    if (!p->is_signing_in && json_member_flag(found, "lost")) return tell_lost(why);
+    if (json_member_flag(found, "broken")) return tell_broken(p, why);
+    return json_member_int(found, "calm") >= CALM_MS ? GZ_MISSING : GZ_OK;
 }
 
 json_t *player_at_home(const struct player *p, const json_t *options)

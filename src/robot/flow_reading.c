@@ -2,8 +2,8 @@
 
 #include "base/refusal.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_value.h"
 #include "robot/simplified.h"
 #include "robot/standard.h"
@@ -58,7 +58,7 @@ static struct sheet_unit unit_around(const struct flow_act *a, const json_t *aro
         const struct sheet_unit unit = sheet_unit_stated(buf_bytes(&text));
         const bool              is_plain = unit.says == UNIT_YUAN && unit.power == 0;
         if (unit.says == UNIT_UNSAID) continue;
-        if (is_plain || json_is_true(json_object_get(one, "isSure"))) return unit;
+        if (is_plain || json_member_flag(one, "isSure")) return unit;
         return (struct sheet_unit){UNIT_UNCLEAR, 0};
     }
     return (struct sheet_unit){0};
@@ -77,8 +77,8 @@ static void tell_unread(const struct reading *r, const char *name,
                         const struct standard_source *from)
 {
     json_t *one =
-        json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label", flow_json_text(from->label),
-                  "text", flow_json_text(from->text), "line", (int)r->a->line);
+        json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label", json_of_bytes(from->label), "text",
+                  json_of_bytes(from->text), "line", (int)r->a->line);
     json_object_set_new(one, "page", json_string(r->page));
     if (r->row > 0) json_object_set_new(one, "row", json_integer((json_int_t)r->row));
     json_array_append_new(r->p->out->unknown, one);
@@ -92,7 +92,7 @@ static void tell_unfit(struct reading r, const json_t *unfit)
         const json_t                *one = json_array_get(unfit, i);
         const struct standard_source from = {.label = text_of(json_object_get(one, "label")),
                                              .text = text_of(json_object_get(one, "text"))};
-        const size_t                 row = (size_t)json_integer_value(json_object_get(one, "row"));
+        const size_t                 row = (size_t)json_member_int(one, "row");
         r.row = row == 0 ? 0 : before + row;
         tell_unread(&r, json_string_value(json_object_get(one, "name")), &from);
     }
@@ -124,7 +124,7 @@ static enum gz_err make_value(const struct reading *r, const char *name,
     TRY(standard_value(words_get(r->p->play->words, named), from, codes, &said, &end));
     if (end > STANDARD_UNKNOWN) return refuse_value(name, from->text, end, r->why);
     if (end == STANDARD_UNKNOWN) tell_unread(r, name, from);
-    *out = flow_json_text(buf_bytes(&said));
+    *out = json_of_bytes(buf_bytes(&said));
     if (*out == NULL) return GZ_MEMORY;
     note_person(r->p, named, *out);
     return GZ_OK;
@@ -133,9 +133,7 @@ static enum gz_err make_value(const struct reading *r, const char *name,
 /* What was told of this reading gets its time and picture. */
 static void place_remarks(const json_t *remarks, const json_t *reading)
 {
-    json_t *one;
-    size_t  i;
-    json_array_foreach(remarks, i, one) {
+    JSON_EACH(one, remarks) {
         if (json_object_get(one, "at") != NULL ||
             !json_equal(json_object_get(one, "line"), json_object_get(reading, "line")))
             continue;

@@ -6,6 +6,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_value.h"
 
 enum { DEPTH_MAX = 32, ONCE_LOOKS = 6, ONCE_WAIT_S = 10, LATER_MINUTES = 10, OTHERS_MAX = 10 };
@@ -417,7 +418,7 @@ static enum gz_err go_on_proven(struct flow_run *r, struct place *p, struct flow
         return GZ_OK;
     }
     if (p->at == ONCE_COMPARE && p->items != NULL) TRY(take_other(r, p, once));
-    if (!json_is_true(json_object_get(once, "is_over"))) return look_for_others(r, p, once);
+    if (!json_member_flag(once, "is_over")) return look_for_others(r, p, once);
     json_object_set(r->vars, json_string_value(json_object_get(once, "proof")),
                     json_object_get(once, "value"));
     pop_place(r);
@@ -465,10 +466,9 @@ bool flow_run_give_up_comparing(struct flow_run *r, struct bytes why)
     json_t     *once;
     (void)return_to_comparing(r);
     json_object_foreach(r->begun, name, once) {
-        if (!json_is_object(once) || json_is_true(json_object_get(once, "is_over"))) continue;
+        if (!json_is_object(once) || json_member_flag(once, "is_over")) continue;
         json_object_set_new(once, "is_over", json_true());
-        json_object_set_new(once, "unchecked",
-                            json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
+        json_object_set_new(once, "unchecked", json_of_bytes(why));
         did = true;
     }
     return did;
@@ -484,7 +484,7 @@ json_t *flow_run_once(const struct flow_run *r)
             json_pack("{s:O, s:O, s:O}", "proof", json_object_get(once, "proof"), "number",
                       json_object_get(once, "number"), "others", json_object_get(once, "others"));
         json_t *unchecked = json_object_get(once, "unchecked");
-        if (!json_is_true(json_object_get(once, "is_over"))) unchecked = json_string("");
+        if (!json_member_flag(once, "is_over")) unchecked = json_string("");
         else json_incref(unchecked);
         if (unchecked != NULL) json_object_set_new(told, "unchecked", unchecked);
         json_array_append_new(all, told);

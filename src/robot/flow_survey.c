@@ -1,7 +1,7 @@
 #include "robot/flow_survey.h"
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_value.h"
 
 /* What a step looks for, as messages call it. */
@@ -19,7 +19,7 @@ static json_t *surveyed_name(const struct player *p, const char *name, const jso
     for (const struct yaml_node *m = word == NULL || word->codes == NULL ? NULL
                                                                          : word->codes->first;
          m != NULL; m = m->next)
-        json_array_append_new(expected, flow_json_text(m->key.n > 0 ? m->key : m->text));
+        json_array_append_new(expected, json_of_bytes(m->key.n > 0 ? m->key : m->text));
     json_object_set_new(one, "expected", expected);
     return one;
 }
@@ -31,7 +31,7 @@ static void add_alternatives(const struct player *p, struct bytes said, size_t m
     for (size_t at = 0, n = 0; at < said.n && n < most; n++) {
         const struct bytes        rest = bytes_slice(said, at, said.n);
         const struct bytes        one = bytes_slice(rest, 0, bytes_find(rest, '|'));
-        DEFER(json_unref) json_t *text = flow_json_text(one);
+        DEFER(json_unref) json_t *text = json_of_bytes(one);
         const char               *name = json_string_value(text);
         if (name != NULL && strstr(name, "${") == NULL && !bytes_starts(one, BYTES_LIT("css=")))
             json_array_append_new(names, surveyed_name(p, name, NULL));

@@ -5,6 +5,7 @@
 #include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { UPLOAD_MS = 60000, LISTEN_MS = 2000 };
 
@@ -50,7 +51,7 @@ static enum gz_err upload_into(struct player *p, const char *slot, const json_t 
         DEFER(json_unref) json_t *found = NULL;
         DEFER(json_unref) json_t *some = json_array();
         TRY(player_ask(p, "slot", options, FLOW_WAIT_MS, &found, why));
-        const bool takes_many = json_is_true(json_object_get(found, "takesMany"));
+        const bool takes_many = json_member_flag(found, "takesMany");
         for (const size_t end = takes_many ? json_array_size(files) : i + 1; i < end; i++) {
             const char *path = json_string_value(json_array_get(files, i));
             const char *slash = path == NULL ? NULL : strrchr(path, '/');

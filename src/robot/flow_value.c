@@ -5,11 +5,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
-
-json_t *flow_json_text(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
+#include "host/json_value.h"
 
 json_t *flow_variable(const json_t *vars, struct bytes path)
 {
@@ -103,7 +99,7 @@ enum gz_err flow_text(const json_t *vars, struct bytes text, json_t **out, struc
     *out = json_incref(value);
     if (value != NULL) return GZ_OK;
     TRY(add_parts(vars, text, flow_add_text, &said, why));
-    *out = flow_json_text(buf_bytes(&said));
+    *out = json_of_bytes(buf_bytes(&said));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -111,7 +107,7 @@ enum gz_err flow_names(const json_t *vars, struct bytes text, json_t **out, stru
 {
     DEFER(buf_fini) struct buf said = {0};
     TRY(add_parts(vars, text, add_in_name, &said, why));
-    *out = flow_json_text(buf_bytes(&said));
+    *out = json_of_bytes(buf_bytes(&said));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

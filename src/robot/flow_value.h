@@ -4,8 +4,6 @@
 
 #include "host/yaml.h"
 
-/* The bytes as a JSON text; none are "". NULL: no UTF-8, or no memory. */
-json_t     *flow_json_text(struct bytes text);
 /* "被告.0.姓名" in vars: a borrowed value, NULL where there is none. */
 json_t     *flow_variable(const json_t *vars, struct bytes path);
 /* The text with its variables; one that is ${name} alone is that value itself, list or map.

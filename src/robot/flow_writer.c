@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { COLUMNS = 96 };
 enum yaml_place { YAML_IN_LINE, YAML_IN_BRACKETS }; /* within { } and [ ] more texts need quotes */
@@ -135,9 +136,7 @@ enum gz_err flow_write_map(const json_t *map, struct buf *out)
 
 enum gz_err flow_write_steps(const json_t *steps, unsigned indent, struct buf *out)
 {
-    const json_t *step;
-    size_t        i;
-    json_array_foreach(steps, i, step) {
+    JSON_EACH(step, steps) {
         const char *key, *lead = "- ";
         json_t     *value;
         json_object_foreach((json_t *)(uintptr_t)step, key, value) {

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/loopback.h"
 #include "robot/page_world.h"
 #include "robot/site_address.h"
@@ -67,9 +68,7 @@ static enum gz_err describe_frame(struct webdriver *w, const char *id, json_t *f
 static enum gz_err describe_frames_below(struct webdriver *w, const json_t *tree, json_t *frames)
 {
     const json_t *own = json_object_get(json_object_get(tree, "frame"), "securityOrigin");
-    const json_t *below;
-    size_t        i;
-    json_array_foreach(json_object_get(tree, "childFrames"), i, below) {
+    JSON_EACH(below, json_object_get(tree, "childFrames")) {
         const json_t *frame = json_object_get(below, "frame");
         const json_t *origin = json_object_get(frame, "securityOrigin");
         const char   *id = json_string_value(json_object_get(frame, "id"));
@@ -84,9 +83,7 @@ static enum gz_err describe_frames_below(struct webdriver *w, const json_t *tree
 /* inner: as its parent tells of it. NULL: it is none of the system's. */
 static json_t *admit_frame(const struct page_frames *f, const json_t *inner, const json_t *frames)
 {
-    json_t *frame;
-    size_t  i;
-    json_array_foreach(frames, i, frame) {
+    JSON_EACH(frame, frames) {
         const json_t *origin = json_object_get(frame, "origin");
         if (json_equal(json_object_get(frame, "path"), json_object_get(inner, "path")) &&
             (site_address_is_among(origin, f->origins) ||
@@ -111,8 +108,7 @@ enum gz_err page_frames_find(struct page_frames *f, struct webdriver *w, const c
         const json_t *inner = of_place(f, place, "inner");
         for (size_t i = 0; i < json_array_size(inner); i++) {
             json_t *frame = admit_frame(f, json_array_get(inner, i), frames);
-            f->has_gap |=
-                frame == NULL && json_is_true(json_object_get(json_array_get(inner, i), "isLarge"));
+            f->has_gap |= frame == NULL && json_member_flag(json_array_get(inner, i), "isLarge");
             if (frame == NULL || page_frames_count(f) == PAGE_FRAMES_MAX) continue;
             json_object_set_new(frame, "parent", json_integer((json_int_t)place));
             if (json_equal(json_object_get(frame, "id"), answered)) f->at = page_frames_count(f);
@@ -186,8 +182,8 @@ static bool has_filled_nothing(const json_t *answer)
 static bool has_found(const json_t *answer)
 {
     const json_t *point = json_object_get(answer, "point");
-    return json_is_object(point) || json_is_true(json_object_get(answer, "isLoading")) ||
-           !(json_is_null(point) || json_is_true(json_object_get(answer, "again")) ||
+    return json_is_object(point) || json_member_flag(answer, "isLoading") ||
+           !(json_is_null(point) || json_member_flag(answer, "again") ||
              has_filled_nothing(answer));
 }
 
@@ -221,8 +217,8 @@ static enum gz_err seek_answer(struct page_frames *f, struct webdriver *w, const
 bool page_frames_goes_on(const struct page_frames *f, const char *act, const json_t *options)
 {
     static const char *const following[] = {"at", "sent", NULL};
-    return page_frames_count(f) > 0 && (is_act_among(act, following) ||
-                                        json_integer_value(json_object_get(options, "page")) > 1);
+    return page_frames_count(f) > 0 &&
+           (is_act_among(act, following) || json_member_int(options, "page") > 1);
 }
 
 enum gz_err page_frames_ask(struct page_frames *f, struct webdriver *w, const char *act,

@@ -4,6 +4,7 @@
 
 #include "base/refusal.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/page_scripts.h"
 
 static const char world_name[] = "guzheng";
@@ -31,7 +32,7 @@ static enum gz_err find_world(struct webdriver *w, const char *window, json_int_
     DEFER(json_unref) json_t *found = NULL;
     json_t *params = json_pack("{s:s, s:s}", "frameId", window, "worldName", world_name);
     TRY(webdriver_devtools(w, "Page.createIsolatedWorld", params, &found));
-    *world = json_integer_value(json_object_get(found, "executionContextId"));
+    *world = json_member_int(found, "executionContextId");
     return *world == 0 ? GZ_BUSY : GZ_OK;
 }
 

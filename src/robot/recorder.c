@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_model.h"
 #include "robot/recorder_inside.h"
 
@@ -48,7 +48,7 @@ void recorder_free(struct recorder **r)
 /* The first window may change behind another one; nobody looks at it then. */
 static enum gz_err take_view(struct recorder *r, const json_t *act)
 {
-    if (r->is_elsewhere && is_true(act, "first")) return GZ_OK;
+    if (r->is_elsewhere && json_member_flag(act, "first")) return GZ_OK;
     r->is_elsewhere = json_is_false(json_object_get(act, "first"));
     json_decref(r->view);
     r->view = json_incref(json_object_get(act, "reads"));
@@ -211,7 +211,7 @@ static void forget_field(json_t *step, const json_t *act)
 
 static enum gz_err take_fill(struct recorder *r, const json_t *act)
 {
-    const bool  is_login = is_true(act, "login");
+    const bool  is_login = json_member_flag(act, "login");
     const char *name = json_member_str(act, "name");
     recorder_note_session(r, act);
     if (is_login) begin_log_in(r);
@@ -250,14 +250,17 @@ static json_t *click_step(const json_t *act)
                                            {"heads", "@heads"},   {"list", "@list"}};
     const char *name = json_member_str(act, "name"), *near = json_member_str(act, "near");
     json_t     *over = json_object_get(act, "over");
-    json_t *step = is_true(act, "agrees") ? json_pack("{s:s, s:s}", "读完", name, "最多", "60")
-                                          : json_pack("{s:s}", "点击", name);
-    if (*near != 0 && !is_true(act, "agrees")) json_object_set_new(step, "在", json_string(near));
-    if (json_array_size(over) > 0 && !is_true(act, "agrees")) json_object_set(step, "悬停", over);
-    if (is_true(act, "isNotice"))
+    json_t     *step = json_member_flag(act, "agrees")
+                           ? json_pack("{s:s, s:s}", "读完", name, "最多", "60")
+                           : json_pack("{s:s}", "点击", name);
+    if (*near != 0 && !json_member_flag(act, "agrees"))
+        json_object_set_new(step, "在", json_string(near));
+    if (json_array_size(over) > 0 && !json_member_flag(act, "agrees"))
+        json_object_set(step, "悬停", over);
+    if (json_member_flag(act, "isNotice"))
         json_object_update_new(step, json_pack("{s:s, s:s}", "最多", "1", "可没有", "是"));
-    if (is_true(act, "submits")) json_object_set_new(step, "@submits", json_true());
-    if (is_true(act, "changes")) json_object_set_new(step, "@changes", json_true());
+    if (json_member_flag(act, "submits")) json_object_set_new(step, "@submits", json_true());
+    if (json_member_flag(act, "changes")) json_object_set_new(step, "@changes", json_true());
     for (size_t i = 0; i < COUNT_OF(known); i++)
         json_object_set(step, known[i][1], json_object_get(act, known[i][0]));
     return step;
@@ -266,12 +269,12 @@ static json_t *click_step(const json_t *act)
 static enum gz_err take_click(struct recorder *r, const json_t *act)
 {
     recorder_note_session(r, act);
-    if (is_true(act, "login")) {
+    if (json_member_flag(act, "login")) {
         begin_log_in(r);
         r->is_attempting = false;
         return add_step(r->login, click_step(act));
     }
-    if (r->reason != NULL && is_true(act, "isReason")) { /* why somebody wants to see it */
+    if (r->reason != NULL && json_member_flag(act, "isReason")) { /* why somebody wants to see it */
         free(r->reason);
         r->reason = strdup(json_member_str(act, "name"));
         return GZ_OK;
@@ -291,7 +294,7 @@ static enum gz_err take_click(struct recorder *r, const json_t *act)
 static enum gz_err take_tick(struct recorder *r, const json_t *act)
 {
     r->is_searching = true;
-    if (is_true(act, "isOnly") && json_object_get(last_of(r->steps), "选中") != NULL)
+    if (json_member_flag(act, "isOnly") && json_object_get(last_of(r->steps), "选中") != NULL)
         cut_steps(r->steps, json_array_size(r->steps) - 1);
     return add_step(r->steps, json_pack("{s:s, s:O*}", "选中", json_member_str(act, "near"),
                                         "@heads", json_object_get(act, "heads")));
@@ -301,7 +304,7 @@ static enum gz_err take_tick(struct recorder *r, const json_t *act)
  * site says in red may be data where nothing is filed. */
 static enum gz_err take_undone(struct recorder *r, const json_t *act)
 {
-    const bool is_sure = !is_true(act, "isRed") || r->purpose == FLOW_FILE;
+    const bool is_sure = !json_member_flag(act, "isRed") || r->purpose == FLOW_FILE;
     if (is_sure && is_click(last_of(r->steps))) cut_steps(r->steps, json_array_size(r->steps) - 1);
     return GZ_OK;
 }
@@ -309,8 +312,7 @@ static enum gz_err take_undone(struct recorder *r, const json_t *act)
 /* The clicks before only chose what stands in a field now, as in a calendar. */
 static enum gz_err take_picked(struct recorder *r, const json_t *act)
 {
-    for (json_int_t n = json_integer_value(json_object_get(act, "clicks"));
-         n > 0 && is_click(last_of(r->steps)); n--)
+    for (json_int_t n = json_member_int(act, "clicks"); n > 0 && is_click(last_of(r->steps)); n--)
         cut_steps(r->steps, json_array_size(r->steps) - 1);
     return GZ_OK;
 }

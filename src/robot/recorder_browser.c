@@ -7,6 +7,7 @@
 
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/browser.h"
 #include "robot/browser_files.h"
 #include "robot/browser_launch.h"
@@ -161,10 +162,8 @@ static enum gz_err hear_window(struct recorder_browser *b, const char *handle)
 static enum gz_err follow_windows(struct recorder_browser *b)
 {
     DEFER(json_unref) json_t *handles = NULL;
-    const json_t             *handle;
-    size_t                    i;
     TRY(read_windows(b, &handles));
-    json_array_foreach(handles, i, handle) {
+    JSON_EACH(handle, handles) {
         const char *name = json_string_value(handle);
         if (json_object_get(b->heard, name) != NULL) continue;
         const enum gz_err e = hear_window(b, name);
@@ -203,8 +202,7 @@ static void add_act(json_t *acts, json_t *act, json_int_t at)
 {
     size_t i = json_array_size(acts);
     json_object_set_new(act, "at", json_integer(at));
-    while (i > 0 && json_integer_value(json_object_get(json_array_get(acts, i - 1), "at")) > at)
-        i--;
+    while (i > 0 && json_member_int(json_array_get(acts, i - 1), "at") > at) i--;
     json_array_insert_new(acts, i, act);
 }
 
@@ -213,17 +211,14 @@ static enum gz_err read_log(struct recorder_browser *b, const char       *type,
 {
     DEFER(json_unref) json_t *body = json_pack("{s:s}", "type", type);
     DEFER(json_unref) json_t *entries = NULL;
-    const json_t             *entry;
-    size_t                    i;
     TRY(webdriver_call(b->web, "/se/log", body, &entries));
-    json_array_foreach(entries, i, entry) {
+    JSON_EACH(entry, entries) {
         json_t     *act = read(json_string_value(json_object_get(entry, "message")));
         const char *name = json_string_value(json_object_get(act, "act"));
         if (name == NULL) json_decref(act);
-        else add_act(acts, act, json_integer_value(json_object_get(entry, "timestamp")));
+        else add_act(acts, act, json_member_int(entry, "timestamp"));
         if (name != NULL && b->title == NULL && strcmp(name, "page") == 0 &&
-            json_is_true(json_object_get(act, "first")) &&
-            json_string_length(json_object_get(act, "title")) > 0)
+            json_member_flag(act, "first") && json_string_length(json_object_get(act, "title")) > 0)
             b->title = json_incref(json_object_get(act, "title"));
     }
     return GZ_OK;

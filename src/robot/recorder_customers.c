@@ -1,6 +1,7 @@
 /* A person shows how one customer's file is read. A loan has several, borrower and guarantors, so
  * the flow reads that of each in the list, and hands them back as the bank takes them. */
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_model.h"
 #include "robot/recorder_inside.h"
 
@@ -82,7 +83,7 @@ static void add_customer_loop(const struct recorder *r, const struct customer_tu
     const json_t *model = flow_model_reading(r->models, json_member_str(t->list, "as"));
     json_t       *body = recorder_written_steps(r->steps, t->from, t->to, begin);
     json_t       *open = json_array_get(body, 0);
-    if (is_true(t->list, "isOnName"))
+    if (json_member_flag(t->list, "isOnName"))
         json_object_set_new(open, "点击", json_string("${一位.客户名称}"));
     json_object_set_new(open, "在", json_pack("[s, s]", "${一位.客户名称}", "${一位.证件号码?}"));
     json_array_insert_new(body, 0, return_to_list(r, t, begin));

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_model.h"
 #include "robot/flow_writer.h"
 #include "robot/recorder_forms.h"
@@ -39,11 +40,9 @@ size_t recorder_count(const struct recorder *r)
 
 json_t *recorder_literals(const struct recorder *r)
 {
-    json_t       *names = json_array(), *value;
-    const json_t *step;
-    const char   *name;
-    size_t        i;
-    json_array_foreach(r->steps, i, step) {
+    json_t     *names = json_array(), *value;
+    const char *name;
+    JSON_EACH(step, r->steps) {
         json_object_foreach(json_object_get(step, "填写"), name, value)
             if (strncmp(json_string_value(value), "${", 2) != 0)
                 json_array_append_new(names, json_string(name));

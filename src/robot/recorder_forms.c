@@ -7,6 +7,7 @@
 #include "base/buf.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define ELEMENT "一项"
 
@@ -53,11 +54,11 @@ static bool has_form(const json_t *forms, const json_t *form)
 static const json_t *common_form(json_t *all)
 {
     json_t       *forms, *others;
-    const json_t *form, *best = NULL;
+    const json_t *best = NULL;
     const char   *name, *other;
-    size_t        i, most = 1;
+    size_t        most = 1;
     json_object_foreach(all, name, forms) {
-        json_array_foreach(forms, i, form) {
+        JSON_EACH(form, forms) {
             size_t n = 0;
             json_object_foreach(all, other, others) n += has_form(others, form) ? 1 : 0;
             if (n <= most) continue;

@@ -30,11 +30,6 @@ struct recorder {
     json_t *heard, *ordinary, *lost;
 };
 
-static inline bool is_true(const json_t *act, const char *name)
-{
-    return json_is_true(json_object_get(act, name));
-}
-
 static inline bool step_has(const json_t *step, const char *member)
 {
     return json_object_get(step, member) != NULL;

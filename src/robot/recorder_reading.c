@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_model.h"
 #include "robot/recorder_inside.h"
 
@@ -10,9 +11,7 @@ enum { NAMESAKES_MAX = 1000 };
 
 static json_t *find_result(const struct recorder *r, const char *name)
 {
-    json_t *step;
-    size_t  i;
-    json_array_foreach(r->steps, i, step) {
+    JSON_EACH(step, r->steps) {
         if (strcmp(json_member_str(step, "存为"), name) == 0) return step;
     }
     return NULL;
@@ -61,10 +60,10 @@ static const json_t *accept_model(const struct recorder *r, const json_t *readin
     if (model == NULL || r->purpose != FLOW_COLLECT) return NULL;
     for (size_t i = 0; i < COUNT_OF(plans); i++)
         if (strstr(json_member_str(click, "点击"), plans[i]) != NULL) return NULL;
-    if (*json_member_str(model, "result") == 0 && !is_true(model, "isLogin")) return NULL;
+    if (*json_member_str(model, "result") == 0 && !json_member_flag(model, "isLogin")) return NULL;
     const bool is_behind_tab =
         flow_names_have(json_object_get(click, "@known"), json_member_str(model, "via"));
-    return is_true(seen, "isSure") || is_behind_tab ? model : NULL;
+    return json_member_flag(seen, "isSure") || is_behind_tab ? model : NULL;
 }
 
 /* The step that reads just this; NULL: none does yet. A firm's file has other labels than that of a
@@ -155,7 +154,7 @@ static enum gz_err keep_reading(struct recorder *r, const json_t *reading)
                              : make_model_step(model, json_object_get(reading, "model"));
         TRY(add_step(r->steps, step));
     }
-    if (is_true(reading, "isMasked")) json_object_set_new(step, "@masked", json_true());
+    if (json_member_flag(reading, "isMasked")) json_object_set_new(step, "@masked", json_true());
     if (r->reason == NULL || !step_has(step, "读取")) return GZ_OK;
     json_object_set_new(step, "看明文", json_string(r->reason));
     free(r->reason);
@@ -165,14 +164,12 @@ static enum gz_err keep_reading(struct recorder *r, const json_t *reading)
 
 enum gz_err recorder_keep_view(struct recorder *r)
 {
-    const json_t             *reading;
-    size_t                    i;
     DEFER(json_unref) json_t *view = r->view;
     const bool                is_passed = r->is_searching || r->purpose == FLOW_FILE;
     r->view = NULL;
     r->is_searching = false;
     if (is_passed || json_array_size(r->steps) == 0) return GZ_OK;
-    json_array_foreach(view, i, reading) TRY(keep_reading(r, reading));
+    JSON_EACH(reading, view) TRY(keep_reading(r, reading));
     return GZ_OK;
 }
 
@@ -183,7 +180,7 @@ void recorder_set_apart_once(struct recorder *r)
 {
     size_t at = 0, from;
     while (at < json_array_size(r->steps) &&
-           !is_true(recorder_model_of(r, json_array_get(r->steps, at)), "isLogin"))
+           !json_member_flag(recorder_model_of(r, json_array_get(r->steps, at)), "isLogin"))
         at++;
     for (from = at; from > 0; from--) {
         const json_t *step = json_array_get(r->steps, from - 1);

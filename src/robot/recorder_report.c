@@ -1,5 +1,6 @@
 /* What the recorder says at its end: what it wrote, and what is left to a person. */
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_advice.h"
 #include "robot/flow_model.h"
 #include "robot/recorder_inside.h"
@@ -47,7 +48,7 @@ static enum gz_err tell_reading(const struct recorder *r, const json_t *reading,
     const char   *as = json_member_str(reading, "as");
     const json_t *step = find_recorded(r, as);
     const size_t  n = json_array_size(json_object_get(reading, "names"));
-    TRY(buf_addf(out, "  第 %d 行：", (int)json_integer_value(json_object_get(reading, "line"))));
+    TRY(buf_addf(out, "  第 %d 行：", (int)json_member_int(reading, "line")));
     if (n == 0) return buf_addf(out, "下载文件，存为“%s”\n", as);
     TRY(buf_addf(out, "%s读取“%s”的 %zu 项", *json_member_str(reading, "part") ? "对每一位" : "",
                  as, n));
@@ -78,7 +79,7 @@ static enum gz_err tell_reading_doubts(const struct recorder *r, const json_t *r
 {
     const char               *as = json_member_str(reading, "as");
     const json_t             *step = find_recorded(r, as), *seen = json_object_get(step, "@model");
-    const int                 line = (int)json_integer_value(json_object_get(reading, "line"));
+    const int                 line = (int)json_member_int(reading, "line");
     DEFER(json_unref) json_t *place = json_sprintf("  第 %d 行（%s）：", line, as);
     const char               *where = json_string_value(place);
     if (where == NULL) return GZ_MEMORY;
@@ -91,7 +92,7 @@ static enum gz_err tell_reading_doubts(const struct recorder *r, const json_t *r
     if (json_array_size(r->once) == 0)
         TRY(add_listed(where, json_object_get(seen, "codes"),
                        " 显示的是代码：请重新录制，登录后先打开系统的代码表\n", out));
-    if (is_true(step, "@masked") && !step_has(step, "看明文"))
+    if (json_member_flag(step, "@masked") && !step_has(step, "看明文"))
         TRY(buf_addf(out, "%s部分值被遮盖；如需读取明文，请在该步骤添加一行 看明文: 诉讼\n",
                      where));
     return GZ_OK;
@@ -113,12 +114,12 @@ static enum gz_err tell_click_doubts(const struct recorder *r, const json_t *rea
         /* What hands a suit in stands behind 先查, and a search may be sent by 提交. */
         const bool is_search =
             step_has(json_array_get(r->steps, i - 1), "填写") && json_array_size(readings) > 0;
-        if (is_true(one, "@changes") ||
-            (is_true(one, "@submits") && r->purpose != FLOW_FILE && !is_search))
+        if (json_member_flag(one, "@changes") ||
+            (json_member_flag(one, "@submits") && r->purpose != FLOW_FILE && !is_search))
             TRY(buf_addf(out,
                          "  “%s”可能会改动系统中的数据，且试运行也会点击：如系误点，请删去该步骤\n",
                          *name != 0 ? name : json_member_str(one, "读完")));
-        if (r->purpose == FLOW_FILE && is_true(one, "@remark") &&
+        if (r->purpose == FLOW_FILE && json_member_flag(one, "@remark") &&
             step_has(json_array_get(r->steps, i - 1), "填写"))
             TRY(buf_addf(out, "  点击“%s”后网站平时即有提示框或红字，因此未写入“检查报错”\n",
                          name));
@@ -143,10 +144,8 @@ enum gz_err recorder_report(const struct recorder *r, const struct flow *f, stru
 {
     DEFER(json_unref) json_t  *readings = flow_readings(f);
     DEFER(buf_fini) struct buf done = {0}, left = {0};
-    const json_t              *reading;
-    size_t                     i;
     TRY(tell_session(r, &done));
-    json_array_foreach(readings, i, reading) {
+    JSON_EACH(reading, readings) {
         TRY(tell_reading(r, reading, &done));
         TRY(tell_reading_doubts(r, reading, &left));
     }
@@ -174,10 +173,8 @@ json_t *recorder_account_names(const struct recorder *r)
 {
     static const char mark[] = "${账号.";
     json_t           *names = json_array(), *value;
-    const json_t     *step;
     const char       *field;
-    size_t            i;
-    json_array_foreach(r->login, i, step) {
+    JSON_EACH(step, r->login) {
         json_object_foreach(json_object_get(step, "填写"), field, value) {
             const char *text = json_string_value(value);
             if (text == NULL || strncmp(text, mark, strlen(mark)) != 0) continue;

@@ -2,6 +2,7 @@
  */
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_advice.h"
 #include "robot/flow_model.h"
 #include "robot/recorder_inside.h"
@@ -19,7 +20,7 @@ enum gz_err recorder_take_signs(struct recorder *r, const json_t *act)
 
 enum gz_err recorder_take_lost(struct recorder *r, const json_t *act)
 {
-    json_t *set = is_true(act, "login") ? r->lost : r->heard;
+    json_t *set = json_member_flag(act, "login") ? r->lost : r->heard;
     return json_object_set_new(set, json_member_str(act, "words"), json_true()) == 0 ? GZ_OK
                                                                                      : GZ_MEMORY;
 }
@@ -27,9 +28,10 @@ enum gz_err recorder_take_lost(struct recorder *r, const json_t *act)
 /* 会话超时 means that it is over only where a sign-in followed; elsewhere it names a setting. */
 void recorder_note_session(struct recorder *r, const json_t *act)
 {
-    const bool is_login = is_true(act, "login");
+    const bool is_login = json_member_flag(act, "login");
     if (is_login && r->outside == NULL) r->outside = json_incref(json_object_get(act, "text"));
-    if (!is_login && (is_true(act, "isNotice") || strstr(json_member_str(act, "name"), "登录")))
+    if (!is_login &&
+        (json_member_flag(act, "isNotice") || strstr(json_member_str(act, "name"), "登录")))
         return;
     r->has_worked |= !is_login && json_array_size(r->login) > 0;
     json_object_update(is_login ? r->lost : r->ordinary, r->heard);
@@ -44,11 +46,9 @@ static bool is_outside(const struct recorder *r, const char *word)
 /* A robot looks for a name under all of its words, so the sign-in page must have none of them. */
 const char *recorder_sign(const struct recorder *r)
 {
-    const json_t *sign, *word;
-    size_t        i, k;
-    json_array_foreach(r->signs, i, sign) {
+    JSON_EACH(sign, r->signs) {
         bool is_both = false;
-        json_array_foreach(json_object_get(sign, "words"), k, word)
+        JSON_EACH(word, json_object_get(sign, "words"))
             is_both |= !json_is_string(word) || is_outside(r, json_string_value(word));
         if (!is_both) return json_member_str(sign, "name");
     }

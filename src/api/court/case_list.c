@@ -6,6 +6,7 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum case_group { CASES_DECIDE, CASES_HEARING, CASES_OTHERS, CASE_GROUPS };
 static const char *const groups[CASE_GROUPS] = {"decide", "hearing", "others"};
@@ -66,11 +67,8 @@ static enum gz_err gather_party_work(struct gathering *g)
     DEFER(json_unref) json_t        *work = NULL;
     DEFER(wiped_buf_fini) struct buf text = {0};
     struct listed_step               step;
-    json_t                          *row;
-    size_t                           i;
     TRY(listed_work_read(&g->lister.desk, WORK_LIST_RULINGS, SIZE_MAX, &work));
-    json_array_foreach(json_object_get(work, "rows"), i, row)
-        TRY(listed_step_write(row, row, &text));
+    JSON_EACH(row, json_object_get(work, "rows")) TRY(listed_step_write(row, row, &text));
     for (struct bytes steps = buf_bytes(&text); listed_step_next(&steps, &step);)
         TRY(add_listed(g, CASES_DECIDE, &step));
     return GZ_OK;

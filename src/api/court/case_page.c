@@ -8,13 +8,13 @@
 #include "app/court/desk/shown_requests.h"
 #include "app/court/filer_key.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* A new reference; NULL where there is no such entry. */
 static json_t *entry_day_json(const struct docket_entry *entry)
 {
-    return entry == NULL ? NULL : open_case_day(case_entry_day(entry));
+    return entry == NULL ? NULL : json_of_date(case_entry_day(entry));
 }
 
 /* Before the decision it is the complaint that has to reach him. */
@@ -38,7 +38,7 @@ static json_t *party_json(const struct open_case *c, int place)
         json_object_get(one, "address"), "served_on", entry_day_json(served), "how",
         json_object_get(docket_stored(c->status, served), "text"), "failed_on",
         docket_is(last, DOCKET_BIT(SERVICE_FAILED)) ? entry_day_json(last) : NULL, "appeal_until",
-        may_appeal ? open_case_day(until) : NULL, "appealed_on",
+        may_appeal ? json_of_date(until) : NULL, "appealed_on",
         entry_day_json(case_course_since(&c->course, DOCKET_BIT(APPEAL), place)), "final_on",
         entry_day_json(case_course_since(&c->course, DOCKET_BIT(FINAL_SERVED), place)));
 }
@@ -76,8 +76,8 @@ static json_t *decision_json(const struct open_case *c)
         case_course_is_final(&c->course), "has_second",
         case_course_since(&c->course, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED), 0) !=
             NULL,
-        "stage", stages[f->stage], "force_on", has_day ? open_case_day(f->on) : NULL, "pay_until",
-        has_day && awards ? open_case_day(f->until) : NULL, "is_provisional", f->is_provisional,
+        "stage", stages[f->stage], "force_on", has_day ? json_of_date(f->on) : NULL, "pay_until",
+        has_day && awards ? json_of_date(f->until) : NULL, "is_provisional", f->is_provisional,
         "can_confirm",
         is_force_due(c) && c->course.state <= COURT_CONCLUDED &&
             account_may(&c->desk->who, ACT_DESK_RULE));

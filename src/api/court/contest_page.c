@@ -4,8 +4,8 @@
 #include "app/court/desk/findings.h"
 #include "app/court/plaintiff_response.h"
 #include "app/verify/report_fixing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char *const stances[] = {
     [DEFENCE_SILENT] = "silent", [DEFENCE_AGREES] = "agrees", [DEFENCE_OBJECTS] = "objects"};
@@ -19,13 +19,11 @@ static void add_statement(json_t *list, const char *what, const char *text)
 
 static json_t *claims_json(const struct contest *c, const struct issue *issue)
 {
-    json_t       *list = json_array();
-    const json_t *row;
-    size_t        i;
+    json_t *list = json_array();
     if (issue->kind == ISSUE_ITEM)
         add_statement(list, json_member_str(issue->claim, "name"),
                       json_member_str(issue->claim, "proves"));
-    json_array_foreach(json_object_get(issue->claim, "rows"), i, row)
+    JSON_EACH(row, json_object_get(issue->claim, "rows"))
         add_statement(list, json_member_str(row, "what"),
                       json_member_str(c->claims, json_member_str(row, "row")));
     return list;
@@ -47,10 +45,8 @@ static json_t *row_objections_json(const struct defence *answer, int topic)
 /* What he admits of a topic with which he does not agree as a whole. */
 static json_t *admissions_json(const struct defence *answer, const struct issue *topic)
 {
-    json_t       *list = json_array();
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(json_object_get(topic->claim, "rows"), i, row)
+    json_t *list = json_array();
+    JSON_EACH(row, json_object_get(topic->claim, "rows"))
         if (answer->rows[defence_row_find(json_member_str(row, "row"))].stance == DEFENCE_AGREES)
             (void)json_array_append(list, json_object_get(row, "what"));
     if (topic->number == TOPIC_TERM && answer->notice.stance == DEFENCE_AGREES)
@@ -81,7 +77,7 @@ static json_t *repayments_json(const struct defence *answer)
     char    amount[MONEY_TEXT_SIZE];
     for (size_t i = 0; i < answer->paid_n; i++)
         (void)json_array_append_new(list, json_pack("{s:o, s:s}", "on",
-                                                    open_case_day(answer->paid[i].on), "amount",
+                                                    json_of_date(answer->paid[i].on), "amount",
                                                     money_encode(answer->paid[i].amount, amount)));
     return list;
 }
@@ -218,9 +214,8 @@ enum gz_err contest_page(const struct contest *c, json_t **out)
     TRY(open_case_head(&c->of.open, &page));
     json_t *members = json_pack(
         "{s:o, s:o*, s:s, s:o, s:O, s:[], s:[]}", "plaintiffs", plaintiffs_json(&c->of.open),
-        "hearing_on", hearing.year == 0 ? NULL : open_case_day(hearing), "stage",
-        stages[findings_stage(c, &findings)], "evidence", exhibits_json(c, &evidence, NULL), "sum",
-        sum, "issues", "liabilities");
+        "hearing_on", json_of_date_if_any(hearing), "stage", stages[findings_stage(c, &findings)],
+        "evidence", exhibits_json(c, &evidence, NULL), "sum", sum, "issues", "liabilities");
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     TRY(add_issues(c, &evidence, &findings, page));
     *out = json_incref(page);

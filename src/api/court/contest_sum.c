@@ -1,9 +1,9 @@
 #include "api/court/contest_sum.h"
 
 #include "app/court/comparison/comparison.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 
 static json_t *fen_json(fen amount)
@@ -43,7 +43,7 @@ static json_t *sum_json(const json_t *line, const struct found_claim *recorded,
                                       "请责令原告计入该笔还款后重新提交利息计算表。",
                                       found->first.year, found->first.month, found->first.day));
     return json_pack("{s:{s:o, s:o, s:o, s:o, s:o*, s:o*, s:o*, s:o*, s:b}}", "result", "from",
-                     open_case_day(found->first), "until", open_case_day(found->last), "recorded",
+                     json_of_date(found->first), "until", json_of_date(found->last), "recorded",
                      parts_json(recorded), "found", parts_json(found), "below_claim",
                      positive_fen_json(claimed - found->total), "above_claim",
                      positive_fen_json(found->total - claimed), "repaid_later",

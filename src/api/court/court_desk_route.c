@@ -15,6 +15,7 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 #include "store/court/regained.h"
 #include "store/evidence/outbox.h"
@@ -38,15 +39,15 @@ static enum gz_err read_order(const json_t *request, struct desk_order *o, struc
                              .court = request_text(request, "court"),
                              .case_number = request_text(request, "case"),
                              .changes = json_object_get(request, "changes"),
-                             .is_for_judge = json_is_true(json_object_get(request, "judge"))};
-    o->is_same_person = json_is_true(json_object_get(request, "same_person"));
+                             .is_for_judge = json_member_flag(request, "judge")};
+    o->is_same_person = json_member_flag(request, "same_person");
     o->said = json_object_get(request, "said");
-    const json_int_t days = json_integer_value(json_object_get(request, "days"));
+    const json_int_t days = json_member_int(request, "days");
     if (days < 0 || days > DESK_DAYS_MAX || json_array_size(reasons) > DESK_REASONS_MAX)
         return GZ_MALFORMED;
     o->days = (int)days;
-    o->version = (uint64_t)json_integer_value(json_object_get(request, "version"));
-    o->entry = json_integer_value(json_object_get(request, "entry"));
+    o->version = (uint64_t)json_member_int(request, "version");
+    o->entry = json_member_int(request, "entry");
     json_array_foreach(reasons, i, reason)
         if (json_is_string(reason))
             o->reasons[o->reasons_n++] = bytes_str(json_string_value(reason));

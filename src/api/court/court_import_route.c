@@ -6,6 +6,7 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 /* Only while nothing is sent: what is on its way is no news of the chain's. */
@@ -60,11 +61,11 @@ static enum gz_err get_chain(void *ctx, struct page_call *call, json_t **answer)
 static enum gz_err post_import(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site   *s = ctx;
-    const bool                is_wanted = json_is_true(json_object_get(call->body, "confirmed"));
-    const struct import_order order = {
-        .by = is_wanted ? bytes_str(call->who.name) : (struct bytes){NULL, 0},
-        .unnoted = json_is_true(json_object_get(call->body, "unnoted"))};
-    struct import_result r;
+    const bool                is_wanted = json_member_flag(call->body, "confirmed");
+    const struct import_order order = {.by = is_wanted ? bytes_str(call->who.name)
+                                                       : (struct bytes){NULL, 0},
+                                       .unnoted = json_member_flag(call->body, "unnoted")};
+    struct import_result      r;
     DB_SESSION(db, s->court->records->pool);
     TURN_TAKE(s->turn);
     if (!may_import(s, call))

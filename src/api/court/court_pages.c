@@ -25,8 +25,8 @@
 #include "app/court/party/shared_papers.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 /* No court reaches the filings of another, so his permit there names no house. */
@@ -183,8 +183,8 @@ static enum gz_err post_docket(void *ctx, struct page_call *call, json_t **answe
                            .text = json_member_bytes(call->body, "text"),
                            .said = call->body,
                            .can_give_reason = !released_captions_apply(call->request)};
-    o.version = (uint64_t)json_integer_value(json_object_get(call->body, "version"));
-    o.entry = json_integer_value(json_object_get(call->body, "entry"));
+    o.version = (uint64_t)json_member_int(call->body, "version");
+    o.entry = json_member_int(call->body, "entry");
     (void)page_call_file(call, "paper", 1, &o.paper);
     TURN_TAKE(s->turn);
     return court_desk_run(s, &d, &o, answer, &call->why);
@@ -271,7 +271,7 @@ static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **an
     TRY(find_suit_id(&d, call, &o.suit_id));
     (void)page_call_file(call, "paper", 1, &o.file);
     if (json_member_is(call->body, "act", "hand_out")) {
-        o.agent_id = json_integer_value(json_object_get(call->body, "agent"));
+        o.agent_id = json_member_int(call->body, "agent");
         TRY(party_code_hand_out(&d, &o, code, &call->why));
     } else if (json_member_is(call->body, "act", "share")) {
         TRY(shared_paper_change(&d, &o, &call->why));
@@ -354,7 +354,7 @@ static enum gz_err post_batch_accept(void *ctx, struct page_call *call, json_t *
     struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     struct court_desk d = desk_of(s, db, call);
-    const int64_t     batch = json_integer_value(json_object_get(call->body, "batch"));
+    const int64_t     batch = json_member_int(call->body, "batch");
     TURN_TAKE(s->turn);
     TRY(desk_batch_accept(&d, batch, json_object_get(call->body, "references"), answer,
                           &call->why));

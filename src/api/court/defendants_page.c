@@ -5,13 +5,8 @@
 #include "app/court/party/party_agent.h"
 #include "app/court/party/shared_papers.h"
 #include "app/court/plaintiff_response.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
-
-static json_t *optional_day(struct date day)
-{
-    return day.year == 0 ? NULL : open_case_day(day);
-}
+#include "host/json_value.h"
 
 /* --- one case --------------------------------------------------------------------------------- */
 
@@ -32,9 +27,9 @@ static json_t *paper_json(const struct party_case *c, const struct submitted_pap
         "{s:I, s:s, s:o, s:s, s:s, s:o, s:b, s:b, s:b, s:o*, s:s*, s:s*, s:o, s:o*}", "number",
         (json_int_t)step->number, "kind", party_paper_kind_name(step->kind), "title",
         submitted_paper_title(p), "text", p->content.text, "by", p->by, "came_on",
-        open_case_day(step->came_on), "is_on_paper", p->is_on_paper, "is_late", step->is_late,
+        json_of_date(step->came_on), "is_on_paper", p->is_on_paper, "is_late", step->is_late,
         "is_after_answer", step->is_after_answer, "forward_by",
-        party_paper_waits(step) ? open_case_day(submitted_paper_forward_by(p)) : NULL, "ruling",
+        party_paper_waits(step) ? json_of_date(submitted_paper_forward_by(p)) : NULL, "ruling",
         step->kind == PARTY_PAPER_REQUEST ? rulings[step->ruling] : NULL, "reason", p->reason,
         "label", submitted_paper_label(p), "sharing", c->defendants_n > 1 ? sharing_json(p) : NULL);
 }
@@ -86,21 +81,19 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
     json_t *party = json_pack(
         "{s:i, s:s, s:s, s:b, s:o*, s:o*, s:o*, s:o, s:o, s:o, s:o}", "place", d->place, "name",
         d->name, "number", d->number, "is_closed", d->step.state == DEFENDANT_CLOSED, "served_on",
-        d->is_served ? optional_day(d->standing.served_on) : NULL, "answer_by",
-        optional_day(d->step.answer_by), "proof_by", optional_day(d->step.proof_by), "papers",
-        papers, "agents", agents, "ways", ways, "service", service_json(c, d));
+        d->is_served ? json_of_date_if_any(d->standing.served_on) : NULL, "answer_by",
+        json_of_date_if_any(d->step.answer_by), "proof_by", json_of_date_if_any(d->step.proof_by),
+        "papers", papers, "agents", agents, "ways", ways, "service", service_json(c, d));
     return domicile_add_members(&c->open, d->place, party);
 }
 
 /* Adds what the clerk chooses from when he enters a paper. */
 static void add_choices(const struct issue *issue, json_t *rows, json_t *items)
 {
-    const json_t *row;
-    size_t        i;
     if (issue->kind == ISSUE_ITEM)
         (void)json_array_append_new(items, json_pack("{s:i, s:s}", "number", issue->number, "name",
                                                      json_member_str(issue->claim, "name")));
-    json_array_foreach(json_object_get(issue->claim, "rows"), i, row)
+    JSON_EACH(row, json_object_get(issue->claim, "rows"))
         (void)json_array_append_new(rows,
                                     json_pack("{s:s, s:s}", "row", json_member_str(row, "row"),
                                               "what", json_member_str(row, "what")));

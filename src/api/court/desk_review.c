@@ -2,30 +2,30 @@
 
 #include <stdlib.h>
 
-#include "app/court/desk/desk_act.h"
-#include "app/court/court_files.h"
 #include "api/court/desk_inbox.h"
+#include "api/court/review_heading.h"
 #include "app/court/answer/filed_complaint.h"
+#include "app/court/comparison/suit_comparison.h"
+#include "app/court/court_files.h"
+#include "app/court/desk/desk_act.h"
+#include "app/court/desk/desk_trail.h"
+#include "app/court/desk/desk_watch.h"
 #include "app/court/evidence/filed_evidence.h"
 #include "app/court/filing/receipt_pdf.h"
-#include "app/court/party/report_pdf.h"
-#include "app/court/filing/stored_reports.h"
-#include "app/court/filing_status.h"
-#include "api/court/review_heading.h"
+#include "app/court/filing/registration.h"
 #include "app/court/filing/review_points.h"
-#include "app/court/comparison/suit_comparison.h"
+#include "app/court/filing/stored_reports.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing/told_entries.h"
+#include "app/court/filing_status.h"
+#include "app/court/party/report_pdf.h"
 #include "app/court/unfiled_cases.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "document/paper_head.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
-#include "app/court/desk/desk_trail.h"
-#include "app/court/desk/desk_watch.h"
-#include "app/court/filing/registration.h"
 
 /* A filing that is being looked at. */
 struct looking {
@@ -55,9 +55,7 @@ static void looking_fini(struct looking *l)
 
 static const json_t *result_of(const struct looking *l, const json_t *number)
 {
-    size_t        i;
-    const json_t *found;
-    json_array_foreach(json_object_get(l->status, "evidence"), i, found)
+    JSON_EACH(found, json_object_get(l->status, "evidence"))
         if (json_equal(json_object_get(found, "number"), (json_t *)(uintptr_t)number)) return found;
     return NULL;
 }
@@ -104,10 +102,8 @@ static json_t *evidence_json(const struct looking *l)
 
 static json_t *documents_json(const struct looking *l)
 {
-    json_t       *list = json_array();
-    size_t        i;
-    const json_t *item;
-    json_array_foreach(json_object_get(l->line, "documents"), i, item)
+    json_t *list = json_array();
+    JSON_EACH(item, json_object_get(l->line, "documents"))
         (void)json_array_append_new(
             list, json_pack("{s:O, s:s, s:O, s:O}", "slot", json_object_get(item, "slot"), "label",
                             review_label(l->policy, json_member_str(item, "slot")), "name",
@@ -118,14 +114,11 @@ static json_t *documents_json(const struct looking *l)
 /* Those that the program found come ticked. */
 static json_t *reasons_json(const struct looking *l, const json_t *points)
 {
-    json_t       *list = json_array();
-    size_t        i, k;
-    const json_t *reason, *point;
-    json_array_foreach(json_object_get(l->policy, "reasons"), i, reason) {
+    json_t *list = json_array();
+    JSON_EACH(reason, json_object_get(l->policy, "reasons")) {
         const char *code = json_member_str(reason, "code");
         bool        is_found = false;
-        json_array_foreach(points, k, point)
-            is_found |= strcmp(json_member_str(point, "reason"), code) == 0;
+        JSON_EACH(point, points) is_found |= strcmp(json_member_str(point, "reason"), code) == 0;
         (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:b}", "code", code, "label",
                                                     review_label(l->policy, code), "detail",
                                                     json_member_str(reason, "detail"), "found",
@@ -137,10 +130,8 @@ static json_t *reasons_json(const struct looking *l, const json_t *points)
 /* Where it can be sent: all courts but this one. */
 static json_t *courts_json(const struct looking *l)
 {
-    json_t       *list = json_array();
-    size_t        i;
-    const json_t *court;
-    json_array_foreach(json_object_get(l->policy, "courts"), i, court)
+    json_t *list = json_array();
+    JSON_EACH(court, json_object_get(l->policy, "courts"))
         if (strcmp(json_member_str(court, "code"), l->f.court) != 0)
             (void)json_array_append_new(list, json_pack("{s:s, s:s}", "code",
                                                         json_member_str(court, "code"), "name",

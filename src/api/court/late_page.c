@@ -9,8 +9,8 @@
 #include "app/docket.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char *const watch_kinds[WATCH_KINDS] = {[WATCH_OPEN] = "open",
                                                      [WATCH_LATE] = "late",
@@ -67,9 +67,7 @@ static json_t *find_or_add_row(struct late_count *c, const char *name)
 /* A basic court's code begins with that of its intermediate court. */
 static json_t *row_name_of_court(const struct late_count *c, const json_t *court)
 {
-    const json_t *above;
-    size_t        i;
-    json_array_foreach(json_object_get(c->rules, "courts"), i, above)
+    JSON_EACH(above, json_object_get(c->rules, "courts"))
         if (json_member_is(c->own, "tier", "high") &&
             json_member_is(above, "tier", "intermediate") &&
             bytes_starts(json_member_bytes(court, "code"), json_member_bytes(above, "code")))
@@ -105,16 +103,14 @@ static enum gz_err count_reached_courts(struct late_count *c)
 {
     const struct court_desk *d = c->desk;
     const json_t            *courts = json_object_get(c->rules, "courts");
-    json_t                  *court;
-    size_t                   i;
-    json_array_foreach(courts, i, court) {
+    JSON_EACH(court, courts) {
         (void)json_object_del(court, "row");
         if (json_object_set(c->courts, json_member_str(court, "code"), court) != 0)
             return GZ_MEMORY;
     }
     c->own = court_of_code(c, permit_unit(&d->permit));
     if (c->own == NULL) return GZ_OK;
-    json_array_foreach(courts, i, court) {
+    JSON_EACH(court, courts) {
         const struct bytes code = json_member_bytes(court, "code");
         if (!permit_reaches(&d->permit, &(struct thing){.unit = code})) continue;
         if (json_object_set_new(court, "row", row_name_of_court(c, court)) != 0 ||
@@ -171,8 +167,6 @@ static enum gz_err list_watched_suit(const struct late_count *c, const struct wa
     DEFER(docket_fini) struct docket         docket = {0};
     DEFER(buf_fini) struct buf               person = {0};
     DEFER(json_unref) json_t                *line = NULL, *names = json_array();
-    const json_t                            *party;
-    size_t                                   i;
     TRY(filing_row_get_id(c->desk->db, s->filed_id, &f));
     DEFER(json_unref) json_t *status = filing_status_load(&f);
     TRY(docket_decode(status, &docket));
@@ -180,14 +174,14 @@ static enum gz_err list_watched_suit(const struct late_count *c, const struct wa
     /* What another court has added since a transfer is not this one's to read. */
     const bool is_here = bytes_eq(s->court, bytes_str(f.court));
     TRY(is_here ? supplemented_line(c->desk, &f, &line) : desk_read_line(c->desk, &f, &line));
-    json_array_foreach(json_object_get(line, "participants"), i, party)
+    JSON_EACH(party, json_object_get(line, "participants"))
         if (json_member_is(party, "role", "defendant"))
             (void)json_array_append(names, json_object_get(party, "name"));
     const struct date on = s->at_ms == 0 ? date_of_days(s->due_day)
                                          : date_in_beijing((struct time){.s = s->at_ms / 1000});
     json_t           *row =
         json_pack("{s:s, s:O*, s:o, s:O, s:s, s:o}", "reference", f.reference, "case_number",
-                  is_here ? json_object_get(status, "case_number") : NULL, "on", open_case_day(on),
+                  is_here ? json_object_get(status, "case_number") : NULL, "on", json_of_date(on),
                   "defendants", names, "court", json_member_str(court_of_code(c, s->court), "name"),
                   "why", explain_watched_suit(c, s, &docket));
     json_member_set(row, "person", buf_bytes(&person));
@@ -226,9 +220,9 @@ enum gz_err late_page(const struct court_desk *d, const struct late_choice *choi
     if (n > 0) qsort(chosen, n, sizeof *chosen, compare_watched_suits);
     for (size_t i = choice->skip; i < n && i - choice->skip < choice->rows_max; i++)
         TRY(list_watched_suit(&c, &chosen[i], list));
-    *out = json_pack("{s:s, s:O, s:o*, s:s, s:I, s:O}", "tier", json_member_str(c.own, "tier"),
-                     "rows", rows, "next_due",
-                     c.next_due == 0 ? NULL : open_case_day(date_of_days(c.next_due)), "kind",
-                     watch_kinds[c.kind], "total", (json_int_t)n, "list", list);
+    *out =
+        json_pack("{s:s, s:O, s:o*, s:s, s:I, s:O}", "tier", json_member_str(c.own, "tier"), "rows",
+                  rows, "next_due", c.next_due == 0 ? NULL : json_of_date(date_of_days(c.next_due)),
+                  "kind", watch_kinds[c.kind], "total", (json_int_t)n, "list", list);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -8,12 +8,8 @@
 #include "app/court/party/shared_papers.h"
 #include "app/loan/loan_claim.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
-
-static json_t *day_if_set(struct date day)
-{
-    return day.year == 0 ? NULL : json_day(day);
-}
 
 static json_t *load_rules(const struct court *c, struct date today)
 {
@@ -53,7 +49,7 @@ static json_t *element_sum_json(json_t *elements, const char *element)
             return NULL;
         is_there = true;
     }
-    return is_there ? json_money(sum) : NULL;
+    return is_there ? json_of_money(sum) : NULL;
 }
 
 static json_t *filed_claim_json(const json_t *line)
@@ -72,7 +68,7 @@ static json_t *filed_claim_json(const json_t *line)
     const bool               has_day =
         input_date_decode(bytes_str(filed_text(elements, "interest_until")), &until);
     json_t *claim = json_pack("{s:O, s:o*, s:O*, s:O*}", "total", json_object_get(line, "amount"),
-                              "until", has_day ? json_day(until) : NULL, "method",
+                              "until", has_day ? json_of_date(until) : NULL, "method",
                               json_object_get(elements, "interest_method"), "text",
                               json_object_get(elements, "claims_text"));
     for (size_t i = 0; i < COUNT_OF(parts); i++)
@@ -94,7 +90,7 @@ static json_t *plaintiff_evidence_json(const struct party_case *c, const struct 
     size_t  i;
     json_array_foreach(json_object_get(c->open.line, "evidence"), i, item) {
         const json_t *checked = filed_numbered(json_object_get(c->open.status, "evidence"), item);
-        const json_int_t number = json_integer_value(json_object_get(item, "number"));
+        const json_int_t number = json_member_int(item, "number");
         enum gate_result result = GATE_PENDING;
         (void)!gate_result_of(filed_text(checked, "result"), &result);
         json_t *row = json_pack(
@@ -146,11 +142,11 @@ static json_t *his_judgment_json(const struct party_case *c, const struct case_d
                             case_course_appeal_day(&c->open.course, d->place, &appeal_by);
     const json_t *files = json_object_get(docket_stored(c->open.status, e), "files");
     return json_pack("{s:s, s:o, s:s, s:O*, s:o*, s:o*, s:o*}", "word",
-                     open_case_decision_word(&c->open), "on", json_day(case_entry_day(e)), "text",
-                     e->text, "sm3", json_object_get(json_array_get(files, 0), "sm3"), "appeal_by",
-                     may_appeal ? json_day(appeal_by) : NULL, "force_on",
-                     is_in_force ? day_if_set(force->on) : NULL, "pay_by",
-                     is_in_force && docket_decides(e) ? day_if_set(force->until) : NULL);
+                     open_case_decision_word(&c->open), "on", json_of_date(case_entry_day(e)),
+                     "text", e->text, "sm3", json_object_get(json_array_get(files, 0), "sm3"),
+                     "appeal_by", may_appeal ? json_of_date(appeal_by) : NULL, "force_on",
+                     is_in_force ? json_of_date_if_any(force->on) : NULL, "pay_by",
+                     is_in_force && docket_decides(e) ? json_of_date_if_any(force->until) : NULL);
 }
 
 static json_t *place_json(const struct case_defendant *d)
@@ -168,9 +164,10 @@ static enum gz_err add_shared_paper(const struct party_case *c, const struct sub
     json_t *paper = json_pack(
         "{s:I, s:s, s:o, s:s, s:o, s:b, s:s*, s:s*, s:o*}", "number", (json_int_t)p->step.number,
         "kind", party_paper_kind_name(p->step.kind), "label", submitted_paper_label(p), "text",
-        p->content.text, "came_on", json_day(p->step.came_on), "is_late", p->step.is_late, "result",
-        is_evidence ? gate_result_name(check.result) : NULL, "result_label",
-        is_evidence ? gate_result_word(check.result) : NULL, "fixed", day_if_set(check.fixed_on));
+        p->content.text, "came_on", json_of_date(p->step.came_on), "is_late", p->step.is_late,
+        "result", is_evidence ? gate_result_name(check.result) : NULL, "result_label",
+        is_evidence ? gate_result_word(check.result) : NULL, "fixed",
+        json_of_date_if_any(check.fixed_on));
     return json_array_append_new(list, paper) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -211,9 +208,10 @@ static enum gz_err served_suit_json(const struct party_case *c, const struct cas
         "plaintiff", filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name"), "borrower",
         json_object_get(json_object_get(c->open.line, "elements"), "borrower"), "role",
         filed_suit_role(&filed), "defendants", defendants, "claim", filed_claim_json(c->open.line),
-        "served_on", json_day(d->standing.served_on), "answer_by", json_day(d->step.answer_by),
-        "proof_by", day_if_set(d->step.proof_by), "stage", party_stage_name(d->standing.stage),
-        "hearing", his_hearing_json(&d->standing), "judgment", his_judgment_json(c, d), "documents",
+        "served_on", json_of_date(d->standing.served_on), "answer_by",
+        json_of_date(d->step.answer_by), "proof_by", json_of_date_if_any(d->step.proof_by), "stage",
+        party_stage_name(d->standing.stage), "hearing", his_hearing_json(&d->standing), "judgment",
+        his_judgment_json(c, d), "documents",
         documents_json(c, d, json_object_get(rules, "labels")), "evidence",
         plaintiff_evidence_json(c, d), "papers", (json_int_t)d->papers_n, "has_draft",
         json_object_size(draft) > 0, "agents", agents, "file_bytes", PARTY_FILE_MAX, "contact",
@@ -243,7 +241,7 @@ enum gz_err party_suit_json(const struct party_visit *v, const struct party_seat
                   "name", d->name, "is_own", party_seat_is_own(seat), "seats", seats, "agent",
                   seat->agent == NULL ? NULL : party_agent_json(seat->agent, c->open.today),
                   "court", court_contact_json(c->suit.court, c->court_name, court), "case_number",
-                  filed_text(c->open.status, "case_number"), "today", json_day(c->open.today),
+                  filed_text(c->open.status, "case_number"), "today", json_of_date(c->open.today),
                   "state", states[d->step.state], "ways", ways, "served", served);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -4,6 +4,7 @@
 
 #include "app/court/filed_value.h"
 #include "app/court/filing/review_points.h"
+#include "host/json_value.h"
 
 /* In the order in which they are said. */
 enum heading_part {
@@ -21,11 +22,9 @@ enum { HEADING_SIZE = 512 };
 
 static void count_evidence(const json_t *evidence, size_t n[PARTS])
 {
-    size_t        i;
-    const json_t *item;
-    json_array_foreach(evidence, i, item) {
+    JSON_EACH(item, evidence) {
         const json_t *fixing = json_object_get(item, "fixing");
-        const bool    is_late = json_is_true(json_object_get(fixing, "is_late"));
+        const bool    is_late = json_member_flag(fixing, "is_late");
         n[PART_UNCERTIFIED] += filed_is(item, "result", "uncertified");
         n[PART_PENDING] += filed_is(item, "result", "pending");
         if (!filed_is(item, "result", "matches") && !filed_is(item, "result", "late")) continue;

@@ -10,6 +10,7 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 void intake_page_init(struct intake_page *p)
@@ -38,13 +39,6 @@ struct intake_view {
 
 /* --- what was handed in ----------------------------------------------------------------------- */
 
-static json_t *time_json(int64_t ms)
-{
-    char              text[TIME_TEXT_SIZE];
-    const struct time t = {ms / 1000, (int32_t)(ms % 1000) * 1000000};
-    return ms == 0 ? json_null() : json_string(time_encode(t, BEIJING_MINUTES, text));
-}
-
 /* By which its rows are read; NULL: none has its name. */
 static const struct mapping *mapping_of(const struct intake_view *p, const struct delivery *d)
 {
@@ -66,9 +60,9 @@ static json_t *delivery_json(const struct intake_view *p, const struct delivery 
                      " s:I}",
                      "id", (json_int_t)d->id, "name", d->name, "kind", kind_json(mapping_of(p, d)),
                      "door", delivery_door_name(d->door), "person", d->person, "state",
-                     delivery_state_name(d->state), "given_at", time_json(d->given_ms), "ended_at",
-                     time_json(d->ended_ms), "lines", (json_int_t)d->lines, "rows",
-                     (json_int_t)b->rows, "accepted", (json_int_t)b->accepted, "repeated",
+                     delivery_state_name(d->state), "given_at", json_of_ms_or_null(d->given_ms),
+                     "ended_at", json_of_ms_or_null(d->ended_ms), "lines", (json_int_t)d->lines,
+                     "rows", (json_int_t)b->rows, "accepted", (json_int_t)b->accepted, "repeated",
                      (json_int_t)b->repeated, "conflicts", (json_int_t)b->conflicts, "refused",
                      (json_int_t)b->refused, "reason", d->reason, "mends", (json_int_t)d->mends);
 }
@@ -172,7 +166,7 @@ static enum gz_err add_report(const struct intake_view *p, int64_t id, json_t *a
     TRY(e);
     DEFER(json_unref)
     json_t *facts = json_pack(
-        "{s:o, s:I, s:I, s:O, s:O?}", "kept_until", time_json(until_ms), "kept",
+        "{s:o, s:I, s:I, s:O, s:O?}", "kept_until", json_of_ms_or_null(until_ms), "kept",
         (json_int_t)json_array_size(json_object_get(report, "rows")), "noticed",
         (json_int_t)json_array_size(json_object_get(report, "noticed")), "control",
         json_object_get(report, "control"), "read_as", json_object_get(report, "read_as"));
@@ -375,14 +369,14 @@ static enum gz_err read_batch(const json_t *one, const struct page_call *call, i
                               struct delivery *out, struct buf *why)
 {
     const char      *name = json_string_value(json_object_get(one, "name"));
-    const json_int_t number = json_integer_value(json_object_get(one, "number"));
+    const json_int_t number = json_member_int(one, "number");
     if (name == NULL || name[0] == 0 || number <= 0)
         return refuse_intake(why, GZ_MALFORMED, "每个批量文件须有 number 和 name");
     if (strlen(name) > BATCH_NAME_MAX)
         return refuse_intake(why, GZ_MALFORMED, "文件名过长：请缩短后重新上传");
     const enum batch_name what = batch_name_of(name);
     if (what != BATCH_NAME_ROWS) return refuse_intake(why, GZ_MALFORMED, batch_name_hint(what));
-    if (mends == 0) mends = json_integer_value(json_object_get(one, "mends"));
+    if (mends == 0) mends = json_member_int(one, "mends");
     *out = (struct delivery){.file = (uint64_t)number, .mends = mends};
     (void)snprintf(out->name, sizeof out->name, "%s", name);
     (void)snprintf(out->person, sizeof out->person, "%s", call->who.person);
@@ -430,7 +424,7 @@ static enum gz_err post_batches(void *ctx, struct page_call *call, json_t **answ
     struct intake_page *p = ctx;
     const char         *folder = json_string_value(json_object_get(call->body, "upload"));
     const json_t       *list = json_object_get(call->body, "batches");
-    const int64_t       mends = json_integer_value(json_object_get(call->body, "mends"));
+    const int64_t       mends = json_member_int(call->body, "mends");
     const size_t        n = json_array_size(list);
     if (folder == NULL || n == 0 || n > HAND_IN_BATCHES_MAX)
         return refuse_intake(&call->why, GZ_MALFORMED, "每次可提交 1 至 1000 个批量文件");

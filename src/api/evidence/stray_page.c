@@ -8,6 +8,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/delivery.h"
 
 enum {
@@ -17,7 +18,7 @@ enum {
 
 static json_t *number_json(const struct buf *number)
 {
-    return number->n == 0 ? json_null() : json_stringn((const char *)number->p, number->n);
+    return json_of_bytes_or_null(buf_bytes(number));
 }
 
 /* Nothing where he does not reach it. */

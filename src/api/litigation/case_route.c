@@ -19,6 +19,7 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 struct case_call {
@@ -39,7 +40,7 @@ static enum gz_err act_show(const struct case_call *c, const struct account *who
                             const json_t *request, json_t **answer, struct buf *why)
 {
     const json_t *references = json_object_get(request, "references");
-    const bool    wants_papers = json_is_true(json_object_get(request, "papers"));
+    const bool    wants_papers = json_member_flag(request, "papers");
     (void)who;
     if (references != NULL) return case_show_many_json(c->l, references, wants_papers, answer, why);
     return case_show_json(c->l, request_text(request, "reference"), wants_papers, answer, why);
@@ -55,14 +56,13 @@ static enum gz_err act_review(const struct case_call *c, const struct account *w
                               const json_t *request, json_t **answer, struct buf *why)
 {
     const struct bytes       act = request_text(request, "act");
-    const struct suit_review r = {
-        .act = bytes_eq(act, BYTES_LIT("approve"))  ? SUIT_APPROVE
-               : bytes_eq(act, BYTES_LIT("return")) ? SUIT_RETURN
-                                                    : SUIT_DROP,
-        .reference = request_text(request, "reference"),
-        .version = (uint64_t)json_integer_value(json_object_get(request, "version")),
-        .is_confirmed = json_is_true(json_object_get(request, "confirm")),
-        .reason = request_text(request, "reason")};
+    const struct suit_review r = {.act = bytes_eq(act, BYTES_LIT("approve"))  ? SUIT_APPROVE
+                                         : bytes_eq(act, BYTES_LIT("return")) ? SUIT_RETURN
+                                                                              : SUIT_DROP,
+                                  .reference = request_text(request, "reference"),
+                                  .version = (uint64_t)json_member_int(request, "version"),
+                                  .is_confirmed = json_member_flag(request, "confirm"),
+                                  .reason = request_text(request, "reason")};
     TRY(suit_review(c->l, who, &r, clock_now(), why));
     return case_show_json(c->l, r.reference, false, answer, why);
 }
@@ -82,7 +82,7 @@ static enum gz_err act_status(const struct case_call *c, const struct account *w
     (void)who;
     TRY(filings_json(c->l->db, request_text(request, "reference"), answer, why));
     TRY(filings_add_changes(c->l, *answer));
-    const bool wants_papers = json_is_true(json_object_get(request, "papers"));
+    const bool wants_papers = json_member_flag(request, "papers");
     return wants_papers ? filings_add_papers(c->l->bank, c->l->db, *answer) : GZ_OK;
 }
 
@@ -119,7 +119,7 @@ static enum gz_err act_seal(const struct case_call *c, const struct account *who
     TRY(e);
     TRY(read_brought_file(request, &scan, why));
     const struct sheets_word word = {request_text(request, "paper"), .scan = buf_bytes(&scan)};
-    const bool               is_again = json_is_true(json_object_get(request, "again"));
+    const bool               is_again = json_member_flag(request, "again");
     const enum gz_err        in_hand = seal_check_in_hand(c->l, &s, why);
     /* Without a scan or --again, the command only tells how a filed suit's papers stand. */
     if (in_hand != GZ_CONFLICT || word.paper.n > 0 || is_again) TRY(in_hand);
@@ -129,7 +129,7 @@ static enum gz_err act_seal(const struct case_call *c, const struct account *who
         TRY(suit_seal(c->l, who, &s, (struct seal_scope){.is_again = is_again}, why));
     const struct seal_view v = {.l = c->l, .who = who};
     TRY(seal_suit_json(&v, &s, answer));
-    const bool wants_papers = json_is_true(json_object_get(request, "papers"));
+    const bool wants_papers = json_member_flag(request, "papers");
     return wants_papers ? seal_json_add_files(c->l, &s, *answer) : GZ_OK;
 }
 

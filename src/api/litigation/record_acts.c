@@ -13,8 +13,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/kind_field.h"
 #include "intake/masked_text.h"
 #include "litigation/suit_fact.h"
@@ -64,11 +64,6 @@ static const struct addition {
 };
 
 /* --- fields ----------------------------------------------------------------------------------- */
-
-static json_t *json_of_bytes(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
 
 json_t *record_text_json(const struct kind_field *field, struct bytes text)
 {

@@ -10,8 +10,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define BY_CONTRACT "按合同顺序"
 #define BY_BOOKS    "按账面"
@@ -125,7 +125,7 @@ enum gz_err repayment_act_split(const struct litigation *l, const struct loan_fa
     TRY(e);
     for (size_t i = 0; i < PARTS; i++)
         if (json_object_set_new(body, part_fields[i].key,
-                                json_money(money_of_fen(part_of(split, i)))) != 0)
+                                json_of_money(money_of_fen(part_of(split, i)))) != 0)
             return GZ_MEMORY;
     TRY(buf_add_str(says, BY_CONTRACT "抵充："));
     TRY(say_split(split, says));
@@ -176,7 +176,7 @@ enum gz_err resplit_act_run(const struct litigation *l, const struct loan_facts 
     for (const struct missplit_repayment *r = all; r < all + list.n / sizeof *r; r++)
         for (size_t i = 0; i < PARTS; i++) {
             if (part_of(r->recorded, i) == part_of(r->by_contract, i)) continue;
-            json_t *value = json_money(money_of_fen(part_of(r->by_contract, i)));
+            json_t *value = json_of_money(money_of_fen(part_of(r->by_contract, i)));
             if (json_array_append_new(values, value) != 0) return GZ_MEMORY;
             const struct entered_correction c = {
                 .record = r->record->id,

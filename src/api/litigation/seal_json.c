@@ -9,8 +9,8 @@
 #include "base/refusal.h"
 #include "core/base64.h"
 #include "document/paper_page.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define SCAN_HINT "彩色扫描，200 至 300 dpi；PDF，单页的也可以是 JPEG 或 PNG。"
 #define SEAL_SAYS "在每份文书落款处加盖原告电子印章。用印将登记备查。"
@@ -218,7 +218,7 @@ enum gz_err seal_motion_json(const struct seal_view *v, const struct suit_seals 
 struct seal_scope seal_scope_read(const json_t *body)
 {
     const struct bytes paper = json_member_bytes(body, "paper");
-    const bool         is_again = json_is_true(json_object_get(body, "again"));
+    const bool         is_again = json_member_flag(body, "again");
     if (bytes_eq(paper, BYTES_LIT(SEAL_OPEN_PAPERS))) return (struct seal_scope){0};
     if (bytes_eq(paper, BYTES_LIT(SEAL_ALL_PAPERS)))
         return (struct seal_scope){.is_again = is_again};

@@ -9,8 +9,8 @@
 #include "base/beijing.h"
 #include "compliance/alarm_turn.h"
 #include "host/alarm_file.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { MINUTE_TEXT = 16 /* of "2026-03-05T09:30" */ };
 
@@ -67,12 +67,10 @@ static json_t *story_event_json(const char *at, const char *what, const char *by
 /* Newest first. A note that the disk has not taken is known by who wrote it, and when. */
 static json_t *story_json(const struct alarms_view *v, const struct alarm *a)
 {
-    char          since[TIME_TEXT_SIZE], noted[TIME_TEXT_SIZE];
-    json_t       *story = json_array();
-    const json_t *note;
-    size_t        i;
+    char    since[TIME_TEXT_SIZE], noted[TIME_TEXT_SIZE];
+    json_t *story = json_array();
     time_encode(a->since, BEIJING_MINUTES, since);
-    json_array_foreach(v->notes, i, note) {
+    JSON_EACH(note, v->notes) {
         if (!json_member_is(note, "code", alarm_row_of(a->code)->code) ||
             !json_member_is(note, "subject", a->subject) || !json_member_is(note, "since", since))
             continue;

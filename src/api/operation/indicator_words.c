@@ -5,8 +5,8 @@
 #include "api/operation/subject_words.h"
 #include "compliance/metric_rule.h"
 #include "host/alarm.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { MINUTE_S = 60, HOUR_S = 3600, DAY_S = 24 * HOUR_S, PERCENT = 100, GIB_BITS = 30 };
 
@@ -29,7 +29,7 @@ static json_t *left_words(int64_t seconds)
 /* The buckets stand in the order of their bounds, which are milliseconds. */
 static json_t *percentile_words(const json_t *value)
 {
-    const json_int_t all = json_integer_value(json_object_get(value, "count"));
+    const json_int_t all = json_member_int(value, "count");
     const char      *bound;
     json_t          *count;
     long long        ms = 0;
@@ -45,10 +45,10 @@ static json_t *percentile_words(const json_t *value)
 static json_t *value_words(const struct metric_row *row, const json_t *value)
 {
     const struct bytes name = bytes_str(row->name);
-    const long long    n = json_integer_value(json_object_get(value, "last"));
+    const long long    n = json_member_int(value, "last");
     if (row->type == METRIC_HISTOGRAM) return percentile_words(value);
     if (row->type == METRIC_COUNTER)
-        return json_sprintf("%lld 次", json_integer_value(json_object_get(value, "growth")));
+        return json_sprintf("%lld 次", json_member_int(value, "growth"));
     if (bytes_ends(name, BYTES_LIT("_seconds")))
         return row->comparison == METRIC_UP_TO ? left_words(n) : indicator_duration_words(n);
     if (bytes_ends(name, BYTES_LIT("_ratio")))
@@ -117,9 +117,7 @@ json_t *indicator_rows_json(json_t *indicators)
 
 const json_t *indicator_row_of(const json_t *rows, const struct alarm *a)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(rows, i, row)
+    JSON_EACH(row, rows)
         if (is_of_alarm(json_member_str(row, "key"), a)) return row;
     return NULL;
 }

@@ -12,8 +12,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/operation/work_due.h"
 
@@ -34,7 +34,7 @@ static struct procedure_view view_of_call(const struct procedure_site *site, str
     return (struct procedure_view){{site->bank, db, &call->who, call->permit},
                                    call->now,
                                    buf_bytes(&site->call_list),
-                                   json_is_true(json_object_get(call->body, "late"))};
+                                   json_member_flag(call->body, "late")};
 }
 
 static enum gz_err find_called_case(const struct procedure_view *v, struct page_call *call,
@@ -140,8 +140,7 @@ static enum gz_err get_attachment(void *ctx, struct page_call *call, json_t **an
         text_to_u64(call->names[1], json_array_size(f.events), &step) != GZ_OK || step == 0)
         return GZ_MISSING;
     const json_t *event = json_array_get(f.events, step - 1);
-    TRY(read_attachment(site->bank, db, json_integer_value(json_object_get(event, "record")),
-                        &content));
+    TRY(read_attachment(site->bank, db, json_member_int(event, "record"), &content));
     call->reply->status = 200;
     call->reply->content_type = content_type_of(buf_bytes(&content));
     return buf_add(&call->reply->body, buf_bytes(&content));

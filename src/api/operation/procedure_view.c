@@ -5,8 +5,8 @@
 #include "app/procedure/procedure_act.h"
 #include "app/procedure/procedure_text.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/people/exit_customer.h"
 
 enum { ENDED_LISTED_S = 90 * 24 * 3600, TITLE_CHARACTERS = 24 };
@@ -159,7 +159,7 @@ static enum gz_err case_item_json(const struct procedure_view *v, struct procedu
     *out = json_pack("{ss ss so ss ss ss so* so* s[] s[] s[]}", "key", f->row.number, "number",
                      f->row.number, "title", case_title_json(v, f), "state", state->label, "tone",
                      state->tone, "next", state->next != NULL ? state->next : "无", "due",
-                     due == 0 ? NULL : step_date_json(date_of_days(due)), "who",
+                     due == 0 ? NULL : json_of_date_or_null(date_of_days(due)), "who",
                      staff_name_json(v, f->machine.grievance.handler), "facts", "acts", "story");
     if (*out == NULL) return GZ_MEMORY;
     /* A customer would otherwise take the bank's deadline for their own. */

@@ -10,8 +10,8 @@
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* One request to the page. Whoever may ask it belongs to the house, and so names it. */
 struct accounts_request {
@@ -60,7 +60,7 @@ static enum gz_err send_staff_template(void *ctx, struct page_call *call, json_t
 /* An approval covers only the requests that the approver's page has shown. */
 static bool was_request_seen(const struct accounts_request *x, const struct staff *s)
 {
-    return s->asked_event <= json_integer_value(json_object_get(x->call->body, "seen"));
+    return s->asked_event <= json_member_int(x->call->body, "seen");
 }
 
 static enum gz_err act_on_newcomers(struct accounts_request *x, enum account_event_kind kind)

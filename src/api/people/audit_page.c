@@ -10,13 +10,13 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { LOG_PAGE_LINES = 100, LOG_EXPORT_LINES = 100000 };
 
 static json_t *log_time_json(struct time t)
 {
-    char text[TIME_TEXT_SIZE];
-    return t.s == 0 ? NULL : json_string(time_encode(t, BEIJING_MINUTES, text));
+    return t.s == 0 ? NULL : json_of_time(t);
 }
 
 static json_t *published_head_json(const struct head_record *r)

@@ -6,6 +6,7 @@
 #include "app/people/caller_act.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { GROUP_WAITING, GROUP_CALLING, GROUP_IDLE, CALLER_GROUPS };
 
@@ -86,7 +87,6 @@ static json_t *list_caller_facts(const struct caller *c, struct caller_usage usa
     DEFER(json_unref) json_t *proposed = describe_caller_terms(&c->proposal);
     json_t                   *facts = json_array(), *value;
     const char               *label;
-    char                      day[DATE_TEXT_SIZE];
     json_object_foreach(now, label, value) {
         json_t *next = json_object_get(proposed, label);
         add_caller_fact(facts, label, "", json_incref(value));
@@ -94,8 +94,7 @@ static json_t *list_caller_facts(const struct caller *c, struct caller_usage usa
             add_caller_fact(facts, label, "（待批准）", json_incref(next));
     }
     if (c->assessed_day != 0)
-        add_caller_fact(facts, "安全评估日期", "",
-                        json_string(date_encode(date_of_days(c->assessed_day), day)));
+        add_caller_fact(facts, "安全评估日期", "", json_of_date(date_of_days(c->assessed_day)));
     add_caller_fact(facts, "调用情况", "", describe_caller_usage(usage));
     return facts;
 }
@@ -156,13 +155,12 @@ static json_t *note_caller_deadline(struct callers_view *v, const struct caller 
 {
     const int64_t keys = caller_keys_last_day(&c->terms);
     const int64_t assessment = c->assessed_day + CALLER_ASSESSMENT_DAYS;
-    char          day[DATE_TEXT_SIZE];
     if (c->state != CALLER_LIVE || keys == 0) return NULL;
     if (v->next_day == 0 || keys < v->next_day) {
         v->next_day = keys;
         memcpy(v->next_name, c->name, sizeof v->next_name);
     }
-    return json_string(date_encode(date_of_days(keys < assessment ? keys : assessment), day));
+    return json_of_date(date_of_days(keys < assessment ? keys : assessment));
 }
 
 static enum gz_err add_caller_item(void *ctx, const struct caller *c)

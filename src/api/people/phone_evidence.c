@@ -7,8 +7,8 @@
 #include "app/verify/report_fixing.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/personal_paper.h"
 
 /* Who only acts for a firm has no personal papers in the loan. */
@@ -25,10 +25,8 @@ static struct personal_reader reader_of_phone(const struct phone_suit *p)
 static struct bytes listed_name(const struct phone_suit *p, const json_t *item)
 {
     const struct bytes called = json_member_bytes(item, "called");
-    const json_t      *d;
-    size_t             i;
     if (called.n > 0) return called;
-    json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
+    JSON_EACH(d, json_object_get(p->served.suit, "defendants")) {
         if (!bytes_eq(json_member_bytes(d, "name"), json_member_bytes(item, "about"))) continue;
         if (json_member_is(item, "kind", "identity") && !json_member_is(d, "kind", "person") &&
             !json_member_is(item, "annex", "operator"))

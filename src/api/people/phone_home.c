@@ -9,6 +9,7 @@
 #include "host/host.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 #include "store/people/customer_message.h"
@@ -26,11 +27,6 @@ struct home {
     size_t                   unread; /* loans that cannot be shown now */
 };
 
-static json_t *day_or_null(struct date d)
-{
-    return d.year == 0 ? json_null() : json_day(d);
-}
-
 /* Whose loan it is, where it is not his own. */
 static struct bytes debtor_of(const struct loan_facts *f)
 {
@@ -46,7 +42,8 @@ static struct bytes debtor_of(const struct loan_facts *f)
 static json_t *debtor_json(const struct loan_facts *f, const struct loan_person *me)
 {
     if (me->role == PERSON_BORROWER) return json_null();
-    return phone_text(me->role == PERSON_OWNER ? loan_fact(f, me->party, "name") : debtor_of(f));
+    return json_of_bytes_or_null(me->role == PERSON_OWNER ? loan_fact(f, me->party, "name")
+                                                          : debtor_of(f));
 }
 
 static json_t *suit_json(const struct phone_suit *p)
@@ -58,9 +55,9 @@ static json_t *suit_json(const struct phone_suit *p)
     return json_pack("{s:s, s:O, s:s, s:o, s:O, s:o, s:b, s:b, s:o, s:o}", "reference",
                      s->reference, "plaintiff", plaintiff, "role", phone_role_name(p->me.role),
                      "debtor", debtor, "total", total, "answer_by",
-                     json_day(s->standing.answer_by.date), "has_one_day", s->standing.has_one_day,
-                     "is_open", phone_suit_is_open(s), "standing", phone_standing_json(p),
-                     "guarantee", phone_guarantee_json(p));
+                     json_of_date(s->standing.answer_by.date), "has_one_day",
+                     s->standing.has_one_day, "is_open", phone_suit_is_open(s), "standing",
+                     phone_standing_json(p), "guarantee", phone_guarantee_json(p));
 }
 
 /* The one about this loan, where there is one; f moves into p. */
@@ -80,9 +77,10 @@ static json_t *loan_json(const struct home *h, const struct my_loan *l, const ch
     const int64_t late =
         l->overdue_since.year == 0 ? 0 : date_to_days(h->today) - date_to_days(l->overdue_since);
     return json_pack("{s:o, s:b, s:s, s:o, s:o, s:I, s:o, s:b}", "borrowed_on",
-                     json_day(l->borrowed_on), "is_drawn", l->is_drawn, "role", role, "debtor",
-                     debtor, "left", json_money(l->left), "overdue_days", (json_int_t)late,
-                     "next_due", day_or_null(l->next_due), "reaches_today", l->reaches_today);
+                     json_of_date(l->borrowed_on), "is_drawn", l->is_drawn, "role", role, "debtor",
+                     debtor, "left", json_of_money(l->left), "overdue_days", (json_int_t)late,
+                     "next_due", json_of_date_or_null(l->next_due), "reaches_today",
+                     l->reaches_today);
 }
 
 static bool is_judged_on_merits(const struct party_standing *at)

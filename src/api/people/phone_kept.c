@@ -4,8 +4,8 @@
 #include "app/form/form.h"
 #include "app/people/keep_evidence.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 enum { TITLE_MAX = 60 };
@@ -20,8 +20,8 @@ static enum gz_err read_sealing(const struct phone_loan *l, json_t **out)
     TRY(key_encode(&key, &vkey));
     const struct kept_tag tag =
         kept_holder_tag(l->me.id_number, loan_fact(&l->facts, l->me.party, "credit_code"));
-    *out = json_pack("{s:o, s:s, s:i}", "key", phone_text(buf_bytes(&vkey)), "holder", tag.text,
-                     "file_bytes", KEPT_FILE_MAX);
+    *out = json_pack("{s:o, s:s, s:i}", "key", json_of_bytes_or_null(buf_bytes(&vkey)), "holder",
+                     tag.text, "file_bytes", KEPT_FILE_MAX);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -41,10 +41,11 @@ enum gz_err phone_get_kept(void *site, struct page_call *call, json_t **answer)
     for (size_t i = 0; i < l.facts.rows.records_n; i++) {
         const struct voucher_record *r = &l.facts.rows.records[i];
         if (!kept_is_of(&l.facts, &l.me, r)) continue;
-        json_t *row = json_pack("{s:o, s:o, s:o, s:b}", "record", phone_text(r->id), "title",
-                                phone_text(voucher_recorded(r, BYTES_LIT("title"))), "at",
-                                phone_text(voucher_recorded(r, BYTES_LIT("occurred_at"))),
-                                "is_published", !r->is_unpublished);
+        json_t *row =
+            json_pack("{s:o, s:o, s:o, s:b}", "record", json_of_bytes_or_null(r->id), "title",
+                      json_of_bytes_or_null(voucher_recorded(r, BYTES_LIT("title"))), "at",
+                      json_of_bytes_or_null(voucher_recorded(r, BYTES_LIT("occurred_at"))),
+                      "is_published", !r->is_unpublished);
         if (json_array_append_new(kept, row) != 0) return GZ_MEMORY;
     }
     *answer = json_pack("{s:O, s:O*}", "kept", kept, "sealing", sealing);

@@ -9,6 +9,7 @@
 #include "app/people/customer_loans.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 enum { ACCOUNT_TAIL = 4 };
@@ -48,10 +49,10 @@ enum gz_err phone_loan_open(const struct phone_site *site, struct page_call *cal
 static json_t *sums_json(struct loan_sums s)
 {
     return json_pack(
-        "{s:o, s:o, s:o, s:o, s:o}", "principal", json_money(money_of_fen(s.principal)), "interest",
-        json_money(money_of_fen(s.interest)), "penalty", json_money(money_of_fen(s.penalty)),
-        "compound", json_money(money_of_fen(s.compound)), "total",
-        json_money(money_of_fen(loan_sums_total(s))));
+        "{s:o, s:o, s:o, s:o, s:o}", "principal", json_of_money(money_of_fen(s.principal)),
+        "interest", json_of_money(money_of_fen(s.interest)), "penalty",
+        json_of_money(money_of_fen(s.penalty)), "compound", json_of_money(money_of_fen(s.compound)),
+        "total", json_of_money(money_of_fen(loan_sums_total(s))));
 }
 
 /* A note that is repaid or accelerated has no further instalments. */
@@ -63,7 +64,7 @@ static void add_plan_rows(const struct loan_note *n, int64_t today, json_t *plan
         if (n->plans_n == 0 || row->was_early || (is_coming && is_over)) continue;
         const struct loan_sums sums = {.principal = row->principal, .interest = row->interest};
         const int32_t          day = is_coming && row->due < today ? row->moved : row->due;
-        json_array_append_new(plan, json_pack("{s:o, s:o}", "on", json_day(date_of_days(day)),
+        json_array_append_new(plan, json_pack("{s:o, s:o}", "on", json_of_date(date_of_days(day)),
                                               "sums", sums_json(sums)));
     }
 }
@@ -79,14 +80,14 @@ static enum gz_err add_notes(const struct loan_answer *a, int64_t today, json_t 
         add_plan_rows(n, today, plan);
         for (size_t i = 0; i < n->payments_n; i++) {
             const struct loan_entry *e = n->payments[i];
-            json_array_append_new(payments,
-                                  json_pack("{s:o, s:o, s:b}", "on", json_day(date_of_days(e->day)),
-                                            "sums", sums_json(loan_sums_of(e)), "is_remitted",
-                                            loan_entry_says(e, LOAN_CHANNEL, "减免")));
+            json_array_append_new(payments, json_pack("{s:o, s:o, s:b}", "on",
+                                                      json_of_date(date_of_days(e->day)), "sums",
+                                                      sums_json(loan_sums_of(e)), "is_remitted",
+                                                      loan_entry_says(e, LOAN_CHANNEL, "减免")));
         }
     }
     json_t *members = json_pack("{s:o, s:o, s:o, s:b}", "plan", plan, "payments", payments, "drawn",
-                                json_money(money_of_fen(drawn)), "is_called", is_called);
+                                json_of_money(money_of_fen(drawn)), "is_called", is_called);
     return json_object_update_new(loan, members) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -108,7 +109,7 @@ static enum gz_err add_overdue_sum(const struct phone_loan *l, struct date today
         e = my_loan_arrears(&l->facts, terms, date_of_days(date_to_days(today) + 1), &next);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     json_t *owed = json_pack("{s:o, s:o}", "today", sums_json(now), "tomorrow",
-                             json_money(money_of_fen(loan_sums_total(next))));
+                             json_of_money(money_of_fen(loan_sums_total(next))));
     return json_object_set_new(loan, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -118,11 +119,13 @@ static json_t *contract_json(const struct phone_loan *l)
     const struct voucher_record *r = loan_first_contract(f);
     const struct bytes           account = loan_fact(f, r, "repay.account");
     const bool has_account = phone_may_settle(f, &l->me) && account.n >= ACCOUNT_TAIL;
-    return json_pack(
-        "{s:o, s:o, s:o, s:o, s:o?}", "record", phone_text(r->id), "number",
-        phone_text(loan_fact(f, r, "contract_no")), "rate", phone_text(loan_fact(f, r, "rate")),
-        "branch", phone_text(loan_fact(f, r, "sub_branch")), "account_tail",
-        has_account ? phone_text(bytes_slice(account, account.n - ACCOUNT_TAIL, account.n)) : NULL);
+    return json_pack("{s:o, s:o, s:o, s:o, s:o?}", "record", json_of_bytes_or_null(r->id), "number",
+                     json_of_bytes_or_null(loan_fact(f, r, "contract_no")), "rate",
+                     json_of_bytes_or_null(loan_fact(f, r, "rate")), "branch",
+                     json_of_bytes_or_null(loan_fact(f, r, "sub_branch")), "account_tail",
+                     has_account ? json_of_bytes_or_null(
+                                       bytes_slice(account, account.n - ACCOUNT_TAIL, account.n))
+                                 : NULL);
 }
 
 enum gz_err phone_get_loan(void *site, struct page_call *call, json_t **answer)

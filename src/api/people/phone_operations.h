@@ -35,8 +35,6 @@ json_t     *phone_guarantee_json(const struct phone_suit *p);
 json_t     *phone_court_news_json(const struct court_news *news);
 /* "borrower", "owner", "guarantor", "pledger". */
 const char *phone_role_name(enum person_role r);
-/* A text of a record; null where it is empty. A new reference. */
-json_t     *phone_text(struct bytes text);
 
 enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, json_t **answer);
 enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit *p,

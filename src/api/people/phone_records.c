@@ -7,16 +7,18 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static json_t *shown_kind_json(const struct kind *kind)
 {
     json_t *fields = json_array();
     for (const struct kind_field *x = kind->fields; x < kind->fields + kind->fields_n; x++)
         if (own_record_shows_field(kind->name, x->name))
-            json_array_append_new(fields, json_pack("{s:o, s:o, s:s}", "name", phone_text(x->name),
-                                                    "label", phone_text(x->label), "type",
+            json_array_append_new(fields, json_pack("{s:o, s:o, s:s}", "name",
+                                                    json_of_bytes_or_null(x->name), "label",
+                                                    json_of_bytes_or_null(x->label), "type",
                                                     field_type_name(x->type)));
-    return json_pack("{s:o, s:o}", "label", phone_text(kind->label), "fields", fields);
+    return json_pack("{s:o, s:o}", "label", json_of_bytes_or_null(kind->label), "fields", fields);
 }
 
 /* What tells a record from others of its kind and day. */
@@ -42,9 +44,11 @@ enum gz_err phone_get_records(void *site, struct page_call *call, json_t **answe
         const struct bytes due = loan_fact(&l.facts, r, "due_date");
 
         json_t *row = json_pack(
-            "{s:o, s:o, s:o, s:o, s:o}", "id", phone_text(r->id), "kind", phone_text(r->kind), "at",
-            phone_text(due.n > 0 ? due : loan_fact(&l.facts, r, "occurred_at")), "about",
-            phone_text(record_subject(&l.facts, r)), "corrects", phone_text(r->corrects));
+            "{s:o, s:o, s:o, s:o, s:o}", "id", json_of_bytes_or_null(r->id), "kind",
+            json_of_bytes_or_null(r->kind), "at",
+            json_of_bytes_or_null(due.n > 0 ? due : loan_fact(&l.facts, r, "occurred_at")), "about",
+            json_of_bytes_or_null(record_subject(&l.facts, r)), "corrects",
+            json_of_bytes_or_null(r->corrects));
         if (json_array_append_new(records, row) != 0) return GZ_MEMORY;
     }
     *answer = json_pack("{s:O, s:O}", "records", records, "kinds", kinds);

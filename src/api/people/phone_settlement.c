@@ -6,7 +6,7 @@
 #include "app/loan/loan_stranger.h"
 #include "app/people/customer_entry.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 bool phone_may_settle(const struct loan_facts *f, const struct loan_person *me)
@@ -100,7 +100,7 @@ enum gz_err phone_get_settlement(void *site, struct page_call *call, json_t **an
     TRY(settlement_check(o.l, o.facts.matter_id, &c));
     TRY(find_phone_obstacle(&o, &c, &obstacle));
     *answer = json_pack("{s:o, s:o*, s:s*, s:o*}", "terms", settlement_terms_json(&c.s), "owed",
-                        obstacle != NULL ? NULL : json_money(money_of_fen(c.debt.sums.total)),
+                        obstacle != NULL ? NULL : json_of_money(money_of_fen(c.debt.sums.total)),
                         "obstacle", obstacle, "ended", ended_offer_json(&c.s));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }

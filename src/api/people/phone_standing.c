@@ -2,31 +2,26 @@
 #include "api/people/phone_operations.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
-
-static json_t *day_or_null(struct date day)
-{
-    return day.year != 0 ? json_day(day) : json_null();
-}
+#include "host/json_value.h"
 
 /* The court may write the time in any zone; pages get Beijing time. */
 static json_t *hearing_time_json(const struct docket_entry *e)
 {
-    char text[TIME_TEXT_SIZE];
-    return e->has_when ? json_string(time_encode(e->when, BEIJING_MINUTES, text)) : json_null();
+    return e->has_when ? json_of_time(e->when) : json_null();
 }
 
 static json_t *hearing_json(const struct party_standing *at)
 {
     const bool is_set = at->stage == PARTY_HEARING || at->stage == PARTY_HEARD;
     if (!is_set || at->entry == NULL) return json_null();
-    json_t *before = at->moved == NULL ? NULL
-                                       : json_pack("{s:o, s:o}", "at", hearing_time_json(at->moved),
-                                                   "room", phone_text(bytes_str(at->moved->room)));
+    json_t *before = at->moved == NULL
+                         ? NULL
+                         : json_pack("{s:o, s:o}", "at", hearing_time_json(at->moved), "room",
+                                     json_of_bytes_or_null(bytes_str(at->moved->room)));
     return json_pack("{s:o, s:o, s:o, s:o?}", "at", hearing_time_json(at->entry), "room",
-                     phone_text(bytes_str(at->entry->room)), "judge",
-                     phone_text(bytes_str(at->entry->judge)), "before", before);
+                     json_of_bytes_or_null(bytes_str(at->entry->room)), "judge",
+                     json_of_bytes_or_null(bytes_str(at->entry->judge)), "before", before);
 }
 
 /* Who is freed, or has paid, has no day for paying. */
@@ -46,7 +41,7 @@ static json_t *last_days_json(const struct phone_suit *p)
 static json_t *earlier_json(const struct served_suit *s)
 {
     if (s->earlier_served_on.year == 0) return json_null();
-    return json_pack("{s:o, s:s}", "served_on", json_day(s->earlier_served_on), "stage",
+    return json_pack("{s:o, s:s}", "served_on", json_of_date(s->earlier_served_on), "stage",
                      party_stage_name(s->earlier_stage));
 }
 
@@ -60,7 +55,7 @@ static json_t *served_ahead_json(const struct served_suit *s)
             continue;
         if (date_to_days(e->on) == date_to_days(s->standing.served_on) &&
             date_to_days(e->when_day) > date_to_days(e->on))
-            return json_day(e->when_day);
+            return json_of_date(e->when_day);
     }
     return json_null();
 }
@@ -72,14 +67,16 @@ json_t *phone_standing_json(const struct phone_suit *p)
     const struct docket_entry    since = at->entry != NULL ? *at->entry : docket_entry_decode(NULL);
     const char *judgment = at->has_decision && at->judgment != NULL ? at->judgment->text : "";
     DEFER(json_unref)
-    json_t *all = json_pack(
-        "{s:o, s:s, s:o, s:o, s:b, s:o, s:o, s:o, s:o, s:o, s:b, s:b, s:o}", "last_days",
-        last_days_json(p), "stage", party_stage_name(at->stage), "since", day_or_null(since.on),
-        "served_on", at->has_one_day ? json_day(at->served_on) : json_null(), "may_answer",
-        at->may_answer, "hearing", hearing_json(at), "appeal_by", day_or_null(at->appeal_by),
-        "until", day_or_null(since.until), "result", phone_text(bytes_str(since.result_name)),
-        "judgment", phone_text(bytes_str(judgment)), "is_decided", at->is_decided, "has_decision",
-        at->has_decision, "earlier", earlier_json(s));
+    json_t *all =
+        json_pack("{s:o, s:s, s:o, s:o, s:b, s:o, s:o, s:o, s:o, s:o, s:b, s:b, s:o}", "last_days",
+                  last_days_json(p), "stage", party_stage_name(at->stage), "since",
+                  json_of_date_or_null(since.on), "served_on",
+                  at->has_one_day ? json_of_date(at->served_on) : json_null(), "may_answer",
+                  at->may_answer, "hearing", hearing_json(at), "appeal_by",
+                  json_of_date_or_null(at->appeal_by), "until", json_of_date_or_null(since.until),
+                  "result", json_of_bytes_or_null(bytes_str(since.result_name)), "judgment",
+                  json_of_bytes_or_null(bytes_str(judgment)), "is_decided", at->is_decided,
+                  "has_decision", at->has_decision, "earlier", earlier_json(s));
     if (json_object_update(all, s->news) != 0 || json_object_update(all, p->debt) != 0) return NULL;
     json_object_set_new(all, "served_ahead", served_ahead_json(s));
     json_object_set_new(all, "answer_days", json_integer(at->answer_days));

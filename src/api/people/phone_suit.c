@@ -8,8 +8,8 @@
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/court_feed.h"
 
 void phone_suit_fini(struct phone_suit *s)
@@ -24,11 +24,6 @@ const char *phone_role_name(enum person_role r)
 {
     static const char *const names[] = {"", "borrower", "owner", "guarantor", "pledger"};
     return names[r];
-}
-
-json_t *phone_text(struct bytes text)
-{
-    return text.n == 0 ? json_null() : json_stringn((const char *)text.p, text.n);
 }
 
 /* --- who is meant ----------------------------------------------------------------------------- */
@@ -67,9 +62,7 @@ static json_t *defendants_json(const struct phone_suit *p)
 {
     const struct served_person who = served_person_of(&p->facts, &p->me);
     json_t                    *list = json_array();
-    const json_t              *d;
-    size_t                     i;
-    json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
+    JSON_EACH(d, json_object_get(p->served.suit, "defendants")) {
         json_t *name = json_object_get(d, "name");
         if (name == NULL) name = json_object_get(json_object_get(d, "operator"), "name");
         json_array_append_new(list, json_pack("{s:O, s:O, s:O, s:b}", "name", name, "role",
@@ -84,16 +77,15 @@ static json_t *defendants_json(const struct phone_suit *p)
 json_t *phone_guarantee_json(const struct phone_suit *p)
 {
     const struct served_person who = served_person_of(&p->facts, &p->me);
-    const json_t              *d;
-    size_t                     i;
-    json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
+    JSON_EACH(d, json_object_get(p->served.suit, "defendants")) {
         const json_t *g = json_object_get(d, "guarantee");
         if (!bytes_eq(json_member_bytes(d, "role"), BYTES_LIT("guarantor")) ||
             !served_person_is(&who, d) || json_object_get(d, "is_joined") != NULL)
             continue;
-        return json_pack("{s:o, s:O?, s:o}", "mode", phone_text(json_member_bytes(g, "mode")),
-                         "months", json_object_get(g, "months"), "limit",
-                         phone_text(json_member_bytes(g, "max")));
+        return json_pack("{s:o, s:O?, s:o}", "mode",
+                         json_of_bytes_or_null(json_member_bytes(g, "mode")), "months",
+                         json_object_get(g, "months"), "limit",
+                         json_of_bytes_or_null(json_member_bytes(g, "max")));
     }
     return json_null();
 }
@@ -105,22 +97,21 @@ static enum gz_err court_json(const struct phone_view *s, const struct phone_sui
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
     const struct bytes                       code = json_member_bytes(p->served.status, "court");
-    const json_t                            *row;
-    size_t                                   i;
     TRY(court_feed_get(s->db, &feed));
     DEFER(json_unref)
     json_t *policy = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
-    json_array_foreach(json_object_get(policy, "courts"), i, row) {
+    JSON_EACH(row, json_object_get(policy, "courts")) {
         if (!is_filled_and_equal(json_member_bytes(row, "code"), code)) continue;
-        *out =
-            json_pack("{s:o, s:o, s:o, s:s*}", "name", phone_text(json_member_bytes(row, "name")),
-                      "address", phone_text(json_member_bytes(row, "address")), "phone",
-                      phone_text(json_member_bytes(row, "phone")), "party_page",
-                      json_string_value(json_object_get(policy, "party_page")));
+        *out = json_pack("{s:o, s:o, s:o, s:s*}", "name",
+                         json_of_bytes_or_null(json_member_bytes(row, "name")), "address",
+                         json_of_bytes_or_null(json_member_bytes(row, "address")), "phone",
+                         json_of_bytes_or_null(json_member_bytes(row, "phone")), "party_page",
+                         json_string_value(json_object_get(policy, "party_page")));
         return *out == NULL ? GZ_MEMORY : GZ_OK;
     }
     *out = json_pack("{s:o, s:n, s:n}", "name",
-                     phone_text(json_member_bytes(p->served.suit, "court")), "address", "phone");
+                     json_of_bytes_or_null(json_member_bytes(p->served.suit, "court")), "address",
+                     "phone");
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -139,35 +130,26 @@ static json_t *last_day_json(struct bytes end)
 {
     struct date d;
     return date_decode(end, &d) != GZ_OK ? json_null()
-                                         : json_day(date_of_days(date_to_days(d) - 1));
-}
-
-static struct money money_of(const json_t *object, const char *name)
-{
-    struct money m = {0};
-    return money_decode(json_member_bytes(object, name), &m) == GZ_OK ? m : (struct money){0};
+                                         : json_of_date(date_of_days(date_to_days(d) - 1));
 }
 
 /* Drawn and repaid principal of all notes that are sued upon. */
 static enum gz_err add_lent(const json_t *suit, json_t *claim)
 {
-    struct money  drawn = {0}, repaid = {0};
-    const json_t *note;
-    size_t        i;
-    json_array_foreach(json_object_get(suit, "notes"), i, note) {
-        TRY(money_add(drawn, money_of(note, "amount"), &drawn));
-        TRY(money_add(repaid, money_of(json_object_get(note, "paid"), "principal"), &repaid));
+    struct money drawn = {0}, repaid = {0};
+    JSON_EACH(note, json_object_get(suit, "notes")) {
+        TRY(money_add(drawn, json_member_money(note, "amount"), &drawn));
+        TRY(money_add(repaid, json_member_money(json_object_get(note, "paid"), "principal"),
+                      &repaid));
     }
-    json_object_set_new(claim, "drawn", json_money(drawn));
-    json_object_set_new(claim, "repaid", json_money(repaid));
+    json_object_set_new(claim, "drawn", json_of_money(drawn));
+    json_object_set_new(claim, "repaid", json_of_money(repaid));
     return GZ_OK;
 }
 
 static void add_payments(const json_t *of, json_t *list)
 {
-    const json_t *payment;
-    size_t        i;
-    json_array_foreach(json_object_get(of, "payments"), i, payment)
+    JSON_EACH(payment, json_object_get(of, "payments"))
         json_array_append_new(list, json_pack("{s:O, s:O}", "on", json_object_get(payment, "date"),
                                               "amount", json_object_get(payment, "amount")));
 }
@@ -186,9 +168,8 @@ static json_t *payments_json(const json_t *suit)
 /* The first day that bears penalty interest. */
 static json_t *penalty_from_json(const json_t *suit)
 {
-    const json_t *step, *first = NULL;
-    size_t        i;
-    json_array_foreach(json_object_get(json_object_get(suit, "result"), "steps"), i, step) {
+    const json_t *first = NULL;
+    JSON_EACH(step, json_object_get(json_object_get(suit, "result"), "steps")) {
         const char *from = json_string_value(json_object_get(step, "from"));
         if (!bytes_eq(json_member_bytes(step, "kind"), BYTES_LIT("penalty")) || from == NULL)
             continue;
@@ -207,7 +188,7 @@ static json_t *daily_from_json(const json_t *suit)
     const json_t *notes = json_object_get(result, "notes");
     size_t        i;
     int64_t       overdue = 0, bearing = 0;
-    json_array_foreach(notes, i, note) overdue += money_fen(money_of(note, "overdue"));
+    json_array_foreach(notes, i, note) overdue += money_fen(json_member_money(note, "overdue"));
     json_array_foreach(json_object_get(result, "steps"), i, step) {
         if (!json_member_is(step, "kind", "penalty")) continue;
         const json_t *parts = json_object_get(step, "parts");
@@ -215,9 +196,9 @@ static json_t *daily_from_json(const json_t *suit)
         const bool    is_running = json_member_is(last, "to", cutoff);
         const char   *change = json_member_str(last, is_running ? "from" : "to");
         if (strcmp(change, since) > 0) since = change;
-        note = json_array_get(notes, (size_t)json_integer_value(json_object_get(step, "note")) - 1);
+        note = json_array_get(notes, (size_t)json_member_int(step, "note") - 1);
         if (is_running && json_member_is(last, "rate", json_member_str(note, "penalty_rate")))
-            bearing += money_fen(money_of(last, "base"));
+            bearing += money_fen(json_member_money(last, "base"));
     }
     return bearing > 0 && bearing == overdue ? json_string(since) : json_null();
 }
@@ -235,10 +216,11 @@ static enum gz_err claim_json(const json_t *suit, json_t **out)
         json_object_set(claim, parts[i], json_object_get(result, parts[i]));
     TRY(claim_daily(suit, &daily));
     TRY(add_lent(suit, claim));
-    json_object_set_new(claim, "daily", json_money(daily));
+    json_object_set_new(claim, "daily", json_of_money(daily));
     json_object_set_new(claim, "daily_from", daily_from_json(suit));
     json_object_set_new(claim, "daily_all",
-                        claim_daily_all(suit, &daily) == GZ_OK ? json_money(daily) : json_null());
+                        claim_daily_all(suit, &daily) == GZ_OK ? json_of_money(daily)
+                                                               : json_null());
     json_object_set_new(claim, "until",
                         last_day_json(json_member_bytes(json_object_get(suit, "claim"), "cutoff")));
     json_object_set_new(claim, "penalty_from", penalty_from_json(suit));
@@ -254,13 +236,13 @@ enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer)
     json_array_foreach(json_object_get(result, "steps"), i, step) {
         const struct bytes from = json_member_bytes(step, "from"),
                            on = json_member_bytes(step, "date");
-        json_array_append_new(list, json_pack("{s:O, s:o, s:o, s:I, s:O, s:o}", "kind",
-                                              json_object_get(step, "kind"), "from",
-                                              phone_text(from.n > 0 ? from : on), "until",
-                                              last_day_json(json_member_bytes(step, "to")), "days",
-                                              json_integer_value(json_object_get(step, "days")),
-                                              "amount", json_object_get(step, "amount"), "formula",
-                                              phone_text(json_member_bytes(step, "formula"))));
+        json_array_append_new(
+            list,
+            json_pack("{s:O, s:o, s:o, s:I, s:O, s:o}", "kind", json_object_get(step, "kind"),
+                      "from", json_of_bytes_or_null(from.n > 0 ? from : on), "until",
+                      last_day_json(json_member_bytes(step, "to")), "days",
+                      json_member_int(step, "days"), "amount", json_object_get(step, "amount"),
+                      "formula", json_of_bytes_or_null(json_member_bytes(step, "formula"))));
     }
     *answer = json_pack("{s:o}", "steps", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -282,7 +264,7 @@ static json_t *evidence_json(const struct phone_view *s, const struct phone_suit
             json_pack("{s:I, s:O, s:o, s:o, s:O, s:O, s:b, s:O*, s:O*, s:o*}", "number",
                       (json_int_t)i + 1, "kind", json_object_get(item, "kind"), "title",
                       is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null(), "about",
-                      phone_text(json_member_bytes(item, "about")), "on",
+                      json_of_bytes_or_null(json_member_bytes(item, "about")), "on",
                       json_object_get(item, "on"), "pages", json_object_get(item, "pages"),
                       "is_private", phone_is_of_another(p, item), "is_copy",
                       json_object_get(item, "is_copy"), "annex", json_object_get(item, "annex"),
@@ -318,14 +300,14 @@ enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit 
     *answer = json_pack(
         "{s:s, s:O, s:o, s:s, s:o, s:O, s:o, s:o, s:o, s:b, s:b, s:O, s:O, s:o, s:o, s:o, s:o}",
         "reference", v->reference, "plaintiff", json_object_get(plaintiff, "name"),
-        "plaintiff_phone", phone_text(json_member_bytes(service, "phone")), "role",
+        "plaintiff_phone", json_of_bytes_or_null(json_member_bytes(service, "phone")), "role",
         phone_role_name(p->me.role), "defendants", defendants_json(p), "court", court,
-        "case_number", phone_text(json_member_bytes(v->status, "case_number")), "served_on",
-        json_day(v->standing.served_on), "answer_by", json_day(v->standing.answer_by.date),
-        "has_one_day", v->standing.has_one_day, "is_open", phone_suit_is_open(v), "news",
-        json_object_get(v->news, "steps"), "claim", claim, "evidence", evidence_json(s, p),
-        "standing", phone_standing_json(p), "court_news", phone_court_news_json(&p->news),
-        "guarantee", phone_guarantee_json(p));
+        "case_number", json_of_bytes_or_null(json_member_bytes(v->status, "case_number")),
+        "served_on", json_of_date(v->standing.served_on), "answer_by",
+        json_of_date(v->standing.answer_by.date), "has_one_day", v->standing.has_one_day, "is_open",
+        phone_suit_is_open(v), "news", json_object_get(v->news, "steps"), "claim", claim,
+        "evidence", evidence_json(s, p), "standing", phone_standing_json(p), "court_news",
+        phone_court_news_json(&p->news), "guarantee", phone_guarantee_json(p));
     json_object_set_new(*answer, "has_decision_paper", json_boolean(served_decision_has_paper(v)));
     json_object_update(*answer, settlement);
     return *answer == NULL ? GZ_CORRUPT : GZ_OK;

@@ -5,8 +5,8 @@
 #include "api/people/privacy_view.h"
 #include "app/loan/loan_claim.h"
 #include "app/privacy/personal_data.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 enum { ANSWERED_LISTED_S = 90 * 24 * 3600, LOAN_LINK_SIZE = 64 };
@@ -73,13 +73,13 @@ static enum gz_err add_open_request(const struct request_groups *g, const struct
     size_t      at = json_array_size(g->open);
     set_item_state(item, is_late ? "已逾期" : "待答复", is_late ? "bad" : "warn",
                    steps[r->row.what]);
-    json_object_set_new(item, "due", json_day(due));
+    json_object_set_new(item, "due", json_of_date(due));
     json_member_set(item, "who", BYTES_LIT("消保岗"));
     if (r->row.what != WISH_CREDIT && !working_year_is_known(due.year))
         add_item_fact(item, "期限说明", json_string("当年节假日尚未录入，暂只扣除周末"));
     if (r->row.what == WISH_ERASE) {
         TRY(loan_kept_until(g->x, r->row.loan_id, &until));
-        add_item_fact(item, "保存期限至", json_day(until));
+        add_item_fact(item, "保存期限至", json_of_date(until));
     }
     data_request_ask_answer(&form, r->row.what);
     if (account_may(g->x->who, ACT_CONSENT_ANSWER))
@@ -166,7 +166,7 @@ static void offer_writing(const struct privacy_call *x, struct agreement_row kno
 static void offer_review(const struct agreement_terms *t, json_t *item)
 {
     DEFER(json_unref)
-    json_t *read = json_pack("{ss% so}", "sm3", t->sm3.p, t->sm3.n, "from", json_day(t->from));
+    json_t *read = json_pack("{ss% so}", "sm3", t->sm3.p, t->sm3.n, "from", json_of_date(t->from));
     DEFER(json_unref)
     json_t *fields = json_pack("[o]", form_field_json(agreement_return_fields, NULL));
     add_item_act(item,
@@ -188,7 +188,7 @@ static enum gz_err describe_version(const struct privacy_call *x, const struct a
                                     {"可选用途", r->free},      {"正文", r->body}};
     struct account    by;
     json_member_set(item, "says", t->version);
-    add_item_fact(item, "启用日期", json_day(r->from));
+    add_item_fact(item, "启用日期", json_of_date(r->from));
     for (size_t i = 0; i < COUNT_OF(facts); i++)
         add_item_fact(item, facts[i][0], json_string(facts[i][1]));
     add_item_fact(item, "SM3", json_stringn((const char *)t->sm3.p, t->sm3.n));

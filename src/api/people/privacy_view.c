@@ -3,8 +3,8 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/own_records.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 
 json_t *privacy_text_json(const struct privacy_call *x, enum mask mask, struct bytes text)
@@ -12,12 +12,7 @@ json_t *privacy_text_json(const struct privacy_call *x, enum mask mask, struct b
     DEFER(wiped_buf_fini) struct buf shown = {0};
     const bool is_clear = x->is_on_phone || account_may(x->who, ACT_CONSENT_ANSWER);
     if (mask_add(is_clear ? MASK_NONE : mask, text, &shown) != GZ_OK) return NULL;
-    return json_stringn(shown.n == 0 ? "" : (const char *)shown.p, shown.n);
-}
-
-static json_t *day_if_any(struct date day)
-{
-    return day.year == 0 ? NULL : json_day(day);
+    return json_of_bytes(buf_bytes(&shown));
 }
 
 /* --- loans ------------------------------------------------------------------------------------ */
@@ -94,9 +89,9 @@ static json_t *add_agreed_text(const struct data_subject *s, struct agreement_te
 static json_t *own_grant_json(const struct data_subject *s, struct agreement_texts *texts,
                               const struct own_grant *g)
 {
-    json_t *out =
-        json_pack("{ss so so* so*}", "state", grant_state_keys[g->state], "from", json_day(g->from),
-                  "until", day_if_any(g->until), "withdrawn_on", day_if_any(g->withdrawn_on));
+    json_t *out = json_pack("{ss so so* so*}", "state", grant_state_keys[g->state], "from",
+                            json_of_date(g->from), "until", json_of_date_if_any(g->until),
+                            "withdrawn_on", json_of_date_if_any(g->withdrawn_on));
     json_member_set(out, "purposes", voucher_recorded(g->record, BYTES_LIT("purposes")));
     return add_agreed_text(s, texts, g->agreement, g->record, out);
 }
@@ -183,15 +178,16 @@ static enum gz_err add_own_request(void *requests, const struct data_request *r)
     if (memcmp(r->row.person, o->person, PERSON_HASH_SIZE) != 0) return GZ_OK;
     if (r->standing.state == WISH_CLOSED)
         answer = json_pack("{so ss ss so}", "on",
-                           json_day(date_in_beijing((struct time){.s = r->row.answered_s})),
+                           json_of_date(date_in_beijing((struct time){.s = r->row.answered_s})),
                            "outcome", wish_outcome_keys[r->row.outcome], "word",
                            wish_outcome_choices[r->row.outcome].word, "text",
                            privacy_text_json(o->x, MASK_HIDDEN, bytes_str(r->ground)));
-    json_t *one = json_pack(
-        "{ss ss ss so so so so*}", "number", r->number, "what", data_wish_keys[r->row.what], "name",
-        data_wish_choices[r->row.what].word, "text",
-        privacy_text_json(o->x, MASK_HIDDEN, bytes_str(r->text)), "on",
-        json_day(r->standing.asked_on), "due", json_day(wish_due(&r->standing)), "answer", answer);
+    json_t *one =
+        json_pack("{ss ss ss so so so so*}", "number", r->number, "what",
+                  data_wish_keys[r->row.what], "name", data_wish_choices[r->row.what].word, "text",
+                  privacy_text_json(o->x, MASK_HIDDEN, bytes_str(r->text)), "on",
+                  json_of_date(r->standing.asked_on), "due", json_of_date(wish_due(&r->standing)),
+                  "answer", answer);
     return json_array_append_new(o->list, one) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

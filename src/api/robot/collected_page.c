@@ -5,13 +5,14 @@
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/brought/collected_facts.h"
 #include "app/litigation/brought/loan_collected.h"
-#include "app/litigation/suit/corrected_suit.h"
 #include "app/litigation/draft/screen_loan.h"
+#include "app/litigation/suit/corrected_suit.h"
 #include "app/loan/loan_reach.h"
 #include "app/record/collected.h"
 #include "app/record/find_records.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
 #include "store/litigation/suit.h"
@@ -91,10 +92,8 @@ static bool has_label(const json_t *card, const char *label, const json_t *value
 /* A person has confirmed since what stands on the paper. */
 static bool is_confirmed(const json_t *cards, const json_t *unknown)
 {
-    const char   *label = json_string_value(json_object_get(unknown, "label"));
-    const json_t *card;
-    size_t        i;
-    json_array_foreach(cards, i, card) {
+    const char *label = json_string_value(json_object_get(unknown, "label"));
+    JSON_EACH(card, cards) {
         if (json_object_get(card, "record") != NULL &&
             has_label(card, label, json_object_get(unknown, "value")) &&
             json_equal(json_object_get(card, "system"), json_object_get(unknown, "system")))

@@ -5,22 +5,9 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { TASKS_MAX = 2000, DAY_MS = 24 * 3600 * 1000 };
-
-json_t *robot_time_json(int64_t ms)
-{
-    char text[TIME_TEXT_SIZE];
-    return ms == 0
-               ? json_null()
-               : json_string(time_encode((struct time){ms / 1000, (int32_t)(ms % 1000) * 1000000},
-                                         BEIJING_MINUTES, text));
-}
-
-static json_t *text_json(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
 
 /* Of one that waits: for its time, or although it is due for what. A new reference; NULL: it has
  * said why itself. */
@@ -47,16 +34,17 @@ enum gz_err robot_task_json(const struct robot_office *o, const struct robot_tas
     const enum gz_err         e = robot_task_open(o, t, &text);
     if (e != GZ_OK && e != GZ_ERASED) return e;
     DEFER(json_unref) json_t *waits = waits_for_json(o, f, t, text);
-    *out = json_pack(
-        "{s:I, s:I, s:s, s:o, s:o, s:O?, s:s, s:s, s:s, s:I, s:o, s:o, s:o, s:O?, s:O?}", "id",
-        (json_int_t)t->id, "round", (json_int_t)t->round, "flow", t->flow, "name",
-        f == NULL ? json_string(t->flow) : text_json(f->name), "system",
-        f == NULL ? json_string("") : text_json(f->system), "contract_no",
-        json_object_get(text, "contract_no"), "state", robot_state_name(t->state), "label",
-        robot_state_label(t->state), "robot", t->robot, "tries", (json_int_t)t->tries, "created",
-        robot_time_json(t->created_ms), "begun", robot_time_json(t->begun_ms), "ended",
-        robot_time_json(t->ended_ms), "why", waits != NULL ? waits : json_object_get(text, "why"),
-        "line", json_object_get(text, "line"));
+    *out =
+        json_pack("{s:I, s:I, s:s, s:o, s:o, s:O?, s:s, s:s, s:s, s:I, s:o, s:o, s:o, s:O?, s:O?}",
+                  "id", (json_int_t)t->id, "round", (json_int_t)t->round, "flow", t->flow, "name",
+                  f == NULL ? json_string(t->flow) : json_of_bytes(f->name), "system",
+                  f == NULL ? json_string("") : json_of_bytes(f->system), "contract_no",
+                  json_object_get(text, "contract_no"), "state", robot_state_name(t->state),
+                  "label", robot_state_label(t->state), "robot", t->robot, "tries",
+                  (json_int_t)t->tries, "created", json_of_ms_or_null(t->created_ms), "begun",
+                  json_of_ms_or_null(t->begun_ms), "ended", json_of_ms_or_null(t->ended_ms), "why",
+                  waits != NULL ? waits : json_object_get(text, "why"), "line",
+                  json_object_get(text, "line"));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -78,8 +66,8 @@ static enum gz_err add_question(void *ctx, const struct robot_question *q)
     DEFER(buf_fini) struct buf picture = {0};
     TRY(base64_add(BASE64_STD_PADDED, q->picture, &picture));
     json_t *one = json_pack("{s:I, s:I, s:o, s:o, s:o}", "question", (json_int_t)q->id, "task",
-                            (json_int_t)q->task_id, "at", robot_time_json(q->at_ms), "text",
-                            text_json(q->text), "picture", text_json(buf_bytes(&picture)));
+                            (json_int_t)q->task_id, "at", json_of_ms_or_null(q->at_ms), "text",
+                            json_of_bytes(q->text), "picture", json_of_bytes(buf_bytes(&picture)));
     return json_array_append_new(ctx, one) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

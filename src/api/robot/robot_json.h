@@ -10,5 +10,3 @@
 enum gz_err robot_tasks_json(const struct robot_office *o, struct time now, json_t **answer);
 /* One of them. A new reference. */
 enum gz_err robot_task_json(const struct robot_office *o, const struct robot_task *t, json_t **out);
-/* A time in Beijing as all these answers have it; null for 0. */
-json_t     *robot_time_json(int64_t ms);

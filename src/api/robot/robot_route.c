@@ -14,12 +14,8 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
-
-static int64_t number_of(const json_t *request, const char *name)
-{
-    return json_integer_value(json_object_get(request, name));
-}
 
 static enum gz_err decode_member(const json_t *request, const char *name, struct buf *out,
                                  struct buf *why)
@@ -35,8 +31,8 @@ static enum gz_err decode_member(const json_t *request, const char *name, struct
 
 static struct robot_lease lease_of(const json_t *r)
 {
-    return (struct robot_lease){request_text(r, "robot"), number_of(r, "task"),
-                                number_of(r, "lease")};
+    return (struct robot_lease){request_text(r, "robot"), json_member_int(r, "task"),
+                                json_member_int(r, "lease")};
 }
 
 static enum gz_err act_lease(struct robot_office *o, const json_t *r, json_t **answer,
@@ -71,7 +67,7 @@ static enum gz_err act_paper(struct robot_office *o, const json_t *r, json_t **a
     const struct robot_lease         l = lease_of(r);
     DEFER(wiped_buf_fini) struct buf name = {0}, content = {0}, text = {0};
     (void)why;
-    TRY(robot_desk_paper(o, &l, number_of(r, "number"), &name, &content));
+    TRY(robot_desk_paper(o, &l, json_member_int(r, "number"), &name, &content));
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&content), &text));
     *answer = json_pack("{s:s%, s:s%}", "name", name.p, name.n, "content", text.p, text.n);
     return *answer == NULL ? GZ_MALFORMED : GZ_OK;
@@ -116,7 +112,7 @@ static enum gz_err act_answer(struct robot_office *o, const json_t *r, json_t **
 {
     DEFER(buf_fini) struct buf said = {0};
     (void)why;
-    const enum gz_err e = robot_desk_answer(o, number_of(r, "question"), &said);
+    const enum gz_err e = robot_desk_answer(o, json_member_int(r, "question"), &said);
     if (e == GZ_BUSY) return GZ_OK;
     TRY(e);
     *answer = json_pack("{s:s%}", "answer", said.n == 0 ? "" : (const char *)said.p, said.n);
@@ -150,10 +146,10 @@ static enum gz_err act_account(struct robot_office *o, const json_t *r, json_t *
 static enum gz_err act_permission(struct robot_office *o, const json_t *r, json_t **answer,
                                   struct buf *why)
 {
-    struct robot_permission p = {.opens = (int)number_of(r, "opens"),
-                                 .closes = (int)number_of(r, "closes"),
-                                 .is_every_day = json_is_true(json_object_get(r, "every_day")),
-                                 .per_hour = (uint64_t)number_of(r, "per_hour"),
+    struct robot_permission p = {.opens = (int)json_member_int(r, "opens"),
+                                 .closes = (int)json_member_int(r, "closes"),
+                                 .is_every_day = json_member_flag(r, "every_day"),
+                                 .per_hour = (uint64_t)json_member_int(r, "per_hour"),
                                  .at_ms = time_to_ms(clock_now())};
     const struct bytes      system = request_text(r, "system"), by = request_text(r, "by");
     const struct bytes      document = request_text(r, "document");
@@ -199,7 +195,7 @@ static enum gz_err act_stop(struct robot_office *o, const struct account *who, c
                             json_t **answer, struct buf *why)
 {
     (void)answer;
-    const enum gz_err e = robot_stop(o, who, number_of(r, "task"), clock_now());
+    const enum gz_err e = robot_stop(o, who, json_member_int(r, "task"), clock_now());
     if (e == GZ_MISSING) (void)buf_add_str(why, "该任务已结束");
     return e;
 }
@@ -208,7 +204,7 @@ static enum gz_err act_again(struct robot_office *o, const struct account *who, 
                              json_t **answer, struct buf *why)
 {
     (void)answer;
-    const enum gz_err e = robot_again(o, who, number_of(r, "task"), clock_now());
+    const enum gz_err e = robot_again(o, who, json_member_int(r, "task"), clock_now());
     if (e == GZ_MISSING) (void)buf_add_str(why, "仅已停止的任务可以重新开始");
     return e;
 }
@@ -218,7 +214,7 @@ static enum gz_err act_reply(struct robot_office *o, const struct account *who, 
 {
     (void)answer;
     const enum gz_err e =
-        robot_reply(o, who, number_of(r, "question"), request_text(r, "answer"), clock_now());
+        robot_reply(o, who, json_member_int(r, "question"), request_text(r, "answer"), clock_now());
     if (e == GZ_MISSING) (void)buf_add_str(why, "已有人应答，或机器人已停止等待");
     return e;
 }
@@ -264,8 +260,9 @@ static enum gz_err run_act(struct robot_site *site, const struct route *route, c
         if (!route_is(route, acts[i].route)) continue;
         TRY(acts[i].own != NULL ? acts[i].own(&office, r, answer, why)
                                 : acts[i].staff(&office, &who, r, answer, why));
-        const bool submits = acts[i].own == act_beat && json_is_true(json_object_get(r, "submits"));
-        return submits ? site_door_admit(&site->door, db, number_of(r, "task"), *answer) : GZ_OK;
+        const bool submits = acts[i].own == act_beat && json_member_flag(r, "submits");
+        return submits ? site_door_admit(&site->door, db, json_member_int(r, "task"), *answer)
+                       : GZ_OK;
     }
     return GZ_MISSING;
 }

@@ -5,6 +5,7 @@
 #include "api/robot/robot_json.h"
 #include "app/robot/robot_accounts.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { WEEK_MS = 7 * 24 * 3600 * 1000 };
 
@@ -74,7 +75,7 @@ static enum gz_err permission_json(const struct robot_office *o, const struct fl
     TRY(e);
     *out = json_pack("{s:s, s:o, s:o, s:I, s:s, s:o}", "document", p.document, "opens",
                      hour_json(p.opens), "closes", hour_json(p.closes), "per_hour",
-                     (json_int_t)p.per_hour, "by", p.by, "at", robot_time_json(p.at_ms));
+                     (json_int_t)p.per_hour, "by", p.by, "at", json_of_ms_or_null(p.at_ms));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

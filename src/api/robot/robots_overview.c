@@ -8,6 +8,7 @@
 #include "app/robot/robot_accounts.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/robot/robot_access.h"
 
 enum {
@@ -112,18 +113,15 @@ static enum gz_err add_question(void *ctx, const struct robot_question *q)
     TRY(named_task_json(x, &t, &task));
     json_t *row =
         json_pack("{s:I, s:s%, s:b, s:o, s:o, s:O}", "id", (json_int_t)q->id, "text", q->text.p,
-                  q->text.n, "has_picture", q->picture.n > 0, "asked", robot_time_json(q->at_ms),
-                  "until", robot_time_json(q->at_ms + ASKED_MS_MAX), "task", task);
+                  q->text.n, "has_picture", q->picture.n > 0, "asked", json_of_ms_or_null(q->at_ms),
+                  "until", json_of_ms_or_null(q->at_ms + ASKED_MS_MAX), "task", task);
     return json_array_append_new(x->questions, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static bool is_asked(const struct overview *x, int64_t task)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(x->questions, i, row) {
-        if (json_integer_value(json_object_get(json_object_get(row, "task"), "id")) == task)
-            return true;
+    JSON_EACH(row, x->questions) {
+        if (json_member_int(json_object_get(row, "task"), "id") == task) return true;
     }
     return false;
 }
@@ -132,7 +130,7 @@ static bool is_asked(const struct overview *x, int64_t task)
 
 static void add_number(json_t *to, const char *name, int64_t n)
 {
-    json_object_set_new(to, name, json_integer(json_integer_value(json_object_get(to, name)) + n));
+    json_object_set_new(to, name, json_integer(json_member_int(to, name) + n));
 }
 
 static json_t *robot_of(struct overview *x, const char *name)
@@ -194,7 +192,7 @@ static enum gz_err add_seen(void *ctx, const struct robot_seen *r)
     char             name[ROBOT_NAME_MAX + 1] = "";
     memcpy(name, r->name.p, r->name.n < sizeof name ? r->name.n : sizeof name - 1);
     json_t *robot = robot_of(x, name);
-    json_object_set_new(robot, "seen", robot_time_json(r->seen_ms));
+    json_object_set_new(robot, "seen", json_of_ms_or_null(r->seen_ms));
     if (r->seen_ms >= x->now_ms - THERE_MS) json_object_set(robot, "is_there", json_true());
     if (r->browser.n > 0)
         json_object_set_new(robot, "version",
@@ -289,16 +287,14 @@ enum gz_err robots_overview_json(struct robots_view *v, json_t **out)
     DEFER(overview_fini) struct overview x;
     DEFER(json_unref) json_t            *stopped = json_array();
     DEFER(json_unref) json_t            *held = json_array();
-    const json_t                        *id;
-    size_t                               i;
     overview_init(v, &x);
     TRY(gather_overview(&x));
     TRY(robot_seen_list(office_of(&x)->db, x.now_ms - DAY_MS, add_seen, &x));
-    json_array_foreach(x.running, i, id) TRY(add_running(&x, json_integer_value(id)));
-    json_array_foreach(x.stopped, i, id) TRY(add_stopped(&x, stopped, json_integer_value(id)));
+    JSON_EACH(id, x.running) TRY(add_running(&x, json_integer_value(id)));
+    JSON_EACH(id, x.stopped) TRY(add_stopped(&x, stopped, json_integer_value(id)));
     TRY(list_held(&x, held));
     *out = json_pack("{s:o, s:O, s:O, s:I, s:I, s:O, s:o, s:o, s:{s:I, s:I, s:I}}", "now",
-                     robot_time_json(x.now_ms), "questions", x.questions, "stopped", stopped,
+                     json_of_ms_or_null(x.now_ms), "questions", x.questions, "stopped", stopped,
                      "stopped_n", (json_int_t)x.stopped_n, "open", (json_int_t)x.open_n, "held",
                      held, "robots", robots_json(&x), "counts", counts_json(&x), "today", "done",
                      (json_int_t)x.done, "minutes", (json_int_t)x.minutes, "robot_ms",
@@ -348,10 +344,8 @@ static enum gz_err round_json(const struct overview *x, int64_t round, json_t **
 {
     DEFER(json_unref) json_t *ids = json_array();
     DEFER(json_unref) json_t *tasks = json_array();
-    const json_t             *id;
-    size_t                    i;
     TRY(robot_task_list_round(office_of(x)->db, round, add_part, ids));
-    json_array_foreach(ids, i, id) {
+    JSON_EACH(id, ids) {
         DEFER(robot_task_fini) struct robot_task t = {0};
         json_t                                  *task = NULL;
         TRY(robot_task_get(office_of(x)->db, json_integer_value(id), &t));
@@ -370,13 +364,11 @@ enum gz_err robots_rounds_json(struct robots_view *v, struct bytes state, int64_
     DEFER(json_unref) json_t *rounds = json_array();
     DEFER(round_search_fini)
     struct round_search s = {.state = state, .before = before, .found = json_array()};
-    const json_t       *id;
-    size_t              i;
     overview_init(v, &s.all);
     TRY(robot_question_list(office_of(&s.all)->db, add_question, &s.all));
     TRY(robot_head_list(office_of(&s.all)->db, s.all.day_ms, search_head, &s));
     take_round(&s);
-    json_array_foreach(s.found, i, id) {
+    JSON_EACH(id, s.found) {
         json_t *one = NULL;
         TRY(round_json(&s.all, json_integer_value(id), &one));
         json_array_append_new(rounds, one);

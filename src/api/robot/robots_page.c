@@ -12,6 +12,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 enum { CONTRACTS_MAX = 2000 };
@@ -215,11 +216,9 @@ static enum gz_err choose_contract(struct robots_view *v, json_t *number, json_t
 
 static enum gz_err check_contracts(const json_t *contracts, struct buf *why)
 {
-    const size_t  n = json_array_size(contracts);
-    bool          is_fine = n > 0 && n <= CONTRACTS_MAX;
-    const json_t *number;
-    size_t        i;
-    json_array_foreach(contracts, i, number) is_fine = is_fine && json_string_length(number) > 0;
+    const size_t n = json_array_size(contracts);
+    bool         is_fine = n > 0 && n <= CONTRACTS_MAX;
+    JSON_EACH(number, contracts) is_fine = is_fine && json_string_length(number) > 0;
     if (!is_fine) (void)buf_addf(why, "每次请提供 1 至 %d 个合同编号", CONTRACTS_MAX);
     return is_fine ? GZ_OK : GZ_MALFORMED;
 }
@@ -230,12 +229,10 @@ static enum gz_err post_collect(void *ctx, struct page_call *call, json_t **answ
     const json_t             *contracts = json_object_get(call->body, "contracts");
     DEFER(json_unref) json_t *chosen = json_array();
     DEFER(json_unref) json_t *refused = json_array();
-    json_t                   *number;
-    size_t                    i;
     TRY(check_contracts(contracts, &call->why));
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
-    json_array_foreach(contracts, i, number) TRY(choose_contract(&v, number, chosen, refused));
+    JSON_EACH(number, contracts) TRY(choose_contract(&v, number, chosen, refused));
     const struct robot_wish wish = {chosen, request_text(call->body, "from")};
     TURN_TAKE(p->turn);
     const enum gz_err e = robot_collect(&v.office, &call->who, &wish, call->now, answer);
@@ -255,7 +252,7 @@ static enum gz_err admit_question(void *ctx, const struct robot_question *q)
 static enum gz_err post_reply(void *ctx, struct page_call *call, json_t **answer)
 {
     struct robots_page *p = ctx;
-    const int64_t       id = json_integer_value(json_object_get(call->body, "question"));
+    const int64_t       id = json_member_int(call->body, "question");
     const struct bytes  said = request_text(call->body, "answer");
     (void)answer;
     DEFER(view_end) struct robots_view v = {0};
@@ -274,10 +271,8 @@ typedef enum gz_err (*task_act)(const struct robot_office *o, const struct accou
 static enum gz_err act_on_tasks(struct robots_page *p, struct page_call *call, const json_t *tasks,
                                 task_act act, json_t **answer)
 {
-    json_int_t    done = 0;
-    const json_t *task;
-    size_t        i;
-    json_array_foreach(tasks, i, task) {
+    json_int_t done = 0;
+    JSON_EACH(task, tasks) {
         DEFER(robot_task_fini) struct robot_task t = {0};
         DEFER(view_end) struct robots_view       v = {0};
         TRY(view_begin(p, call, &v));

@@ -4,8 +4,8 @@
 
 #include "api/robot/robot_json.h"
 #include "app/robot/robot_desk.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* --- steps ------------------------------------------------------------------------------------ */
 
@@ -24,7 +24,7 @@ static struct bytes line_of(struct bytes text, int64_t line)
 static struct bytes argument_of(const struct flow *f, const json_t *step)
 {
     const struct bytes verb = bytes_str(json_member_str(step, "verb"));
-    const int64_t      number = json_integer_value(json_object_get(step, "line"));
+    const int64_t      number = json_member_int(step, "line");
     if (f == NULL || verb.n == 0 || number <= 0) return (struct bytes){0};
     const struct bytes line = line_of(buf_bytes(&f->source), number);
     const uint8_t     *at = memmem(line.p, line.n, verb.p, verb.n);
@@ -72,7 +72,7 @@ static json_t *says_json(const struct flow *f, const json_t *step)
 static json_t *step_json(const struct flow *f, const json_t *step)
 {
     return json_pack("{s:o, s:O, s:o, s:s, s:s, s:O, s:[]}", "at",
-                     robot_time_json(json_integer_value(json_object_get(step, "at"))), "line",
+                     json_of_ms_or_null(json_member_int(step, "at")), "line",
                      json_object_get(step, "line"), "says", says_json(f, step), "end",
                      json_member_str(step, "end"), "why", json_member_str(step, "why"), "ms",
                      json_object_get(step, "ms"), "pictures");
@@ -88,7 +88,7 @@ enum gz_err robots_doing_json(const struct robot_office *o, const struct robot_t
     const struct flow *f = flow_shelf_find(o->flows, t->flow);
     *out = n == 0 ? json_null()
                   : json_pack("{s:o, s:o}", "says", says_json(f, last), "at",
-                              robot_time_json(json_integer_value(json_object_get(last, "at"))));
+                              json_of_ms_or_null(json_member_int(last, "at")));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -104,9 +104,7 @@ static enum gz_err add_picture(void *ctx, int64_t id, int64_t at_ms)
     const struct step_pictures *x = ctx;
     const size_t                n = json_array_size(x->steps);
     size_t                      i = 0;
-    while (i + 1 < n &&
-           json_integer_value(json_object_get(json_array_get(x->told, i), "at")) < at_ms)
-        i++;
+    while (i + 1 < n && json_member_int(json_array_get(x->told, i), "at") < at_ms) i++;
     if (n == 0) return GZ_OK;
     json_t *pictures = json_object_get(json_array_get(x->steps, i), "pictures");
     return json_array_append_new(pictures, json_integer(id)) == 0 ? GZ_OK : GZ_MEMORY;
@@ -118,11 +116,9 @@ static enum gz_err steps_json(const struct robot_office *o, const struct robot_t
     DEFER(json_unref) json_t *told = NULL;
     DEFER(json_unref) json_t *steps = json_array();
     struct step_pictures      x = {.steps = steps};
-    const json_t             *step;
-    size_t                    i;
     const struct flow        *f = flow_shelf_find(o->flows, t->flow);
     TRY(robot_steps_open(o, t, &told));
-    json_array_foreach(told, i, step) {
+    JSON_EACH(step, told) {
         if (json_array_append_new(steps, step_json(f, step)) != 0) return GZ_MEMORY;
     }
     x.told = told;
@@ -150,17 +146,14 @@ static json_t *reading_json(const json_t *r)
 {
     json_t *own = json_copy((json_t *)(uintptr_t)r);
     json_object_del(own, "address"); /* it may name the session */
-    json_object_set_new(own, "at", robot_time_json(json_integer_value(json_object_get(r, "at"))));
+    json_object_set_new(own, "at", json_of_ms_or_null(json_member_int(r, "at")));
     return own;
 }
 
 static json_t *readings_json(const json_t *result)
 {
-    json_t       *list = json_array();
-    const json_t *r;
-    size_t        i;
-    json_array_foreach(json_object_get(result, "readings"), i, r)
-        json_array_append_new(list, reading_json(r));
+    json_t *list = json_array();
+    JSON_EACH(r, json_object_get(result, "readings")) json_array_append_new(list, reading_json(r));
     return list;
 }
 
@@ -183,10 +176,8 @@ static enum gz_err add_part(void *ctx, const struct robot_task *t)
 static enum gz_err parts_json(const struct robot_office *o, int64_t round, json_t **out)
 {
     DEFER(json_unref) json_t *parts = json_array();
-    json_t                   *part;
-    size_t                    i;
     TRY(robot_task_list_round(o->db, round, add_part, parts));
-    json_array_foreach(parts, i, part) {
+    JSON_EACH(part, parts) {
         const struct flow *f = flow_shelf_find(o->flows, json_member_str(part, "name"));
         if (f != NULL)
             json_object_set_new(part, "name", json_stringn((const char *)f->name.p, f->name.n));

@@ -3,7 +3,7 @@
 #include "app/form/form.h"
 #include "app/record/loan_number.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 struct person_search {
     const char *typed;
@@ -71,13 +71,12 @@ enum gz_err audit_search_read(const struct bank *bank, struct db *db, const json
     TRY(resolve_actor(db, json_member_str(form.values, "account"), out, why));
     TRY(resolve_subject(bank, db, json_member_bytes(form.values, "thing"), out));
     audit_copy_text(json_member_bytes(form.values, "action"), out->action, sizeof out->action);
-    out->query =
-        (struct audit_query){.actor = bytes_str(out->actor),
-                             .act = bytes_str(out->action),
-                             .subject = bytes_str(out->subject),
-                             .first_day = typed_day(form.values, "from", 0),
-                             .last_day = typed_day(form.values, "to", INT32_MAX),
-                             .before = json_integer_value(json_object_get(body, "before"))};
+    out->query = (struct audit_query){.actor = bytes_str(out->actor),
+                                      .act = bytes_str(out->action),
+                                      .subject = bytes_str(out->subject),
+                                      .first_day = typed_day(form.values, "from", 0),
+                                      .last_day = typed_day(form.values, "to", INT32_MAX),
+                                      .before = json_member_int(body, "before")};
     if (out->query.first_day <= out->query.last_day) return GZ_OK;
     return refuse(why, GZ_MALFORMED, "开始日期晚于结束日期：请修改日期");
 }

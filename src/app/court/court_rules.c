@@ -8,6 +8,7 @@
 #include "host/folder_list.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "host/typed_json.h"
 
 enum { POLICY_SIZE_MAX = 4 * 1024 * 1024, RULES_PATH_MAX = 4096 };
@@ -92,7 +93,7 @@ static enum gz_err add_later_kinds(struct buf *text)
     DEFER(json_unref) json_t *own = json_loadb((const char *)text->p, text->n, 0, NULL);
     json_t                   *rows = json_object_get(own, "kinds");
     const size_t              n = json_array_size(rows);
-    if (n == 0 || json_is_true(json_object_get(own, "kinds_closed"))) return GZ_OK;
+    if (n == 0 || json_member_flag(own, "kinds_closed")) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(kinds); i++) {
         const json_t *row = filed_row(json_object_get(ours, "kinds"), "kind", kinds[i]);
         if (filed_row(rows, "kind", kinds[i]) != NULL) continue;

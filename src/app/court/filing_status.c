@@ -6,6 +6,7 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/desk_step.h"
 
 static json_t *digest_json(const struct hash *h)
@@ -65,13 +66,12 @@ static enum gz_err add_entry(json_t *status, const struct docket_draft *e)
 /* What holds in one state only goes with it. */
 static int set_members(const struct filing_row *f, json_t *status)
 {
-    char day[DATE_TEXT_SIZE];
-    int  failed = json_object_set_new(status, "version", json_integer((json_int_t)f->version));
+    int failed = json_object_set_new(status, "version", json_integer((json_int_t)f->version));
     failed |= json_object_set_new(status, "state", json_string(court_state_name(f->state)));
     failed |= json_object_set_new(status, "court", json_string(f->court));
     if (f->accept_by > 0)
-        failed |= json_object_set_new(status, "accept_by",
-                                      json_string(date_encode(date_of_days(f->accept_by), day)));
+        failed |=
+            json_object_set_new(status, "accept_by", json_of_date(date_of_days(f->accept_by)));
     else (void)json_object_del(status, "accept_by");
     if (f->state != COURT_SUPPLEMENT_DUE) (void)json_object_del(status, "supplement");
     return failed;

@@ -1,6 +1,7 @@
 #include "app/court/request_lateness.h"
 
 #include "base/text.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 enum { ENFORCEMENT_MONTHS = 24, RENEWAL_DAYS = 7 };
@@ -62,8 +63,7 @@ static json_t *late_amendment(const struct case_course *c, struct date came)
 const struct docket_entry *request_thing_entry(const struct case_course *c, const json_t *thing)
 {
     char        room[TEXT_U64_SIZE];
-    const char *number =
-        text_of_u64((uint64_t)json_integer_value(json_object_get(thing, "number")), room);
+    const char *number = text_of_u64((uint64_t)json_member_int(thing, "number"), room);
     for (size_t i = c->docket.n; i-- > 0;) {
         const struct docket_entry *e = &c->docket.entries[i];
         if (docket_is(e, DOCKET_BIT(PRESERVED) | DOCKET_BIT(RELEASED)) &&
@@ -76,11 +76,9 @@ const struct docket_entry *request_thing_entry(const struct case_course *c, cons
 /* LAW 最高人民法院关于人民法院办理财产保全案件若干问题的规定#18 */
 static json_t *late_renewal(const struct case_course *c, const json_t *line, struct date came)
 {
-    const json_t *thing;
-    size_t        i;
-    json_array_foreach(json_object_get(line, "things"), i, thing) {
+    JSON_EACH(thing, json_object_get(line, "things")) {
         const struct docket_entry *last = request_thing_entry(c, thing);
-        if (!json_is_true(json_object_get(thing, "is_renewal"))) continue;
+        if (!json_member_flag(thing, "is_renewal")) continue;
         if (last == NULL || last->until.year == 0) continue;
         const struct date until = last->until;
         json_t           *late = missed_day("原查封、冻结期限", until, came);

@@ -1,6 +1,7 @@
 #include "app/evidence/batch_reading.h"
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* An amount's JSON is its text in quotes. */
 enum gz_err batch_reading_add(struct batch_reading *r, const struct intake_item *item)
@@ -17,11 +18,6 @@ enum gz_err batch_reading_add(struct batch_reading *r, const struct intake_item 
     return GZ_OK;
 }
 
-static json_t *text_json(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
-
 static enum gz_err add_sums(const struct batch_reading *r, const struct mapping *m, json_t *sums)
 {
     for (size_t i = 0; i < m->columns_n; i++) {
@@ -30,7 +26,7 @@ static enum gz_err add_sums(const struct batch_reading *r, const struct mapping 
         char                         sum[MONEY_TEXT_SIZE];
         if (mapping_field(m, i)->type != FIELD_MONEY) continue;
         if (c->is_optional && money_fen(r->sums[c->field]) == 0) continue;
-        json_t *one = json_pack("{s:o, s:s, s:s?}", "column", text_json(c->header), "sum",
+        json_t *one = json_pack("{s:o, s:s, s:s?}", "column", json_of_bytes(c->header), "sum",
                                 money_encode(r->sums[c->field], sum), "unit",
                                 unit.power == 0 ? NULL : sheet_unit_name(unit));
         if (json_array_append_new(sums, one) != 0) return GZ_MEMORY;
@@ -41,7 +37,7 @@ static enum gz_err add_sums(const struct batch_reading *r, const struct mapping 
 static enum gz_err add_passed(const struct saved_head *head, json_t *names)
 {
     for (size_t i = 0; head != NULL && i < head->header.passed_n; i++)
-        if (json_array_append_new(names, text_json(head->names[head->header.passed[i]])) != 0)
+        if (json_array_append_new(names, json_of_bytes(head->names[head->header.passed[i]])) != 0)
             return GZ_MEMORY;
     return GZ_OK;
 }

@@ -6,6 +6,7 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/file_rows.h"
 #include "intake/header_text.h"
 #include "intake/workbook.h"
@@ -20,11 +21,6 @@ void batch_report_fini(struct batch_report *r)
     r->rows = r->noticed = r->reading = NULL;
 }
 
-static json_t *text_of(struct bytes text)
-{
-    return text.n == 0 ? json_string("") : json_stringn((const char *)text.p, text.n);
-}
-
 static enum gz_err append_json(json_t *array, json_t *item)
 {
     return json_array_append_new(array, item) == 0 ? GZ_OK : GZ_MEMORY;
@@ -37,7 +33,7 @@ static json_t *row_of(json_t *rows, unsigned line)
 {
     const size_t n = json_array_size(rows);
     json_t      *last = json_array_get(rows, n - 1);
-    if (n > 0 && json_integer_value(json_object_get(last, "line")) == line) return last;
+    if (n > 0 && json_member_int(last, "line") == line) return last;
     if (n == REPORT_ROWS_MAX) return NULL;
     last = json_pack("{s:i, s:[]}", "line", (int)line, "defects");
     return json_array_append_new(rows, last) == 0 ? last : NULL;
@@ -50,8 +46,8 @@ static enum gz_err add_to_row(json_t **rows, const struct intake_defect *d)
     json_t *row = row_of(*rows, d->line);
     if (row == NULL) return GZ_OK;
     json_t *defects = json_object_get(row, "defects");
-    return append_json(defects, json_pack("{s:o, s:s, s:s}", "column", text_of(d->column), "code",
-                                          d->code, "says", d->hint));
+    return append_json(defects, json_pack("{s:o, s:s, s:s}", "column", json_of_bytes(d->column),
+                                          "code", d->code, "says", d->hint));
 }
 
 enum gz_err batch_report_defect(struct batch_report *r, const struct intake_defect *d)
@@ -70,7 +66,7 @@ static enum gz_err add_cells(json_t *into, const char *name, const struct file_r
 {
     json_t *cells = json_array();
     if (json_object_set_new(into, name, cells) != 0) return GZ_MEMORY;
-    for (size_t i = 0; i < row->n; i++) TRY(append_json(cells, text_of(row->cells[i])));
+    for (size_t i = 0; i < row->n; i++) TRY(append_json(cells, json_of_bytes(row->cells[i])));
     return GZ_OK;
 }
 
@@ -84,9 +80,7 @@ static bool is_column(struct bytes header, const char *column)
 /* The cell that a defect is about stands under the header that it names. */
 static enum gz_err place_defects(json_t *row, const struct file_row *columns)
 {
-    size_t  at;
-    json_t *defect;
-    json_array_foreach(json_object_get(row, "defects"), at, defect) {
+    JSON_EACH(defect, json_object_get(row, "defects")) {
         const char *column = json_string_value(json_object_get(defect, "column"));
         size_t      i = 0;
         while (i < columns->n &&
@@ -102,9 +96,7 @@ static enum gz_err place_defects(json_t *row, const struct file_row *columns)
 
 static bool is_wrong(const json_t *row, size_t cell)
 {
-    size_t        at;
-    const json_t *defect;
-    json_array_foreach(json_object_get(row, "defects"), at, defect) {
+    JSON_EACH(defect, json_object_get(row, "defects")) {
         const json_t *place = json_object_get(defect, "cell");
         if (json_is_integer(place) && json_integer_value(place) == (json_int_t)cell) return true;
     }
@@ -160,7 +152,7 @@ static enum gz_err add_rows(json_t *rows, struct file_rows *file, const struct f
     json_t *row;
     json_array_foreach(rows, at, row) {
         const struct file_row *found;
-        const json_int_t       line = json_integer_value(json_object_get(row, "line"));
+        const json_int_t       line = json_member_int(row, "line");
         if (sheet != NULL && sheet->n > REPORT_SIZE_MAX) break;
         const enum gz_err e = file_rows_find(file, (unsigned)line, &found);
         if (e == GZ_MISSING) break;

@@ -18,8 +18,8 @@
 #include "document/voucher_rows.h"
 #include "host/disk_room.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/json_item.h"
 #include "intake/kind_file.h"
 #include "intake/typed_cell.h"
@@ -47,7 +47,7 @@ static void entered_item_fini(struct entered_item *it)
 
 static enum gz_err set_text(json_t *object, const char *name, struct bytes text)
 {
-    json_t *value = json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+    json_t *value = json_of_bytes(text);
     return json_object_set_new(object, name, value) == 0 ? GZ_OK : GZ_MALFORMED;
 }
 

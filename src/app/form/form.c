@@ -7,8 +7,8 @@
 #include "document/font.h"
 #include "document/glyph.h"
 #include "document/printed_text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/field_value.h"
 #include "litigation/input_value.h"
 #include "litigation/suit_read.h"
@@ -194,14 +194,13 @@ static enum gz_err read_hour(struct form_value *v)
 /* A comma or blank before fewer than three digits may be meant as the point: 1,2 is not 12. */
 static enum gz_err read_money(struct form_value *v)
 {
-    char         text[FIGURES_SIZE], plain[MONEY_TEXT_SIZE];
+    char         text[FIGURES_SIZE];
     struct money amount = {0};
     bool         fits = input_money_decode(bytes_str(fold_figures(v->text, ", ", text)), &amount);
     for (const char *c = fold_figures(v->text, "", text); *c != 0; c++)
         if ((*c == ',' || *c == ' ') && count_digits(c + 1) > 0) fits &= count_digits(c + 1) >= 3;
     v->number = money_fen(amount);
-    if (fits && (v->number > 0 || v->field->may_be_zero))
-        return form_set(v, json_string(money_encode(amount, plain)));
+    if (fits && (v->number > 0 || v->field->may_be_zero)) return form_set(v, json_of_money(amount));
     return form_refuse(v, v->field->may_be_zero ? "金额格式有误：应为 12000.00，没有的填 0"
                                                 : "请填写大于零的金额，单位为元，如 8000.00");
 }

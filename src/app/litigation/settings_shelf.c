@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 #include "litigation/same_text.h"
 #include "store/litigation/setting_change.h"
@@ -35,9 +35,7 @@ static bool row_meets(const json_t *row, const json_t *names)
 
 json_t *settings_row(const json_t *settings, const char *list, const json_t *names)
 {
-    json_t *row;
-    size_t  i;
-    json_array_foreach(json_object_get(settings, list), i, row) {
+    JSON_EACH(row, json_object_get(settings, list)) {
         if (row_meets(row, names)) return row;
     }
     return NULL;
@@ -89,9 +87,7 @@ static enum gz_err patch_rows(const json_t *before, const json_t *change, json_t
 {
     const json_t *names = json_object_get(change, "for");
     bool          is_covered = false;
-    json_t       *row;
-    size_t        i;
-    json_array_foreach(before, i, row) {
+    JSON_EACH(row, before) {
         const bool is_met = !is_covered && row_meets(row, names);
         if (is_met) TRY(add_patched(rows, row, change));
         if ((!is_met || names_more(names, row)) && json_array_append(rows, row) != 0)
@@ -105,7 +101,7 @@ static enum gz_err patch_rows(const json_t *before, const json_t *change, json_t
 
 size_t settings_number(const json_t *settings)
 {
-    return (size_t)json_integer_value(json_object_get(settings, "page_changes"));
+    return (size_t)json_member_int(settings, "page_changes");
 }
 
 const json_t *settings_last_change(const json_t *settings)

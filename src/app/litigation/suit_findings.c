@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 void suit_findings_fini(struct suit_findings *f)
 {
@@ -45,21 +45,16 @@ bool finding_is(const json_t *row, enum finding id)
            strcmp(json_member_str(row, "source"), finding_source_name(r->source)) == 0;
 }
 
-static json_t *json_of_sentence(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
-
 static json_t *row_json(const struct finding_row *r, struct bytes reason, const char *remedy,
                         struct bytes words)
 {
     return json_pack("{s:s, s:s, s:s, s:o, s:s, s:s, s:s, s:b, s:o, s:o, s:s, s:s}", "level",
                      finding_level_label(r->level), "code", r->code, "place", r->place, "words",
-                     json_of_sentence(words), "source", finding_source_name(r->source), "grade",
+                     json_of_bytes(words), "source", finding_source_name(r->source), "grade",
                      finding_level_name(r->level), "who", finding_who_name(r->who), "can_decide",
                      r->who == FINDING_BY_PERSON, "title",
-                     json_of_sentence(r->title[0] != 0 ? bytes_str(r->title) : reason), "reason",
-                     json_of_sentence(reason), "effect", r->effect, "remedy", remedy);
+                     json_of_bytes(r->title[0] != 0 ? bytes_str(r->title) : reason), "reason",
+                     json_of_bytes(reason), "effect", r->effect, "remedy", remedy);
 }
 
 /* --- adding ----------------------------------------------------------------------------------- */

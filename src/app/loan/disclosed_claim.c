@@ -2,6 +2,7 @@
 
 #include "app/loan/loan_claim.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* Those of the lender's settings by which the newest calculation says that it has counted. */
 static json_t *disclosed_terms(const struct voucher *v)
@@ -35,7 +36,7 @@ enum gz_err disclosed_claim_make(const struct voucher *records, struct date cuto
     if (loan_answer_find(&claim.counted, FINDING_LOAN_RECORD) != NULL) return GZ_MALFORMED;
     for (size_t i = 0; i < claim.counted.notes_n; i++)
         if (claim.counted.notes[i].is_sued) drawn += claim.counted.notes[i].drawn;
-    if (json_object_set_new(claim.answer, "drawn", json_money(money_of_fen(drawn))) != 0 ||
+    if (json_object_set_new(claim.answer, "drawn", json_of_money(money_of_fen(drawn))) != 0 ||
         json_object_set(claim.answer, "question", claim.question) != 0)
         return GZ_MEMORY;
     *out = json_incref(claim.answer);

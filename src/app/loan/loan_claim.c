@@ -5,8 +5,8 @@
 
 #include "app/loan/loan_records.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/claim_form.h"
 #include "litigation/claim_json.h"
 #include "litigation/daily_interest.h"
@@ -22,18 +22,6 @@ void loan_claim_fini(struct loan_claim *c)
     buf_fini(&c->given);
     wiped_buf_fini(&c->memory);
     *c = (struct loan_claim){0};
-}
-
-json_t *json_money(struct money m)
-{
-    char text[MONEY_TEXT_SIZE];
-    return json_string(money_encode(m, text));
-}
-
-json_t *json_day(struct date d)
-{
-    char text[DATE_TEXT_SIZE];
-    return json_string(date_encode(d, text));
 }
 
 /* --- the claim -------------------------------------------------------------------------------- */
@@ -93,8 +81,8 @@ static enum gz_err describe_note(const struct loan_answer *a, const struct loan_
         json_object_set_new(note, "posting", json_string(is_quarterly ? "quarterly" : "monthly"));
     for (size_t i = 0; i < n->instalments_n && i < CLAIM_INSTALMENTS_MAX; i++) {
         const struct claim_instalment *row = &n->asked.schedule[i];
-        json_t *one = json_pack("{s:o, s:o}", "due", json_day(row->due), "principal",
-                                json_money(row->principal));
+        json_t *one = json_pack("{s:o, s:o}", "due", json_of_date(row->due), "principal",
+                                json_of_money(row->principal));
         if (json_array_append_new(schedule, one) != 0) return GZ_MEMORY;
     }
     return n->instalments_n == 0 || json_object_set(note, "schedule", schedule) == 0 ? GZ_OK
@@ -208,7 +196,7 @@ json_t *loan_claim_kept(const struct loan_claim *c)
     DEFER(json_unref) json_t        *kept = NULL;
     if (loan_answer_encode(&c->counted, NULL, &text) != GZ_OK ||
         load_written(&text, &kept) != GZ_OK ||
-        json_object_set_new(kept, "day", json_day(c->counted.day)) != 0)
+        json_object_set_new(kept, "day", json_of_date(c->counted.day)) != 0)
         return NULL;
     return json_incref(kept);
 }

@@ -59,7 +59,3 @@ enum gz_err claim_daily(const json_t *suit, struct money *out);
 /* The same with compound interest: all that a day adds. GZ_MALFORMED: the suit does not say it, as
  * one that was taken over from the court. */
 enum gz_err claim_daily_all(const json_t *suit, struct money *out);
-
-/* Money and days as a suit writes them: "240000.00", "2026-12-01". New references. */
-json_t *json_money(struct money m);
-json_t *json_day(struct date d);

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 struct bytes scan_registered_name(const struct loan_facts *f, struct bytes name)
@@ -46,12 +46,10 @@ static void settle_name(const struct loan_facts *f, json_t *field)
 
 void scan_settle(const struct loan_facts *f, json_t *read)
 {
-    json_t *field;
-    size_t  i;
-    json_array_foreach(json_object_get(read, "fields"), i, field) {
+    JSON_EACH(field, json_object_get(read, "fields")) {
         /* A check digit that does not fit gives another mark than this one. */
         const bool is_unclear = strcmp(json_member_str(field, "check"), RECOGNITION_UNCLEAR) == 0;
-        if (json_is_true(json_object_get(field, "settled_by_name"))) settle_name(f, field);
+        if (json_member_flag(field, "settled_by_name")) settle_name(f, field);
         else if (is_unclear && is_party_number(f, json_member_bytes(field, "text")))
             recognition_field_settle(field);
     }

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static bool sheet_add(json_t *sheet, const char *name, json_t *value)
 {
@@ -31,9 +31,7 @@ json_t *scan_sheet_of_texts(json_t *texts)
 json_t *scan_sheet_of_fields(const json_t *fields)
 {
     DEFER(json_unref) json_t *sheet = json_object();
-    json_t                   *field;
-    size_t                    i;
-    json_array_foreach(fields, i, field)
+    JSON_EACH(field, fields)
         if (!sheet_add(sheet, json_member_str(field, "name"), field)) return NULL;
     return json_incref(sheet);
 }

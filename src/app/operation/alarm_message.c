@@ -6,6 +6,7 @@
 #include "app/operation/alarm_message_text.h"
 #include "compliance/alarm_turn.h"
 #include "host/alarm.h"
+#include "host/json_value.h"
 #include "store/people/account.h"
 
 enum { MARK_NAME_SIZE = ALARM_SUBJECT_SIZE + 64, SAVE_AGAIN_MS = 10 * 1000 };
@@ -23,11 +24,6 @@ static void message_round_fini(struct message_round *x)
 {
     alarm_list_fini(&x->list);
     free(x->lines);
-}
-
-static int64_t number_in(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
 }
 
 /* --- marks ------------------------------------------------------------------------------------ */
@@ -50,7 +46,7 @@ static enum gz_err follow_alarm(const struct message_round *x, const struct alar
 {
     json_t *mark = mark_of(x, a);
     int     failed = 0;
-    if (a->level > number_in(mark, "level") || number_in(mark, "since") > x->now_s) {
+    if (a->level > json_member_int(mark, "level") || json_member_int(mark, "since") > x->now_s) {
         failed |= json_object_clear(mark);
         failed |= json_object_set_new(mark, "since", json_integer(x->now_s));
     }
@@ -137,8 +133,8 @@ static size_t choose_alarm_lines(const struct message_round *x, const char *read
     for (const struct alarm *a = x->list.alarms; a < x->list.alarms + x->list.n; a++) {
         const json_t             *mark = mark_of(x, a);
         const json_t             *told = json_object_get(json_object_get(mark, "told"), reader);
-        const struct alarm_wait   w = {a->code, a->level, number_in(mark, "since"),
-                                       json_is_true(json_object_get(mark, "noted"))};
+        const struct alarm_wait   w = {a->code, a->level, json_member_int(mark, "since"),
+                                       json_member_flag(mark, "noted")};
         const struct alarm_reader r = {roles_of_reader(x, reader),
                                        json_integer_value(json_array_get(told, 0)),
                                        (unsigned)json_integer_value(json_array_get(told, 1))};

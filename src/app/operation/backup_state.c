@@ -5,14 +5,10 @@
 
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define STATE_FILE "backup-state.json"
 enum { STATE_MAX = 4096, FILE_MODE = 0600 };
-
-static int64_t number_in(const json_t *state, const char *name)
-{
-    return json_integer_value(json_object_get(state, name));
-}
 
 static void copy_text(const json_t *state, const char *name, char *out, size_t size)
 {
@@ -29,18 +25,19 @@ void backup_state_read(const char *folder, struct backup_state *out)
         file_read(path, STATE_MAX, &text) != GZ_OK)
         return;
     DEFER(json_unref) json_t *j = json_loadb((const char *)text.p, text.n, 0, NULL);
-    *out = (struct backup_state){.first_s = number_in(j, "first"),
-                                 .made_s = number_in(j, "made"),
-                                 .generation = (uint64_t)number_in(j, "generation"),
-                                 .shelved_s = number_in(j, "shelved"),
-                                 .shelved_generation = (uint64_t)number_in(j, "shelved_generation"),
-                                 .tested_s = number_in(j, "tested"),
-                                 .proved_ms = number_in(j, "proved_ms")};
+    *out = (struct backup_state){.first_s = json_member_int(j, "first"),
+                                 .made_s = json_member_int(j, "made"),
+                                 .generation = (uint64_t)json_member_int(j, "generation"),
+                                 .shelved_s = json_member_int(j, "shelved"),
+                                 .shelved_generation =
+                                     (uint64_t)json_member_int(j, "shelved_generation"),
+                                 .tested_s = json_member_int(j, "tested"),
+                                 .proved_ms = json_member_int(j, "proved_ms")};
     copy_text(j, "name", out->name, sizeof out->name);
     copy_text(j, "sum", out->sum, sizeof out->sum);
     copy_text(j, "settings", out->settings, sizeof out->settings);
     copy_text(j, "shelf", out->shelf, sizeof out->shelf);
-    out->is_shelf_gone = json_is_true(json_object_get(j, "shelf_is_gone"));
+    out->is_shelf_gone = json_member_flag(j, "shelf_is_gone");
 }
 
 enum gz_err backup_state_write(const char *folder, const struct backup_state *s)

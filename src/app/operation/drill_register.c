@@ -6,8 +6,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/metric.h"
 #include "store/operation/work_count.h"
 
@@ -67,7 +67,7 @@ enum gz_err drills_encode(struct db *db, json_t **out)
 /* A time that lies ahead was taken by a wrong clock. */
 static int64_t first_start_s(struct kept_json *kept, struct time now)
 {
-    const int64_t kept_s = json_integer_value(json_object_get(kept->object, "since_s"));
+    const int64_t kept_s = json_member_int(kept->object, "since_s");
     if (kept_s == 0 || kept_s > now.s)
         (void)json_object_set_new(kept->object, "since_s", json_integer(now.s));
     (void)!kept_json_save(kept);

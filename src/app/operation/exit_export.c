@@ -17,9 +17,9 @@
 #include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
@@ -343,6 +343,6 @@ enum gz_err exit_export_find(const struct bank *bank, struct db *db, struct byte
                     &out->kept, "unlisted", &out->unlisted, "without_customer",
                     &out->without_customer) != 0)
         return GZ_CORRUPT;
-    out->is_final = json_is_true(json_object_get(report, "is_final"));
+    out->is_final = json_member_flag(report, "is_final");
     return time_decode(json_member_bytes(report, "at"), &out->at);
 }

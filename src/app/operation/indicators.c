@@ -1,6 +1,7 @@
 #include "app/operation/indicators.h"
 
 #include "base/beijing.h"
+#include "host/json_value.h"
 #include "host/metric.h"
 #include "store/operation/work_count.h"
 #include "store/robot/robot_task.h"
@@ -28,7 +29,7 @@ enum gz_err indicators_measure_publishing(struct db *db, struct time now, uint64
 /* A time that lies ahead was taken by a wrong clock. */
 void indicators_measure_comparing(struct kept_json *kept, int64_t full_s, struct time now)
 {
-    const int64_t kept_s = json_integer_value(json_object_get(kept->object, "since_s"));
+    const int64_t kept_s = json_member_int(kept->object, "since_s");
     int64_t       since_s = full_s > kept_s && full_s <= now.s ? full_s : kept_s;
     if (since_s == 0 || since_s > now.s) since_s = now.s;
     metric_set(METRIC_COMPARED, "", now.s - since_s);

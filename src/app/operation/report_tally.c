@@ -4,34 +4,28 @@
 
 #include "app/operation/kept_json.h"
 #include "host/alarm.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/metric.h"
 
 enum { TALLY_NAME_SIZE = 192 };
 
-static json_int_t count_in(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
 static int grow_count(json_t *object, const char *name, json_int_t by)
 {
-    return json_object_set_new(object, name, json_integer(count_in(object, name) + by));
+    return json_object_set_new(object, name, json_integer(json_member_int(object, name) + by));
 }
 
 /* --- a look ----------------------------------------------------------------------------------- */
 
 static int take_histogram(json_t *to, const json_t *series)
 {
-    const json_t *bucket;
-    size_t        i;
-    int           failed = grow_count(to, "count", count_in(series, "count"));
-    failed |= grow_count(to, "sum", count_in(series, "sum"));
-    json_array_foreach(json_object_get(series, "buckets"), i, bucket) {
+    int failed = grow_count(to, "count", json_member_int(series, "count"));
+    failed |= grow_count(to, "sum", json_member_int(series, "sum"));
+    JSON_EACH(bucket, json_object_get(series, "buckets")) {
         char bound[TALLY_NAME_SIZE];
-        (void)snprintf(bound, sizeof bound, "%lld", (long long)count_in(bucket, "le"));
-        failed |= grow_count(kept_json_member(to, "up_to"), bound, count_in(bucket, "count"));
+        (void)snprintf(bound, sizeof bound, "%lld", (long long)json_member_int(bucket, "le"));
+        failed |=
+            grow_count(kept_json_member(to, "up_to"), bound, json_member_int(bucket, "count"));
     }
     return failed;
 }
@@ -46,18 +40,16 @@ static int take_series(json_t *indicators, const struct metric_row *row, const j
                        json_object_set(to, "level", json_object_get(series, "level"));
     if (row->type == METRIC_HISTOGRAM) return failed | take_histogram(to, series);
     return failed | grow_count(to, row->type == METRIC_COUNTER ? "growth" : "last",
-                               count_in(series, "value"));
+                               json_member_int(series, "value"));
 }
 
 static int take_indicators(json_t *look)
 {
     DEFER(json_unref) json_t *all = metric_encode_all();
     json_t                   *indicators = kept_json_member(look, "indicators");
-    const json_t             *series;
-    size_t                    i;
     int                       failed = all == NULL;
     for (enum metric m = 0; m < METRICS; m++)
-        json_array_foreach(all, i, series)
+        JSON_EACH(series, all)
             if (json_member_is(series, "name", metric_row_of(m)->name))
                 failed |= take_series(indicators, metric_row_of(m), series);
     return failed;
@@ -93,16 +85,16 @@ json_t *report_look_take(void)
 static int add_growth(json_t *to, const json_t *before, const json_t *now, const char *name)
 {
     if (json_object_get(now, name) == NULL) return 0;
-    return grow_count(to, name, count_in(now, name) - count_in(before, name));
+    return grow_count(to, name, json_member_int(now, name) - json_member_int(before, name));
 }
 
 static int add_gauge(json_t *to, json_int_t value)
 {
     const bool is_first = json_object_get(to, "last") == NULL;
     int        failed = json_object_set_new(to, "last", json_integer(value));
-    if (is_first || value < count_in(to, "least"))
+    if (is_first || value < json_member_int(to, "least"))
         failed |= json_object_set_new(to, "least", json_integer(value));
-    if (is_first || value > count_in(to, "most"))
+    if (is_first || value > json_member_int(to, "most"))
         failed |= json_object_set_new(to, "most", json_integer(value));
     return failed;
 }
@@ -112,7 +104,8 @@ static int add_indicator(json_t *to, const json_t *before, const json_t *now)
     json_t     *up_to = json_object_get(now, "up_to"), *count;
     const char *bound;
     int         failed = json_object_set(to, "decimals", json_object_get(now, "decimals"));
-    if (json_object_get(now, "last") != NULL) return failed | add_gauge(to, count_in(now, "last"));
+    if (json_object_get(now, "last") != NULL)
+        return failed | add_gauge(to, json_member_int(now, "last"));
     failed |= add_growth(to, before, now, "growth");
     failed |= add_growth(to, before, now, "count");
     failed |= add_growth(to, before, now, "sum");

@@ -1,8 +1,8 @@
 #include "app/people/absence.h"
 
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/people/stand_in.h"
 
 struct deputies {
@@ -39,7 +39,7 @@ static enum gz_err ask_absence(const struct absence_desk *d, struct form *form, 
     form_ask(form, &(struct form_field){"to", "结束日期", .type = TYPED_ANY_DAY}, NULL);
     form_ask(form, &(struct form_field){"deputy", "代办人", TYPED_CHOICE, .options = options},
              NULL);
-    *deputy = json_integer_value(json_object_get(ids, json_member_str(form->values, "deputy")));
+    *deputy = json_member_int(ids, json_member_str(form->values, "deputy"));
     return GZ_OK;
 }
 

@@ -3,7 +3,7 @@
 
 #include "app/people/step_line.h"
 #include "compliance/account_step.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "host/totp.h"
 
 enum { TO_THE_SECOND = 19 };
@@ -72,7 +72,7 @@ static struct account_event read_account_event(struct step_reader *r, struct byt
 static json_t *account_until_json(const struct account_life *a)
 {
     char at[TIME_TEXT_SIZE];
-    if (a->state == ACCOUNT_INVITED) return step_date_json(date_of_days(a->invited_until));
+    if (a->state == ACCOUNT_INVITED) return json_of_date_or_null(date_of_days(a->invited_until));
     if (a->state != ACCOUNT_LOCKED) return json_null();
     return json_sprintf("%.*s+08:00", TO_THE_SECOND,
                         time_encode((struct time){a->locked_until_s, 0}, BEIJING_MINUTES, at));
@@ -84,7 +84,7 @@ static json_t *account_life_json(const struct account_life *a, const struct step
                                          "locked", "asleep", "left"};
     static const char *const requests[] = {NULL, "invite", "move", "reset"};
     json_t                  *trained =
-        a->trained_until == 0 ? json_null() : step_date_json(date_of_days(a->trained_until));
+        a->trained_until == 0 ? json_null() : json_of_date_or_null(date_of_days(a->trained_until));
     return json_pack("{ss ss ss so ss? so so}", "state", states[a->state], "role",
                      role_name(a->post.role), "unit", a->post.unit, "until", account_until_json(a),
                      "asked", requests[a->asked], "trained", trained, "acts", step_acts_json(acts));

@@ -4,8 +4,8 @@
 #include "app/people/caller_gate.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 const struct caller caller_unregistered = {
     .proposal.quota = {.per_second = 500, .at_once = 16, .mib_per_day = 102400}};
@@ -268,7 +268,7 @@ static enum gz_err check_approver(const struct caller_change *x, const struct ca
     if (x->caller.asked_by == o->who->id)
         return refuse(x->why, GZ_DENIED, "不能审批本人提出的申请：请由他人办理");
     TRY(caller_revision(x->db, x->caller.name, &revision));
-    if (json_integer_value(json_object_get(o->body, "revision")) != revision)
+    if (json_member_int(o->body, "revision") != revision)
         return refuse(x->why, GZ_CONFLICT, "登记内容已有变动：请刷新页面，核对后再办理");
     return GZ_OK;
 }

@@ -4,7 +4,7 @@
 
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "intake/item_builder.h"
 
 enum { VKEY_TEXT_MAX = 1000, KEY_USUAL_DAYS = 365 };
@@ -97,7 +97,7 @@ void caller_form_ask_terms(struct form *f, const struct caller_terms *known)
 
 static uint64_t read_quota(const struct form *f, const char *key)
 {
-    return (uint64_t)json_integer_value(json_object_get(f->values, key));
+    return (uint64_t)json_member_int(f->values, key);
 }
 
 enum gz_err caller_form_read_terms(const struct form *f, struct caller_terms *t, struct buf *why)

@@ -2,6 +2,7 @@
 #include "app/people/step_line.h"
 #include "compliance/consent_step.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static struct consent_items take_consent_items(struct step_reader *r, const char *name)
 {
@@ -78,7 +79,7 @@ static json_t *answer_consent_event(struct consent_line *l, struct step_reader *
         l->requests[number] = c->request;
         state = c->request.state == WISH_OPEN ? "open" : "closed";
     }
-    json_t *due = e.kind == CONSENT_ASK ? step_date_json(wish_due(&c->request)) : json_null();
+    json_t *due = e.kind == CONSENT_ASK ? json_of_date_or_null(wish_due(&c->request)) : json_null();
     return json_pack("{ss so so so so}", "state", state, "number",
                      number == 0 ? json_null() : json_integer(number), "due", due, "effects",
                      step_acts_json(&effects), "acts", step_acts_json(&acts));

@@ -1,7 +1,8 @@
 /* The machine `party` of `guzheng calc people`. */
-#include "base/text.h"
 #include "app/people/step_line.h"
+#include "base/text.h"
 #include "compliance/party_step.h"
+#include "host/json_value.h"
 
 static const char *const steps_online[] = {"service", "mediation", "exchange",
                                            "inquiry", "hearing",   NULL};
@@ -76,9 +77,10 @@ static json_t *defendant_json(const struct defendant *d, const struct step_acts 
     for (size_t i = 0; i < d->papers_n; i++)
         json_array_append_new(papers, paper_json(&d->papers[i]));
     return json_pack("{ss? so so so so so so}", "state", states[d->state], "answer_by",
-                     step_date_json(d->answer_by), "proof_by", step_date_json(d->proof_by), "ways",
-                     chosen, "papers", papers, "forward_by", step_date_json(party_forward_by(d)),
-                     "acts", step_acts_json(acts));
+                     json_of_date_or_null(d->answer_by), "proof_by",
+                     json_of_date_or_null(d->proof_by), "ways", chosen, "papers", papers,
+                     "forward_by", json_of_date_or_null(party_forward_by(d)), "acts",
+                     step_acts_json(acts));
 }
 
 enum gz_err party_line_answer(const json_t *line, struct arena *arena, json_t *steps)

@@ -151,9 +151,3 @@ json_t *step_acts_json(const struct step_acts *acts)
         json_array_append_new(codes, json_string(step_act_code(acts->of[i])));
     return codes;
 }
-
-json_t *step_date_json(struct date day)
-{
-    char text[DATE_TEXT_SIZE];
-    return day.year == 0 ? json_null() : json_string(date_encode(day, text));
-}

@@ -40,7 +40,6 @@ unsigned step_take_head(struct step_reader *r, const struct step_row *rows, stru
 /* Each returns a new reference, or NULL without memory. */
 json_t *step_refusal_json(enum step_refusal refusal);
 json_t *step_acts_json(const struct step_acts *acts);
-json_t *step_date_json(struct date day); /* null for the year 0 */
 
 /* GZ_MALFORMED: a member is wrong. */
 enum gz_err totp_line_answer(const json_t *line, json_t **out);

@@ -3,8 +3,8 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/own_records.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 #include "store/evidence/search.h"
 #include "store/people/audit_look.h"
@@ -70,7 +70,7 @@ static enum gz_err add_kept_kind(const struct privacy_call *x, const struct data
     json_t *row = json_pack("{ss% sI ss ss% so}", "name", kind->label.p, kind->label.n, "count",
                             (json_int_t)p.records_n, "ground", grounds[kind->basis], "law",
                             kind->legal_ground.p, kind->legal_ground.n, "until",
-                            json_day(date_of_days(p.until_day)));
+                            json_of_date(date_of_days(p.until_day)));
     return json_array_append_new(list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -93,7 +93,7 @@ static const char *purpose_of_look(enum act act)
 static enum gz_err add_staff_look(void *list, const struct audit_look *look)
 {
     DEFER(json_unref)
-    json_t *row = json_pack("{so ss ss ss}", "on", json_day(look->on), "unit", "银行", "role",
+    json_t *row = json_pack("{so ss ss ss}", "on", json_of_date(look->on), "unit", "银行", "role",
                             role_label(look->role), "purpose", purpose_of_look(look->act));
     json_member_set(row, "unit", look->unit);
     for (size_t i = json_array_size(list); i-- > 0;) {

@@ -5,8 +5,8 @@
 #include "document/page_text.h"
 #include "document/pdf_archive.h"
 #include "document/printed_text.h"
-#include "host/json_member.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 
 static void privacy_writing_fini(struct writing *w)
 {
@@ -65,10 +65,8 @@ enum gz_err privacy_print_grant(struct time at, const json_t *fields, const char
 
 static enum gz_err print_copy_summary(struct writing *w, const json_t *copy)
 {
-    const json_t *one;
-    size_t        i;
     TRY(write_heading(w, "保存的信息、依据和期限"));
-    json_array_foreach(json_object_get(copy, "kept"), i, one) {
+    JSON_EACH(one, json_object_get(copy, "kept")) {
         DEFER(buf_fini) struct buf text = {0};
         TRY(buf_add_all(&text, "至少保存至 ", json_member_str(one, "until"), "。",
                         json_member_str(one, "law")));
@@ -76,7 +74,7 @@ static enum gz_err print_copy_summary(struct writing *w, const json_t *copy)
     }
     if (json_array_size(json_object_get(copy, "looks")) > 0)
         TRY(write_heading(w, "银行人员的查阅"));
-    json_array_foreach(json_object_get(copy, "looks"), i, one) {
+    JSON_EACH(one, json_object_get(copy, "looks")) {
         DEFER(buf_fini) struct buf text = {0};
         TRY(buf_add_all(&text, json_member_str(one, "unit"), "，", json_member_str(one, "role"),
                         "：", json_member_str(one, "purpose")));
@@ -87,10 +85,8 @@ static enum gz_err print_copy_summary(struct writing *w, const json_t *copy)
 
 static enum gz_err print_copy_record(struct writing *w, const json_t *record)
 {
-    const json_t *field;
-    size_t        i;
     TRY(write_heading(w, json_member_str(record, "name")));
-    json_array_foreach(json_object_get(record, "fields"), i, field)
+    JSON_EACH(field, json_object_get(record, "fields"))
         TRY(print_privacy_text(w, json_member_str(field, "label"),
                                json_member_bytes(field, "value")));
     return print_privacy_text(w, "存证编号", json_member_bytes(record, "id"));
@@ -101,8 +97,6 @@ enum gz_err privacy_print_copy(struct time at, const json_t *copy, struct buf *o
     static const char                          title[] = "个人信息副本";
     DEFER(privacy_writing_fini) struct writing w = {0};
     DEFER(wiped_buf_fini) struct buf           drawn = {0}, json = {0};
-    const json_t                              *record;
-    size_t                                     i;
     TRY(begin_privacy_paper(at, title, &w));
     TRY(print_privacy_text(&w, "姓名", json_member_bytes(copy, "name")));
     TRY(print_privacy_text(&w, "合同编号", json_member_bytes(copy, "contract_no")));
@@ -110,8 +104,7 @@ enum gz_err privacy_print_copy(struct time at, const json_t *copy, struct buf *o
                            BYTES_LIT("所列为更正后的现值，不含他人的信息和银行内部的工作材料。"
                                      "附件 data.json 含相同内容及存证证书。")));
     TRY(print_copy_summary(&w, copy));
-    json_array_foreach(json_object_get(copy, "records"), i, record)
-        TRY(print_copy_record(&w, record));
+    JSON_EACH(record, json_object_get(copy, "records")) TRY(print_copy_record(&w, record));
     TRY(sheet_draw(w.sheet, &drawn));
     TRY(json_add_text(copy, &json));
     const struct pdf_attachment data = {"data.json", "application/json", title, buf_bytes(&json),

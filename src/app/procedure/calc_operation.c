@@ -4,8 +4,8 @@
 
 #include "app/people/calc_people.h"
 #include "app/procedure/procedure_file.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* What the bank keeps in its database. */
 struct played_line {
@@ -25,11 +25,6 @@ static void played_line_fini(struct played_line *l)
     json_decref(l->told);
 }
 
-static int64_t number_at(const json_t *object, const char *key)
-{
-    return json_integer_value(json_object_get(object, key));
-}
-
 static enum gz_err find_played_case(struct played_line *l, const char *name, struct procedure **out)
 {
     const struct procedure fresh = {.kind = l->kind};
@@ -37,7 +32,7 @@ static enum gz_err find_played_case(struct played_line *l, const char *name, str
         json_object_set_new(l->places, name, json_integer((json_int_t)l->cases.n));
         TRY(buf_add(&l->cases, (struct bytes){(const uint8_t *)&fresh, sizeof fresh}));
     }
-    *out = (void *)(l->cases.p + number_at(l->places, name));
+    *out = (void *)(l->cases.p + json_member_int(l->places, name));
     return GZ_OK;
 }
 
@@ -55,7 +50,7 @@ static struct exit_roll count_played_customers(const struct played_line *l)
 {
     struct exit_roll roll = {0};
     for (void *at = json_object_iter(l->sent); at; at = json_object_iter_next(l->sent, at)) {
-        const int64_t told = number_at(l->told, json_object_iter_key(at));
+        const int64_t told = json_member_int(l->told, json_object_iter_key(at));
         roll.n++;
         roll.unsent += json_is_null(json_object_iter_value(at));
         roll.untold += told == 0;
@@ -66,7 +61,7 @@ static struct exit_roll count_played_customers(const struct played_line *l)
 
 static json_t *played_day_json(int64_t day)
 {
-    return day == 0 ? json_null() : step_date_json(date_of_days(day));
+    return day == 0 ? json_null() : json_of_date_or_null(date_of_days(day));
 }
 
 static json_t *played_reports_json(const struct procedure *p)
@@ -87,13 +82,13 @@ static json_t *played_state_json(const struct played_line *l, const struct proce
                                  const char *customer)
 {
     const char   *state = procedure_state_of(p)->code;
-    const int64_t due = procedure_due(p), told = number_at(l->told, customer);
+    const int64_t due = procedure_due(p), told = json_member_int(l->told, customer);
     char          fund[MONEY_TEXT_SIZE];
     switch (l->kind) {
     case PROCEDURE_GRIEVANCE:
         return json_pack("{ss so so}", "state", state, "due", played_day_json(due), "keep_until",
                          p->state == GRIEVANCE_CLOSED
-                             ? step_date_json(grievance_keep_until(p->last.s))
+                             ? json_of_date_or_null(grievance_keep_until(p->last.s))
                              : json_null());
     case PROCEDURE_COMPENSATION:
         return json_pack("{ss? so ss+}", "state", state, "due", played_day_json(due), "fund",
@@ -105,7 +100,7 @@ static json_t *played_state_json(const struct played_line *l, const struct proce
                          played_reports_json(p));
     default:
         return json_pack("{ss so so so so}", "state", state, "due", played_day_json(due), "sent",
-                         played_day_json(number_at(l->sent, customer)), "told",
+                         played_day_json(json_member_int(l->sent, customer)), "told",
                          played_day_json(told), "ends",
                          played_day_json(exit_agreement_ends(&p->exit, told)));
     }
@@ -141,7 +136,7 @@ static json_t *play_event(struct played_line *l, const json_t *event)
     p->last = l->last;
     p->compensation.fund_fen = l->fund_fen;
     p->compensation.open_cases = l->open_cases;
-    p->exit.customer_sent = number_at(l->sent, customer);
+    p->exit.customer_sent = json_member_int(l->sent, customer);
     const enum step_refusal refusal = procedure_check(p, &e);
     if (refusal != STEP_ACCEPTED) return step_refusal_json(refusal);
 
@@ -152,7 +147,7 @@ static json_t *play_event(struct played_line *l, const json_t *event)
     l->fund_fen = p->compensation.fund_fen;
     json_object_update(l->sent, planned);
     json_t *days = e.kind == EXIT_NOTIFY ? l->sent : l->told;
-    if (is_notice && number_at(days, customer) == 0)
+    if (is_notice && json_member_int(days, customer) == 0)
         json_object_set_new(days, customer, json_integer(step_today(&e.by)));
     p->exit.roll = count_played_customers(l);
     json_t *answer = played_state_json(l, p, customer);

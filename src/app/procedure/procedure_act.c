@@ -12,8 +12,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 #include "store/people/customer_message.h"
 #include "store/people/exit_customer.h"
@@ -201,8 +201,7 @@ static enum gz_err find_repeated_addition(const struct procedure_turn *t, bool *
     if (!*is_repeat || t->attachment == NULL) return GZ_OK;
     const struct hash sm3 = original_hash(t->attachment, SUITE_GM);
     text_to_hex(BYTES_OF(sm3.b), hex);
-    TRY(record_value_read(t->u->bank, t->u->db, json_integer_value(json_object_get(last, "record")),
-                          "file/1", &file));
+    TRY(record_value_read(t->u->bank, t->u->db, json_member_int(last, "record"), "file/1", &file));
     *is_repeat = file.n > 0 && memmem(file.p, file.n, hex, strlen(hex)) != NULL;
     return GZ_OK;
 }

@@ -9,7 +9,7 @@
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
 #include "document/pdf_archive.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 enum { NAME_SIZE = 48, TEXT_SIZE = 64 };
 
@@ -47,7 +47,7 @@ static enum gz_err write_line(const json_t *card, size_t number, struct paper_li
 {
     const char   *name;
     json_t       *value;
-    const int64_t picture = json_integer_value(json_object_get(card, "picture"));
+    const int64_t picture = json_member_int(card, "picture");
     (void)snprintf(out->number, sizeof out->number, "%zu", number);
     if (picture != 0)
         (void)snprintf(out->picture, sizeof out->picture, "图%lld", (long long)picture);

@@ -8,6 +8,7 @@
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/json_item.h"
 #include "store/evidence/search.h"
 #include "witness/witness_clock.h"
@@ -35,7 +36,7 @@ static json_t *systems_of(const json_t *collected)
         if (buf_add_str(&text, json_string_value(json_object_get(run, "system"))) != GZ_OK)
             return NULL;
     }
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+    return json_of_bytes(buf_bytes(&text));
 }
 
 static json_t *count_json(size_t n)
@@ -68,8 +69,7 @@ static char *item_text(const char *source, struct bytes contract_no, const json_
     const size_t  known = count_known(files);
     char          event[96], at[TIME_TEXT_SIZE];
     (void)snprintf(event, sizeof event, "collection-%lld-%lld",
-                   (long long)json_integer_value(json_object_get(collected, "round")),
-                   (long long)time_to_ms(now));
+                   (long long)json_member_int(collected, "round"), (long long)time_to_ms(now));
     json_t *fields =
         json_pack("{s:s%, s:o, s:o, s:o, s:o, s:o, s:s, s:s, s:s}", "contract_no", contract_no.p,
                   contract_no.n, "systems", systems_of(collected), "values_n",

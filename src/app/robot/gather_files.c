@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 void gathered_files_fini(struct gathered_files *f)
@@ -56,8 +57,7 @@ static enum gz_err keep_pictures(const struct gathering *g, const json_t *cards,
 {
     for (size_t i = 0; i < json_array_size(cards); i++) {
         DEFER(wiped_buf_fini) struct buf name = {0}, content = {0};
-        const int64_t                    number =
-            json_integer_value(json_object_get(json_array_get(cards, i), "picture"));
+        const int64_t number = json_member_int(json_array_get(cards, i), "picture");
         if (number == 0 || has_number(out, number)) continue;
         const enum gz_err e = robot_file_open(&g->office, number, &name, &content);
         if (e == GZ_MISSING) continue;
@@ -134,7 +134,7 @@ enum gz_err files_gather(const struct gathering *g, const struct gathered_round 
     for (size_t i = 0; i < json_array_size(runs); i++) {
         DEFER(json_unref) json_t *numbers = json_array();
         const json_t             *run = json_array_get(runs, i);
-        const int64_t             task = json_integer_value(json_object_get(run, "task"));
+        const int64_t             task = json_member_int(run, "task");
         TRY(robot_file_list(g->office.db, task, ROBOT_DOWNLOAD, add_number, numbers));
         for (size_t k = 0; k < json_array_size(numbers); k++)
             TRY(take_file(g, r, run, json_integer_value(json_array_get(numbers, k)), out));

@@ -8,6 +8,7 @@
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* Digests of files that nobody has to read: those that were fixed before, which have been read
  * before, too, and those that an earlier round has handed over. */
@@ -76,8 +77,8 @@ enum gz_err scans_hand_over(const struct gathering *g, const struct gathered_rou
                    .contract_no = r->contract_no,
                    .source = bytes_str(system),
         };
-        TRY(robot_file_list(g->office.db, json_integer_value(json_object_get(run, "task")),
-                            ROBOT_DOWNLOAD, add_number, numbers));
+        TRY(robot_file_list(g->office.db, json_member_int(run, "task"), ROBOT_DOWNLOAD, add_number,
+                            numbers));
         for (size_t k = 0; k < json_array_size(numbers); k++)
             TRY(hand_over_file(&known, &o, json_integer_value(json_array_get(numbers, k)), now));
     }

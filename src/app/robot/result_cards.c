@@ -5,8 +5,8 @@
 #include "app/record/collected.h"
 #include "base/beijing.h"
 #include "base/time.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_player.h"
 
 /* Results of flows by their names (结果), and what each row of them is about. */
@@ -36,12 +36,12 @@ static bool is_reading_of(const json_t *reading, const json_t *value)
 /* {"page","at","picture"} of a reading, or of a remark about one. */
 static json_t *place_json(const char *page, const json_t *seen)
 {
-    const int64_t     ms = json_integer_value(json_object_get(seen, "at"));
+    const int64_t     ms = json_member_int(seen, "at");
     const struct time then = {ms / 1000, (int32_t)(ms % 1000) * 1000000};
     char              at[TIME_TEXT_SIZE];
     return json_pack("{s:s, s:s, s:I}", "page", page, "at",
                      ms == 0 ? "" : time_encode(then, BEIJING_MINUTES, at), "picture",
-                     json_integer_value(json_object_get(seen, "picture")));
+                     json_member_int(seen, "picture"));
 }
 
 /* Of the reading that gave this value. */
@@ -169,7 +169,7 @@ static enum gz_err tell_remark(const struct cards *c, const char *system, const 
     DEFER(json_unref) json_t  *card = place_json(json_member_str(remark, "page"), remark);
     DEFER(buf_fini) struct buf label = {0};
     const char                *own = json_member_str(remark, "label");
-    const int                  row = (int)json_integer_value(json_object_get(remark, "row"));
+    const int                  row = (int)json_member_int(remark, "row");
     json_object_set_new(card, "system", json_string(system));
     TRY(buf_add_str(&label, own[0] == 0 ? json_member_str(remark, "name") : own));
     if (row > 0) TRY(buf_addf(&label, "（第 %d 行）", row));
@@ -182,14 +182,12 @@ static enum gz_err tell_remark(const struct cards *c, const char *system, const 
 static enum gz_err add_remarks(const struct cards *c, const char *system, const json_t *result)
 {
     DEFER(json_unref) json_t *nothing = json_string("");
-    const json_t             *one;
-    size_t                    i;
-    json_array_foreach(json_object_get(result, "unknown"), i, one) {
+    JSON_EACH(one, json_object_get(result, "unknown")) {
         const json_t *text = json_object_get(one, "text");
         TRY(tell_remark(c, system, one, text == NULL ? nothing : text,
                         "请在“当事人”中手工填写；如需今后自动采用，请运维人员补入词典"));
     }
-    json_array_foreach(json_object_get(result, "lacking"), i, one) {
+    JSON_EACH(one, json_object_get(result, "lacking")) {
         DEFER(buf_fini) struct buf advice = {0};
         TRY(flow_lacking_advice(one, &advice));
         TRY(buf_add_byte(&advice, 0));

@@ -10,6 +10,7 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { AGAIN_MS = 30 * 1000, MINUTE_MS = 60 * 1000 };
 
@@ -332,8 +333,8 @@ static void settle_state(const struct robot_office *o, struct robot_task *t, con
                          int64_t now_ms)
 {
     const char      *outcome = json_string_value(json_object_get(end, "outcome"));
-    const json_int_t line = json_integer_value(json_object_get(end, "line"));
-    const int64_t    minutes = json_integer_value(json_object_get(end, "minutes"));
+    const json_int_t line = json_member_int(end, "line");
+    const int64_t    minutes = json_member_int(end, "minutes");
     if (outcome == NULL) outcome = "broken";
     const bool was_stopped = t->state == ROBOT_STOPPING;
     const bool is_final = strcmp(outcome, "stopped") == 0 || t->tries >= ROBOT_TRIES_MAX ||
@@ -368,7 +369,7 @@ enum gz_err robot_desk_end(const struct robot_office *o, const struct robot_leas
     }
     TRY(robot_task_seal(o, text, &t));
     settle_state(o, &t, end, time_to_ms(now));
-    TRY(note_refusal(o, &t, json_integer_value(json_object_get(end, "line")), time_to_ms(now)));
+    TRY(note_refusal(o, &t, json_member_int(end, "line"), time_to_ms(now)));
     TRY(robot_task_set(o->db, &t));
     TRY(db_commit(o->db));
     if (o->ended != NULL && t.state != ROBOT_WAITING) o->ended(o->ctx);

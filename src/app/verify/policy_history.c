@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static enum gz_err add_term(const struct policy_term *t, struct checkpoint_store *closings,
                             json_t *list)
@@ -28,12 +29,10 @@ static enum gz_err add_term(const struct policy_term *t, struct checkpoint_store
 static enum gz_err add_earlier(const struct policies *p, uint64_t first, json_t *list)
 {
     const struct bytes text = policies_earlier(p);
-    size_t             i;
-    json_t            *v;
     if (text.n == 0) return GZ_OK;
     DEFER(json_unref) json_t *old = json_loadb((const char *)text.p, text.n, 0, NULL);
-    json_array_foreach(json_object_get(old, "versions"), i, v) {
-        const json_int_t version = json_integer_value(json_object_get(v, "version"));
+    JSON_EACH(v, json_object_get(old, "versions")) {
+        const json_int_t version = json_member_int(v, "version");
         if (version < (json_int_t)first && json_array_append(list, v) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

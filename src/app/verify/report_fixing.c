@@ -2,7 +2,7 @@
 
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 bool kind_is_made_for_suit(struct bytes kind)
@@ -34,24 +34,19 @@ struct fixing report_fixing(const struct verify_report *r)
     return f;
 }
 
-static json_t *known_day_json(struct date d)
-{
-    char text[DATE_TEXT_SIZE];
-    return d.year == 0 ? NULL : json_string(date_encode(d, text));
-}
-
 json_t *fixing_json(const struct fixing *f)
 {
     char    words[FIXING_SHORT_SIZE];
     json_t *basis = NULL;
     if (f->is_made)
-        basis = json_pack("{s:o*, s:I, s:I, s:I, s:b}", "since", known_day_json(f->basis.since),
-                          "records", (json_int_t)f->basis.records, "at_once",
-                          (json_int_t)f->basis.at_once, "days", (json_int_t)f->basis.days,
-                          "checked", fixing_days(f) >= 0);
-    return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b}", "happened", known_day_json(f->happened),
-                     "fixed", known_day_json(f->fixed), "basis", basis, "short",
-                     fixing_short(f, words), "tone", fixing_tone(f), "is_late", fixing_is_late(f));
+        basis = json_pack("{s:o*, s:I, s:I, s:I, s:b}", "since",
+                          json_of_date_if_any(f->basis.since), "records",
+                          (json_int_t)f->basis.records, "at_once", (json_int_t)f->basis.at_once,
+                          "days", (json_int_t)f->basis.days, "checked", fixing_days(f) >= 0);
+    return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b}", "happened",
+                     json_of_date_if_any(f->happened), "fixed", json_of_date_if_any(f->fixed),
+                     "basis", basis, "short", fixing_short(f, words), "tone", fixing_tone(f),
+                     "is_late", fixing_is_late(f));
 }
 
 struct fixing fixing_of_json(const json_t *json)
@@ -61,9 +56,9 @@ struct fixing fixing_of_json(const json_t *json)
     (void)!date_decode(json_member_bytes(json, "happened"), &f.happened);
     (void)!date_decode(json_member_bytes(json, "fixed"), &f.fixed);
     (void)!date_decode(json_member_bytes(basis, "since"), &f.basis.since);
-    f.basis.is_checked = json_is_true(json_object_get(basis, "checked"));
-    f.basis.records = (uint64_t)json_integer_value(json_object_get(basis, "records"));
-    f.basis.at_once = (uint64_t)json_integer_value(json_object_get(basis, "at_once"));
-    f.basis.days = json_integer_value(json_object_get(basis, "days"));
+    f.basis.is_checked = json_member_flag(basis, "checked");
+    f.basis.records = (uint64_t)json_member_int(basis, "records");
+    f.basis.at_once = (uint64_t)json_member_int(basis, "at_once");
+    f.basis.days = json_member_int(basis, "days");
     return f;
 }

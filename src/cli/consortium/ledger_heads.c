@@ -6,13 +6,8 @@
 #include "cli/consortium/ledger.h"
 #include "core/base64.h"
 #include "host/error_text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
-
-static json_int_t number_at(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
+#include "host/json_value.h"
 
 /* --- finding ---------------------------------------------------------------------------------- */
 
@@ -67,13 +62,12 @@ static json_t *describe_heads(const struct log_sides *s, const struct quorum_hea
 
 static void print_side(const json_t *side)
 {
-    const json_int_t size = number_at(side, "size"), common = number_at(side, "common");
+    const json_int_t size = json_member_int(side, "size"), common = json_member_int(side, "common");
     const char      *org;
     json_t          *n;
     printf("  %s  共 %lld 条，", json_member_str(side, "folder"), size);
     if (json_is_null(json_object_get(side, "common"))) fputs("不含该检查点", stdout);
-    else if (json_is_true(json_object_get(side, "has_head")))
-        printf("含该检查点，其后 %lld 条", size - common);
+    else if (json_member_flag(side, "has_head")) printf("含该检查点，其后 %lld 条", size - common);
     else if (size == common) fputs("尚未写至该检查点", stdout);
     else printf("前 %lld 条相同，其后 %lld 条为不一致的历史", common, size - common);
     json_object_foreach(json_object_get(side, "beyond"), org, n)
@@ -87,7 +81,7 @@ static void print_court(const json_t *court)
     if (json_is_null(json_object_get(court, "size")))
         printf("  %s  无响应：请向其核对最后共签的位置\n", name);
     else
-        printf("  %s  共签至第 %lld 条，%s%s\n", name, number_at(court, "size"),
+        printf("  %s  共签至第 %lld 条，%s%s\n", name, json_member_int(court, "size"),
                folder[0] == 0 ? "所给目录中均不存在" : "见于 ", folder);
 }
 
@@ -95,8 +89,9 @@ static void print_heads(const struct ledger_options *o, const json_t *found, boo
 {
     size_t        i;
     const json_t *one;
-    printf("达到门限的最后一个检查点：%lld 条，根哈希 %s，共签于 %s\n", number_at(found, "size"),
-           json_member_str(found, "root"), json_member_str(found, "quorum_time"));
+    printf("达到门限的最后一个检查点：%lld 条，根哈希 %s，共签于 %s\n",
+           json_member_int(found, "size"), json_member_str(found, "root"),
+           json_member_str(found, "quorum_time"));
     json_array_foreach(json_object_get(found, "sides"), i, one) print_side(one);
     json_array_foreach(json_object_get(found, "courts"), i, one) print_court(one);
     if (!is_here) {
@@ -108,7 +103,7 @@ static void print_heads(const struct ledger_options *o, const json_t *found, boo
           stdout);
     for (i = 0; i < o->words_n; i++) printf(" --continues %s", o->words[i]);
     printf(" --genesis %s --at %lld --new-keys 公钥文件 --folder C\n", o->genesis,
-           number_at(found, "size"));
+           json_member_int(found, "size"));
 }
 
 enum gz_err ledger_show_heads(const struct ledger_options *o)

@@ -8,8 +8,8 @@
 #include "cli/consortium/ledger_member.h"
 #include "host/error_text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "process/process_store.h"
 
 /* A bank that stands still, with all that records need. */
@@ -109,8 +109,6 @@ static enum gz_err list_left(void *ctx, const struct merge_left *left)
 
 static void print_merged(const struct merge_result *r, const json_t *left)
 {
-    size_t        i;
-    const json_t *one;
     printf("另一银行副本独有的记录：\n"
            "  已并入        %llu 条，证据编号不变\n"
            "  本行已有      %llu 条，不重复登记\n"
@@ -119,7 +117,7 @@ static void print_merged(const struct merge_result *r, const json_t *left)
            "该副本出具过回执的 %llu 个哈希值将在启动后上链\n",
            (unsigned long long)r->taken, (unsigned long long)r->known, (unsigned long long)r->own,
            json_array_size(left), (unsigned long long)r->carried);
-    json_array_foreach(left, i, one)
+    JSON_EACH(one, left)
         printf("! %s %s 来源 %s 事件编号 %s：%s\n", json_member_str(one, "id"),
                json_member_str(one, "kind"), json_member_str(one, "source"),
                json_member_str(one, "event_number"), json_member_str(one, "why"));

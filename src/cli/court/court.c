@@ -15,6 +15,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, DAYS_MAX = 90, PAYING_DAYS_MAX = 1200 };
 
@@ -178,14 +179,12 @@ static enum gz_err add_said(const struct desk_options *o, json_t *request)
 /* After a restore: a suit that is filed anew may have a case already. */
 static void print_cases(const json_t *cases)
 {
-    size_t        i;
-    const json_t *one;
     if (json_array_size(cases) == 0) return;
     fprintf(stderr,
             "注意：平台由旧备份恢复后，办案系统中有 %zu 件本院案件无对应申请。"
             "申请人重新提交后该数量会减少；同意立案前请先核对：\n",
             json_array_size(cases));
-    json_array_foreach(cases, i, one) {
+    JSON_EACH(one, cases) {
         const char *day = json_string_value(json_object_get(one, "day"));
         fprintf(stderr, "  %s%s%s\n", json_string_value(json_object_get(one, "number")),
                 day == NULL ? "" : "  立案 ", day == NULL ? "" : day);
@@ -195,16 +194,16 @@ static void print_cases(const json_t *cases)
 /* Beside the list, which programs read. */
 static void print_chain_state(const json_t *state)
 {
-    const long long lost = json_integer_value(json_object_get(state, "lost"));
+    const long long lost = json_member_int(state, "lost");
     const char     *since = json_string_value(json_object_get(state, "lost_since"));
-    if (json_is_true(json_object_get(state, "wants_import")))
+    if (json_member_flag(state, "wants_import"))
         fputs("注意：回执已暂停上链，收件不受影响：平台数据库由旧备份恢复，"
               "缺少链上以平台名义登记的记录。\n"
               "  如有更新的备份，请先恢复；"
               "否则请运行 guzheng import --socket 平台的套接字 --by 姓名，\n"
               "  或由高级法院工作人员在受理页面上接续上链。\n",
               stderr);
-    else if (json_is_true(json_object_get(state, "stopped")))
+    else if (json_member_flag(state, "stopped"))
         fputs("注意：回执已暂停上链，收件不受影响：原因见平台日志 (publish)。\n", stderr);
     if (lost > 0)
         fprintf(stderr,

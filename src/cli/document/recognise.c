@@ -10,6 +10,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { STATUS_UNREAD = 1, STATUS_FAILED = 4, RULES_MAX = 1024 * 1024, NAME_COLUMNS = 14 };
 
@@ -83,11 +84,10 @@ static const char *text_of(const json_t *object, const char *name)
 
 static void tell_paper(const char *path, const json_t *paper)
 {
-    const json_t *field;
-    size_t        i, doubts = 0;
-    const size_t  pages = json_array_size(json_object_get(paper, "pages"));
+    size_t       doubts = 0;
+    const size_t pages = json_array_size(json_object_get(paper, "pages"));
     printf("%s：%s，%zu 页\n", path, text_of(paper, "label"), pages);
-    json_array_foreach(json_object_get(paper, "fields"), i, field) {
+    JSON_EACH(field, json_object_get(paper, "fields")) {
         const char  *name = text_of(field, "name"), *check = text_of(field, "check");
         const size_t columns = count_columns(name);
         printf("  %s%*s %s", name, columns < NAME_COLUMNS ? (int)(NAME_COLUMNS - columns) : 0, "",
@@ -95,12 +95,11 @@ static void tell_paper(const char *path, const json_t *paper)
         if (*check != 0) printf("  ← %s", check), doubts++;
         (void)putchar('\n');
     }
-    json_array_foreach(json_object_get(paper, "remarks"), i, field) {
-        printf("  第 %lld 页另有文字：%s\n",
-               (long long)json_integer_value(json_object_get(field, "page")),
+    JSON_EACH(field, json_object_get(paper, "remarks")) {
+        printf("  第 %lld 页另有文字：%s\n", (long long)json_member_int(field, "page"),
                text_of(field, "text"));
     }
-    const json_int_t more = json_integer_value(json_object_get(paper, "more"));
+    const json_int_t more = json_member_int(paper, "more");
     if (more > 0) printf("  其后另有 %lld 页未读取\n", (long long)more);
     if (doubts > 0) printf("  待核对 %zu 处\n", doubts);
 }

@@ -9,6 +9,7 @@
 #include "cli/bank_client.h"
 #include "core/entry.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { KINDS_MAX = 64, DAY_TEXT = 10 };
 
@@ -35,11 +36,9 @@ static void count_kind(struct contents *c, const char *kind)
 
 static void count_records(struct contents *c, const json_t *records)
 {
-    size_t        i;
-    const json_t *r;
-    json_array_foreach(records, i, r) {
+    JSON_EACH(r, records) {
         const char   *kind = json_string_value(json_object_get(r, "kind"));
-        const int64_t at = json_integer_value(json_object_get(r, "received_ms"));
+        const int64_t at = json_member_int(r, "received_ms");
         if (kind != NULL) count_kind(c, kind);
         if (c->n == 0 || at < c->first_ms) c->first_ms = at;
         if (at > c->last_ms) c->last_ms = at;

@@ -9,6 +9,7 @@
 #include "cli/alarm_line.h"
 #include "cli/json_member.h"
 #include "host/alarm_json.h"
+#include "host/json_value.h"
 
 enum { NAMES_SIZE = 2048 };
 
@@ -22,7 +23,7 @@ const char *status_time(long long seconds, char out[static STATUS_TIME_SIZE])
 
 const char *status_cosigner_word(const json_t *log)
 {
-    return json_is_true(json_object_get(log, "is_chain")) ? "成员" : "法院";
+    return json_member_flag(log, "is_chain") ? "成员" : "法院";
 }
 
 static bool member_is(const json_t *of, const char *name, const char *value)
@@ -62,10 +63,8 @@ static void add_name(char names[NAMES_SIZE], const json_t *court, const char *ti
 /* Those that do not answer, each with the time since when. */
 static void list_silent(const json_t *courts, char names[NAMES_SIZE])
 {
-    size_t  i;
-    json_t *w;
     names[0] = 0;
-    json_array_foreach(courts, i, w) {
+    JSON_EACH(w, courts) {
         char time[STATUS_TIME_SIZE], since[STATUS_TIME_SIZE + 16];
         if (!member_is(w, "state", "silent")) continue;
         (void)snprintf(since, sizeof since, "（自 %s）",
@@ -77,10 +76,8 @@ static void list_silent(const json_t *courts, char names[NAMES_SIZE])
 /* Those that have not cosigned all that there is. */
 static void list_late(const json_t *log, char names[NAMES_SIZE])
 {
-    size_t  i;
-    json_t *w;
     names[0] = 0;
-    json_array_foreach(json_object_get(log, "witnesses"), i, w)
+    JSON_EACH(w, json_object_get(log, "witnesses"))
         if (member_number(w, "size") < member_number(log, "size")) add_name(names, w, "");
 }
 
@@ -124,7 +121,7 @@ static void advise_on_quorum(struct advice *a, const json_t *status, const json_
 static void advise_on_court(struct advice *a, const json_t *w)
 {
     const char *name = json_string_value(json_object_get(w, "name"));
-    if (json_is_true(json_object_get(w, "refused")))
+    if (json_member_flag(w, "refused"))
         say_advice(a, ALARM_COURT_REFUSES_LOG, "法院 %s 未登记本账本：请核对其创世文件与配置",
                    name);
     if (member_is(w, "standing", "frozen"))
@@ -177,7 +174,7 @@ static void advise_on_publishing(struct advice *a, const json_t *status)
 {
     if (!member_is(status, "publishing", "stopped")) return;
     a->is_said[ALARM_PUBLISH_STOPPED] = true;
-    if (json_is_true(json_object_get(status, "wants_import")))
+    if (json_member_flag(status, "wants_import"))
         say_advice(a, ALARM_STORE_OLD,
                    "数据库落后于账本，很可能由较早的备份恢复，已暂停上链；数据接收不受影响。"
                    "如有备份流水或更新的备份，请先据此恢复 (guzheng restore --journal)；"
@@ -250,12 +247,10 @@ static void advise_on_differences(struct advice *a, const json_t *status)
 /* Files of the watched folder that nothing will happen to unless somebody acts. */
 static void advise_on_inbox(struct advice *a, const json_t *inbox)
 {
-    size_t        i;
-    const json_t *w;
     if (member_number(inbox, "waiting") == 0) return;
     say_advice(a, ALARM_INTAKE_FAILS, "收件目录有 %lld 个文件待处理",
                member_number(inbox, "waiting"));
-    json_array_foreach(json_object_get(inbox, "waits"), i, w)
+    JSON_EACH(w, json_object_get(inbox, "waits"))
         printf("  %s：%s\n", json_string_value(json_object_get(w, "name")),
                json_string_value(json_object_get(w, "hint")));
 }
@@ -263,9 +258,7 @@ static void advise_on_inbox(struct advice *a, const json_t *inbox)
 /* All alarms that no line above has told in more detail, in the words of their table. */
 static void advise_on_alarms(struct advice *a, const json_t *alarms)
 {
-    size_t        i;
-    const json_t *j;
-    json_array_foreach(alarms, i, j) {
+    JSON_EACH(j, alarms) {
         struct alarm alarm;
         if (alarm_decode(j, &alarm) != GZ_OK || (a->is_said[alarm.code] && !alarm.is_relayed))
             continue;
@@ -278,8 +271,6 @@ unsigned status_print_advice(const json_t *status)
 {
     const json_t *log = json_object_get(status, "log");
     struct advice a = {0};
-    size_t        i;
-    json_t       *w;
     advise_on_database(&a, json_object_get(status, "database"));
     advise_on_log(&a, log);
     advise_on_conflict(&a, status);
@@ -293,7 +284,7 @@ unsigned status_print_advice(const json_t *status)
         say_advice(&a, ALARM_CHAIN_CONFLICT,
                    "启动以来拒绝了 %lld 笔序号相同、内容不同的交易，证据在日志目录的 evidence",
                    member_number(log, "conflicts"));
-    json_array_foreach(json_object_get(log, "witnesses"), i, w) advise_on_court(&a, w);
+    JSON_EACH(w, json_object_get(log, "witnesses")) advise_on_court(&a, w);
     advise_on_differences(&a, status);
     advise_on_inbox(&a, json_object_get(status, "inbox"));
     advise_on_alarms(&a, json_object_get(status, "alarms"));

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/filing/asked_supplement.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 bool case_is_stopped(const json_t *answer)
 {
@@ -12,7 +12,7 @@ bool case_is_stopped(const json_t *answer)
     for (size_t i = 0; i < json_array_size(drafts); i++)
         if (strcmp(json_member_str(json_array_get(drafts, i), "outcome"), "drafted") != 0)
             return true;
-    if (json_integer_value(json_object_get(answer, "unsealed")) > 0) return true;
+    if (json_member_int(answer, "unsealed") > 0) return true;
     return strcmp(json_member_str(answer, "result"), "defects") == 0 ||
            strcmp(json_member_str(answer, "result"), "conflict") == 0;
 }
@@ -184,7 +184,7 @@ static void print_seals(const json_t *suit)
         printf("    %s  %s  %s\n", json_member_str(p, "word"), json_member_str(p, "title"),
                json_member_str(p, "how"));
     }
-    if (json_integer_value(json_object_get(suit, "unsealed")) > 0)
+    if (json_member_int(suit, "unsealed") > 0)
         puts("    未盖章的文书：批准后用 --files 导出，打印盖章，再用 --paper 和 --scan 上传");
 }
 

@@ -8,8 +8,8 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/typed_word.h"
 #include "host/yaml.h"
 #include "process/court_config.h"
@@ -183,7 +183,7 @@ static enum gz_err check_file(struct check *c, const struct role **role)
 
 static void print_finding(const char *word, const json_t *f)
 {
-    const json_int_t line = json_integer_value(json_object_get(f, "line"));
+    const json_int_t line = json_member_int(f, "line");
     printf("%s  %s", word, json_member_str(f, "file"));
     if (line > 0) printf(":%lld", (long long)line);
     if (!json_member_is(f, "row", "")) printf(" [%s]", json_member_str(f, "row"));

@@ -13,8 +13,8 @@
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "host/file.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define PYTHON "/usr/bin/python3"
 
@@ -139,11 +139,9 @@ static enum gz_err ask_drills(const char *socket, json_t **answer)
 static int list_passed(const struct drill_arguments *a)
 {
     DEFER(json_unref) json_t *answer = NULL;
-    size_t                    i;
-    const json_t             *row;
     if (ask_drills(a->socket, &answer) != GZ_OK) return STATUS_NO_ANSWER;
     if (a->as_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') < 0;
-    json_array_foreach(json_object_get(answer, "drills"), i, row) {
+    JSON_EACH(row, json_object_get(answer, "drills")) {
         const char *name = json_member_str(row, "name"), *at = json_member_str(row, "passed_at");
         if (at[0] == 0) printf("%-16s 尚无通过的演练\n", name);
         else printf("%-16s 最近一次通过：%.10s\n", name, at);

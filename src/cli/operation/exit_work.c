@@ -11,8 +11,8 @@
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "host/file.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define WORD(text) ((char[]){text}) /* commands take arguments that are not const */
 
@@ -76,7 +76,7 @@ static void print_export(const json_t *report)
                                           {"kept", "继续保存的事项"},
                                           {"unlisted", "保存期限不明的事项"}};
     for (size_t i = 0; i < COUNT_OF(rows); i++)
-        printf("%s：%lld\n", rows[i][1], json_integer_value(json_object_get(report, rows[i][0])));
+        printf("%s：%lld\n", rows[i][1], json_member_int(report, rows[i][0]));
 }
 
 static int seal_archive(char *folder, char *socket)
@@ -99,13 +99,13 @@ static int export_everything(const char *given, char *socket)
     if (e == GZ_OK) e = bank_client_call(bank, "/control/export", request, &report);
     if (e != GZ_OK) return e == GZ_IO ? EXPORT_NO_ANSWER : EXPORT_INCOMPLETE;
     print_export(report);
-    if (!json_is_true(json_object_get(report, "passed"))) {
+    if (!json_member_flag(report, "passed")) {
         fprintf(stderr, "guzheng exit: 请处理 %s/problems.txt 中的各项，再重新导出\n", given);
         return EXPORT_INCOMPLETE;
     }
     const int status = seal_archive(folder, socket);
     if (status != STATUS_OK) fputs("guzheng exit: 档案未封存。请排除原因，再重新导出\n", stderr);
-    else if (!json_is_true(json_object_get(report, "is_final")))
+    else if (!json_member_flag(report, "is_final"))
         puts("导出完成。本行仍在接收数据，终止服务后须重新导出。");
     else printf("导出完成。签署时填写的报告编号：%s\n", json_member_str(report, "number"));
     return status;

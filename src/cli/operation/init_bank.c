@@ -3,13 +3,13 @@
 #include <stdio.h>
 
 #include "cli/commands.h"
+#include "cli/init_template.h"
 #include "cli/operation/init_members.h"
 #include "cli/operation/init_node_values.h"
 #include "cli/operation/init_options.h"
-#include "cli/init_template.h"
 #include "host/file.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/built_in.h"
 #include "process/process.h"
 #include "process/process_config.h"
@@ -71,7 +71,7 @@ static bool is_given(const struct init_options *o, const char *option)
 
 static unsigned own_port(const json_t *values)
 {
-    return (unsigned)json_integer_value(json_object_get(values, "url_port"));
+    return (unsigned)json_member_int(values, "url_port");
 }
 
 /* What templates need, from the options of the first step. */

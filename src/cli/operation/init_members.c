@@ -5,8 +5,8 @@
 #include "base/text.h"
 #include "cli/init_address.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "process/process.h"
 
 enum { BEIJING_MINUTES = 8 * 60, COURTS_DECLARED = 3 };
@@ -229,9 +229,7 @@ static enum gz_err check_same_file(struct init_run *r, const char *folder, const
 static enum gz_err check_own_entry(struct init_run *r, const struct init_members *m,
                                    const json_t *own)
 {
-    const json_t *member;
-    size_t        i;
-    json_array_foreach(m->list, i, member) {
+    JSON_EACH(member, m->list) {
         if (json_equal(member, own)) return GZ_OK;
         if (json_member_is(member, "organisation", name_of(own)))
             return init_refuse(r,
@@ -247,12 +245,10 @@ enum gz_err init_members_read(struct init_run *r, const char *folder, const json
                               struct init_members *out)
 {
     DEFER(json_unref) json_t *list = NULL, *genesis = NULL;
-    json_t                   *member;
-    size_t                    i;
     out->list = json_array();
     TRY(init_read_json(r, folder, "members.json", &list));
     TRY(init_read_json(r, folder, "genesis.json", &genesis));
-    json_array_foreach(list, i, member) TRY(add_member(r, "members.json", member, out));
+    JSON_EACH(member, list) TRY(add_member(r, "members.json", member, out));
     TRY(check_own_entry(r, out, own));
     TRY(make_genesis(r, json_member_str(genesis, "created_at"), out));
     TRY(check_same_file(r, folder, "genesis.json", &out->genesis));
@@ -293,11 +289,9 @@ static void print_digest(const struct init_members *m, const char *name, const s
 void init_members_print(const struct init_members *m)
 {
     DEFER(buf_fini) struct buf list = {0};
-    const json_t              *member;
-    size_t                     i;
     printf("账本 %s：%zu 家法院中 %zu 家共签即为固证\n", json_member_str(m->bank, "origin"),
            count_courts(m), quorum_of(m));
-    json_array_foreach(m->list, i, member)
+    JSON_EACH(member, m->list)
         printf("  %s  %s  %s%s%s\n", is_bank(member) ? "银行" : "法院", name_of(member),
                json_member_str(member, "url"), has_platform(member) ? "  受理平台 " : "",
                json_member_str(member, "platform"));

@@ -11,8 +11,8 @@
 
 #include "base/text.h"
 #include "cli/operation/init_members.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/filing.h"
 #include "process/commands.h"
 #include "process/process.h"
@@ -287,7 +287,7 @@ static json_int_t number_of_part(const json_t *values, const char *name, const c
 {
     char whole[NAME_SIZE];
     (void)snprintf(whole, sizeof whole, "%s_%s", name, part);
-    return json_integer_value(json_object_get(values, whole));
+    return json_member_int(values, whole);
 }
 
 /* The gateway's ports with TLS are open on all addresses, loopback too, and shared by name. */

@@ -1,11 +1,11 @@
 #include "cli/operation/init_platform.h"
 
 #include "app/court/court_rules.h"
-#include "cli/init_template.h"
-#include "host/json_member.h"
-#include "host/json_ref.h"
-#include "process/court_config.h"
 #include "base/wiped_buf.h"
+#include "cli/init_template.h"
+#include "host/json_ref.h"
+#include "host/json_value.h"
+#include "process/court_config.h"
 
 /* Ports on loopback, counted from that of --url; a member of the chain has none. */
 enum { PLATFORM_AFTER = 1, PAGES_AFTER = 2, PORT_WITHOUT_URL = 18500 };
@@ -36,15 +36,13 @@ static const char *tier_of(const char *name)
 /* given: "code=name". Formats and sizes are those of the model. */
 static enum gz_err add_court_row(struct init_run *r, const char *given, json_t *model, json_t *rows)
 {
-    const size_t  code = strcspn(given, "=");
-    const char   *name = given + code + 1;
-    const json_t *other;
-    size_t        i;
+    const size_t code = strcspn(given, "=");
+    const char  *name = given + code + 1;
     json_t *row = json_pack("{s:s%, s:s, s:s, s:s, s:s}", "code", given, code, "name", name, "tier",
                             tier_of(name), "address", "", "phone", "");
     if (json_array_append_new(rows, row) != 0 || json_object_update_missing(row, model) != 0)
         return GZ_MEMORY;
-    json_array_foreach(rows, i, other)
+    JSON_EACH(other, rows)
         if (other != row && (json_member_is(other, "name", name) ||
                              json_member_is(other, "code", json_member_str(row, "code"))))
             return init_refuse(r, "--court %s：代字或名称与前面的重复", given);
@@ -99,10 +97,7 @@ enum gz_err init_platform_configure(struct init_run *r, const struct init_option
                                     const char *folder, const json_t *filers, json_t *values)
 {
     DEFER(buf_fini) struct buf rows = {0}, config = {0};
-    const json_t              *key;
-    size_t                     i;
-    json_array_foreach(filers, i, key)
-        TRY(buf_addf(&rows, "\n  - key: %s", json_string_value(key)));
+    JSON_EACH(key, filers) TRY(buf_addf(&rows, "\n  - key: %s", json_string_value(key)));
     if (json_object_set_new(values, "filers", json_stringn((const char *)rows.p, rows.n)) != 0)
         return GZ_MEMORY;
     /* An older release may have done the first step. */

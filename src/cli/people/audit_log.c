@@ -8,8 +8,8 @@
 #include "cli/commands.h"
 #include "cli/read_password.h"
 #include "host/file.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { LOG_REFUSED = 1, LOG_ALTERED = 3, LOG_FAILED = 4, EXPORT_MODE = 0600 };
 
@@ -90,26 +90,21 @@ static enum gz_err send_log_command(const struct log_command *c, json_t **answer
     return bank_client_call(client, "/control/log", c->request, answer);
 }
 
-static long long integer_member(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
 static void print_found_lines(const json_t *answer)
 {
     static const char *const columns[] = {"at", "by", "act", "thing", "result_label", "reason"};
     const json_t            *lines = json_object_get(answer, "lines"), *line = NULL;
     for (size_t i = 0; i < json_array_size(lines); i++) {
         line = json_array_get(lines, i);
-        printf("%lld", integer_member(line, "n"));
+        printf("%lld", json_member_int(line, "n"));
         for (size_t k = 0; k < COUNT_OF(columns); k++)
             printf("  %s",
                    json_member_is(line, columns[k], "") ? "-" : json_member_str(line, columns[k]));
-        puts(json_is_true(json_object_get(line, "is_intact")) ? "" : "  [校验不符]");
+        puts(json_member_flag(line, "is_intact") ? "" : "  [校验不符]");
     }
     if (line == NULL) puts("无符合条件的日志");
-    if (json_is_true(json_object_get(answer, "has_more")))
-        printf("更早的日志请加 --before %lld\n", integer_member(line, "n"));
+    if (json_member_flag(answer, "has_more"))
+        printf("更早的日志请加 --before %lld\n", json_member_int(line, "n"));
 }
 
 static int save_log_export(const char *path, const json_t *answer)
@@ -118,7 +113,7 @@ static int save_log_export(const char *path, const json_t *answer)
         (void)fprintf(stderr, "guzheng log: 无法写入 %s：请检查目录和权限\n", path);
         return LOG_FAILED;
     }
-    printf("已导出 %lld 条：%s\n", integer_member(answer, "count"), path);
+    printf("已导出 %lld 条：%s\n", json_member_int(answer, "count"), path);
     return STATUS_OK;
 }
 
@@ -144,8 +139,8 @@ static int run_log_command(int argc, char **argv, const char *default_socket)
         putchar('\n');
     } else if (is_check) {
         printf("%s。共 %lld 条，前 %lld 条的摘要已上链\n", json_member_str(answer, "says"),
-               integer_member(answer, "count"),
-               integer_member(json_object_get(answer, "head"), "count"));
+               json_member_int(answer, "count"),
+               json_member_int(json_object_get(answer, "head"), "count"));
     } else {
         print_found_lines(answer);
     }

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "host/error_text.h"
 #include "host/file.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "robot/words_edit.h"
 
 enum { CHOICES_SHOWN = 9, NEW_FILE_MODE = 0644 };
@@ -90,7 +90,7 @@ static void put_question(unsigned line, const json_t *lack, size_t shown)
         put_page_text(choice_text(lack, i));
         if (json_member_str(choice, "sample")[0] != 0) fputs("\t", stderr);
         put_page_text(json_member_str(choice, "sample"));
-        const bool is_likely = i == 0 && json_is_true(json_object_get(choice, "isLikely"));
+        const bool is_likely = i == 0 && json_member_flag(choice, "isLikely");
         fputs(is_likely ? "\t← 最接近\n" : "\n", stderr);
     }
     fprintf(stderr, "请选择：序号；0 均不是；%sr 重新读取页面%s\n",

@@ -15,8 +15,8 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/stream.h"
 #include "robot/flow_model.h"
 #include "robot/recorder.h"
@@ -123,10 +123,8 @@ static void add_values(const struct words *words, const char *path, json_t *valu
 /* One of the bank's readings, with what the dictionary knows of its names. */
 static json_t *describe_model(const struct words *words, const json_t *reading)
 {
-    json_t       *model = json_copy((json_t *)(uintptr_t)reading), *names = json_array();
-    const json_t *name;
-    size_t        i;
-    json_array_foreach(json_object_get(reading, "names"), i, name) {
+    json_t *model = json_copy((json_t *)(uintptr_t)reading), *names = json_array();
+    JSON_EACH(name, json_object_get(reading, "names")) {
         const struct bytes text = bytes_str(json_string_value(name));
         const struct word *word = words_get(words, text);
         json_array_append_new(
@@ -142,10 +140,8 @@ static json_t *describe_models(const struct words *words)
 {
     DEFER(json_unref) json_t *models = flow_models();
     json_t                   *all = json_array();
-    const json_t             *model, *reading;
-    size_t                    i, k;
-    json_array_foreach(models, i, model) {
-        json_array_foreach(json_object_get(model, "readings"), k, reading)
+    JSON_EACH(model, models) {
+        JSON_EACH(reading, json_object_get(model, "readings"))
             json_array_append_new(all, describe_model(words, reading));
     }
     return all;
@@ -196,11 +192,9 @@ static enum gz_err listen_to_person(struct recorder_browser *b, struct recorder 
     *is_there = true;
     for (bool ends = false; !ends && *is_there;) {
         DEFER(json_unref) json_t *acts = json_array();
-        const json_t             *act;
-        size_t                    i;
         ends = is_over || is_return_pressed() || is_over;
         *is_there = recorder_browser_listen(b, acts) == GZ_OK;
-        json_array_foreach(acts, i, act) {
+        JSON_EACH(act, acts) {
             tell_fault(act);
             TRY(recorder_take(r, act));
         }
@@ -240,8 +234,6 @@ static void tell_command(const struct record_options *o, const struct recorder *
 static void tell_next(const struct record_options *o, const struct recorder *r)
 {
     DEFER(json_unref) json_t *account = recorder_account_names(r);
-    const json_t             *name;
-    size_t                    i;
     if (recorder_papers(r) != NULL) {
         char *text = json_dumps(recorder_papers(r), 0);
         printf("待上传的文件须写在 JSON 文件中，用 --values 给出，写明路径：{\"材料\": %s}\n",
@@ -249,7 +241,7 @@ static void tell_next(const struct record_options *o, const struct recorder *r)
         free(text);
     }
     printf("请将账号写入 my.yaml，再 chmod 600 my.yaml：\n  地址: %s\n", o->url);
-    json_array_foreach(account, i, name) printf("  %s: '…'\n", json_string_value(name));
+    JSON_EACH(name, account) printf("  %s: '…'\n", json_string_value(name));
     if (recorder_has_guesses(r)) {
         puts("确认词典未收录的名称：");
         tell_command(o, r, "learn");

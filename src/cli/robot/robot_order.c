@@ -13,8 +13,8 @@
 #include "cli/read_password.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4 };
 
@@ -190,20 +190,20 @@ static int tell_answer(const struct order_options *o, const json_t *answer)
         return putchar('\n') == EOF ? STATUS_FAILED : STATUS_OK;
     }
     json_array_foreach(tasks, i, row)
-        printf("%lld  %s  %s  %s  %s\n", json_integer_value(json_object_get(row, "id")),
+        printf("%lld  %s  %s  %s  %s\n", json_member_int(row, "id"),
                json_member_str(row, "contract_no"), json_member_str(row, "name"),
                json_member_str(row, "label"), json_member_str(row, "why"));
     json_array_foreach(questions, i, row)
         printf("待应答 %lld  任务 %lld  %s（图见 --json 的 picture）\n",
-               json_integer_value(json_object_get(row, "question")),
-               json_integer_value(json_object_get(row, "task")), json_member_str(row, "text"));
+               json_member_int(row, "question"), json_member_int(row, "task"),
+               json_member_str(row, "text"));
     if (o->by != NULL)
         printf("%s %s\n", o->account != NULL || o->document != NULL ? "已登记" : "已删除",
                o->names[0]);
     if (json_object_get(answer, "asked") != NULL)
-        printf(
-            "已交办机器人：%lld 份合同%s%s\n", json_integer_value(json_object_get(answer, "asked")),
-            *json_member_str(answer, "begins") == 0 ? "" : "，", json_member_str(answer, "begins"));
+        printf("已交办机器人：%lld 份合同%s%s\n", json_member_int(answer, "asked"),
+               *json_member_str(answer, "begins") == 0 ? "" : "，",
+               json_member_str(answer, "begins"));
     json_array_foreach(refused, i, row)
         printf("未交办  %s  %s\n", json_member_str(row, "contract_no"),
                json_member_str(row, "why"));

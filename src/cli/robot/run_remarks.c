@@ -2,12 +2,12 @@
 
 #include <stdio.h>
 
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 static void begin_remark(const char *flow, const json_t *one)
 {
     const char *page = json_member_str(one, "page");
-    fprintf(stderr, "%s:%d: 请注意：", flow, (int)json_integer_value(json_object_get(one, "line")));
+    fprintf(stderr, "%s:%d: 请注意：", flow, (int)json_member_int(one, "line"));
     if (page[0] != 0) fprintf(stderr, "《%s》", page);
 }
 
@@ -15,7 +15,7 @@ static void begin_remark(const char *flow, const json_t *one)
 static void tell_unknown(const char *flow, const json_t *one)
 {
     const char *name = json_member_str(one, "name"), *label = json_member_str(one, "label");
-    const int   row = (int)json_integer_value(json_object_get(one, "row"));
+    const int   row = (int)json_member_int(one, "row");
     begin_remark(flow, one);
     if (name[0] == 0) {
         fprintf(stderr, "页面要求填写“%s”，流程缺少该项\n", label);
@@ -28,10 +28,8 @@ static void tell_unknown(const char *flow, const json_t *one)
 
 void run_remarks_tell(const char *flow, const struct flow_result *r)
 {
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(r->unknown, i, one) tell_unknown(flow, one);
-    json_array_foreach(r->lacking, i, one) {
+    JSON_EACH(one, r->unknown) tell_unknown(flow, one);
+    JSON_EACH(one, r->lacking) {
         DEFER(buf_fini) struct buf advice = {0};
         if (flow_lacking_advice(one, &advice) != GZ_OK) return;
         begin_remark(flow, one);

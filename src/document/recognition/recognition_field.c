@@ -1,5 +1,6 @@
 /* The one measure of doubt: a field's mark. It needs no engine. */
 #include "document/recognition/recognition.h"
+#include "host/json_value.h"
 
 bool recognition_field_is_sure(const json_t *field)
 {
@@ -8,7 +9,7 @@ bool recognition_field_is_sure(const json_t *field)
 
 unsigned recognition_field_percent(const json_t *field)
 {
-    const json_int_t percent = json_integer_value(json_object_get(field, "confidence"));
+    const json_int_t percent = json_member_int(field, "confidence");
     if (recognition_field_is_sure(field))
         return percent < RECOGNITION_SURE_PERCENT ? RECOGNITION_SURE_PERCENT : (unsigned)percent;
     return percent < RECOGNITION_SURE_PERCENT ? (unsigned)percent : RECOGNITION_SURE_PERCENT - 1;

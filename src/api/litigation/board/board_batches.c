@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/board/board_value.h"
+#include "host/json_value.h"
 
 void board_batches_fini(struct board_batches *b)
 {
@@ -57,8 +58,8 @@ static json_t *batch_json(const struct board_batch *b)
                                         "n", (json_int_t)b->n[s]));
     }
     return json_pack("{s:s, s:O, s:o, s:b, s:o, s:o}", "name", b->name, "courts", b->courts,
-                     "handed_in", board_date_json(board_day(b->handed_in_s)), "is_open", open > 0,
-                     "counts", counts, "total", board_money_json(b->total));
+                     "handed_in", json_of_date_or_null(board_day(b->handed_in_s)), "is_open",
+                     open > 0, "counts", counts, "total", json_of_money(b->total));
 }
 
 json_t *board_batches_json(const struct board_batches *b)

@@ -20,8 +20,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "litigation/court_state.h"
 #include "store/litigation/filing_todo.h"
@@ -125,7 +125,7 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
     if (t->task == FILING_TASK_DEFECTS) add_defects(d, detail);
     json_t *task = json_pack("{s:s, s:s, s:s, s:o, s:b}", "filing", d->filing, "task",
                              filing_task_name(t->task), "words", words_of(t, detail), "told_on",
-                             board_date_json(board_day(t->told_ms / 1000)), "can_finish",
+                             json_of_date_or_null(board_day(t->told_ms / 1000)), "can_finish",
                              !filing_task_is_passing(t->task) || is_fee_on_site(d->l->db, t));
     if (json_array_append_new(d->tasks, task) != 0) return GZ_MEMORY;
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
@@ -177,8 +177,8 @@ static void set_hearing(const struct docket_entry *e, json_t *row)
         json_object_set_new(row, "what", json_string("法院通知开庭，日期见传票"));
         return;
     }
-    json_object_set_new(row, "on", board_date_json(e->when_day));
-    json_object_set_new(row, "happened_on", board_date_json(e->when_day));
+    json_object_set_new(row, "on", json_of_date_or_null(e->when_day));
+    json_object_set_new(row, "happened_on", json_of_date_or_null(e->when_day));
     json_object_set_new(
         row, "hour",
         json_sprintf("%.5s", time_encode(e->when, 8 * 60, text) + strlen("2027-01-21T")));
@@ -197,9 +197,9 @@ static json_t *docket_json(const json_t *rules, const json_t *status, const json
         const char                *words = docket_entry_words(json_object_get(rules, "labels"), e);
         json_t *says = docket_entry_details(status, e, json_object_get(roll, "participants"));
 
-        json_t *row = json_pack("{s:o, s:s+, s:o}", "on", board_date_json(e->at_day), "what", words,
-                                docket_struck_mark(e), "says", says);
-        if (e->on.year != 0) json_object_set_new(row, "happened_on", board_date_json(e->on));
+        json_t *row = json_pack("{s:o, s:s+, s:o}", "on", json_of_date_or_null(e->at_day), "what",
+                                words, docket_struck_mark(e), "says", says);
+        if (e->on.year != 0) json_object_set_new(row, "happened_on", json_of_date_or_null(e->on));
         if (e->code == DOCKET_HEARING && !e->is_struck) set_hearing(e, row);
         json_array_append_new(list, row);
     }

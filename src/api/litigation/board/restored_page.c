@@ -6,6 +6,7 @@
 #include "app/loan/loan_facts.h"
 #include "app/loan/loan_reach.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/lost_time.h"
 
 static enum gz_err note_first(void *ctx, const struct found_filing *f)
@@ -57,7 +58,7 @@ static enum gz_err post_import(void *ctx, struct page_call *call, json_t **answe
     struct suits_page *p = ctx;
     DEFER(json_unref)
     json_t *order = json_pack("{s:s, s:b}", "by", call->who.name, "unnoted",
-                              json_is_true(json_object_get(call->body, "unnoted")));
+                              json_member_flag(call->body, "unnoted"));
     if (order == NULL) return GZ_MEMORY;
     const enum gz_err e = p->site->import(p->site->ctx, order, answer);
     if (e == GZ_CONFLICT) (void)buf_add_str(&call->why, "已完成接管，正在上链：请刷新页面");

@@ -18,8 +18,8 @@
 #include "base/wiped_buf.h"
 #include "host/error_text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static struct reviewer reviewer_of(const struct suits_page *p, const struct page_call *call)
 {
@@ -134,7 +134,7 @@ static enum gz_err get_review(void *ctx, struct page_call *call, json_t **answer
 
 static uint64_t version_in(const json_t *said)
 {
-    return (uint64_t)json_integer_value(json_object_get(said, "version"));
+    return (uint64_t)json_member_int(said, "version");
 }
 
 /* Who approves singly has had the notices with the papers. */

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "app/litigation/board/board_value.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 enum { WEEK = 7, FORTNIGHT = 14, MONDAY = 4 /* days from 1970-01-01, a Thursday, to the first */ };
@@ -67,11 +67,11 @@ static json_t *days_json(const struct duty_list *l, enum duty_whose whose)
     for (int64_t at = monday; at < monday + FORTNIGHT; at++) {
         const struct date       day = date_of_days(at);
         const struct duty_count n = duty_count_between(l, whose, at, at);
-        json_array_append_new(days,
-                              json_pack("{s:o, s:b, s:o, s:I, s:I}", "date", board_date_json(day),
-                                        "is_rest", date_to_days(working_day_from(day).date) != at,
-                                        "items", items_json(l, day, true), "rows",
-                                        (json_int_t)n.rows, "n", (json_int_t)n.duties));
+        json_array_append_new(days, json_pack("{s:o, s:b, s:o, s:I, s:I}", "date",
+                                              json_of_date_or_null(day), "is_rest",
+                                              date_to_days(working_day_from(day).date) != at,
+                                              "items", items_json(l, day, true), "rows",
+                                              (json_int_t)n.rows, "n", (json_int_t)n.duties));
     }
     return days;
 }
@@ -85,7 +85,7 @@ static json_t *next_json(const struct duty_list *l)
         if (day >= date_to_days(l->today) && day < next) next = day;
     }
     if (next == INT64_MAX) return json_null();
-    return json_pack("{s:o, s:o}", "date", board_date_json(date_of_days(next)), "items",
+    return json_pack("{s:o, s:o}", "date", json_of_date_or_null(date_of_days(next)), "items",
                      items_json(l, date_of_days(next), false));
 }
 

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const struct {
     const char *name, *title;
@@ -99,8 +100,8 @@ static void set_figures(const struct duty_row *r, json_t *row)
             since = d->since;
     }
     json_object_set_new(row, "at_stake", json_integer((json_int_t)at_stake));
-    if (money_fen(sum) != 0) json_object_set_new(row, "amount", board_money_json(sum));
-    if (since.year != 0) json_object_set_new(row, "since", board_date_json(since));
+    if (money_fen(sum) != 0) json_object_set_new(row, "amount", json_of_money(sum));
+    if (since.year != 0) json_object_set_new(row, "since", json_of_date_or_null(since));
 }
 
 /* A row is nobody's as long as one of its duties is. */
@@ -130,8 +131,7 @@ static enum gz_err set_words(const struct duty_row *r, json_t *row)
     TRY(duty_row_link(r, &link));
     json_object_set_new(row, "says", json_stringn((const char *)says.p, says.n));
     json_object_set_new(row, "act", json_string(duty_row_act(r)));
-    json_object_set_new(row, "to",
-                        link.n == 0 ? json_null() : json_stringn((const char *)link.p, link.n));
+    json_object_set_new(row, "to", json_of_bytes_or_null(buf_bytes(&link)));
     json_object_set_new(row, "kind",
                         json_string(d->is_waiting && d->task < DAY_TASK_KINDS
                                         ? duty_way_of_task(d->task)->kind
@@ -158,10 +158,10 @@ static enum gz_err append_row(const struct duty_row *r, json_t *rows)
     (r->n == 1 ? duty_own_key : duty_row_key)(d, key);
     json_t *row =
         json_pack("{s:s, s:s, s:s, s:o, s:s?, s:I, s:b, s:b, s:b, s:b}", "key", key, "group",
-                  groups[d->group].name, "code", d->code, "on", board_date_json(d->on), "level",
-                  levels[d->urgency], "n", (json_int_t)r->n, "is_change", d->group == DUTIES_CHANGE,
-                  "is_court", d->group == DUTIES_COURT, "is_waiting", d->is_waiting, "is_shared",
-                  d->is_shared);
+                  groups[d->group].name, "code", d->code, "on", json_of_date_or_null(d->on),
+                  "level", levels[d->urgency], "n", (json_int_t)r->n, "is_change",
+                  d->group == DUTIES_CHANGE, "is_court", d->group == DUTIES_COURT, "is_waiting",
+                  d->is_waiting, "is_shared", d->is_shared);
     if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
     set_figures(r, row);
     set_owner(r, row);

@@ -6,6 +6,7 @@
 #include "app/litigation/board/board_value.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/day_task.h"
 
 enum { DAY_S = 24 * 3600 };
@@ -74,10 +75,10 @@ static json_t *task_link(const struct day_task *t)
 
 static json_t *task_json(const struct day_task *t)
 {
-    json_t *amount = money_fen(t->amount) == 0 ? json_null() : board_money_json(t->amount);
+    json_t *amount = money_fen(t->amount) == 0 ? json_null() : json_of_money(t->amount);
     return json_pack("{s:s, s:I, s:o, s:o, s:o, s:s, s:o, s:s, s:o}", "kind",
-                     day_task_name(t->kind), "n", (json_int_t)t->n, "due", board_date_json(t->due),
-                     "since", board_date_json(t->since), "title",
+                     day_task_name(t->kind), "n", (json_int_t)t->n, "due",
+                     json_of_date_or_null(t->due), "since", json_of_date_or_null(t->since), "title",
                      json_sprintf("%zu %s", t->n, day_task_title(t->kind)), "consequence",
                      day_task_consequence(t->kind), "amount", amount, "act", day_task_act(t->kind),
                      "link", task_link(t));
@@ -203,10 +204,10 @@ static json_t *answer_json(const struct today *t)
     const struct date day = t->duties->today;
     const size_t      must =
         duty_count_between(t->duties, SHOW_MINE, INT64_MIN, date_to_days(day)).duties;
-    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o}", "today", board_date_json(day), "must",
-                     (json_int_t)must, "groups", groups_json(&t->tasks), "jobs", jobs_json(t),
-                     "since", since_json(t), "batches", board_batches_json(&t->batches), "counts",
-                     counts_json(&t->tasks));
+    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o}", "today", json_of_date_or_null(day),
+                     "must", (json_int_t)must, "groups", groups_json(&t->tasks), "jobs",
+                     jobs_json(t), "since", since_json(t), "batches",
+                     board_batches_json(&t->batches), "counts", counts_json(&t->tasks));
 }
 
 static void add_suit_tasks(struct today *t)

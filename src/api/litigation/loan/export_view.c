@@ -8,6 +8,7 @@
 #include "base/beijing.h"
 #include "compliance/masking.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { EXPORTS_LISTED_S = 90 * 86400 };
 
@@ -94,10 +95,8 @@ static enum gz_err add_open_details(const struct export_work *w, const struct ex
                                     json_t *item)
 {
     DEFER(buf_fini) struct buf selection = {0};
-    char                       due[DATE_TEXT_SIZE];
     size_t                     place = 0;
-    json_object_set_new(item, "due",
-                        json_string(date_encode(date_in_beijing(export_deadline(x)), due)));
+    json_object_set_new(item, "due", json_of_date(date_in_beijing(export_deadline(x))));
     if (may_move_export(w, x, EXPORT_TAKEN)) json_object_set_new(item, "has_file", json_true());
     TRY(export_request_get(w->l->db, x->id, &(struct export_request){0}, &selection));
     for (struct bytes rest = buf_bytes(&selection), records; rest.n > 0;)

@@ -14,15 +14,10 @@
 #include "app/loan/my_loan.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/masked_text.h"
 #include "store/litigation/suit.h"
-
-static json_t *json_of_text(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
 
 /* --- how it stands ---------------------------------------------------------------------------- */
 
@@ -65,7 +60,7 @@ static void set_debt_and_stage(const struct litigation *l, const struct loan_fac
     DEFER(suit_fini) struct suit                  s = {0};
     if (loan_history_count(l, f, today, &history) != GZ_OK) return;
     json_t *owed = debt_full_json(history, NULL, today);
-    if (json_is_true(json_object_get(owed, "is_sold"))) set_sale(f, history, owed);
+    if (json_member_flag(owed, "is_sold")) set_sale(f, history, owed);
     json_object_set_new(row, "owed", owed);
     if (suit_of_matter(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING)
         (void)(suit_stage_set(l->db, &s, history, today, row) == GZ_OK);
@@ -84,12 +79,12 @@ json_t *loan_row_json(const struct litigation *l, const struct loan_facts *f, bo
                       ? standing_json(&m, today)
                       : json_pack("{s:s, s:s}", "state",
                                   contract == NULL ? "无合同记录" : "无法计算欠款", "tone", "warn");
-    json_object_update_new(row, json_pack("{s:s, s:o, s:o, s:o, s:o*}", "id", f->matter, "borrower",
-                                          json_of_text(loan_fact(f, contract, "borrower.name")),
-                                          "contract_no",
-                                          json_of_text(loan_fact(f, numbered, "contract_no")),
-                                          "sub_branch", json_of_text(loan_lent_by(f, "sub_branch")),
-                                          "left", is_counted ? json_money(m.left) : NULL));
+    json_object_update_new(
+        row, json_pack("{s:s, s:o, s:o, s:o, s:o*}", "id", f->matter, "borrower",
+                       json_of_bytes(loan_fact(f, contract, "borrower.name")), "contract_no",
+                       json_of_bytes(loan_fact(f, numbered, "contract_no")), "sub_branch",
+                       json_of_bytes(loan_lent_by(f, "sub_branch")), "left",
+                       is_counted ? json_of_money(m.left) : NULL));
     if (is_whole) set_debt_and_stage(l, f, today, row);
     return row;
 }
@@ -179,10 +174,10 @@ static json_t *record_line_json(const struct litigation *l, const struct loan_fa
         (void)time_encode((struct time){.s = t.s}, BEIJING_MINUTES, at);
     else if (date_decode(loan_fact(f, r, "occurred_at"), &day) == GZ_OK) (void)date_encode(day, at);
     if (say_record(catalog_kind(l->bank->catalog, r->kind), f, r, &says) != GZ_OK) return NULL;
-    return json_pack("{s:o, s:o, s:o, s:s, s:o, s:b, s:o*}", "id", json_of_text(r->id), "kind",
-                     json_of_text(r->kind), "what",
-                     json_of_text(r->kind_label.n > 0 ? r->kind_label : r->kind), "at", at, "says",
-                     json_of_text(buf_bytes(&says)), "is_corrected", r->corrected_by.n > 0,
+    return json_pack("{s:o, s:o, s:o, s:s, s:o, s:b, s:o*}", "id", json_of_bytes(r->id), "kind",
+                     json_of_bytes(r->kind), "what",
+                     json_of_bytes(r->kind_label.n > 0 ? r->kind_label : r->kind), "at", at, "says",
+                     json_of_bytes(buf_bytes(&says)), "is_corrected", r->corrected_by.n > 0,
                      "fixing", fixing_of(l, f, r, t));
 }
 
@@ -198,8 +193,8 @@ static json_t *repaid_json(const struct loan_facts *f)
          e < c.counted.entries + c.counted.entries_n; e++)
         if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS)
             all = loan_sums_add(all, loan_sums_of(e));
-    return json_pack("{s:o, s:o}", "principal", json_money(money_of_fen(all.principal)), "interest",
-                     json_money(money_of_fen(loan_sums_total(all) - all.principal)));
+    return json_pack("{s:o, s:o}", "principal", json_of_money(money_of_fen(all.principal)),
+                     "interest", json_of_money(money_of_fen(loan_sums_total(all) - all.principal)));
 }
 
 static json_t *people_json(const struct loan_facts *f)
@@ -211,10 +206,10 @@ static json_t *people_json(const struct loan_facts *f)
         const struct bytes role = loan_fact(f, r, "role");
         if (!record_holds(f, r, "loan.party")) continue;
         json_array_append_new(
-            list, json_pack("{s:o, s:o, s:o, s:o}", "record", json_of_text(r->id), "role",
-                            json_of_text(bytes_eq(role, own) ? BYTES_LIT("借款人") : role), "name",
-                            json_of_text(loan_fact(f, r, "name")), "phone",
-                            json_of_text(loan_fact(f, r, "phone"))));
+            list, json_pack("{s:o, s:o, s:o, s:o}", "record", json_of_bytes(r->id), "role",
+                            json_of_bytes(bytes_eq(role, own) ? BYTES_LIT("借款人") : role), "name",
+                            json_of_bytes(loan_fact(f, r, "name")), "phone",
+                            json_of_bytes(loan_fact(f, r, "phone"))));
     }
     return list;
 }
@@ -222,11 +217,9 @@ static json_t *people_json(const struct loan_facts *f)
 static json_t *awaited_statuses_json(struct db *db, const struct loan_facts *f)
 {
     DEFER(json_unref) json_t *entries = NULL;
-    const json_t             *entry;
-    size_t                    i;
     if (entered_events_read(db, f, &entries) != GZ_OK) return NULL;
     json_t *list = json_array();
-    json_array_foreach(entries, i, entry)
+    JSON_EACH(entry, entries)
         if (entered_status(entry) != NULL && json_member_is(entry, "state", "waits"))
             json_array_append_new(list, json_string(entered_status(entry)));
     return list;
@@ -243,7 +236,7 @@ json_t *loan_page_json(const struct litigation *l, const struct loan_facts *f,
         json_array_append_new(records, record_line_json(l, f, &f->rows.records[i]));
     return json_pack(
         "{s:o, s:o, s:s*, s:o, s:o*, s:o, s:o*, s:o}", "loan", loan_row_json(l, f, true, today),
-        "ends_on", json_of_text(loan_fact(f, loan_fact_record(f, "loan.contract", 0), "term.end")),
+        "ends_on", json_of_bytes(loan_fact(f, loan_fact_record(f, "loan.contract", 0), "term.end")),
         "suit", has_suit ? s.reference : NULL, "records", records, "repaid", repaid_json(f),
         "people", people_json(f), "awaits_review", awaited_statuses_json(l->db, f), "additions",
         account_may(who, ACT_SUIT_MEND) ? addition_acts_json(l, f, today) : json_array());
@@ -259,7 +252,7 @@ static json_t *author_json(struct db *db, const struct voucher_record *r)
         account_get(db, voucher_recorded(r, BYTES_LIT("collected_by")), &a) == GZ_OK)
         return json_string(a.person);
     const struct bytes system = voucher_recorded(r, BYTES_LIT("source_system"));
-    return json_of_text(system.n > 0 ? system : r->source);
+    return json_of_bytes(system.n > 0 ? system : r->source);
 }
 
 static json_t *correction_json(struct db *db, const struct kind_field *field,
@@ -270,7 +263,7 @@ static json_t *correction_json(struct db *db, const struct kind_field *field,
     return json_pack("{s:o, s:o, s:o, s:o}", "before", record_text_json(field, now->original), "by",
                      author_json(db, now->by), "at",
                      record_text_json(&moment, voucher_recorded(now->by, BYTES_LIT("occurred_at"))),
-                     "why", json_of_text(voucher_recorded(now->by, BYTES_LIT("reason"))));
+                     "why", json_of_bytes(voucher_recorded(now->by, BYTES_LIT("reason"))));
 }
 
 /* A time and its day field have one value: the page shows it under the field whose type fits. */
@@ -288,17 +281,17 @@ json_t *loan_record_json(const struct litigation *l, const struct loan_facts *f,
     json_t            *fields = json_array();
     for (size_t i = 0; kind != NULL && i < kind->fields_n; i++) {
         const struct kind_field  *field = &kind->fields[i];
-        DEFER(json_unref) json_t *name = json_of_text(field->name);
+        DEFER(json_unref) json_t *name = json_of_bytes(field->name);
         const struct voucher_text now = loan_value(f, r, json_string_value(name));
         if (is_other_form_of_time(field, now.text)) continue;
         json_t *act =
             account_may(who, ACT_SUIT_MEND) ? correction_act_json(kind, field, f, r) : NULL;
         if (now.text.n == 0 && act == NULL) continue;
         json_array_append_new(fields, json_pack("{s:O, s:o, s:o, s:o*, s:o*}", "name", name,
-                                                "label", json_of_text(field->label), "text",
+                                                "label", json_of_bytes(field->label), "text",
                                                 record_text_json(field, now.text), "corrected",
                                                 correction_json(l->db, field, &now), "act", act));
     }
     return json_pack("{s:o, s:o, s:o}", "from", author_json(l->db, r), "event",
-                     json_of_text(r->event), "fields", fields);
+                     json_of_bytes(r->event), "fields", fields);
 }

@@ -3,20 +3,15 @@
 #include <string.h>
 
 #include "api/page_act.h"
+#include "app/litigation/history/loan_history.h"
 #include "app/litigation/notice/letter_effect.h"
 #include "app/litigation/notice/letter_text.h"
 #include "app/litigation/notice/write_letters.h"
-#include "app/litigation/history/loan_history.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "document/paper_parts.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
-
-static json_t *notice_text_json(struct bytes text)
-{
-    return text.n == 0 ? NULL : json_stringn((const char *)text.p, text.n);
-}
+#include "host/json_value.h"
 
 /* NoticeRow. since is taken over. */
 static json_t *notice_row_json(const json_t *letter, enum letter_state state, json_t *since)
@@ -44,7 +39,7 @@ struct notice_listing {
 
 static enum letter_state listed_state(const json_t *letter)
 {
-    return (enum letter_state)json_integer_value(json_object_get(letter, "state"));
+    return (enum letter_state)json_member_int(letter, "state");
 }
 
 /* Rows come by their last day, so the first that is noted is the earliest. A letter that has
@@ -251,10 +246,10 @@ static json_t *sending_json(const struct opened_letter *o)
     if (r == NULL) return NULL;
     const struct voucher_record *newest = o->course.outcome != NULL ? o->course.outcome : r;
     return json_pack("{s:o*, s:o*, s:o*, s:o, s:b}", "channel",
-                     notice_text_json(loan_fact(&o->facts, r, "channel")), "target",
-                     notice_text_json(loan_fact(&o->facts, r, "target")), "tracking",
-                     notice_text_json(loan_fact(&o->facts, r, "delivery_source")), "record",
-                     notice_text_json(newest->id), "is_reported",
+                     json_of_bytes_if_any(loan_fact(&o->facts, r, "channel")), "target",
+                     json_of_bytes_if_any(loan_fact(&o->facts, r, "target")), "tracking",
+                     json_of_bytes_if_any(loan_fact(&o->facts, r, "delivery_source")), "record",
+                     json_of_bytes_if_any(newest->id), "is_reported",
                      o->course.vague_report != NULL && o->course.state != LETTER_ARRIVED);
 }
 
@@ -262,10 +257,8 @@ static json_t *sending_json(const struct opened_letter *o)
  */
 static json_t *line_kinds_json(const json_t *rows)
 {
-    json_t       *all = json_array();
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(rows, i, row) {
+    json_t *all = json_array();
+    JSON_EACH(row, rows) {
         const char  *text = json_string_value(json_array_get(row, 1));
         json_t      *kinds = json_array();
         struct bytes rest = bytes_str(text == NULL ? "" : text), line;
@@ -290,13 +283,13 @@ enum gz_err notice_json(const struct letter_desk *d, const struct opened_letter 
             ? letter_effect_reached(history, o->letter, today, &effect)
             : letter_effect_to_come(history, o->letter, today, &due, &effect));
     DEFER(json_unref)
-    json_t *page = notice_row_json(o->letter, o->course.state, json_day(o->course.since));
+    json_t *page = notice_row_json(o->letter, o->course.state, json_of_date(o->course.since));
     for (size_t i = 0; i < COUNT_OF(members); i++)
         json_object_set(page, members[i], json_object_get(o->letter, members[i]));
     json_object_set_new(page, "line_kinds", line_kinds_json(json_object_get(o->letter, "rows")));
     json_t *more = json_pack(
-        "{s:o, s:o*, s:s*, s:o*, s:o}", "effect", notice_text_json(buf_bytes(&effect)), "due",
-        due.year == 0 ? NULL : json_day(due), "outdated", why_outdated(o, history, today), "sent",
+        "{s:o, s:o*, s:s*, s:o*, s:o}", "effect", json_of_bytes_if_any(buf_bytes(&effect)), "due",
+        json_of_date_if_any(due), "outdated", why_outdated(o, history, today), "sent",
         sending_json(o), "acts",
         account_may(d->who, ACT_NOTICE_WRITE) ? notice_acts_json(o, history, today) : json_array());
     if (json_object_update_new(page, more) != 0) return GZ_MEMORY;

@@ -15,8 +15,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 enum { DAY_MS = 24 * 3600 * 1000 };
@@ -47,9 +47,8 @@ static enum gz_err open_scan(const struct litigation *l, const struct scanned_pa
 
 static size_t count_doubts(const json_t *fields)
 {
-    const json_t *f;
-    size_t        i, n = 0;
-    json_array_foreach(fields, i, f) n += !recognition_field_is_sure(f);
+    size_t n = 0;
+    JSON_EACH(f, fields) n += !recognition_field_is_sure(f);
     return n;
 }
 
@@ -254,8 +253,7 @@ static enum gz_err show_picture(const struct scan_view *v, const struct scanned_
     const json_t *shown = page == 0 ? NULL : json_array_get(pages, page - 1);
     if (shown == NULL) return GZ_MISSING;
     TRY(recognition_picture(buf_bytes(&file), (unsigned)page,
-                            (unsigned)json_integer_value(json_object_get(shown, "turn")),
-                            &reply->body));
+                            (unsigned)json_member_int(shown, "turn"), &reply->body));
     reply->content_type = "image/jpeg";
     reply->status = 200;
     return GZ_OK;
@@ -300,7 +298,7 @@ static enum gz_err decide_scan(void *ctx, struct page_call *call, scan_decision 
     DEFER(json_unref) json_t                      *a = json_object();
     DEFER(scanned_paper_fini) struct scanned_paper p = {0};
     DEFER(litigation_give) struct litigation      *l = NULL;
-    const int64_t id = json_integer_value(json_object_get(call->body, "id"));
+    const int64_t                                  id = json_member_int(call->body, "id");
     TRY(litigation_take(page->site->pool, &l, &call->why));
     const struct scan_view v = {l, call, NULL, 0};
     TRY(admit_paper(&v, id, &p, &call->why));

@@ -5,8 +5,8 @@
 #include "app/litigation/settlement/settlement_plan.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { ENDED_LISTED_DAYS = 30 };
 enum settlement_group { GROUP_MINE, GROUP_OTHERS, GROUP_RUNNING, GROUP_ENDED, GROUPS_N };
@@ -124,7 +124,7 @@ json_t *settlement_panel_json(const struct checked_settlement *c, const struct a
     return json_pack(
         "{s:o, s:s, s:s, s:s, s:o*, s:b, s:o, s:o}", "terms", settlement_terms_json(&c->s), "state",
         words.state, "tone", words.tone, "next", words.next, "owed",
-        c->debt.basis == DEBT_UNKNOWN ? NULL : json_money(money_of_fen(c->debt.sums.total)),
+        c->debt.basis == DEBT_UNKNOWN ? NULL : json_of_money(money_of_fen(c->debt.sums.total)),
         "is_doubtful", c->debt.is_doubtful, "acts", acts, "story", settlement_story_json(&c->s));
 }
 
@@ -195,10 +195,10 @@ static enum gz_err list_settlement(void *ctx, const struct loan_settlement *s,
     json_t                       *acts = settlement_acts_json(s, x->who), *due = NULL, *says = NULL;
     (void)lent_by;
     if (settlement_has_offer(s)) {
-        due = json_day(settlement_answer_by(&s->machine.newest));
+        due = json_of_date(settlement_answer_by(&s->machine.newest));
         says = yuan_words("合计 ", s->machine.newest.sum);
     } else if (settlement_is_running(s) && next.place != 0) {
-        due = json_day(next.on);
+        due = json_of_date(next.on);
         says = yuan_words("本期待还 ", next.left);
     }
     x->running += settlement_is_running(s);

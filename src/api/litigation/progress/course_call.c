@@ -4,7 +4,7 @@
 #include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 void course_call_fini(struct course_call *c)
@@ -56,14 +56,12 @@ static enum gz_err read_coming_hearing(const struct suits_page *p, const struct 
 enum gz_err course_call_open(const struct suits_page *p, struct page_call *call, const char *suit,
                              struct course_call *out)
 {
-    const json_t *row;
-    size_t        i;
     TRY(suits_page_check(p, call));
     TRY(litigation_take(p->site->pool, &out->l, &call->why));
     const enum gz_err e = read_named_suit(out, call, suit);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);
-    json_array_foreach(out->loan.rows, i, row)
+    JSON_EACH(row, out->loan.rows)
         if (json_member_is(row, "code", "hearing") && json_member_is(row, "suit", out->reference))
             return read_coming_hearing(p, call, row, out);
     return GZ_OK;

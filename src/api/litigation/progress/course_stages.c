@@ -5,12 +5,12 @@
 #include "api/page_act.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/suit_stage.h"
+#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/judgment.h"
-#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* While one stage is composed. It is shown once it has a state or a step. */
 struct stage {
@@ -36,9 +36,7 @@ static bool is_suit_row(const struct stage *g, const json_t *row, const char *co
 /* party NULL: whoever's. Borrowed; NULL: there is none. */
 static const json_t *find_suit_row(const struct stage *g, const char *code, const char *party)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(g->s->offer.loan->rows, i, row)
+    JSON_EACH(row, g->s->offer.loan->rows)
         if (is_suit_row(g, row, code) && (party == NULL || json_member_is(row, "party", party)))
             return row;
     return NULL;
@@ -217,9 +215,9 @@ static void compose_service(struct stage *g)
 
 static void compose_preservation(struct stage *g)
 {
-    const json_t *row, *first = NULL;
-    size_t        i, frozen = 0;
-    json_array_foreach(g->s->offer.loan->rows, i, row) {
+    const json_t *first = NULL;
+    size_t        frozen = 0;
+    JSON_EACH(row, g->s->offer.loan->rows) {
         if (!is_suit_row(g, row, "renew")) continue;
         const bool is_over = json_member_is(row, "state", "over");
         frozen += !is_over;
@@ -242,7 +240,7 @@ static void compose_preservation(struct stage *g)
 static void compose_coming_hearing(struct stage *g, const json_t *hearing)
 {
     const char *goer = json_member_str(hearing, "goer"), *clash = json_member_str(hearing, "clash");
-    const bool  is_moved = json_is_true(json_object_get(hearing, "is_moved"));
+    const bool  is_moved = json_member_flag(hearing, "is_moved");
     set_state(g,
               clash[0] != 0  ? "bad"
               : goer[0] == 0 ? "warn"

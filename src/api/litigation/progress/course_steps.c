@@ -7,13 +7,13 @@
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/history/entered_form.h"
-#include "app/litigation/suit/held_suit.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/held_suit.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
 /* The codes of the docket, the events that are entered and the rights that are waived. */
@@ -80,20 +80,17 @@ const char *course_entry_party(const struct course_source *s, const struct docke
 /* One that the bank has not fetched yet has no address. */
 static json_t *entry_papers(const struct course_source *s, const struct docket_entry *entry)
 {
-    json_t       *list = json_array();
-    const json_t *file;
-    size_t        i;
-    json_array_foreach(json_object_get(stored_entry(s, entry), "files"), i, file) {
+    json_t *list = json_array();
+    JSON_EACH(file, json_object_get(stored_entry(s, entry), "files")) {
         if (json_member_is(file, "slot", PARTY_CONTENT_SLOT)) continue;
-        const json_int_t number =
-            json_integer_value(json_object_get(s->papers, json_member_str(file, "sm3")));
-        const char *name = json_member_str(file, "name");
-        json_t     *href = number == 0 ? NULL
-                                       : json_sprintf("/api/filings/papers/%s/%lld", s->reference,
-                                                      (long long)number);
-        json_t     *pdf = json_member_is(file, "slot", "report")
-                              ? json_sprintf("/api/filings/papers/%s/report.pdf", s->reference)
-                              : NULL;
+        const json_int_t number = json_member_int(s->papers, json_member_str(file, "sm3"));
+        const char      *name = json_member_str(file, "name");
+        json_t          *href = number == 0 ? NULL
+                                            : json_sprintf("/api/filings/papers/%s/%lld", s->reference,
+                                                           (long long)number);
+        json_t          *pdf = json_member_is(file, "slot", "report")
+                                   ? json_sprintf("/api/filings/papers/%s/report.pdf", s->reference)
+                                   : NULL;
         json_array_append_new(list,
                               json_pack("{s:s, s:o*, s:o*}", "name", name[0] == 0 ? "文书" : name,
                                         "href", href, "report_pdf", pdf));
@@ -117,7 +114,7 @@ static void set_hearing_time(const struct course_source *s, const struct docket_
     const struct date on = entry->when_day;
     const char       *room = entry->room;
     char              text[TIME_TEXT_SIZE];
-    if (on.year != 0) json_object_set_new(step, "on", board_date_json(on));
+    if (on.year != 0) json_object_set_new(step, "on", json_of_date_or_null(on));
     json_object_set_new(step, "what",
                         json_sprintf("%s%s%s",
                                      is_hearing_moved(s, entry) ? "原定开庭（已改期）" : "排定开庭",
@@ -141,8 +138,8 @@ json_t *course_step_json(const struct course_source *s, const struct docket_entr
     const char       *words = docket_entry_words(s->labels, entry);
     const struct date on = entry->on;
     json_t           *step =
-        json_pack("{s:o*, s:s, s:o, s:o}", "on", on.year == 0 ? NULL : board_date_json(on), "what",
-                  words[0] != 0 ? words : entry->code_name, "says",
+        json_pack("{s:o*, s:s, s:o, s:o}", "on", on.year == 0 ? NULL : json_of_date_or_null(on),
+                  "what", words[0] != 0 ? words : entry->code_name, "says",
                   docket_entry_details(json_object_get(s->held, "status"), entry,
                                        entry_participants(s, entry)),
                   "papers", entry_papers(s, entry));
@@ -178,10 +175,8 @@ static void add_entered_step(const struct course_source *s, const json_t *entry,
 
 json_t *course_steps_json(const struct course_source *s)
 {
-    json_t       *stages = json_object();
-    const json_t *entry;
-    size_t        i;
+    json_t *stages = json_object();
     DOCKET_EACH(e, &s->docket) put_step(stages, stage_of_entry(s, e), course_step_json(s, e));
-    json_array_foreach(s->offer.loan->entries, i, entry) add_entered_step(s, entry, stages);
+    JSON_EACH(entry, s->offer.loan->entries) add_entered_step(s, entry, stages);
     return stages;
 }

@@ -6,13 +6,13 @@
 #include "api/page_act.h"
 #include "app/litigation/board/row_motion.h"
 #include "app/litigation/board/suit_stage.h"
+#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/deadline/enter_event.h"
 #include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/entered_form.h"
-#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* letter: the kind of notice that saves the day. giving_up: NULL, it is not offered. */
 static const struct row_way {
@@ -73,10 +73,8 @@ static json_t *suit_choices(const struct deadline_offer *o, const char *event)
 
 static json_t *frozen_things(const struct loan_deadlines *loan)
 {
-    json_t       *list = json_array();
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(loan->rows, i, row)
+    json_t *list = json_array();
+    JSON_EACH(row, loan->rows)
         if (strcmp(json_member_str(row, "code"), "renew") == 0)
             json_array_append_new(list,
                                   entered_words(loan->history, row, entered_member_of("thing")));

@@ -3,8 +3,8 @@
 #include "api/page_act.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* --- one suit after the other ----------------------------------------------------------------- */
 
@@ -81,9 +81,7 @@ void deadline_suits_ask_overruled(const struct deadline_offer *o, const char *re
                                   json_t *asks)
 {
     const struct loan_history *history = o->loan->history;
-    const json_t              *entry;
-    size_t                     i;
-    json_array_foreach(o->loan->entries, i, entry) {
+    JSON_EACH(entry, o->loan->entries) {
         if (!json_member_is(entry, "event", "abroad") ||
             !json_member_is(entry, "suit", reference) || !json_member_is(entry, "state", "counts"))
             continue;

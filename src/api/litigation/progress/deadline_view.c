@@ -3,16 +3,16 @@
 #include <string.h>
 
 #include "api/litigation/progress/deadline_suits.h"
-#include "app/litigation/history/debt_json.h"
 #include "app/litigation/board/row_motion.h"
+#include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/entered_form.h"
-#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/deadline/deadline_code.h"
 #include "store/litigation/motion_row.h"
 
@@ -67,10 +67,8 @@ static void set_written_motion(json_t *words, const json_t *row, json_t *shown)
 
 static json_t *rows_json(struct db *db, const struct deadline_offer *o)
 {
-    json_t       *list = json_array();
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(o->loan->rows, i, row) {
+    json_t *list = json_array();
+    JSON_EACH(row, o->loan->rows) {
         json_t *shown = row_json(o->loan->history, row);
         json_object_set_new(shown, "acts", deadline_acts_of_row(o, row));
         set_written_motion(motion_words(db, o->loan->history, row), row, shown);
@@ -82,9 +80,7 @@ static json_t *rows_json(struct db *db, const struct deadline_offer *o)
 /* suit NULL: of any. */
 static bool has_row(const json_t *rows, const char *code, const char *suit)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(rows, i, row)
+    JSON_EACH(row, rows)
         if (json_member_is(row, "code", code) &&
             (suit == NULL || json_member_is(row, "suit", suit)))
             return true;
@@ -163,7 +159,7 @@ json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o, cons
     const json_t              *row = is_status ? NULL : find_row_of(o->loan->rows, entry);
     const struct known_sum     owed = debt_total(history, NULL, history->day);
     return json_pack("{s:s, s:s, s:o*, s:o, s:o*, s:b}", "loan", o->loan->facts.matter, "borrower",
-                     history->borrower, "total", owed.is_known ? json_money(owed.sum) : NULL,
+                     history->borrower, "total", owed.is_known ? json_of_money(owed.sum) : NULL,
                      "entry", entry_json(db, o, entry), "row",
                      row == NULL ? NULL : row_json(history, row), "is_status", is_status);
 }
@@ -269,11 +265,8 @@ static json_t *ends_json(const struct loan_history *history)
 
 json_t *deadline_view_json(struct db *db, const struct deadline_offer *o)
 {
-    json_t       *entered = json_array();
-    const json_t *entry;
-    size_t        i;
-    json_array_foreach(o->loan->entries, i, entry)
-        json_array_append_new(entered, entry_json(db, o, entry));
+    json_t *entered = json_array();
+    JSON_EACH(entry, o->loan->entries) json_array_append_new(entered, entry_json(db, o, entry));
     return json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "loan", o->loan->facts.matter, "rows",
                      rows_json(db, o), "asks", questions_json(o), "ends",
                      ends_json(o->loan->history), "suits", deadline_suits_json(db, o->loan),

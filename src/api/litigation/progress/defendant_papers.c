@@ -7,8 +7,8 @@
 #include "app/response.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/case/answer_extension.h"
 #include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
@@ -108,7 +108,7 @@ static bool is_paper_late(const struct course_source *s, const struct docket_ent
     if (!docket_is(e, DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION)) || served == NULL ||
         served->on.year == 0 ||
         date_decode(json_member_bytes(stored, "came_on"), &came_on) != GZ_OK)
-        return json_is_true(json_object_get(stored, "late"));
+        return json_member_flag(stored, "late");
     return date_to_days(came_on) >
            date_to_days(answer_last_day(&s->docket, e->party, served->on).date);
 }

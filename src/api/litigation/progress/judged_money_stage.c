@@ -1,8 +1,8 @@
 /* The stage 收回的钱: what came in, and what is left. */
 #include "api/litigation/progress/judged_stages.h"
 #include "app/litigation/history/judgment.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static json_t *item_of_money(const json_t *row, json_t *says)
 {
@@ -13,9 +13,7 @@ static json_t *item_of_money(const json_t *row, json_t *says)
 
 static void add_booked_items(const struct judged_offer *o, const json_t *transfer, json_t *items)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(json_object_get(transfer, "booked"), i, row) {
+    JSON_EACH(row, json_object_get(transfer, "booked")) {
         json_t *item = item_of_money(row, json_string("核心系统报送的还款，视为同一笔款项"));
         const struct page_act apart = {
             .key = "apart",
@@ -82,13 +80,11 @@ static void add_money_notes(const json_t *debt, json_t *stage)
 
 static void add_party_notes(const json_t *debt, json_t *stage)
 {
-    const json_t *one;
-    size_t        i;
     if (json_object_get(debt, "stopped_on") != NULL)
         judged_stage_say(stage,
                          judged_day_words("借款人破产，利息自", json_member_str(debt, "stopped_on"),
                                           "起停止计算。"));
-    json_array_foreach(json_object_get(debt, "liable"), i, one) {
+    JSON_EACH(one, json_object_get(debt, "liable")) {
         const char *name = json_member_str(one, "name");
         if (json_object_get(one, "bankrupt_on") != NULL)
             judged_stage_say(
@@ -131,7 +127,7 @@ void judged_stage_of_money(const struct judged_offer *o, json_t *stage)
     const int64_t             recovered = judgment_fen(debt, "recovered");
     DEFER(json_unref) json_t *sum = judged_yuan_words("已收回 ", recovered, "");
     if (recovered == 0 && judged_is_untouched(o)) return;
-    if (json_is_true(json_object_get(debt, "is_paid"))) {
+    if (json_member_flag(debt, "is_paid")) {
         judged_stage_set(stage, "ok", "已清偿", json_member_str(debt, "paid_on"));
         judged_stage_say(stage, judged_yuan_words("起诉后累计收回 ", recovered, "。"));
     } else {

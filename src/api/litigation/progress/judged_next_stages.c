@@ -5,15 +5,13 @@
 #include "api/litigation/progress/judged_stages.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* The bank's own row of last days. NULL: there is none. */
 static const json_t *find_bank_row(const struct judged_offer *o, const char *code)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(o->loan->rows, i, row)
+    JSON_EACH(row, o->loan->rows)
         if (json_member_is(row, "code", code) && json_member_is(row, "who", "bank") &&
             json_member_is(row, "suit", o->suit.reference))
             return row;
@@ -48,9 +46,7 @@ static void offer_waiver(const struct judged_offer *o, const json_t *row, json_t
 {
     DEFER(json_unref)
     json_t *acts = deadline_acts_of_row(&(struct deadline_offer){o->loan, o->who, NULL}, row);
-    json_t *act;
-    size_t  i;
-    json_array_foreach(acts, i, act)
+    JSON_EACH(act, acts)
         if (json_member_is(act, "key", "waive"))
             json_array_append(json_object_get(stage, "acts"), act);
 }
@@ -60,8 +56,8 @@ static void offer_waiver(const struct judged_offer *o, const json_t *row, json_t
 static void ask_about_appeal(const struct judged_offer *o, const json_t *row, json_t *stage)
 {
     const json_t *debt = o->suit.debt;
-    const bool    is_waiting = json_is_true(json_object_get(row, "waits_for_review"));
-    const bool    is_less = json_is_true(json_object_get(debt, "is_less"));
+    const bool    is_waiting = json_member_flag(row, "waits_for_review");
+    const bool    is_less = json_member_flag(debt, "is_less");
     const int64_t less = judgment_fen(json_object_get(debt, "asked"), "total") -
                          judgment_fen(json_object_get(debt, "given"), "total");
     judged_stage_set(stage, is_waiting ? "info" : "warn",
@@ -82,7 +78,7 @@ void judged_stage_of_appeal(const struct judged_offer *o, json_t *stage)
     const struct loan_event *waiver = find_suit_event(o, EVENT_WAIVED, "appeal");
     const bool is_appealed = suit_progress_is_appealed(o->suit.history, o->suit.reference);
     const bool is_in_force = json_object_get(debt, "effective_on") != NULL;
-    if (json_is_true(json_object_get(debt, "is_second")))
+    if (json_member_flag(debt, "is_second"))
         judged_stage_set(stage, "ok", "二审结束，不能再上诉", NULL);
     else if (json_member_is(debt, "paper", SETTLEMENT_PAPER)) return;
     else if (row != NULL) ask_about_appeal(o, row, stage);
@@ -104,9 +100,7 @@ void judged_stage_of_appeal(const struct judged_offer *o, json_t *stage)
 static void add_lead_items(const struct judged_offer *o, json_t *stage)
 {
     static const struct page_act add = {.key = "lead", .name = "登记财产线索"};
-    const json_t                *lead;
-    size_t                       i;
-    json_array_foreach(json_object_get(o->suit.debt, "leads"), i, lead) {
+    JSON_EACH(lead, json_object_get(o->suit.debt, "leads")) {
         json_t *item = json_pack("{s:s, s:s++, s:[]}", "key", json_member_str(lead, "record"),
                                  "says", json_member_str(lead, "party"), "的财产线索：",
                                  json_member_str(lead, "says"), "acts");
@@ -135,7 +129,7 @@ static void ask_about_enforcing(const struct judged_offer *o, const struct loan_
 {
     const json_t *debt = o->suit.debt, *row = find_bank_row(o, "enforce");
     const int32_t from = judgment_day(debt, "enforce_from");
-    const bool    is_entered = json_is_true(json_object_get(debt, "is_entered"));
+    const bool    is_entered = json_member_flag(debt, "is_entered");
     const bool    is_due =
         json_object_get(debt, "effective_on") != NULL && from <= date_to_days(o->suit.today);
     const bool is_waived = row == NULL && find_suit_event(o, EVENT_WAIVED, "enforce") != NULL;
@@ -144,7 +138,7 @@ static void ask_about_enforcing(const struct judged_offer *o, const struct loan_
         judged_stage_set(stage, "wait", "终结本次执行", day_text(loan_event_on(step)).text);
         judged_stage_say(stage, json_string("法院未查到财产。发现财产后可随时申请恢复执行。"));
     } else if (is_waived) judged_stage_set(stage, "wait", "本行决定不申请", NULL);
-    else if (json_is_true(json_object_get(row, "waits_for_review")))
+    else if (json_member_flag(row, "waits_for_review"))
         judged_stage_set(stage, "info", "不申请，待复核", NULL);
     else if (is_due)
         judged_stage_set(stage, "warn", step == NULL ? "可申请执行" : "申请已撤回，可再次申请",
@@ -174,7 +168,7 @@ void judged_stage_of_enforcement(const struct judged_offer *o, json_t *stage)
     const struct loan_event *step = suit_progress_last(o->suit.history, o->suit.reference,
                                                        ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     const bool               is_running = loan_event_is(step, ON(ENFORCEMENT));
-    if (json_is_true(json_object_get(debt, "is_paid"))) {
+    if (json_member_flag(debt, "is_paid")) {
         if (is_running)
             judged_stage_say(stage, json_string("请告知执行法官结案，解除查封、冻结。"));
         judged_stage_set(stage, is_running ? "info" : "ok",

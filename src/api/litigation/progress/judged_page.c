@@ -7,8 +7,8 @@
 #include "app/litigation/judged/judged_debt.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 struct judged_call {
     struct litigation    *l;
@@ -47,9 +47,7 @@ static struct judged_suit suit_of_call(const struct judged_call *c)
 /* A party's key is his number, which stays on the server. */
 static void drop_party_keys(const json_t *with_liable)
 {
-    json_t *one;
-    size_t  i;
-    json_array_foreach(json_object_get(with_liable, "liable"), i, one) json_object_del(one, "key");
+    JSON_EACH(one, json_object_get(with_liable, "liable")) json_object_del(one, "key");
 }
 
 static enum gz_err get_judged(void *ctx, struct page_call *call, json_t **answer)

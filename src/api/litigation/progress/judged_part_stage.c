@@ -2,14 +2,14 @@
 #include <string.h>
 
 #include "api/litigation/progress/judged_stages.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/judged/enter_judged.h"
 #include "app/litigation/judged/judged_orders.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* --- asked and given -------------------------------------------------------------------------- */
 
@@ -18,7 +18,7 @@ static json_t *sum_of_members(const json_t *sums, const char *const members[3])
 {
     int64_t sum = 0;
     for (size_t i = 0; i < 3 && members[i] != NULL; i++) sum += judgment_fen(sums, members[i]);
-    return sums == NULL ? NULL : json_money(money_of_fen(sum));
+    return sums == NULL ? NULL : json_of_money(money_of_fen(sum));
 }
 
 static json_t *compared_sums(const json_t *debt)
@@ -46,9 +46,7 @@ static json_t *compared_sums(const json_t *debt)
 
 static void add_liable_facts(const json_t *debt, json_t *stage)
 {
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(json_object_get(debt, "liable"), i, one) {
+    JSON_EACH(one, json_object_get(debt, "liable")) {
         const int64_t principal = judgment_fen(one, "max_principal");
         const int64_t limit = principal + judgment_fen(one, "max");
         DEFER(json_unref)
@@ -56,7 +54,7 @@ static void add_liable_facts(const json_t *debt, json_t *stage)
         json_t *fact = json_pack("{s:s, s:s+, s:b}", "name", json_member_str(one, "name"), "says",
                                  judged_part_words(json_member_str(one, "part")),
                                  limit > 0 ? json_string_value(max) : "", "is_less",
-                                 json_is_true(json_object_get(one, "is_less")));
+                                 json_member_flag(one, "is_less"));
         json_array_append_new(json_object_get(stage, "facts"), fact);
     }
 }
@@ -75,11 +73,9 @@ static enum gz_err say_later_interest(const json_t *part, struct buf *out)
 static void add_interest_facts(const json_t *part, json_t *stage)
 {
     DEFER(buf_fini) struct buf words = {0};
-    const json_t              *row;
-    size_t                     i;
     if (say_later_interest(part, &words) == GZ_OK)
         judged_stage_fact(stage, "利息", json_stringn((const char *)words.p, words.n));
-    json_array_foreach(json_object_get(part, "bases"), i, row) {
+    JSON_EACH(row, json_object_get(part, "bases")) {
         DEFER(json_unref)
         json_t *sum = judged_yuan_words("，按本金 ", judgment_fen(row, "amount"), "计息");
         judged_stage_fact(
@@ -185,7 +181,7 @@ static const char *state_of_part(const json_t *debt)
 {
     if (json_member_is(debt, "paper", SETTLEMENT_PAPER)) return "调解结案";
     if (judgment_fen(json_object_get(debt, "given"), "total") == 0) return "未获支持";
-    return json_is_true(json_object_get(debt, "is_less")) ? "部分支持" : "全部支持";
+    return json_member_flag(debt, "is_less") ? "部分支持" : "全部支持";
 }
 
 /* A refund is entered without its sum, so only a person can take it off what the defendants owe. */
@@ -202,8 +198,7 @@ void judged_stage_of_judgment(const struct judged_offer *o, json_t *stage)
     const char   *on = json_member_str(debt, "decided_on");
     const bool    is_agreed = json_member_is(debt, "paper", SETTLEMENT_PAPER);
     json_object_set_new(stage, "name",
-                        json_sprintf("%s%s",
-                                     json_is_true(json_object_get(debt, "is_second")) ? "二审" : "",
+                        json_sprintf("%s%s", json_member_flag(debt, "is_second") ? "二审" : "",
                                      is_agreed ? "调解书" : "判决"));
     json_object_set_new(stage, "sums", compared_sums(debt));
     add_part_story(o, stage);
@@ -219,7 +214,7 @@ void judged_stage_of_judgment(const struct judged_offer *o, json_t *stage)
         offer_entering(o, stage);
         return;
     }
-    const bool is_less = !is_agreed && json_is_true(json_object_get(debt, "is_less"));
+    const bool is_less = !is_agreed && json_member_flag(debt, "is_less");
     const bool is_twice = is_fee_claimed_twice(o);
     judged_stage_set(stage, is_less || is_twice ? "warn" : "ok", state_of_part(debt), on);
     if (is_twice)

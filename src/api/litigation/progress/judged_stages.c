@@ -1,7 +1,7 @@
 #include "api/litigation/progress/judged_stages.h"
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum gz_err judged_stages_add(const struct judged_offer *o, json_t *stages)
 {
@@ -27,8 +27,7 @@ enum gz_err judged_stages_add(const struct judged_offer *o, json_t *stages)
 bool judged_is_untouched(const struct judged_offer *o)
 {
     const json_t *debt = o->suit.debt;
-    return !json_is_true(json_object_get(debt, "is_entered")) &&
-           !json_is_true(json_object_get(debt, "is_paid")) &&
+    return !json_member_flag(debt, "is_entered") && !json_member_flag(debt, "is_paid") &&
            json_object_get(debt, "effective_on") == NULL &&
            json_array_size(json_object_get(debt, "leads")) == 0;
 }

@@ -6,8 +6,8 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/judged/judged_debt.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define PENDING_EVENTS                                                                             \
     "joined dropped answered jurisdiction_objection jurisdiction_ruled proof_due hearing "         \
@@ -70,8 +70,7 @@ static int find_open_row(const struct next_search *x, const char *member, const 
     json_array_foreach(x->o->loan->rows, i, row)
         if (strcmp(deadline_row_suit(row), x->s->reference) == 0 &&
             json_member_is(row, "who", "bank") && json_member_is(row, "state", "running") &&
-            !json_is_true(json_object_get(row, "waits_for_review")) &&
-            json_member_bytes(row, member).n > 0 &&
+            !json_member_flag(row, "waits_for_review") && json_member_bytes(row, member).n > 0 &&
             fact_has_word(bytes_str(values), json_member_bytes(row, member)))
             return (int)i;
     return -1;
@@ -82,7 +81,7 @@ static json_t *title_of_appeal(const struct next_search *x)
     const struct loan_deadlines *loan = x->o->loan;
     DEFER(json_unref) json_t    *debt = NULL;
     if (judged_debt_read(x->l, x->s, loan->history, loan->today, &debt) != GZ_OK ||
-        !json_is_true(json_object_get(debt, "is_less")))
+        !json_member_flag(debt, "is_less"))
         return json_string("是否上诉");
     const int64_t less = judgment_fen(json_object_get(debt, "asked"), "total") -
                          judgment_fen(json_object_get(debt, "given"), "total");
@@ -168,14 +167,12 @@ enum gz_err possible_events_set(const struct deadline_offer *o, json_t *page)
 {
     DEFER(buf_fini) struct buf names = {0};
     DEFER(json_unref) json_t  *keys = json_array();
-    const json_t              *row, *act;
-    size_t                     i, k;
     TRY(add_events_of_stages(o->loan, &names));
-    json_array_foreach(json_object_get(page, "rows"), i, row)
-        json_array_foreach(json_object_get(row, "acts"), k, act)
+    JSON_EACH(row, json_object_get(page, "rows"))
+        JSON_EACH(act, json_object_get(row, "acts"))
             if (json_object_get(act, "is_past") == NULL)
                 TRY(buf_add_all(&names, " ", json_member_str(act, "key")));
-    json_array_foreach(json_object_get(page, "acts"), i, act)
+    JSON_EACH(act, json_object_get(page, "acts"))
         if (fact_has_word(buf_bytes(&names), json_member_bytes(act, "key")))
             json_array_append(keys, json_object_get(act, "key"));
     return json_object_set(page, "possible", keys) == 0 ? GZ_OK : GZ_MEMORY;

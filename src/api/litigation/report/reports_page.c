@@ -10,6 +10,7 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { REPORT_SUITS_SHOWN = 200 };
 static const char *const axis_names[REPORT_AXES] = {"month", "branch", "officer", "court"};
@@ -92,8 +93,8 @@ static enum gz_err get_reports(void *ctx, struct page_call *call, json_t **answe
     TRY(read_period_suits(p, call, &period, &suits));
     TRY(report_total_of(&suits, &total));
     DEFER(json_unref)
-    json_t *report = json_pack("{s:o, s:o, s:o, s:I}", "from", json_day(period.from), "to",
-                               json_day(period.to), "total", report_figures_json(total.values),
+    json_t *report = json_pack("{s:o, s:o, s:o, s:I}", "from", json_of_date(period.from), "to",
+                               json_of_date(period.to), "total", report_figures_json(total.values),
                                "left", (json_int_t)suit_board_left(p->board));
     for (enum report_axis axis = 0; axis < REPORT_AXES; axis++)
         TRY(set_report_lines(&suits, axis, report));
@@ -155,10 +156,11 @@ static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **
     for (size_t i = 0; i < suits.n && i < rows_max; i++) {
         const struct reported_suit *s = suits.all[i];
 
-        json_t *row = json_pack(
-            "{s:o, s:s, s:o, s:o, s:o}", "suit", reported_suit_json(s), "officer",
-            s->groups[REPORT_OFFICER].name, "filed_on", json_day(s->figures.filed_on), "progress",
-            suit_stage_json(s->figures.stage), "figures", report_figures_json(s->figures.values));
+        json_t *row =
+            json_pack("{s:o, s:s, s:o, s:o, s:o}", "suit", reported_suit_json(s), "officer",
+                      s->groups[REPORT_OFFICER].name, "filed_on", json_of_date(s->figures.filed_on),
+                      "progress", suit_stage_json(s->figures.stage), "figures",
+                      report_figures_json(s->figures.values));
         if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
     }
     audit_note_count(json_array_size(rows));

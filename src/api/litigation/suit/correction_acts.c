@@ -10,9 +10,9 @@
 #include "app/litigation/suit_findings.h"
 #include "base/text.h"
 #include "core/crypto/hash.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { ACT_NAME_SIZE = 512, KEY_DIGEST_SIZE = 8 };
 
@@ -22,10 +22,8 @@ enum { ACT_NAME_SIZE = 512, KEY_DIGEST_SIZE = 8 };
 static json_t *offered_field(const struct next_draft *m, struct form_field f, const json_t *known)
 {
     DEFER(json_unref) json_t *names = json_array(), *shown = NULL;
-    const json_t             *d;
-    size_t                    i;
     if (known != NULL) shown = correction_field_shown(&f, json_object_get(known, f.key));
-    json_array_foreach(json_object_get(m->suit, "defendants"), i, d)
+    JSON_EACH(d, json_object_get(m->suit, "defendants"))
         if (f.type == TYPED_PARTY) json_array_append_new(names, json_string(defendant_name(d)));
     f.options = names;
     return form_field_json(&f, json_string_length(shown) > 0 ? json_string_value(shown) : NULL);
@@ -154,9 +152,7 @@ static void offer_named_party(const struct next_draft *m, const json_t *d, const
 /* Offers these facts for every defendant. The list of members ends with NULL. */
 static void offer_members(const struct next_draft *m, const char *const *members, json_t *acts)
 {
-    const json_t *d;
-    size_t        i;
-    json_array_foreach(json_object_get(m->suit, "defendants"), i, d)
+    JSON_EACH(d, json_object_get(m->suit, "defendants"))
         for (const char *const *member = members; *member != NULL; member++)
             offer_named_fact(m, d, party_fact_find(json_member_str(d, "kind"), *member), acts);
 }
@@ -310,9 +306,7 @@ static void offer_for_named(const struct next_draft *m, const json_t *finding,
  * first gets the second filled in. */
 static void offer_newer_address(const struct next_draft *m, const json_t *finding, json_t *acts)
 {
-    const json_t *d;
-    size_t        i;
-    json_array_foreach(json_object_get(m->suit, "defendants"), i, d) {
+    JSON_EACH(d, json_object_get(m->suit, "defendants")) {
         const size_t at = json_array_size(acts);
         offer_named_fact(m, d, party_fact_find(json_member_str(d, "kind"), "service_address"),
                          acts);
@@ -324,10 +318,8 @@ static void offer_newer_address(const struct next_draft *m, const json_t *findin
 
 static void offer_dropping_costs(const struct next_draft *m, json_t *acts)
 {
-    json_t *cost;
-    size_t  i;
-    char    name[ACT_NAME_SIZE];
-    json_array_foreach(m->costs, i, cost) {
+    char name[ACT_NAME_SIZE];
+    JSON_EACH(cost, m->costs) {
         (void)snprintf(name, sizeof name, "删除%s", json_member_str(cost, "name"));
         correction_offer(m,
                          (struct correction_offer){.form = "no_cost",
@@ -349,9 +341,7 @@ static void offer_unverified(const struct next_draft *m, const json_t *suit, con
                              json_t *acts)
 {
     DEFER(json_unref) json_t *items = suit_evidence_all(suit);
-    const json_t             *item;
-    size_t                    i;
-    json_array_foreach(items, i, item)
+    JSON_EACH(item, items)
         if (json_equal(json_object_get(item, "id"), json_object_get(finding, "evidence_id")) &&
             strcmp(json_member_str(item, "kind"), json_member_str(finding, "evidence_kind")) == 0)
             correction_offer_item(m, item, acts);

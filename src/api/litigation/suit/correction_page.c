@@ -14,9 +14,9 @@
 #include "app/litigation/suit/suit_evidence.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 struct correction_page {
     struct next_draft m;
@@ -58,9 +58,8 @@ static json_t *add_entry(const json_t *sheet, const char *label, json_t *value)
 static json_t *find_told(const struct correction_page *p, const json_t *defendant,
                          const char *member)
 {
-    json_t *row, *found = NULL;
-    size_t  i;
-    json_array_foreach(p->story, i, row) {
+    json_t *found = NULL;
+    JSON_EACH(row, p->story) {
         const char *key = json_member_str(row, "party");
         if (strcmp(json_member_str(row, "member"), member) == 0 &&
             (defendant == NULL ? key[0] == 0 : next_draft_party(&p->m, key) == defendant))
@@ -72,9 +71,7 @@ static json_t *find_told(const struct correction_page *p, const json_t *defendan
 /* Returns the story row about the subject with this slot, or NULL. */
 static json_t *find_told_slot(const struct correction_page *p, const json_t *slot)
 {
-    json_t *row;
-    size_t  i;
-    json_array_foreach(p->story, i, row)
+    JSON_EACH(row, p->story)
         if (json_equal(json_object_get(row, "slot"), slot)) return row;
     return NULL;
 }
@@ -279,8 +276,7 @@ static bool is_item_named(const struct correction_page *p, const json_t *item, c
     const struct voucher_record *r = cited_record_of(&p->m.facts, json_member_bytes(item, "id"));
     struct bytes                 id = json_member_bytes(item, "id");
     if (r == NULL || cited_records_find(&p->m.facts, r, &cited) != GZ_OK) return false;
-    if (cited.n > 0)
-        id = json_is_true(json_object_get(item, "is_copy")) ? cited.rows[0]->id : (struct bytes){0};
+    if (cited.n > 0) id = json_member_flag(item, "is_copy") ? cited.rows[0]->id : (struct bytes){0};
     return bytes_eq(id, json_member_bytes(named, "id")) &&
            strcmp(json_member_str(item, "kind"), json_member_str(named, "kind")) == 0 &&
            strcmp(json_member_str(item, "about"), json_member_str(named, "about")) == 0;
@@ -291,10 +287,8 @@ static bool is_item_named(const struct correction_page *p, const json_t *item, c
 static bool is_left_out(const struct correction_page *p, const json_t *item)
 {
     const struct voucher_record *r = cited_record_of(&p->m.facts, json_member_bytes(item, "id"));
-    const json_t                *named;
-    size_t                       i;
     if (suit_evidence_is_adverse(item)) return false;
-    json_array_foreach(json_object_get(p->m.suit, "evidence"), i, named)
+    JSON_EACH(named, json_object_get(p->m.suit, "evidence"))
         if (is_item_named(p, item, named)) return json_object_get(named, "is_unused") != NULL;
     return r != NULL && bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0"));
 }
@@ -302,10 +296,8 @@ static bool is_left_out(const struct correction_page *p, const json_t *item)
 /* Returns {"is_left_out","acts"} for each item of the draft's evidence, in the same order. */
 static json_t *acts_of_items(const struct correction_page *p)
 {
-    json_t       *list = json_array();
-    const json_t *item;
-    size_t        i;
-    json_array_foreach(p->drafted, i, item) {
+    json_t *list = json_array();
+    JSON_EACH(item, p->drafted) {
         const bool is_out = is_left_out(p, item);
         json_t    *row = json_pack("{s:b, s:[]}", "is_left_out", is_out, "acts");
         if (!is_out) correction_offer_item(&p->m, item, acts_of(p, row));
@@ -316,9 +308,7 @@ static json_t *acts_of_items(const struct correction_page *p)
 
 static bool is_in_draft(const struct correction_page *p, const json_t *named)
 {
-    const json_t *item;
-    size_t        i;
-    json_array_foreach(p->drafted, i, item)
+    JSON_EACH(item, p->drafted)
         if (is_item_named(p, item, named)) return true;
     return false;
 }

@@ -8,8 +8,8 @@
 #include "app/litigation/motion/kinds/court_file.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/court_paper.h"
 #include "store/litigation/filing_todo.h"
 
@@ -102,11 +102,10 @@ static enum gz_err offer_redraft(const struct motion_view *v)
 {
     DEFER(buf_fini) struct buf why = {0};
     const json_t              *own = json_object_get(v->m->drafted, "answers");
-    json_t                    *act = NULL, *field;
-    size_t                     i;
+    json_t                    *act = NULL;
     TRY(pass_refusal(motion_form(&v->basis->suit, v->m->kind, &act, &why), &why));
     if (act == NULL) return GZ_OK;
-    json_array_foreach(json_object_get(act, "fields"), i, field) {
+    JSON_EACH(field, json_object_get(act, "fields")) {
         json_t *said = json_object_get(own, json_member_str(field, "key"));
         if (said != NULL) json_object_set(field, "known", said);
     }
@@ -185,15 +184,14 @@ static json_t *step_json(const json_t *step)
                                            {"halted", "自动提交法院失败"},
                                            {"at_counter", "登记窗口提交"},
                                            {"filed", "提交法院"}};
-    const struct time        at = {.s = json_integer_value(json_object_get(step, "at_ms")) / 1000};
+    const struct time        at = {.s = json_member_int(step, "at_ms") / 1000};
     const char              *what = "";
     char                     text[TIME_TEXT_SIZE];
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (json_member_is(step, "act", words[i][0])) what = words[i][1];
     return json_pack("{s:s#, s:s, s:o, s:O, s:O*}", "at", time_encode(at, BEIJING_MINUTES, text),
                      (int)strlen("2027-01-21T09:30"), "code", json_member_str(step, "act"), "what",
-                     json_sprintf("第 %d 版：%s",
-                                  (int)json_integer_value(json_object_get(step, "version")), what),
+                     json_sprintf("第 %d 版：%s", (int)json_member_int(step, "version"), what),
                      "by", json_object_get(step, "by"), "says", json_object_get(step, "says"));
 }
 
@@ -222,7 +220,6 @@ static enum gz_err set_outcome(const struct motion_view *v, json_t *to)
     const json_t             *last = motion_last_step(m);
     const struct money        fee = filing_open_fee(m->status);
     DEFER(json_unref) json_t *story = json_array(), *defects = json_array(), *papers = json_array();
-    char                      yuan[MONEY_TEXT_SIZE];
     for (size_t i = json_array_size(m->story); i-- > 0;)
         json_array_append_new(story, step_json(json_array_get(m->story, i)));
     if (m->filing.id != 0) {
@@ -230,8 +227,8 @@ static enum gz_err set_outcome(const struct motion_view *v, json_t *to)
         TRY(court_paper_list(v->w->l->db, m->filing.id, add_court_paper, papers));
     }
     if (m->handed_in_on.year != 0)
-        json_object_set_new(to, "handed_in_on", json_day(m->handed_in_on));
-    if (money_fen(fee) > 0) json_object_set_new(to, "fee", json_string(money_encode(fee, yuan)));
+        json_object_set_new(to, "handed_in_on", json_of_date(m->handed_in_on));
+    if (money_fen(fee) > 0) json_object_set_new(to, "fee", json_of_money(fee));
     json_t *more = json_pack("{s:O, s:O, s:O, s:b, s:O*, s:O*}", "story", story, "defects", defects,
                              "court_papers", papers, "has_receipt", m->filing.receipt.n > 0, "note",
                              m->state == m->row.state ? json_object_get(last, "says") : NULL,

@@ -11,8 +11,8 @@
 #include "app/loan/loan_reach.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { SCANS_MAX = 255 };
 
@@ -50,14 +50,14 @@ static enum gz_err open_motions_suit(void *ctx, struct page_call *call, struct m
     enum gz_err e = suit_get(c->l->db, call->names[0], &c->suit);
     if (e == GZ_OK) e = loan_admit(c->l->bank, c->l->db, &call->permit, c->suit.matter_id);
     if (e != GZ_MISSING) return e;
-    return refuse(c.w->why, e, "该编号的案件不存在，或属于其他支行");
+    return refuse(c->w.why, e, "该编号的案件不存在，或属于其他支行");
 }
 
 static enum gz_err read_named_motion(struct motion_call *c, struct bytes reference)
 {
     motion_fini(&c->w.motion);
     const enum gz_err e = motion_read(c->l, &c->suit, reference, &c->w.motion);
-    return e == GZ_MISSING ? refuse(c.w->why, e, "本案无此申请：请刷新页面") : e;
+    return e == GZ_MISSING ? refuse(c->w.why, e, "本案无此申请：请刷新页面") : e;
 }
 
 static enum gz_err add_motion_json(struct motion_call *c, const char *reference, json_t *list)
@@ -152,7 +152,7 @@ static enum gz_err get_motion_paper(void *ctx, struct page_call *call, json_t **
     TRY(read_named_motion(&c, call->names[1]));
     TRY(motion_seals_print(&c.w, &seals));
     if (text_to_u64(call->names[2], seals.n, &number) != GZ_OK || number == 0)
-        return refuse(&c.w->why, GZ_MISSING, "本申请无此文书");
+        return refuse(c.w.why, GZ_MISSING, "本申请无此文书");
     struct paper_seal *p = &seals.papers[number - 1];
     if (p->has_sheets && http_query(call->request, "scan") != NULL)
         TRY(paper_sheets_pdf(c.l, &c.suit, p->text, pdf));
@@ -204,15 +204,14 @@ static enum gz_err run_scan(struct motion_call *c)
     while (o.files_n < SCANS_MAX &&
            page_call_file(c->call, "file", o.files_n + 1, &files[o.files_n]))
         o.files_n++;
-    if (o.files_n == 0) return refuse(c.w->why, GZ_MALFORMED, "请选择盖章后的扫描件");
+    if (o.files_n == 0) return refuse(c->w.why, GZ_MALFORMED, "请选择盖章后的扫描件");
     return motion_take_scans(&c->w, o);
 }
 
 static enum gz_err run_vouch(struct motion_call *c)
 {
-    const struct sheets_word word = {
-        .paper = json_member_bytes(c->call->body, "paper"),
-        .seen_ms = json_integer_value(json_object_get(c->call->body, "seen"))};
+    const struct sheets_word word = {.paper = json_member_bytes(c->call->body, "paper"),
+                                     .seen_ms = json_member_int(c->call->body, "seen")};
     return motion_vouch(&c->w, &word);
 }
 
@@ -267,7 +266,7 @@ static enum gz_err post_new_motion(void *ctx, struct page_call *call, json_t **a
     if (motion_kind_read(json_member_bytes(call->body, "kind"), &c.w.motion.kind))
         return take_motion_step(&c, &motion_steps[0], answer);
     return refuse(
-        &c.w->why, GZ_MALFORMED,
+        c.w.why, GZ_MALFORMED,
         "请写明 kind：amendment、evidence、withdrawal、preservation、appeal、enforcement");
 }
 
@@ -275,18 +274,18 @@ static enum gz_err post_new_motion(void *ctx, struct page_call *call, json_t **a
 static enum gz_err post_motion(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(motion_call_fini) struct motion_call c = {0};
-    const json_int_t version = json_integer_value(json_object_get(call->body, "version"));
+    const json_int_t                           version = json_member_int(call->body, "version");
     const struct motion_step_row *step = motion_steps, *end = step + COUNT_OF(motion_steps);
     TRY(open_motions_suit(ctx, call, &c));
     TRY(read_named_motion(&c, call->names[1]));
     while (step < end && !bytes_eq(json_member_bytes(call->body, "act"), bytes_str(step->act)))
         step++;
     if (step == end || version <= 0)
-        return refuse(&c.w->why, GZ_MALFORMED,
+        return refuse(c.w.why, GZ_MALFORMED,
                       "请写明看过的版本 version 和 act：draft、submit、approve、return、"
                       "drop、seal、scan、vouch、file、counter");
     if ((uint64_t)version != c.w.motion.row.version)
-        return refuse(&c.w->why, GZ_CONFLICT, "本申请已重新起草：请先查看新版本");
+        return refuse(c.w.why, GZ_CONFLICT, "本申请已重新起草：请先查看新版本");
     return take_motion_step(&c, step, answer);
 }
 

@@ -15,6 +15,7 @@
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 enum { FILES_MAX = 255 };
@@ -72,7 +73,7 @@ static unsigned remembered_pages(struct seal_page *p, const char *key, unsigned 
     TURN_TAKE(p->lock);
     if (json_object_size(p->counted) >= SEALS_COUNTED_MAX) json_object_clear(p->counted);
     if (counted > 0) json_object_set_new(p->counted, key, json_integer(counted));
-    return (unsigned)json_integer_value(json_object_get(p->counted, key));
+    return (unsigned)json_member_int(p->counted, key);
 }
 
 /* Only drawing a paper tells how many pages it has. */
@@ -136,8 +137,7 @@ static enum gz_err get_seals(void *ctx, struct page_call *call, json_t **answer)
     for (size_t i = n; i-- > c.more;) {
         TRY(add_suit_row(&c, ids[i], rows));
         const size_t last = json_array_size(rows) - 1;
-        if (!json_is_true(json_object_get(json_array_get(rows, last), "waits")))
-            json_array_remove(rows, last);
+        if (!json_member_flag(json_array_get(rows, last), "waits")) json_array_remove(rows, last);
     }
     return answer_seals(&c, rows, 0, answer);
 }
@@ -280,9 +280,8 @@ static enum gz_err take_scans(struct seal_call *c)
 static enum gz_err vouch_for_scan(const struct seal_call *c)
 {
     DEFER(suit_fini) struct suit s = {0};
-    const struct sheets_word     word = {
-            .paper = request_text(c->call->body, "paper"),
-            .seen_ms = json_integer_value(json_object_get(c->call->body, "seen"))};
+    const struct sheets_word     word = {.paper = request_text(c->call->body, "paper"),
+                                         .seen_ms = json_member_int(c->call->body, "seen")};
     TRY(suit_get_id(c->l->db, c->suits[0], &s));
     TRY(seal_check_in_hand(c->l, &s, &c->call->why));
     return paper_sheets_vouch(c->l, &c->call->who, &s, &word, &c->call->why);

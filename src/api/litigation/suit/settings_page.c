@@ -8,9 +8,9 @@
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_reach.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 enum { HISTORY_MAX = 100 };
@@ -166,15 +166,15 @@ static enum gz_err show_settings(void *ctx, struct page_call *call, json_t **ans
 static enum gz_err post_settings(void *ctx, struct page_call *call, json_t **answer)
 {
     const json_t                  *body = call->body;
-    const struct settings_changing c = {
-        .who = &call->who,
-        .form = setting_form_named(json_member_str(body, "act")),
-        .names = json_object_get(body, "for"),
-        .is_for_all = strcmp(json_member_str(body, "reach"), reaches[1]) == 0,
-        .seen = (size_t)json_integer_value(json_object_get(body, "seen")),
-        .values = body,
-        .reason = json_member_bytes(body, "reason"),
-        .now = call->now};
+    const struct settings_changing c = {.who = &call->who,
+                                        .form = setting_form_named(json_member_str(body, "act")),
+                                        .names = json_object_get(body, "for"),
+                                        .is_for_all =
+                                            strcmp(json_member_str(body, "reach"), reaches[1]) == 0,
+                                        .seen = (size_t)json_member_int(body, "seen"),
+                                        .values = body,
+                                        .reason = json_member_bytes(body, "reason"),
+                                        .now = call->now};
 
     DEFER(litigation_give) struct litigation *l = NULL;
     DEFER(json_unref) json_t                 *places = NULL;

@@ -16,9 +16,9 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { REASON_MAX = 1500 }; /* bytes; of one about a finding DECISION_MAX */
 
@@ -75,9 +75,7 @@ static bool is_in_hand(const struct now *n)
 
 static void keep_decisions(struct now *n)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(own_findings(n), i, row) {
+    JSON_EACH(row, own_findings(n)) {
         json_t *reason = json_object_get(row, "decision");
         /* What is answered on the page is the later word, and a draft takes it in by itself. */
         if (reason == NULL ||
@@ -127,7 +125,7 @@ static enum gz_err now_read(struct now *n)
     n->is_at_court = n->at.is_filed && !wants_papers && s->state != SUIT_DROPPED;
     n->is_waiting = wants_papers && !suit_has_answering_papers(s, &n->at);
     n->is_outdated = json_object_get(n->v->row, "changes") != NULL && !(n->at.is_filed && is_over);
-    n->is_settled = n->is_outdated && json_is_true(json_object_get(n->v->row, "is_settled"));
+    n->is_settled = n->is_outdated && json_member_flag(n->v->row, "is_settled");
     n->decisions = json_object();
     if (!is_in_hand(n)) json_array_clear(n->demands.asked);
     if (!n->is_waiting) answer_by_seal(n);
@@ -160,7 +158,7 @@ static struct demand_place place_of(const struct now *n, const json_t *suit, con
 static json_t *answer_json(const json_t *answer)
 {
     char              at[TIME_TEXT_SIZE];
-    const struct time then = {.s = json_integer_value(json_object_get(answer, "at_ms")) / 1000};
+    const struct time then = {.s = json_member_int(answer, "at_ms") / 1000};
     if (answer == NULL) return NULL;
     return json_pack("{s:O*, s:O*, s:O*, s:O*, s:s*}", "why", json_object_get(answer, "why"), "did",
                      json_object_get(answer, "did"), "changes", json_object_get(answer, "changes"),
@@ -223,13 +221,11 @@ static json_t *words_of_finding(const json_t *suit, const json_t *finding)
 /* A finding's words mask addresses, but staff must read both to choose one. */
 static json_t *addresses_of_finding(const json_t *finding)
 {
-    json_t       *words = json_string("");
-    const json_t *row;
-    size_t        i;
+    json_t *words = json_string("");
     if (!finding_is(finding, FINDING_CONFLICT_ADDRESS) &&
         !finding_is(finding, FINDING_CONFLICT_NEWER_ADDRESS))
         return words;
-    json_array_foreach(json_object_get(finding, "values"), i, row) {
+    JSON_EACH(row, json_object_get(finding, "values")) {
         DEFER(json_unref) json_t *front = words;
         if (front == NULL) return NULL;
         words = json_sprintf("%s%s：%s。", json_string_value(front),
@@ -287,7 +283,7 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
     json_t       *decision = json_object_get(f, "decision");
     const bool    is_todays = findings == n->today.findings.list;
     const bool    is_stop = finding_level_of(f) == FINDING_STOP;
-    const bool    has_reason = decision != NULL || json_is_true(json_object_get(f, "can_decide"));
+    const bool    has_reason = decision != NULL || json_member_flag(f, "can_decide");
     if (has_reason && !is_first_of_its_code(findings, at)) return;
     DEFER(json_unref) json_t *key = has_reason ? finding_demand_key(f) : key_of_row(f, is_todays);
     DEFER(json_unref) json_t *bare = decision == NULL ? NULL : json_pack("{s:O}", "why", decision);
@@ -359,8 +355,6 @@ static void add_new_records(struct now *n)
 
 static enum gz_err list_demands(struct now *n)
 {
-    const json_t *asked;
-    size_t        i;
     n->list = json_array();
     if (!is_in_hand(n)) return GZ_OK;
     if (n->wants_draft ||
@@ -370,7 +364,7 @@ static enum gz_err list_demands(struct now *n)
         if (e == GZ_MEMORY || e == GZ_IO) return e;
         n->has_mended = e == GZ_OK;
     }
-    json_array_foreach(n->demands.asked, i, asked) add_asked(n, asked);
+    JSON_EACH(asked, n->demands.asked) add_asked(n, asked);
     add_findings(n, FINDING_STOP);
     add_new_records(n);
     add_findings(n, FINDING_NOTICE);
@@ -541,9 +535,7 @@ static void add_motion_act(const struct now *n, enum motion_kind kind, json_t *a
 
 static bool has_change_reason(const json_t *task, const char *name)
 {
-    const json_t *reason;
-    size_t        i;
-    json_array_foreach(json_object_get(task, "since"), i, reason)
+    JSON_EACH(reason, json_object_get(task, "since"))
         if (strcmp(json_string_value(reason), name) == 0) return true;
     return false;
 }
@@ -562,10 +554,8 @@ static void add_substitution_act(const struct now *n, json_t *acts)
  * people have mended makes no task, and is offered until the court has a motion of its kind. */
 static void add_motion_acts(const struct now *n, const json_t *page, json_t *acts)
 {
-    bool          is_wanted[MOTION_KINDS] = {0};
-    const json_t *change;
-    size_t        i;
-    json_array_foreach(n->changes, i, change) {
+    bool is_wanted[MOTION_KINDS] = {0};
+    JSON_EACH(change, n->changes) {
         const enum motion_kind kind =
             json_member_is(change, "topic", "evidence") ? MOTION_EVIDENCE : MOTION_AMENDMENT;
         is_wanted[kind] = !n->is_settled && !motion_state_is_at_court(n->at.motions.state[kind]);
@@ -664,11 +654,9 @@ static json_t *find_asked(const struct now *n, const json_t *key)
 /* The words of a finding that a person may decide. A new reference; NULL: there is none. */
 static json_t *find_decidable(const struct now *n, const json_t *key)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(n->today.findings.list, i, row) {
+    JSON_EACH(row, n->today.findings.list) {
         DEFER(json_unref) json_t *own = finding_demand_key(row);
-        if (json_equal(own, key) && json_is_true(json_object_get(row, "can_decide")))
+        if (json_equal(own, key) && json_member_flag(row, "can_decide"))
             return finding_demand_words(n->today.findings.list, row);
     }
     return NULL;

@@ -20,6 +20,7 @@
 #include "base/text.h"
 #include "document/complaint_docx.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* What a handler works with: a session and fonts, and the suit that the path names. */
 struct suit_call {
@@ -164,12 +165,11 @@ static enum gz_err review_suit(struct suit_call *c, json_t **answer)
     const char   *act = json_string_value(json_object_get(body, "act"));
     (void)answer;
     for (size_t i = 0; act != NULL && i < COUNT_OF(acts); i++) {
-        const struct suit_review r = {
-            .act = acts[i].act,
-            .reference = bytes_str(c->view.s.reference),
-            .version = (uint64_t)json_integer_value(json_object_get(body, "version")),
-            .is_confirmed = json_is_true(json_object_get(body, "confirm")),
-            .reason = request_text(body, "reason")};
+        const struct suit_review r = {.act = acts[i].act,
+                                      .reference = bytes_str(c->view.s.reference),
+                                      .version = (uint64_t)json_member_int(body, "version"),
+                                      .is_confirmed = json_member_flag(body, "confirm"),
+                                      .reason = request_text(body, "reason")};
         if (strcmp(act, acts[i].name) != 0) continue;
         /* Somebody approves what he has seen, and nothing else. */
         if (r.version != 0)

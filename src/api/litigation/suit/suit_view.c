@@ -11,16 +11,16 @@
 #include "app/litigation/board/suit_standing.h"
 #include "app/litigation/brought/collected_facts.h"
 #include "app/litigation/brought/loan_collected.h"
-#include "app/litigation/filing/asked_supplement.h"
-#include "app/litigation/filing/changed_filing.h"
-#include "app/litigation/filing/review_suit.h"
-#include "app/litigation/suit/corrected_suit.h"
-#include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/entered_events.h"
 #include "app/litigation/draft/check_suit.h"
 #include "app/litigation/draft/screen_loan.h"
 #include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/draft/suit_sources.h"
+#include "app/litigation/filing/asked_supplement.h"
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/filing/review_suit.h"
+#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/entered_events.h"
+#include "app/litigation/suit/corrected_suit.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
@@ -29,8 +29,8 @@
 #include "core/json.h"
 #include "document/complaint_docx.h"
 #include "document/paper_page.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
@@ -136,7 +136,7 @@ static enum gz_err set_sums(const struct suit_view *v, json_t *page)
         const char *before = json_string_value(json_object_get(sums, kind));
         if (before != NULL) TRY(money_decode(bytes_str(before), &sum));
         TRY(money_add(sum, amount, &sum));
-        json_object_set_new(sums, kind, json_money(sum));
+        json_object_set_new(sums, kind, json_of_money(sum));
     }
     return GZ_OK;
 }
@@ -276,8 +276,7 @@ static enum gz_err set_acts(const struct litigation *l, const struct account *wh
         else (void)suit_may_review(who, acts[i].act, &v->s, &why);
         if (why.n == 0 && acts[i].act == SUIT_APPROVE && is_outdated(v))
             (void)buf_add_str(&why, outdated);
-        json_object_set_new(list, acts[i].name,
-                            json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
+        json_object_set_new(list, acts[i].name, json_of_bytes(buf_bytes(&why)));
     }
     json_object_set_new(list, "draft",
                         json_string(account_may(who, ACT_SUIT_DRAFT) ? "" : "由经办人起草。"));
@@ -308,11 +307,9 @@ static enum gz_err set_change_task(const struct litigation *l, const struct suit
 static enum gz_err set_entered_number(struct db *db, const struct suit_view *v, json_t *filed)
 {
     DEFER(json_unref) json_t *entries = NULL;
-    const json_t             *entry;
-    size_t                    i;
     if (filed == NULL || json_object_get(filed, "case_number") != NULL) return GZ_OK;
     const enum gz_err e = entered_events_read(db, &v->facts, &entries);
-    json_array_foreach(entries, i, entry)
+    JSON_EACH(entry, entries)
         if (json_member_is(entry, "suit", v->s.reference) &&
             json_member_is(entry, "event", "accepted") && json_member_is(entry, "state", "counts"))
             json_member_set(filed, "case_number", json_member_bytes(entry, "case_no"));
@@ -352,9 +349,9 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
     TRY(set_sums(v, page));
     TRY(set_standing(l, v, page));
     if (suit != NULL && claim_daily(suit, &daily) == GZ_OK)
-        json_object_set_new(page, "daily", json_money(daily));
+        json_object_set_new(page, "daily", json_of_money(daily));
     if (suit != NULL && claim_daily_all(suit, &daily) == GZ_OK)
-        json_object_set_new(page, "daily_all", json_money(daily));
+        json_object_set_new(page, "daily_all", json_of_money(daily));
     TRY(set_history(l, v, page));
     TRY(set_acts(l, who, v, page));
     *out = json_incref(page);

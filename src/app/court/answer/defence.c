@@ -3,8 +3,8 @@
 #include <stdio.h>
 
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 const struct defence_row defence_rows[DEFENCE_ROWS] = {
     {"B1", "本金", 6},
@@ -94,7 +94,7 @@ enum gz_err defence_decode(const json_t *stored, struct defence *out)
 bool defence_json_admits(const json_t *answer, const char *key)
 {
     const json_t *reply = json_object_get(json_object_get(answer, "rows"), key);
-    return json_is_true(json_object_get(reply, "agrees"));
+    return json_member_flag(reply, "agrees");
 }
 
 static const char *unless_empty(const char *text)

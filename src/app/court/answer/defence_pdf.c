@@ -6,8 +6,8 @@
 #include "app/court/answer/filed_complaint.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
 enum { CHINA_MINUTES = 8 * 60, FORM_ROWS_MAX = 64 };
@@ -15,7 +15,7 @@ enum { CHINA_MINUTES = 8 * 60, FORM_ROWS_MAX = 64 };
 /* Sets a value of the form and empties text for the next one. */
 static enum gz_err move_word(json_t *words, const char *name, struct buf *text)
 {
-    json_t *value = json_stringn(text->n == 0 ? "" : (const char *)text->p, text->n);
+    json_t *value = json_of_bytes(buf_bytes(text));
     text->n = 0;
     return json_object_set_new(words, name, value) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -139,11 +139,9 @@ static const char *const letter_names[] = {"dispute", "challenge", "request",  "
 
 static enum gz_err add_item(const struct filed_suit *s, int64_t number, struct buf *out)
 {
-    const json_t *item;
-    size_t        i;
     TRY(buf_addf(out, "证据%lld", (long long)number));
-    json_array_foreach(json_object_get(s->line, "evidence"), i, item)
-        if (json_integer_value(json_object_get(item, "number")) == number)
+    JSON_EACH(item, json_object_get(s->line, "evidence"))
+        if (json_member_int(item, "number") == number)
             return buf_add_all(out, "：", json_member_str(item, "name"));
     return GZ_OK;
 }

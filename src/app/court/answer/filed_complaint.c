@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "document/printed_text.h"
 #include "host/host.h"
+#include "host/json_value.h"
 #include "host/memory.h"
 #include "litigation/paper_make.h"
 
@@ -246,7 +247,7 @@ static enum gz_err take_evidence(struct laying *l)
     json_array_foreach(list, i, item) {
         const char *name = json_string_value(json_object_get(item, "name"));
         const char *proves = json_string_value(json_object_get(item, "proves"));
-        e[i].number = (uint64_t)json_integer_value(json_object_get(item, "number"));
+        e[i].number = (uint64_t)json_member_int(item, "number");
         e[i].kind = bytes_str(kind_of(name == NULL ? "" : name));
         e[i].about = about_of(l, proves == NULL ? "" : proves);
     }

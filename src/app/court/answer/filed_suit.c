@@ -2,6 +2,7 @@
 
 #include "app/court/filed_notice.h"
 #include "app/court/filed_value.h"
+#include "host/json_value.h"
 
 const json_t *filed_suit_defendant(const struct filed_suit *s)
 {
@@ -42,7 +43,7 @@ const char *filed_suit_role(const struct filed_suit *s)
 json_t *filed_suit_notice_day_json(const struct filed_suit *s)
 {
     const struct bytes day = filed_notice_day(json_object_get(s->line, "elements"));
-    return json_stringn(day.n == 0 ? "" : (const char *)day.p, day.n);
+    return json_of_bytes(day);
 }
 
 json_t *filed_suit_contact_json(const struct filed_suit *s)

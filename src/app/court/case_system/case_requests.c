@@ -6,8 +6,8 @@
 #include "app/court/court_desk.h"
 #include "app/court/filing/suit_request.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/call_back.h"
 #include "store/court/case_request.h"
 #include "store/db/db_server.h"
@@ -83,12 +83,10 @@ static enum gz_err note_thing_numbers(void *ctx, const struct filing_row *f)
 {
     struct numbering         *n = ctx;
     DEFER(json_unref) json_t *line = NULL;
-    const json_t             *thing;
-    size_t                    i;
     if (strcmp(f->kind, "preservation") != 0) return GZ_OK;
     TRY(desk_read_line(&n->desk, f, &line));
-    json_array_foreach(json_object_get(line, "things"), i, thing) {
-        const uint64_t number = (uint64_t)json_integer_value(json_object_get(thing, "number"));
+    JSON_EACH(thing, json_object_get(line, "things")) {
+        const uint64_t number = (uint64_t)json_member_int(thing, "number");
         if (number > n->last) n->last = number;
     }
     return GZ_OK;
@@ -133,10 +131,8 @@ static bool is_for_case_system(const struct handing *h)
 
 static json_t *things_of(const struct case_system *s, const json_t *line)
 {
-    json_t       *list = json_array();
-    const json_t *thing;
-    size_t        i;
-    json_array_foreach(json_object_get(line, "things"), i, thing)
+    json_t *list = json_array();
+    JSON_EACH(thing, json_object_get(line, "things"))
         (void)json_array_append_new(
             list, json_pack("{s:O, s:O, s:s}", case_word(s, "fields", "thing"),
                             json_object_get(thing, "number"), case_word(s, "fields", "thing_name"),

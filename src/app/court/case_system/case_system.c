@@ -21,8 +21,8 @@
 #include "core/base64.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/typed_json.h"
 #include "store/court/call_back.h"
 #include "store/court/case_event.h"
@@ -199,10 +199,8 @@ static enum gz_err read_registered(const struct case_news *n, const struct filin
                                    json_t **out)
 {
     const struct court_desk desk = {.court = n->court, .db = n->db};
-    json_t                 *p;
-    size_t                  i;
     TRY(supplemented_without(&desk, f, 0, out));
-    json_array_foreach(json_object_get(*out, "participants"), i, p)
+    JSON_EACH(p, json_object_get(*out, "participants"))
         json_object_set(p, "filed_name", json_object_get(p, "name"));
     return registration_lay_over(&desk, f, *out);
 }

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { URL_MAX = 1024, ANSWER_MS = 30 * 1000, ANSWER_MAX = 4 * 1024 * 1024 };
 
@@ -37,10 +37,8 @@ const char *case_time_text(const json_t *said, char out[TIME_TEXT_SIZE])
 
 json_t *case_parties(const struct case_system *s, const json_t *line)
 {
-    json_t       *list = json_array();
-    const json_t *p;
-    size_t        i;
-    json_array_foreach(json_object_get(line, "participants"), i, p) {
+    json_t *list = json_array();
+    JSON_EACH(p, json_object_get(line, "participants")) {
         const char *role = case_word(s, "roles", json_string_value(json_object_get(p, "role")));
         if (role[0] == 0) continue; /* it does not register agents */
         if (json_object_get(p, "is_dropped") != NULL) continue;

@@ -5,14 +5,10 @@
 #include "app/court/filed_value.h"
 #include "base/folded_number.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 enum { WITH_SIZE = 256 };
-
-static json_t *value_json(struct bytes text)
-{
-    return text.n == 0 ? NULL : json_stringn((const char *)text.p, text.n);
-}
 
 /* "借款合同，证据 4": a value that matches is no older than its record's fixing. */
 static void name_counterpart(const struct comparing *c, const struct comparison *row,
@@ -41,12 +37,12 @@ enum gz_err comparison_add(const struct comparing *c, const struct comparison *r
     assert(!matches || with[0] != 0);
     json_t *number =
         row->record == NULL ? NULL : json_integer(proved_origin_of(c->proved, row->record)->number);
-    json_t *check =
-        json_pack("{s:s, s:s, s:s, s:s, s:s, s:o*, s:o*, s:o*, s:o*, s:s*}", "what", row->what,
-                  "result", word[0], "tone", word[1], "says", row->says ? row->says : word[2], "at",
-                  row->at, "with", value_json(bytes_str(with)), "filed", value_json(row->filed),
-                  "proved", matches ? NULL : value_json(row->proved), "evidence", number, "reason",
-                  row->result == COMPARISON_DIFFERS ? row->reason : NULL);
+    json_t *check = json_pack(
+        "{s:s, s:s, s:s, s:s, s:s, s:o*, s:o*, s:o*, s:o*, s:s*}", "what", row->what, "result",
+        word[0], "tone", word[1], "says", row->says ? row->says : word[2], "at", row->at, "with",
+        json_of_bytes_if_any(bytes_str(with)), "filed", json_of_bytes_if_any(row->filed), "proved",
+        matches ? NULL : json_of_bytes_if_any(row->proved), "evidence", number, "reason",
+        row->result == COMPARISON_DIFFERS ? row->reason : NULL);
     return json_array_append_new(c->checks, check) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -4,6 +4,7 @@
 #include "app/court/comparison/comparison.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing/review_points.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 enum { NAME_SIZE = 64, PAIR_SIZE = 1024 };
@@ -53,9 +54,7 @@ static bool read_paper(const struct proved_records *p, size_t at, struct identit
 
 static bool is_of_any_party(const struct comparing *c, const struct identity_paper *paper)
 {
-    size_t        i;
-    const json_t *party;
-    json_array_foreach(json_object_get(c->line, "participants"), i, party)
+    JSON_EACH(party, json_object_get(c->line, "participants"))
         if (is_same_number(paper->number, party)) return true;
     return false;
 }

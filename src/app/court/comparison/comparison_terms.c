@@ -4,6 +4,7 @@
 #include "app/court/comparison/comparison.h"
 #include "app/court/filed_value.h"
 #include "base/beijing.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "litigation/same_text.h"
 #include "litigation/working_day.h"
@@ -117,11 +118,9 @@ static const struct voucher_record *prove_rate(const struct comparing *c, struct
  */
 static const struct voucher_record *prove_penalty_rate(const struct comparing *c, struct bytes rate)
 {
-    size_t        i;
-    const json_t *note;
     if (are_same_rates(rate, proved_value(c->proved, c->contract, "penalty_rate")))
         return c->contract;
-    json_array_foreach(json_object_get(c->claim, "notes"), i, note)
+    JSON_EACH(note, json_object_get(c->claim, "notes"))
         if (are_same_rates(rate, bytes_str(filed_text(note, "penalty_rate")))) return c->contract;
     return NULL;
 }

@@ -6,12 +6,13 @@
 #include "app/court/comparison/comparison.h"
 #include "app/court/evidence/filed_evidence.h"
 #include "app/court/filed_value.h"
-#include "app/court/filing_status.h"
 #include "app/court/filing/review_points.h"
 #include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
 #include "app/outage.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/compared_suit.h"
 #include "vault/object_store.h"
 
@@ -22,10 +23,8 @@ static int64_t count_changes(const json_t *status)
 {
     static const char *const codes[] = {"received", "supplement", "verified", "corrected",
                                         "evidence", "amendment",  "joined",   "dropped"};
-    const json_t            *entry;
-    size_t                   i;
     int64_t                  n = 0;
-    json_array_foreach(json_object_get(status, "docket"), i, entry) {
+    JSON_EACH(entry, json_object_get(status, "docket")) {
         for (size_t k = 0; k < COUNT_OF(codes); k++) n += filed_is(entry, "code", codes[k]);
         n += filed_is(entry, "result", "amendment"); /* the ruling on one */
     }
@@ -63,9 +62,7 @@ static enum gz_err mark_loans(const struct court *c, const struct proved_records
 static enum gz_err write_open(const json_t *checks, struct buf *out)
 {
     DEFER(json_unref) json_t *open = json_array();
-    size_t                    i;
-    const json_t             *c;
-    json_array_foreach(checks, i, c)
+    JSON_EACH(c, checks)
         if (review_point_asks(c))
             (void)json_array_append_new(
                 open, json_pack("{s:s, s:s, s:s, s:s}", "what", filed_text(c, "what"), "tone",

@@ -2,11 +2,11 @@
 
 #include "app/court/desk/domicile_question.h"
 #include "app/court/filing/registration.h"
-#include "app/court/request_lateness.h"
 #include "app/court/filing/suit_request.h"
+#include "app/court/request_lateness.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/case/answer_extension.h"
 
 struct next_rows {
@@ -49,7 +49,7 @@ static enum gz_err add_request(void *ctx, const struct filing_row *f)
         const char *how = is_clerks ? "待登记" : late != NULL ? "期限存疑，待裁定" : "待裁定";
         (void)add_row(
             r, "decide", is_clerks ? "clerk" : "judge", json_sprintf("%s，%s", kinds[i].says, how),
-            kinds[i].days == 0 ? NULL : open_case_day(working_day_after(came, kinds[i].days).date));
+            kinds[i].days == 0 ? NULL : json_of_date(working_day_after(came, kinds[i].days).date));
     }
     return GZ_OK;
 }
@@ -112,7 +112,7 @@ static bool add_hearing(const struct next_rows *r)
     if (hearing == NULL || !hearing->has_when) return false;
     const char       *room = hearing->room;
     const struct time when = hearing->when;
-    json_t           *on = open_case_day(date_in_beijing(when));
+    json_t           *on = json_of_date(date_in_beijing(when));
     if (is_over(r->c, date_in_beijing(when))) {
         json_decref(on);
         return add_row(r, "decide", "judge", json_string("已开庭，待裁判"), NULL) != NULL;
@@ -145,7 +145,7 @@ static void add_answer_time(const struct next_rows *r)
         (void)add_row(r, "decide", "judge", json_string("答辩期已届满，待排期开庭"), NULL);
     else
         (void)add_row(r, "others", NULL, json_string("答辩期届满"),
-                      open_case_day(date_of_days(last)));
+                      json_of_date(date_of_days(last)));
 }
 
 /* --- after it --------------------------------------------------------------------------------- */
@@ -164,7 +164,7 @@ static void add_force(const struct next_rows *r)
     else if (domicile_question_first(c) != 0) return; /* add_domiciles names what is missing */
     else if (is_over(c, last))
         (void)add_row(r, "decide", "judge", json_sprintf("%s生效日已到，待确认", word), NULL);
-    else (void)add_row(r, "others", NULL, json_string("上诉期届满"), open_case_day(last));
+    else (void)add_row(r, "others", NULL, json_string("上诉期届满"), json_of_date(last));
 }
 
 static void add_course(const struct next_rows *r)

@@ -10,8 +10,8 @@
 #include "app/court/make_receipt.h"
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char *const topic_titles[] = {
     [TOPIC_CONTRACT] = "合同签订",       [TOPIC_DRAWDOWN] = "借款发放",
@@ -47,7 +47,7 @@ static void add_issue(struct contest *c, enum issue_kind kind, int number, const
 
 static int number_of(const json_t *object)
 {
-    return (int)json_integer_value(json_object_get(object, "number"));
+    return (int)json_member_int(object, "number");
 }
 
 static enum gz_err list_issues(struct contest *c)

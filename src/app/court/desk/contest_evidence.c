@@ -7,8 +7,8 @@
 #include "app/court/party/party_file.h"
 #include "app/verify/report_fixing.h"
 #include "document/identity_checks.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 /* What no verification can show. */
@@ -29,7 +29,7 @@ static enum gz_err add_plaintiffs_item(struct contest_evidence *e, const json_t 
                                        const json_t *checked)
 {
     struct contest_exhibit *x = &e->exhibits[e->exhibits_n++];
-    *x = (struct contest_exhibit){.number = json_integer_value(json_object_get(item, "number")),
+    *x = (struct contest_exhibit){.number = json_member_int(item, "number"),
                                   .name = json_member_str(item, "name"),
                                   .purpose = json_member_str(item, "proves"),
                                   .sm3 = json_member_str(item, "sm3"),

@@ -11,8 +11,8 @@
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/batch_member.h"
 #include "store/court/told_entry.h"
 
@@ -238,9 +238,7 @@ static enum gz_err load_drawn_batch(struct waiting_suits *w, int64_t id, struct 
 
 static const json_t *find_batch_row(const struct drawn_batch *b, const json_t *reference)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(b->rest, i, row)
+    JSON_EACH(row, b->rest)
         if (json_equal(json_object_get(row, "reference"), reference)) return row;
     return NULL;
 }
@@ -255,12 +253,11 @@ static enum gz_err accept_batch_row(struct court_desk *d, const struct drawn_bat
                    b->samples_n);
     TRY(buf_add_all(&name, json_member_str(row, "organisation"), "/",
                     json_member_str(row, "reference")));
-    const struct desk_order order = {
-        .act = "accept",
-        .reference = buf_bytes(&name),
-        .text = bytes_str(remark),
-        .names_nobody = true,
-        .version = (uint64_t)json_integer_value(json_object_get(row, "version"))};
+    const struct desk_order order = {.act = "accept",
+                                     .reference = buf_bytes(&name),
+                                     .text = bytes_str(remark),
+                                     .names_nobody = true,
+                                     .version = (uint64_t)json_member_int(row, "version")};
     audit_note_thing(json_member_bytes(row, "reference"));
     const enum gz_err e = desk_act_store(d, &order, &f, &why);
     if (e == GZ_CONFLICT) audit_note_refusal("conflict");
@@ -274,9 +271,8 @@ enum gz_err desk_batch_accept(struct court_desk *d, int64_t batch, const json_t 
     DEFER(drawn_batch_fini) struct drawn_batch     b = {0};
     DEFER(json_unref) json_t                      *skipped = json_array();
     const size_t                                   n = json_array_size(references);
-    json_t                                        *reference;
-    size_t                                         i, texts = 0;
-    json_array_foreach(references, i, reference) texts += json_is_string(reference);
+    size_t                                         texts = 0;
+    JSON_EACH(reference, references) texts += json_is_string(reference);
     if (n == 0 || n > BATCH_MEMBERS_MAX || texts != n)
         return refuse(why, GZ_MALFORMED, "references 须列出 1 至 200 件申请的编号");
     TRY(find_waiting_suits(&w));
@@ -288,7 +284,7 @@ enum gz_err desk_batch_accept(struct court_desk *d, int64_t batch, const json_t 
     if (b.result == SAMPLE_FAILED)
         return refuse(why, GZ_CONFLICT, "抽查未通过：该批申请须逐件审查");
     DB_BEGIN(d->db);
-    json_array_foreach(references, i, reference) {
+    JSON_EACH(reference, references) {
         const json_t     *row = find_batch_row(&b, reference);
         const enum gz_err e = row == NULL ? GZ_CONFLICT : accept_batch_row(d, &b, row);
         if (e != GZ_CONFLICT) TRY(e);
@@ -330,7 +326,7 @@ enum gz_err desk_batches_list(const struct court_desk *d, json_t **out)
     TRY(find_waiting_suits(&w));
     TRY(visit_clean_suits(&w, count_for_filer, &(struct filer_counts){&w, by_filer}));
     json_object_foreach(by_filer, name, one)
-        if (json_integer_value(json_object_get(one, "count")) >= BATCH_MEMBERS_MIN &&
+        if (json_member_int(one, "count") >= BATCH_MEMBERS_MIN &&
             json_array_append(filers, one) != 0)
             return GZ_MEMORY;
     const int64_t *ids = (const void *)w.batch_ids.p;

@@ -2,14 +2,14 @@
 
 #include "app/court/desk/suit_terms.h"
 #include "app/court/filer_key.h"
-#include "app/court/filing_status.h"
 #include "app/court/filing/registration.h"
+#include "app/court/filing_status.h"
 #include "app/docket.h"
 #include "app/docket_words.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 #include "store/court/desk_step.h"
 
@@ -90,10 +90,8 @@ static enum gz_err add_courts(void *ctx, const struct filed_transfer *t)
 
 static json_t *changes_json(const json_t *corrections, int64_t at_ms)
 {
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(corrections, i, one)
-        if (json_integer_value(json_object_get(one, "at_ms")) == at_ms)
+    JSON_EACH(one, corrections)
+        if (json_member_int(one, "at_ms") == at_ms)
             return json_incref(json_object_get(one, "changes"));
     return json_array();
 }
@@ -102,10 +100,8 @@ enum gz_err desk_trail_add(const struct court_desk *d, const struct filing_row *
 {
     DEFER(json_unref) json_t *corrections = NULL;
     struct trail              trail = {d, docket};
-    json_t                   *entry;
-    size_t                    i;
     TRY(registration_corrections(d, f, &corrections));
-    json_array_foreach(docket, i, entry) {
+    JSON_EACH(entry, docket) {
         const struct docket_entry e = docket_entry_decode(entry);
         if (e.by == BY_CLERK || e.by == BY_JUDGE) TRY(add_person(d, f, time_to_ms(e.at), entry));
         if (e.code == DOCKET_CORRECTED && e.result == RESULT_DATA &&
@@ -129,14 +125,12 @@ static enum gz_err read_defendants(const struct transfer_search *s, const struct
                                    json_t *names, bool *is_sought)
 {
     DEFER(json_unref) json_t        *line = NULL;
-    const json_t                    *party;
-    size_t                           i;
     DEFER(wiped_buf_fini) struct buf terms = {0}, folded = {0};
     TRY(desk_read_line(s->desk, f, &line));
     TRY(suit_terms_write(f, line, NULL, &terms));
     TRY(suit_terms_fold(bytes_str(s->sought), &folded));
     *is_sought = s->sought[0] == 0 || suit_terms_match(buf_bytes(&terms), buf_bytes(&folded));
-    json_array_foreach(json_object_get(line, "participants"), i, party) {
+    JSON_EACH(party, json_object_get(line, "participants")) {
         json_t *name = json_object_get(party, "name");
         if (!json_member_is(party, "role", "defendant") || !json_is_string(name)) continue;
         if (json_array_append(names, name) != 0) return GZ_MEMORY;

@@ -16,8 +16,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/call_back.h"
 #include "store/court/notice_due.h"
 
@@ -121,8 +121,8 @@ static enum gz_err fill_force(struct entering *e)
     json_t *known = json_pack("{s:s}", "on", date_encode(on, day));
     if (json_member_str(e->said, "until")[0] == 0 &&
         docket_is(e->course.decision, DOCKET_BIT(DECISION)))
-        (void)json_object_set_new(
-            known, "until", json_string(date_encode(case_course_pay_day(&e->course, on), day)));
+        (void)json_object_set_new(known, "until",
+                                  json_of_date(case_course_pay_day(&e->course, on)));
     return json_object_update_new(e->said, known) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -7,8 +7,8 @@
 #include "app/court/make_receipt.h"
 #include "app/form/form.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/fixing.h"
 #include "litigation/input_value.h"
 #include "store/court/call_back.h"
@@ -44,7 +44,7 @@ enum gz_err findings_read(const struct contest *c, struct findings *out)
         TRY(party_case_unseal(&c->of, SEAL_USE, 0, buf_bytes(&sealed), &stored));
     }
     out->by_issue = stored == NULL ? json_object() : json_incref(json_object_get(stored, "issues"));
-    out->entered_with = (size_t)json_integer_value(json_object_get(stored, "entered_with"));
+    out->entered_with = (size_t)json_member_int(stored, "entered_with");
     return out->by_issue == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -200,9 +200,7 @@ static enum gz_err word_finding(const struct issue *issue, const json_t *finding
 
 static json_t *entry_members(const struct issue *issue, const json_t *finding)
 {
-    const char   *result = json_member_str(finding, "result");
-    const json_t *row;
-    size_t        i;
+    const char *result = json_member_str(finding, "result");
     if (issue->kind == ISSUE_LIABILITY)
         return json_pack("{s:s, s:i}", "result",
                          strcmp(result, "none") == 0 ? "not_proved" : "proved", "party",
@@ -210,7 +208,7 @@ static json_t *entry_members(const struct issue *issue, const json_t *finding)
     if (issue->kind == ISSUE_ITEM)
         return json_pack("{s:s, s:[i]}", "result", result, "items", issue->number);
     json_t *rows = json_array();
-    json_array_foreach(json_object_get(issue->claim, "rows"), i, row)
+    JSON_EACH(row, json_object_get(issue->claim, "rows"))
         (void)json_array_append(rows, json_object_get(row, "row"));
     return json_pack("{s:s, s:o}", "result", result, "rows", rows);
 }

@@ -2,18 +2,18 @@
 
 #include <stdio.h>
 
+#include "app/court/comparison/suit_comparison.h"
 #include "app/court/desk/case_next.h"
 #include "app/court/desk/desk_watch.h"
 #include "app/court/desk/domicile_question.h"
 #include "app/court/desk/listed_work.h"
 #include "app/court/desk/suit_terms.h"
 #include "app/court/filed_value.h"
-#include "app/court/filing_status.h"
-#include "app/court/kept_texts.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing/review_points.h"
-#include "app/court/comparison/suit_comparison.h"
 #include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
+#include "app/court/kept_texts.h"
 #include "app/court/unfiled_cases.h"
 #include "app/docket.h"
 #include "base/beijing.h"
@@ -21,6 +21,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "store/court/compared_suit.h"
 
@@ -100,10 +101,8 @@ enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, str
 
 static json_t *names_of(const json_t *line, const char *role)
 {
-    json_t       *names = json_array();
-    size_t        i;
-    const json_t *party;
-    json_array_foreach(json_object_get(line, "participants"), i, party) {
+    json_t *names = json_array();
+    JSON_EACH(party, json_object_get(line, "participants")) {
         const char *own = json_string_value(json_object_get(party, "role"));
         if (own != NULL && strcmp(own, role) == 0 && json_object_get(party, "is_dropped") == NULL)
             (void)json_array_append(names, json_object_get(party, "name"));
@@ -114,10 +113,8 @@ static json_t *names_of(const json_t *line, const char *role)
 /* What asks for a look, the worst first. */
 static json_t *hints_of(const json_t *points)
 {
-    json_t       *hints = json_array();
-    size_t        i;
-    const json_t *p;
-    json_array_foreach(points, i, p) {
+    json_t *hints = json_array();
+    JSON_EACH(p, points) {
         const char *tone = json_string_value(json_object_get(p, "tone"));
         if (!review_point_asks(p)) continue;
         json_t *hint = json_pack("{s:s, s:s++}", "tone", tone, "text",
@@ -131,9 +128,8 @@ static json_t *hints_of(const json_t *points)
 
 static size_t count_matching(const json_t *evidence)
 {
-    size_t        i, n = 0;
-    const json_t *item;
-    json_array_foreach(evidence, i, item) {
+    size_t n = 0;
+    JSON_EACH(item, evidence) {
         const char *result = json_string_value(json_object_get(item, "result"));
         n += result != NULL && (strcmp(result, "matches") == 0 || strcmp(result, "late") == 0);
     }
@@ -143,9 +139,8 @@ static size_t count_matching(const json_t *evidence)
 /* Unaltered, but not known to have been fixed in time. */
 static size_t count_untimely(const json_t *evidence)
 {
-    size_t        i, n = 0;
-    const json_t *item;
-    json_array_foreach(evidence, i, item)
+    size_t n = 0;
+    JSON_EACH(item, evidence)
         n += filed_is(item, "result", "late") ||
              (filed_is(item, "result", "matches") &&
               !filed_is(json_object_get(item, "fixing"), "tone", "ok"));

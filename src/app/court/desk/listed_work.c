@@ -7,9 +7,9 @@
 #include "app/court/kept_texts.h"
 #include "app/court/party/party_work.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/court/party_rows.h"
 
 enum { SERVICE_DAYS = 5 }; /* LAW 民事诉讼法#128 */
@@ -38,7 +38,7 @@ static json_t *service_deadline_json(const struct party_work *w)
     DOCKET_EACH(e, docket)
         if (start == NULL && e->code == DOCKET_ACCEPTED) start = e;
     if (start == NULL) return NULL;
-    return open_case_day(working_day_after(case_entry_day(start), SERVICE_DAYS).date);
+    return json_of_date(working_day_after(case_entry_day(start), SERVICE_DAYS).date);
 }
 
 static json_t *clerk_work_json(const struct party_work *w)
@@ -54,7 +54,7 @@ static json_t *clerk_work_json(const struct party_work *w)
                          w->agent->name);
     return json_pack("{s:s, s:o, s:o, s:o, s:I}", "act", "forward", "label",
                      submitted_paper_label(w->paper), "title", submitted_paper_title(w->paper),
-                     "on", open_case_day(submitted_paper_forward_by(w->paper)), "paper",
+                     "on", json_of_date(submitted_paper_forward_by(w->paper)), "paper",
                      (json_int_t)w->paper->step.number);
 }
 

@@ -1,18 +1,18 @@
 #include "app/court/desk/shown_requests.h"
 
-#include "app/court/desk/desk_act.h"
 #include "app/court/comparison/comparison.h"
+#include "app/court/desk/desk_act.h"
 #include "app/court/evidence/filed_evidence.h"
 #include "app/court/filed_value.h"
-#include "app/court/request_lateness.h"
 #include "app/court/filing/review_points.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
+#include "app/court/request_lateness.h"
 #include "app/docket.h"
 #include "app/docket_roll.h"
 #include "app/response.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
 /* --- who may ---------------------------------------------------------------------------------- */
@@ -102,13 +102,11 @@ static enum gz_err add_checks(const struct open_case *c, const struct filing_row
 {
     DEFER(json_unref) json_t                        *line = NULL, *evidence = NULL, *checks = NULL;
     DEFER(proved_records_fini) struct proved_records proved = {0};
-    json_t                                          *check;
-    size_t                                           i;
     TRY(supplemented_with(c->desk, c->suit, f, &line));
     TRY(filed_evidence_read(c->desk, c->suit, line, &evidence));
     TRY(proved_records_read(evidence, &proved));
     TRY(comparison_make(line, &proved, c->desk->court->recalculate, &checks));
-    json_array_foreach(checks, i, check)
+    JSON_EACH(check, checks)
         if (filed_is(check, "result", "differs") ||
             fact_has_word(BYTES_LIT("/elements/principal /elements/interest /elements/term_interest"
                                     " /elements/penalty_interest /elements/compound_interest"),
@@ -153,10 +151,8 @@ static json_t *things_json(const struct open_case *c, const json_t *status, cons
 
 static json_t *evidence_json(const json_t *policy, const json_t *status, const json_t *line)
 {
-    json_t       *list = json_array();
-    const json_t *item;
-    size_t        i;
-    json_array_foreach(json_object_get(line, "evidence"), i, item) {
+    json_t *list = json_array();
+    JSON_EACH(item, json_object_get(line, "evidence")) {
         const char *result =
             filed_text(filed_numbered(json_object_get(status, "evidence"), item), "result");
         (void)json_array_append_new(
@@ -170,11 +166,9 @@ static json_t *evidence_json(const json_t *policy, const json_t *status, const j
 /* Its own, then the report and the ruling. */
 static json_t *papers_json(const json_t *status, const json_t *line)
 {
-    json_t       *list = json_array();
-    const json_t *entry;
-    size_t        i;
+    json_t *list = json_array();
     (void)json_array_extend(list, json_object_get(line, "documents"));
-    json_array_foreach(json_object_get(status, "docket"), i, entry)
+    JSON_EACH(entry, json_object_get(status, "docket"))
         (void)json_array_extend(list, json_object_get(entry, "files"));
     return list;
 }

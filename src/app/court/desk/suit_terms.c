@@ -4,6 +4,7 @@
 #include "base/folded_number.h"
 #include "base/name_variant.h"
 #include "base/wiped_buf.h"
+#include "host/json_value.h"
 
 enum { NUMBER_PART_MIN = 6, IDENTITY_NUMBER_LENGTH = 18 };
 /* Each term is stored as its kind, its folded text and a NUL. */
@@ -55,19 +56,17 @@ static enum gz_err add_element_terms(const json_t *owner, struct buf *out)
 enum gz_err suit_terms_write(const struct filing_row *f, const json_t *line, const json_t *status,
                              struct buf *out)
 {
-    const json_t *one;
-    size_t        i;
     TRY(add_search_term(SEARCH_NAME, f->reference, out));
     TRY(add_search_term(SEARCH_NAME, filed_text(status, "case_number"), out));
     TRY(add_search_term(SEARCH_NUMBER, f->receipt_id, out));
-    json_array_foreach(json_object_get(line, "participants"), i, one) {
+    JSON_EACH(one, json_object_get(line, "participants")) {
         TRY(add_search_term(SEARCH_NAME, filed_text(one, "name"), out));
         TRY(add_search_term(SEARCH_NUMBER, filed_text(one, "id_number"), out));
         TRY(add_element_terms(one, out));
     }
-    json_array_foreach(json_object_get(line, "subject"), i, one)
+    JSON_EACH(one, json_object_get(line, "subject"))
         TRY(add_search_term(SEARCH_NUMBER, json_string_value(one), out));
-    json_array_foreach(json_object_get(status, "evidence"), i, one)
+    JSON_EACH(one, json_object_get(status, "evidence"))
         TRY(add_search_term(SEARCH_NUMBER, filed_text(one, "id"), out));
     return add_element_terms(line, out);
 }

@@ -1,12 +1,13 @@
 #include "app/court/evidence/check_pending.h"
 
 #include "app/court/evidence/check_filing.h"
-#include "app/court/filing_status.h"
 #include "app/court/evidence/put_report.h"
+#include "app/court/filing_status.h"
 #include "app/outage.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/call_back.h"
 #include "vault/object_store.h"
 
@@ -60,9 +61,7 @@ static bool is_same(const json_t *a, const json_t *b)
 
 static json_t *result_of(const json_t *pending, const json_t *found)
 {
-    size_t  i;
-    json_t *item;
-    json_array_foreach(found, i, item)
+    JSON_EACH(item, found)
         if (!is_pending(item) && is_same(pending, item)) return item;
     return NULL;
 }

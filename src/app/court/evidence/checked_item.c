@@ -4,6 +4,7 @@
 #include "app/verify/report_fixing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/citation.h"
 
 void checked_item_fini(struct checked_item *item)
@@ -14,11 +15,6 @@ void checked_item_fini(struct checked_item *item)
 }
 
 /* --- what a certificate says ------------------------------------------------------------------ */
-
-static json_t *bytes_json(struct bytes text)
-{
-    return text.n == 0 ? NULL : json_stringn((const char *)text.p, text.n);
-}
 
 static struct bytes member_bytes(const json_t *object, const char *name)
 {
@@ -49,22 +45,23 @@ static json_t *disclosed_file_json(const struct verify_report *r)
         if (name.n > 0) return NULL;
         name = r->disclosures[i].name;
     }
-    return bytes_json(name);
+    return json_of_bytes_if_any(name);
 }
 
 static json_t *content_json(const struct gate_certificate *c)
 {
     const struct entry *e = &c->report.entry;
     if (!gate_result_proves(c->result)) return json_object();
-    return json_pack("{s:o, s:o*, s:I, s:o*, s:o*, s:o}", "kind", bytes_json(e->kind), "kind_label",
-                     bytes_json(kind_label(e->kind)), "seq", (json_int_t)e->seq, "corrects",
-                     bytes_json(e->supersedes), "is_corrected",
-                     c->is_corrected ? json_true() : NULL, "fields", disclosed_json(&c->report));
+    return json_pack("{s:o, s:o*, s:I, s:o*, s:o*, s:o}", "kind", json_of_bytes_if_any(e->kind),
+                     "kind_label", json_of_bytes_if_any(kind_label(e->kind)), "seq",
+                     (json_int_t)e->seq, "corrects", json_of_bytes_if_any(e->supersedes),
+                     "is_corrected", c->is_corrected ? json_true() : NULL, "fields",
+                     disclosed_json(&c->report));
 }
 
 static json_t *id_json(const struct gate_certificate *c)
 {
-    return c->report.has_entry ? bytes_json(c->report.entry.id) : NULL;
+    return c->report.has_entry ? json_of_bytes_if_any(c->report.entry.id) : NULL;
 }
 
 /* --- the records beneath ---------------------------------------------------------------------- */
@@ -178,14 +175,12 @@ json_t *checked_item_row(const struct checked_item *item, uint64_t number)
 json_t *checked_item_json(const struct checked_item *item, uint64_t number)
 {
     json_t *out = checked_item_row(item, number);
-    char    day[DATE_TEXT_SIZE];
     if (gate_result_proves(item->result)) {
         (void)json_object_update_new(out, content_json(&item->own));
         (void)json_object_set_new(out, "file", disclosed_file_json(&item->own.report));
     }
     if (json_array_size(item->records) > 0) (void)json_object_set(out, "records", item->records);
     if (item->original_fixed.year != 0)
-        (void)json_object_set_new(out, "original_fixed",
-                                  json_string(date_encode(item->original_fixed, day)));
+        (void)json_object_set_new(out, "original_fixed", json_of_date(item->original_fixed));
     return out;
 }

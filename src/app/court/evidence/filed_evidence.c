@@ -5,6 +5,7 @@
 #include "app/court/evidence/checked_item.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 struct evidence_reading {
     struct db           *db;
@@ -47,7 +48,7 @@ static enum gz_err read_filed_item(struct evidence_reading *x, const json_t *fil
         TRY(find_filed_upload(x, json_array_get(digests, i), &records[i]));
     const struct handed_item handed = {&file, certified == NULL ? NULL : &certificate, n, records};
     TRY(checked_item_make(&x->gate, &x->filer, &handed, &item));
-    const uint64_t number = (uint64_t)json_integer_value(json_object_get(filed, "number"));
+    const uint64_t number = (uint64_t)json_member_int(filed, "number");
     return json_array_append_new(list, checked_item_json(&item, number)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -6,6 +6,7 @@
 #include "core/wording.h"
 #include "document/paper_head.h"
 #include "document/printed_text.h"
+#include "host/json_value.h"
 
 enum { RECORDS_NAMED_MAX = 20 };
 
@@ -197,7 +198,7 @@ enum gz_err gate_report_add_verdict(const json_t *results, const char *between, 
     for (size_t i = 0; i < n; i++) {
         const json_t *row = json_array_get(results, i);
         proved += gate_result_proves(result_in(row));
-        late += json_is_true(json_object_get(json_object_get(row, "fixing"), "is_late"));
+        late += json_member_flag(json_object_get(row, "fixing"), "is_late");
     }
     if (proved == n) TRY(buf_addf(out, "%zu 份证据，存证后均未改动。", n));
     else TRY(buf_addf(out, "%zu 份证据，其中 %zu 份无法证明是存证时的文件。", n, n - proved));
@@ -216,8 +217,7 @@ static enum gz_err add_summary(const struct checked_evidence *e, struct buf *out
         const json_t *row = json_array_get(e->results, i), *fixing = json_object_get(row, "fixing");
         const bool    is_proved = gate_result_proves(result_in(row));
         if (strcmp(text_in(fixing, "tone", ""), "ok") == 0) continue;
-        TRY(buf_addf(out, "  第 %lld 份：%s\n",
-                     (long long)json_integer_value(json_object_get(row, "number")),
+        TRY(buf_addf(out, "  第 %lld 份：%s\n", (long long)json_member_int(row, "number"),
                      is_proved ? text_in(fixing, "short", "") : gate_result_word(result_in(row))));
     }
     return GZ_OK;

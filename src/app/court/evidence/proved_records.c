@@ -4,6 +4,7 @@
 
 #include "app/court/filed_value.h"
 #include "app/verify/known_kinds.h"
+#include "host/json_value.h"
 
 void proved_records_fini(struct proved_records *p)
 {
@@ -27,35 +28,33 @@ static void add_origin(const json_t *item, const json_t *record, struct proved_r
     struct proved_origin *o = &p->origins[i];
     if (i == p->rows.records_n || (record == item && !o->is_item)) {
         o->is_item = record == item;
-        o->number = json_integer_value(json_object_get(item, "number"));
-        o->is_late = json_is_true(json_object_get(fixing, "is_late"));
+        o->number = json_member_int(item, "number");
+        o->is_late = json_member_flag(fixing, "is_late");
         o->record = record;
     }
     if (record == item && filed_is(item, "file", "file/2"))
-        o->second_file = json_integer_value(json_object_get(item, "number"));
-    if (record != item && json_is_true(json_object_get(basis, "checked"))) o->is_whole = true;
+        o->second_file = json_member_int(item, "number");
+    if (record != item && json_member_flag(basis, "checked")) o->is_whole = true;
     if (i == p->rows.records_n) p->rows.records_n++;
 }
 
 static int compare_origins(const void *a, const void *b)
 {
     const struct proved_origin *x = a, *y = b;
-    const json_int_t            first = json_integer_value(json_object_get(x->record, "seq"));
-    const json_int_t            second = json_integer_value(json_object_get(y->record, "seq"));
+    const json_int_t            first = json_member_int(x->record, "seq");
+    const json_int_t            second = json_member_int(y->record, "seq");
     return (first > second) - (first < second);
 }
 
 static enum gz_err find_origins(const json_t *evidence, struct proved_records *p)
 {
-    size_t        i, k, room = 1;
-    const json_t *item, *record;
-    json_array_foreach(evidence, i, item)
-        room += 1 + json_array_size(json_object_get(item, "records"));
+    size_t room = 1;
+    JSON_EACH(item, evidence) room += 1 + json_array_size(json_object_get(item, "records"));
     p->origins = calloc(room, sizeof *p->origins);
     if (p->origins == NULL) return GZ_MEMORY;
-    json_array_foreach(evidence, i, item) {
+    JSON_EACH(item, evidence) {
         add_origin(item, item, p);
-        json_array_foreach(json_object_get(item, "records"), k, record) add_origin(item, record, p);
+        JSON_EACH(record, json_object_get(item, "records")) add_origin(item, record, p);
     }
     qsort(p->origins, p->rows.records_n, sizeof *p->origins, compare_origins);
     return GZ_OK;
@@ -67,13 +66,12 @@ static void fill_row(const json_t *record, struct voucher_field *fields, struct 
 {
     const char *name;
     json_t     *value;
-    *out =
-        (struct voucher_record){.id = bytes_str(filed_text(record, "id")),
-                                .kind = bytes_str(filed_text(record, "kind")),
-                                .kind_label = bytes_str(filed_text(record, "kind_label")),
-                                .corrects = bytes_str(filed_text(record, "corrects")),
-                                .seq = (uint64_t)json_integer_value(json_object_get(record, "seq")),
-                                .fields = fields};
+    *out = (struct voucher_record){.id = bytes_str(filed_text(record, "id")),
+                                   .kind = bytes_str(filed_text(record, "kind")),
+                                   .kind_label = bytes_str(filed_text(record, "kind_label")),
+                                   .corrects = bytes_str(filed_text(record, "corrects")),
+                                   .seq = (uint64_t)json_member_int(record, "seq"),
+                                   .fields = fields};
     json_object_foreach(json_object_get(record, "fields"), name, value)
         if (json_is_string(value))
             fields[out->fields_n++] = (struct voucher_field){

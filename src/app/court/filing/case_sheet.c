@@ -3,7 +3,7 @@
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing_status.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/fixing.h"
 
 void case_sheet_fini(struct case_sheet *s)
@@ -48,9 +48,7 @@ enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
 static enum gz_err write_side(struct case_sheet *s, const char *label, const char *role)
 {
     DEFER(buf_fini) struct buf names = {0};
-    const json_t              *one;
-    size_t                     i;
-    json_array_foreach(json_object_get(s->line, "participants"), i, one)
+    JSON_EACH(one, json_object_get(s->line, "participants"))
         if (json_member_is(one, "role", role) && json_object_get(one, "is_dropped") == NULL)
             TRY(buf_add_all(&names, names.n > 0 ? "、" : "", json_member_str(one, "name")));
     return write_text_value(&s->w, label, buf_bytes(&names));

@@ -1,10 +1,10 @@
 #include "app/court/filing/open_case.h"
 
-#include "app/court/filing_status.h"
-#include "app/court/filing/supplemented.h"
-#include "base/beijing.h"
-#include "host/json_member.h"
 #include "app/court/filer_key.h"
+#include "app/court/filing/supplemented.h"
+#include "app/court/filing_status.h"
+#include "base/beijing.h"
+#include "host/json_value.h"
 
 enum gz_err open_case_init(struct open_case *c, const struct court_desk *d,
                            const struct filing_row *suit)
@@ -40,10 +40,8 @@ const char *open_case_decision_word(const struct open_case *c)
 enum gz_err open_case_head(const struct open_case *c, json_t **out)
 {
     const struct docket_entry *assigned = docket_last(&c->course.docket, DOCKET_BIT(ASSIGNED), 0);
-    const json_t              *one;
     json_t                    *defendants = json_array();
-    size_t                     i;
-    json_array_foreach(c->roll, i, one)
+    JSON_EACH(one, c->roll)
         if (json_member_is(one, "role", "defendant") && json_object_get(one, "is_dropped") == NULL)
             (void)json_array_append(defendants, json_object_get(one, "name"));
     *out = json_pack("{s:s, s:s, s:O*, s:o, s:O*, s:O*}", "organisation", c->desk->filer->name,
@@ -52,10 +50,4 @@ enum gz_err open_case_head(const struct open_case *c, json_t **out)
                      json_object_get(c->line, "amount"), "judge",
                      json_object_get(docket_stored(c->status, assigned), "judge"));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
-}
-
-json_t *open_case_day(struct date d)
-{
-    char text[DATE_TEXT_SIZE];
-    return json_string(date_encode(d, text));
 }

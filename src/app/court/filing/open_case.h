@@ -28,5 +28,3 @@ const char *open_case_decision_word(const struct open_case *c);
 /* {"organisation", "reference", "case_number", "defendants", "amount", "judge"}. A new reference.
  */
 enum gz_err open_case_head(const struct open_case *c, json_t **out);
-/* "2027-03-05". A new reference. */
-json_t     *open_case_day(struct date d);

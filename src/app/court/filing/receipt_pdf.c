@@ -4,8 +4,8 @@
 #include "app/court/filing/case_sheet.h"
 #include "app/court/filing_status.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/filing_receipt.h"
 #include "litigation/fixing.h"
 #include "store/evidence/record.h"
@@ -79,13 +79,13 @@ enum gz_err receipt_pdf(const struct court_desk *d, const struct filing_row *f,
 static enum gz_err add_document_labels(const json_t *documents, const json_t *labels,
                                        struct buf *out)
 {
-    const json_t *one, *other;
-    size_t        i, k;
+    const json_t *one;
+    size_t        i;
     json_array_foreach(documents, i, one) {
         const char *slot = filed_text(one, "slot"), *label = filed_text(labels, slot);
         size_t      n = 0;
         if (filed_row(documents, "slot", slot) != one) continue;
-        json_array_foreach(documents, k, other) n += filed_is(other, "slot", slot);
+        JSON_EACH(other, documents) n += filed_is(other, "slot", slot);
         TRY(buf_add_all(out, i == 0 ? "：" : "、",
                         label[0] != 0 ? label : filed_text(one, "name")));
         if (n > 1) TRY(buf_addf(out, " %zu 份", n));

@@ -12,8 +12,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "litigation/working_day.h"
 #include "store/court/desk_step.h"
@@ -93,9 +93,7 @@ static const char *value_name(const char *at)
 
 static enum gz_err apply_changes(const json_t *changes, json_t *line)
 {
-    const json_t *change;
-    size_t        i;
-    json_array_foreach(changes, i, change) {
+    JSON_EACH(change, changes) {
         const char *at = json_member_str(change, "at");
         json_t     *owner = value_owner(line, at);
         if (!json_member_is(owner, value_name(at), json_member_str(change, "before"))) continue;
@@ -155,9 +153,7 @@ static const char *value_defect(const struct court_desk *d, const json_t *known,
 
 static const json_t *value_at(const json_t *values, const char *at)
 {
-    const json_t *value;
-    size_t        i;
-    json_array_foreach(values, i, value)
+    JSON_EACH(value, values)
         if (strcmp(json_member_str(value, "at"), at) == 0) return value;
     return NULL;
 }
@@ -191,9 +187,8 @@ enum gz_err registration_mark_parties(const struct court_desk *d, const struct f
                                       const json_t *line)
 {
     struct suit_mark marks[FILING_PARTIES_MAX];
-    size_t           n = 0, i;
-    const json_t    *party;
-    json_array_foreach(json_object_get(line, "participants"), i, party) {
+    size_t           n = 0;
+    JSON_EACH(party, json_object_get(line, "participants")) {
         const char *role = json_member_str(party, "role");
         const bool  is_plaintiff = strcmp(role, "plaintiff") == 0;
         if (json_object_get(party, "is_dropped") != NULL) continue;
@@ -264,11 +259,8 @@ enum gz_err registration_lay_over(const struct court_desk *d, const struct filin
                                   json_t *line)
 {
     DEFER(json_unref) json_t *corrections = NULL;
-    const json_t             *one;
-    size_t                    i;
     TRY(registration_corrections(d, f, &corrections));
-    json_array_foreach(corrections, i, one)
-        TRY(apply_changes(json_object_get(one, "changes"), line));
+    JSON_EACH(one, corrections) TRY(apply_changes(json_object_get(one, "changes"), line));
     return GZ_OK;
 }
 

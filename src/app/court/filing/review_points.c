@@ -8,6 +8,7 @@
 #include "app/court/unfiled_cases.h"
 #include "base/identity_document.h"
 #include "base/money.h"
+#include "host/json_value.h"
 
 enum { TEXT_SIZE = 1024 };
 
@@ -279,15 +280,14 @@ static enum gz_err add_jurisdiction(const struct reviewing *r)
 /* All that the rules of receiving ask for, at once. */
 static enum gz_err add_papers(const struct reviewing *r)
 {
-    const json_t *policy = r->in->policy, *slot,
-                 *documents = json_object_get(r->in->line, "documents");
+    const json_t *policy = r->in->policy, *documents = json_object_get(r->in->line, "documents");
     const json_t *slots = json_object_get(
         filed_row(json_object_get(policy, "kinds"), "kind", filed_text(r->in->line, "kind")),
         "slots");
     const size_t n = json_array_size(slots);
-    size_t       i, there = 0;
+    size_t       there = 0;
     char         count[64];
-    json_array_foreach(slots, i, slot) {
+    JSON_EACH(slot, slots) {
         const char *name = filed_text(slot, "slot");
         if (filed_row(documents, "slot", name) != NULL) {
             there++;
@@ -331,7 +331,7 @@ static enum gz_err add_evidence(const struct reviewing *r)
     json_array_foreach(json_object_get(r->in->status, "evidence"), i, found) {
         enum gate_result g;
         char             label[48], at[48];
-        const json_int_t number = json_integer_value(json_object_get(found, "number"));
+        const json_int_t number = json_member_int(found, "number");
         const json_t    *fixing = json_object_get(found, "fixing");
         if (gate_result_of(filed_text(found, "result"), &g) != GZ_OK) continue;
         const bool is_doubtful = g <= GATE_LATE && filed_is(fixing, "tone", "warn");
@@ -356,9 +356,7 @@ static enum gz_err add_evidence(const struct reviewing *r)
 
 static enum gz_err add_compared(const struct reviewing *r)
 {
-    size_t        i;
-    const json_t *c;
-    json_array_foreach(r->in->compared, i, c) {
+    JSON_EACH(c, r->in->compared) {
         if (!review_point_asks(c)) continue;
         TRY(add_point(r,
                       &(struct point){.group = "核对",
@@ -374,9 +372,7 @@ static enum gz_err add_compared(const struct reviewing *r)
 
 static enum gz_err add_unanswered(const struct reviewing *r)
 {
-    size_t        i;
-    const json_t *item;
-    json_array_foreach(json_object_get(r->in->asked, "items"), i, item) {
+    JSON_EACH(item, json_object_get(r->in->asked, "items")) {
         const bool is_missing = filed_is(item, "result", "missing");
         if (filed_is(item, "result", "came")) continue;
         char says[TEXT_SIZE];

@@ -1,15 +1,15 @@
 #include "app/court/filing/sandbox_script.h"
 
 #include "app/court/court_files.h"
-#include "app/court/filing/sandbox_notice.h"
-#include "app/court/filing_status.h"
 #include "app/court/filing/open_case.h"
+#include "app/court/filing/sandbox_notice.h"
 #include "app/court/filing/suit_request.h"
+#include "app/court/filing_status.h"
 #include "app/outage.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_fee.h"
 #include "store/court/call_back.h"
 #include "store/court/compared_suit.h"
@@ -135,7 +135,7 @@ static enum gz_err give_number(const struct open_case *c)
               "{s:o, s:{s:s, s:o, s:o, s:s}}", "case_number",
               json_sprintf("（%d）%s民初%lld号", c->today.year, c->suit->court, (long long)c->suit->id),
               "fee", "amount", money_encode(money_of_fen(due), fee), "due_by",
-              open_case_day(date_of_days(date_to_days(c->today) + FEE_DAYS)), "payment_code",
+              json_of_date(date_of_days(date_to_days(c->today) + FEE_DAYS)), "payment_code",
               json_sprintf("9999%012lld", (long long)c->suit->id), "paid", "0.00");
     return json_object_update_new(c->status, given) == 0 ? GZ_OK : GZ_MEMORY;
 }

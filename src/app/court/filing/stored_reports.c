@@ -4,8 +4,8 @@
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing_status.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { REPORT_MAX = 4 * 1024 * 1024 };
 
@@ -88,13 +88,11 @@ static enum gz_err read_report(const struct report_reading *x, const struct fili
 static enum gz_err read_docket_reports(void *ctx, const struct filing_row *f)
 {
     const struct report_reading *x = ctx;
-    size_t                       i, k;
-    const json_t                *entry, *file;
     if (f->id != x->filing_id && !supplemented_by(f)) return GZ_OK;
     DEFER(json_unref) json_t *status = filing_status_load(f);
     if (status == NULL) return GZ_CORRUPT;
-    json_array_foreach(json_object_get(status, "docket"), i, entry)
-        json_array_foreach(json_object_get(entry, "files"), k, file)
+    JSON_EACH(entry, json_object_get(status, "docket"))
+        JSON_EACH(file, json_object_get(entry, "files"))
             if (json_member_is(file, "slot", "report")) TRY(read_report(x, f, entry, file));
     return GZ_OK;
 }

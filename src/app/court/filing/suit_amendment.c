@@ -4,14 +4,12 @@
 #include "app/court/filing/registration.h"
 #include "app/court/filing/supplemented.h"
 #include "app/docket_roll.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum gz_err suit_evidence_add(json_t *status, const json_t *results)
 {
-    json_t *item;
-    size_t  i;
-    json_array_foreach(results, i, item)
+    JSON_EACH(item, results)
         if (supplemented_put_item(json_object_get(status, "evidence"), item) != 0) return GZ_MEMORY;
     return GZ_OK;
 }

@@ -7,8 +7,8 @@
 #include "app/docket.h"
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 #include "store/court/call_back.h"
 
@@ -152,16 +152,13 @@ static bool is_renewed_later(const struct settling *s, const struct filing_row *
                              const json_t *thing)
 {
     const struct date came = date_in_beijing((struct time){f->received_ms / 1000, 0});
-    return json_is_true(json_object_get(thing, "is_renewal")) &&
-           date_to_days(s->on) < date_to_days(came);
+    return json_member_flag(thing, "is_renewal") && date_to_days(s->on) < date_to_days(came);
 }
 
 /* Without its number a freeze would pass for the answer to whatever waits. */
 static bool is_thing_set_aside(const json_t *step)
 {
-    const json_t *member;
-    size_t        i;
-    json_array_foreach(json_object_get(step, "set_aside"), i, member)
+    JSON_EACH(member, json_object_get(step, "set_aside"))
         if (json_is_string(member) && strcmp(json_string_value(member), "thing") == 0) return true;
     return false;
 }
@@ -170,15 +167,13 @@ static enum gz_err find_settled(void *ctx, const struct filing_row *f)
 {
     struct settling          *s = ctx;
     DEFER(json_unref) json_t *line = NULL;
-    const json_t             *thing;
-    size_t                    i;
     char                      number[TEXT_U64_SIZE];
     if (s->found != 0 || f->state != COURT_RECEIVED || strcmp(f->kind, s->kind) != 0) return GZ_OK;
     if (s->thing == NULL) s->found = f->id;
     if (s->thing == NULL) return GZ_OK;
     TRY(desk_read_line(&s->desk, f, &line));
-    json_array_foreach(json_object_get(line, "things"), i, thing) {
-        const json_int_t n = json_integer_value(json_object_get(thing, "number"));
+    JSON_EACH(thing, json_object_get(line, "things")) {
+        const json_int_t n = json_member_int(thing, "number");
         if (strcmp(text_of_u64((uint64_t)n, number), s->thing) == 0 &&
             !is_renewed_later(s, f, thing))
             s->found = f->id;

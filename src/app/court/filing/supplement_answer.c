@@ -7,6 +7,7 @@
 #include "app/court/filing/review_points.h"
 #include "base/date.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 enum { NOTE_SIZE = 2048 };
@@ -56,9 +57,7 @@ static void take_file(const struct supplement_input *in, const json_t *file, boo
 static void find_papers(const struct supplement_input *in, const char *slot,
                         struct supplement_finding *f)
 {
-    size_t        i;
-    const json_t *paper;
-    json_array_foreach(json_object_get(in->answer, "documents"), i, paper)
+    JSON_EACH(paper, json_object_get(in->answer, "documents"))
         if (filed_is(paper, "slot", slot))
             take_file(in, paper, is_new_file(in, filed_text(paper, "sm3")), f);
 }
@@ -68,9 +67,7 @@ static void find_papers(const struct supplement_input *in, const char *slot,
 static void find_evidence(const struct supplement_input *in, bool is_for_verifying,
                           struct supplement_finding *f)
 {
-    size_t        i;
-    const json_t *item;
-    json_array_foreach(json_object_get(in->answer, "evidence"), i, item) {
+    JSON_EACH(item, json_object_get(in->answer, "evidence")) {
         const json_t *old = filed_numbered(json_object_get(in->before, "evidence"), item);
         const bool    is_new = is_new_file(in, filed_text(item, "sm3"));
         const bool    is_other = !filed_is(old, "sm3", filed_text(item, "sm3")) ||
@@ -85,9 +82,7 @@ static void find_evidence(const struct supplement_input *in, bool is_for_verifyi
 /* The request was for the originals: another file that does not verify either is none. */
 static void check_verified(const struct supplement_input *in, struct supplement_finding *f)
 {
-    size_t        i;
-    const json_t *found;
-    json_array_foreach(in->results, i, found) {
+    JSON_EACH(found, in->results) {
         enum gate_result g;
         if (gate_result_of(filed_text(found, "result"), &g) != GZ_OK) continue;
         const bool is_bare =
@@ -98,8 +93,7 @@ static void check_verified(const struct supplement_input *in, struct supplement_
         if (!gate_result_hinders(g) && !is_bare) continue;
         f->result = SUPPLEMENT_MISSING;
         (void)snprintf(f->note, sizeof f->note, "证据 %lld 当前为“%s”",
-                       (long long)json_integer_value(json_object_get(found, "number")),
-                       gate_result_word(g));
+                       (long long)json_member_int(found, "number"), gate_result_word(g));
         return;
     }
 }
@@ -270,10 +264,8 @@ static json_t *list_new_files(const struct supplement_input *in)
 {
     static const char *const lists[] = {"documents", "evidence"};
     json_t                  *digests = json_array();
-    size_t                   k;
-    const json_t            *file;
     for (size_t i = 0; i < COUNT_OF(lists); i++)
-        json_array_foreach(json_object_get(in->answer, lists[i]), k, file)
+        JSON_EACH(file, json_object_get(in->answer, lists[i]))
             if (is_new_file(in, filed_text(file, "sm3")))
                 (void)json_array_append(digests, json_object_get(file, "sm3"));
     return digests;
@@ -282,10 +274,9 @@ static json_t *list_new_files(const struct supplement_input *in)
 enum gz_err supplement_compare(const struct supplement_input *in, json_t **out)
 {
     DEFER(json_unref) json_t *items = json_array();
-    char          says[NOTE_SIZE] = "平台未记录当时要求补正的项目，未核对";
-    size_t        i, came = 0;
-    const json_t *code;
-    json_array_foreach(in->reasons, i, code)
+    char   says[NOTE_SIZE] = "平台未记录当时要求补正的项目，未核对";
+    size_t came = 0;
+    JSON_EACH(code, in->reasons)
         if (json_is_string(code)) TRY(add_reason(in, json_string_value(code), items, &came));
     if (json_array_size(items) > 0)
         (void)snprintf(says, sizeof says, "要求 %zu 项，已提交 %zu 项", json_array_size(items),

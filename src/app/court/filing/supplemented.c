@@ -2,15 +2,16 @@
 
 #include <string.h>
 
+#include "app/court/filed_value.h"
+#include "app/court/filing/registration.h"
+#include "app/court/filing/supplement_answer.h"
+#include "app/court/filing_status.h"
 #include "app/court/plaintiff_response.h"
 #include "app/docket.h"
-#include "app/court/filed_value.h"
-#include "app/court/filing_status.h"
-#include "app/court/filing/supplement_answer.h"
 #include "app/docket_roll.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
-#include "app/court/filing/registration.h"
+#include "host/json_value.h"
 
 struct joining {
     const struct court_desk *desk;
@@ -209,12 +210,10 @@ static enum gz_err note_files(json_t *known, const json_t *line, int64_t receive
 {
     static const char *const lists[] = {"documents", "evidence"};
     char                     at[TIME_TEXT_SIZE];
-    size_t                   k;
-    const json_t            *file;
     int                      failed = 0;
     (void)time_encode((struct time){received_ms / 1000, 0}, BEIJING_MINUTES, at);
     for (size_t i = 0; i < COUNT_OF(lists); i++)
-        json_array_foreach(json_object_get(line, lists[i]), k, file)
+        JSON_EACH(file, json_object_get(line, lists[i]))
             if (json_object_get(known, filed_text(file, "sm3")) == NULL)
                 failed |= json_object_set_new(known, filed_text(file, "sm3"), json_string(at));
     return failed != 0 ? GZ_MEMORY : GZ_OK;

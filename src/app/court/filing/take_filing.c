@@ -3,18 +3,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/court/filing_status.h"
-#include "app/court/make_receipt.h"
 #include "app/court/evidence/put_report.h"
 #include "app/court/filing/suit_amendment.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing/told_entries.h"
+#include "app/court/filing_status.h"
+#include "app/court/make_receipt.h"
 #include "app/court/plaintiff_response.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_fee.h"
 #include "litigation/deadline/deadline_code.h"
 #include "store/court/call_back.h"
@@ -218,10 +218,8 @@ static void withdraw_suit(struct filing_row *suit, struct docket_draft *e)
  * the supplement can be held against them. */
 static json_t *answered_reasons(const json_t *status)
 {
-    json_t       *codes = json_array();
-    size_t        i;
-    const json_t *reason;
-    json_array_foreach(json_object_get(json_object_get(status, "supplement"), "reasons"), i, reason)
+    json_t *codes = json_array();
+    JSON_EACH(reason, json_object_get(json_object_get(status, "supplement"), "reasons"))
         (void)json_array_append(codes, json_object_get(reason, "code"));
     return json_pack("{s:o}", "reasons", codes);
 }

@@ -9,8 +9,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/call_back.h"
 #include "store/court/case_link.h"
 #include "store/court/notice_due.h"
@@ -42,10 +42,8 @@ static bool is_paper(const json_t *value)
 
 static bool is_list(const json_t *value, bool (*is_item)(const json_t *))
 {
-    size_t        i;
-    const json_t *item;
     if (!json_is_array(value) || json_array_size(value) > LIST_MAX) return false;
-    json_array_foreach(value, i, item)
+    JSON_EACH(item, value)
         if (!is_item(item)) return false;
     return true;
 }
@@ -125,7 +123,7 @@ static bool is_whole(const json_t *status, const json_t *entry)
     const char   *open = court_state_name(COURT_SUPPLEMENT_DUE);
     if (strcmp(json_member_str(entry, "code"), open) != 0) return true;
     if (strcmp(json_member_str(status, "state"), open) != 0) return true;
-    const size_t members = json_is_true(json_object_get(asked, "takes_replies")) ? 3 : 2;
+    const size_t members = json_member_flag(asked, "takes_replies") ? 3 : 2;
     return is_day(json_object_get(asked, "due_by")) && json_object_size(asked) == members &&
            is_list(json_object_get(asked, "reasons"), is_reason);
 }
@@ -162,9 +160,7 @@ static bool is_same_entry(const json_t *a, const json_t *b)
 
 static bool docket_has(const json_t *docket, const json_t *entry)
 {
-    size_t        i;
-    const json_t *own;
-    json_array_foreach(docket, i, own)
+    JSON_EACH(own, docket)
         if (is_same_entry(own, entry)) return true;
     return false;
 }
@@ -223,10 +219,8 @@ static enum gz_err add_told(struct db *db, const struct filing_row *f, const jso
 static enum gz_err keep_papers(struct db *db, const struct filing_row *f, const json_t *entry,
                                bool *has_all)
 {
-    size_t        i;
-    const json_t *paper;
     *has_all = true;
-    json_array_foreach(json_object_get(entry, "files"), i, paper) {
+    JSON_EACH(paper, json_object_get(entry, "files")) {
         struct hash   sm3;
         struct upload u = {0};
         TRY(text_from_hex(bytes_str(json_member_str(paper, "sm3")), sm3.b, sizeof sm3.b));
@@ -424,7 +418,7 @@ static enum gz_err move_again(const struct deciding *d, enum court_actor by)
     const char      *code = json_member_str(d->entry, "code");
     json_t          *asked = json_object_get(d->told, "supplement");
     enum court_state to;
-    if (!json_is_true(json_object_get(d->told, "moves"))) return GZ_OK;
+    if (!json_member_flag(d->told, "moves")) return GZ_OK;
     if (strcmp(code, "transferred") == 0) return transfer_again(d);
     if (strcmp(code, "approved") == 0) return link_again(d);
     if (court_state_of(code, &to) != GZ_OK || to == d->f->state) return GZ_OK;
@@ -445,9 +439,7 @@ static enum gz_err move_again(const struct deciding *d, enum court_actor by)
 /* The acceptance's paper; a ruling on a request is a notice too. */
 static bool brings_notice(const json_t *entry)
 {
-    size_t        i;
-    const json_t *paper;
-    json_array_foreach(json_object_get(entry, "files"), i, paper)
+    JSON_EACH(paper, json_object_get(entry, "files"))
         if (strcmp(json_member_str(paper, "slot"), "notice") == 0) return true;
     return false;
 }

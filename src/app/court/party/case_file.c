@@ -5,17 +5,17 @@
 #include "app/court/evidence/gate_report.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing/case_sheet.h"
-#include "app/court/party/report_pdf.h"
 #include "app/court/party/party_file.h"
+#include "app/court/party/report_pdf.h"
 #include "app/court/party/served_papers.h"
 #include "app/court/party/shared_papers.h"
 #include "app/verify/policy_history.h"
 #include "base/content_type.h"
 #include "base/text.h"
 #include "document/self_checking.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 
 enum { FILE_TITLE_MAX = 150 }; /* bytes; file systems take names of 255 */
 
@@ -96,7 +96,7 @@ static enum gz_err add_case_documents(struct case_file *f)
 
 static enum gz_err add_plaintiff_item(struct case_file *f, const json_t *filed)
 {
-    const int64_t      number = json_integer_value(json_object_get(filed, "number"));
+    const int64_t      number = json_member_int(filed, "number");
     const struct bytes certificate = json_member_bytes(filed, "certificate");
     DEFER(case_item_fini)
     struct case_item item = {"原告证据", number, .title = filed_text(filed, "name")};
@@ -197,16 +197,13 @@ enum gz_err case_file_write(const struct party_case *c, const struct case_defend
 {
     DEFER(buf_fini) struct buf title = {0}, policy = {0};
     const struct bank         *records = c->desk.court->records;
-    const json_t              *item;
-    size_t                     i;
     TRY(buf_addf(&title, "%s案件材料%c", filed_text(c->open.status, "case_number"), 0));
     DEFER(case_file_fini) struct case_file f = {c, d, .page.title = (const char *)title.p};
     TRY(add_case_cover(&f));
     TRY(add_member_names(&f));
     TRY(add_case_report(&f));
     TRY(add_case_documents(&f));
-    json_array_foreach(json_object_get(c->open.line, "evidence"), i, item)
-        TRY(add_plaintiff_item(&f, item));
+    JSON_EACH(item, json_object_get(c->open.line, "evidence")) TRY(add_plaintiff_item(&f, item));
     if (d != NULL) TRY(add_defendants_papers(&f));
     if (f.left_out.n > 0)
         TRY(self_checking_add_section(&f.page, "未收入的材料", buf_bytes(&f.left_out)));

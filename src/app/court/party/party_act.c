@@ -14,6 +14,7 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/party_rows.h"
 
 enum { EXHIBIT_NAME_SIZE = 16 };
@@ -330,8 +331,7 @@ static enum gz_err forward_listed_paper(const struct court_desk *d, int64_t suit
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *body = json_copy(listed);
     if (json_object_set_new(body, "act", json_string("forward")) != 0) return GZ_MEMORY;
-    const struct party_order o = {suit_id, (int)json_integer_value(json_object_get(body, "place")),
-                                  .body = body};
+    const struct party_order o = {suit_id, (int)json_member_int(body, "place"), .body = body};
     const enum gz_err        e = party_act(d, &o, NULL, &why);
     if (e != GZ_MISSING && e != GZ_CONFLICT && e != GZ_MALFORMED) return e;
     json_t *refusal =
@@ -343,16 +343,14 @@ static enum gz_err forward_listed_paper(const struct court_desk *d, int64_t suit
 enum gz_err party_forward_all(const struct court_desk *d, int64_t suit_id, const json_t *papers,
                               json_t *refusals, struct buf *why)
 {
-    json_t *one;
-    size_t  i;
-    bool    is_valid = json_array_size(papers) > 0 && json_array_size(papers) <= PARTY_PAPERS_MAX;
-    json_array_foreach(papers, i, one) {
-        const json_int_t place = json_integer_value(json_object_get(one, "place"));
+    bool is_valid = json_array_size(papers) > 0 && json_array_size(papers) <= PARTY_PAPERS_MAX;
+    JSON_EACH(one, papers) {
+        const json_int_t place = json_member_int(one, "place");
         is_valid &=
             place > 0 && place <= PARTY_PLACE_MAX && json_is_integer(json_object_get(one, "paper"));
     }
     if (!is_valid) return refuse(why, GZ_MALFORMED, "请选择要转送的材料，一次至多 500 份");
-    json_array_foreach(papers, i, one) TRY(forward_listed_paper(d, suit_id, one, refusals));
+    JSON_EACH(one, papers) TRY(forward_listed_paper(d, suit_id, one, refusals));
     return GZ_OK;
 }
 

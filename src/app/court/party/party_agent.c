@@ -5,7 +5,7 @@
 #include "app/court/party/party_actor.h"
 #include "base/identity_document.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/court/party_rows.h"
 
 enum { AGENT_TEXT_MAX = 30 };
@@ -29,7 +29,7 @@ json_t *party_agent_json(const struct party_agent *a, struct date today)
     return json_pack("{s:I, s:s, s:s, s:s, s:o, s:s}", "id", (json_int_t)a->id, "name", a->name,
                      "relation", a->relation, "powers",
                      a->powers == AGENT_SPECIAL ? "special" : "general", "until",
-                     open_case_day(a->until), "state", has_expired ? "expired" : state);
+                     json_of_date(a->until), "state", has_expired ? "expired" : state);
 }
 
 enum gz_err party_agent_print(const struct party_case *c, const struct case_defendant *d,
@@ -122,8 +122,7 @@ static enum gz_err allow_or_revoke(const struct party_case *c, const struct case
                                    const json_t *body, struct buf *why)
 {
     const bool                allows = json_member_is(body, "act", "allow");
-    const struct party_agent *a =
-        party_agent_find(d, json_integer_value(json_object_get(body, "agent")));
+    const struct party_agent *a = party_agent_find(d, json_member_int(body, "agent"));
     if (!allows && !json_member_is(body, "act", "revoke"))
         return refuse(why, GZ_MALFORMED, "不支持该操作");
     if (a == NULL) return refuse(why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");

@@ -6,8 +6,8 @@
 #include "app/court/filing/review_points.h"
 #include "app/court/make_receipt.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "store/court/party_rows.h"
 #include "store/evidence/audit.h"
@@ -80,10 +80,10 @@ static enum gz_err load_paper(void *ctx, const struct party_paper_row *row)
     TRY(party_case_unseal(l->of, "paper", d->place, row->sealed, &p.stored));
     p.step.sm3 = p.file.sm3;
     p.content = paper_content_decode(json_object_get(p.stored, "content"));
-    p.is_on_paper = json_is_true(json_object_get(p.stored, "is_on_paper"));
-    p.is_by_general_agent = json_is_true(json_object_get(p.stored, "is_by_general_agent"));
-    p.is_shared = json_is_true(json_object_get(p.stored, "is_shared"));
-    p.kept_id = json_integer_value(json_object_get(p.stored, "kept_id"));
+    p.is_on_paper = json_member_flag(p.stored, "is_on_paper");
+    p.is_by_general_agent = json_member_flag(p.stored, "is_by_general_agent");
+    p.is_shared = json_member_flag(p.stored, "is_shared");
+    p.kept_id = json_member_int(p.stored, "kept_id");
     p.by = json_member_str(p.stored, "by");
     p.receipt = json_member_str(p.stored, "receipt");
     p.reason = json_member_str(p.stored, "reason");
@@ -250,10 +250,8 @@ const struct submitted_paper *case_defendant_address(const struct case_defendant
 
 const json_t *party_case_evidence(const struct party_case *c, int64_t number)
 {
-    const json_t *item;
-    size_t        i;
-    json_array_foreach(json_object_get(c->open.line, "evidence"), i, item)
-        if (json_integer_value(json_object_get(item, "number")) == number) return item;
+    JSON_EACH(item, json_object_get(c->open.line, "evidence"))
+        if (json_member_int(item, "number") == number) return item;
     return NULL;
 }
 

@@ -13,9 +13,9 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/court/party_access.h"
 
 enum { NUMBER_SIZE = 72 };
@@ -149,7 +149,7 @@ enum gz_err party_visit_open(struct party_visit *v, const struct court_desk *d, 
     TRY(party_visit_get(d->db, visit_id, &suit_id, &sealed));
     TRY(party_case_open(&v->of, d, suit_id));
     TRY(party_case_unseal(&v->of, "visit", 0, buf_bytes(&sealed), &holder));
-    v->has_used_code = json_is_true(json_object_get(holder, "has_used_code"));
+    v->has_used_code = json_member_flag(holder, "has_used_code");
     const struct entry_ticket ticket = ticket_of_holder(holder, d->now, firms);
     return take_seats(v, &ticket);
 }

@@ -3,7 +3,7 @@
 #include "app/court/party/party_actor.h"
 #include "app/court/party/party_draft.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 void typed_party_event_fini(struct typed_party_event *t)
 {
@@ -21,7 +21,7 @@ static int64_t read_number(struct form *form, struct form_field field)
 {
     field.check = keep_number;
     form_read_field(form, &field);
-    return json_integer_value(json_object_get(form->values, field.key));
+    return json_member_int(form->values, field.key);
 }
 #define READ_NUMBER(form, ...) read_number(form, (struct form_field){__VA_ARGS__})
 

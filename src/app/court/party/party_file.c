@@ -9,6 +9,7 @@
 #include "base/content_type.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum gz_err party_filer_open(const struct court *c, struct db *db, struct court_filer *out)
 {
@@ -122,7 +123,7 @@ enum gz_err party_checked_paper_json(const struct court_desk *d, const struct su
         TRY(party_exhibit_check(d, p, &c));
         json_t *check = json_pack("{s:s, s:s, s:s, s:o*}", "result", gate_result_name(c.result),
                                   "result_label", gate_result_word(c.result), "id", p->exhibit_id,
-                                  "fixed", c.fixed_on.year == 0 ? NULL : open_case_day(c.fixed_on));
+                                  "fixed", json_of_date_if_any(c.fixed_on));
         if (c.is_kept) json_object_set_new(check, "kept", json_integer(p->kept_id));
         if (json_object_set_new(paper, "check", check) != 0) return GZ_MEMORY;
     }

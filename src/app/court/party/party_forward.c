@@ -10,6 +10,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "litigation/case/answer_extension.h"
 #include "store/court/call_back.h"
 #include "store/court/party_rows.h"
@@ -154,7 +155,7 @@ enum gz_err party_forward(struct party_case *c, int place, const struct submitte
     TRY(list_rows(&p->content, rows));
     TRY(write_summary(p, &summary));
     more = json_pack("{s:i, s:I, s:o, s:o*, s:O*, s:o*, s:b}", "party", place, "paper",
-                     (json_int_t)p->step.number, "came_on", open_case_day(p->step.came_on), "late",
+                     (json_int_t)p->step.number, "came_on", json_of_date(p->step.came_on), "late",
                      p->step.is_late ? json_true() : NULL, "rows",
                      json_array_size(rows) > 0 ? rows : NULL, "items",
                      p->content.item == 0 ? NULL : json_pack("[I]", (json_int_t)p->content.item),
@@ -216,7 +217,7 @@ enum gz_err party_enter_extension(struct party_case *c, int place, struct date u
 {
     DEFER(json_unref)
     json_t *more = json_pack("{s:i, s:s, s:o, s:b}", "party", place, "result", ANSWER_EXTENDED,
-                             "until", open_case_day(until), DOCKET_ENTERED, true);
+                             "until", json_of_date(until), DOCKET_ENTERED, true);
     if (more == NULL) return GZ_MEMORY;
     return add_docket_entry(c, &(struct docket_draft){.by = BY_JUDGE,
                                                       .code = docket_code_name(DOCKET_NOTICE),

@@ -4,7 +4,7 @@
 #include "app/people/sealed_file.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/court/kept_file.h"
 
 void kept_exhibit_fini(struct kept_exhibit *k)
@@ -130,7 +130,7 @@ enum gz_err party_kept_list(const struct party_case *c, const struct case_defend
         json_t *row = json_pack(
             "{s:I, s:s, s:s, s:o}", "id", (json_int_t)id, "number",
             json_member_str(k.fields, "number"), "title", json_member_str(k.fields, "title"), "on",
-            open_case_day(date_in_beijing(k.certificate.report.entry.recorded_at)));
+            json_of_date(date_in_beijing(k.certificate.report.entry.recorded_at)));
         if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

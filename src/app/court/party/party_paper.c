@@ -4,8 +4,8 @@
 #include "app/court/filing/open_case.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/case/domicile.h"
 
 enum { NAME_MAX_CHARACTERS = 60, ITEM_MAX = 9999, MONTHS_MAX = 360 };
@@ -174,10 +174,10 @@ struct paper_content paper_content_decode(const json_t *json)
                               .name = json_member_str(json, "name"),
                               .rows = json_object_get(json, "rows"),
                               .answer = json_object_get(json, "answer"),
-                              .item = json_integer_value(json_object_get(json, "item")),
+                              .item = json_member_int(json, "item"),
                               .points = decode_codes(json_object_get(json, "points"), find_point),
                               .what = what < 0 ? REQUEST_APPRAISAL : (enum party_request)what,
-                              .months = (int)json_integer_value(json_object_get(json, "months"))};
+                              .months = (int)json_member_int(json, "months")};
     c.contact = (struct defence_contact){
         json_member_str(json, "address"), json_member_str(json, "receiver"),
         json_member_str(json, "phone"), json_member_str(json, "employer")};
@@ -225,11 +225,11 @@ json_t *submitted_paper_json(const struct submitted_paper *p)
         " s:s, s:s, s:o, s:b}",
         "number", (json_int_t)s->number, "kind", party_paper_kind_name(s->kind), "title",
         submitted_paper_title(p), "content", p->content.json, "by", p->by, "is_on_paper",
-        p->is_on_paper, "came_on", open_case_day(s->came_on), "received_at",
+        p->is_on_paper, "came_on", json_of_date(s->came_on), "received_at",
         time_encode(p->received_at, BEIJING_MINUTES, received), "is_late", s->is_late,
         "is_after_answer", s->is_after_answer, "sent_at",
         s->is_sent ? time_encode(p->sent_at, BEIJING_MINUTES, sent) : NULL, "forward_by",
-        party_paper_waits(s) ? open_case_day(submitted_paper_forward_by(p)) : NULL, "ruling",
+        party_paper_waits(s) ? json_of_date(submitted_paper_forward_by(p)) : NULL, "ruling",
         rulings[s->ruling], "reason", p->reason[0] == 0 ? NULL : p->reason, "sm3", sm3,
         "media_type", p->file.media_type, "size", (json_int_t)p->file.size, "receipt", p->receipt,
         "receipt_id", p->receipt_id, "label", submitted_paper_label(p), "is_shared", p->is_shared);

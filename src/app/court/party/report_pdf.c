@@ -11,8 +11,8 @@
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/party_rows.h"
 
 enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5, EXHIBIT_COLUMNS = 5 };
@@ -33,7 +33,7 @@ static struct page_row report_row(const struct bytes texts[REPORT_COLUMNS], enum
 
 static const char *item_number_text(const json_t *item, char out[TEXT_U64_SIZE])
 {
-    return text_of_u64((uint64_t)json_integer_value(json_object_get(item, "number")), out);
+    return text_of_u64((uint64_t)json_member_int(item, "number"), out);
 }
 
 static enum gz_err add_day_or_dash(struct date day, struct buf *out)
@@ -46,9 +46,7 @@ static struct report_axis find_report_axis(const json_t *results, struct time ch
 {
     const int64_t      checked_on = date_to_days(date_in_beijing(checked_at));
     struct report_axis axis = {checked_on - 1, checked_on};
-    const json_t      *checked;
-    size_t             i;
-    json_array_foreach(results, i, checked) {
+    JSON_EACH(checked, results) {
         const struct fixing f = fixing_of_json(json_object_get(checked, "fixing"));
         const struct date   days[] = {f.happened, f.fixed, f.basis.since};
         for (size_t k = 0; k < COUNT_OF(days); k++) {
@@ -116,13 +114,10 @@ static enum gz_err write_item_table(struct writing *w, const json_t *items, cons
                                          BYTES_LIT("证明期间"),     BYTES_LIT("核验结果")};
     const struct report_axis axis = find_report_axis(results, checked_at);
     struct page_row          head = report_row(titles, PAGE_LABEL);
-    const json_t            *item;
-    size_t                   i;
     head.tinted = head.kept = true;
     head.above_pt = 10;
     TRY(sheet_add(w->sheet, &head));
-    json_array_foreach(items, i, item)
-        TRY(write_item_row(w, item, filed_numbered(results, item), axis));
+    JSON_EACH(item, items) TRY(write_item_row(w, item, filed_numbered(results, item), axis));
     return write_paragraph(w, PAGE_SMALL,
                            "画线的证据均与存证时一致，线的右端为核验日。粗线：可证明未改动的期间。"
                            "点线：无法证明的期间。细线：所依据的原始记录已存证的期间。");
@@ -234,15 +229,13 @@ static enum gz_err write_item_section(struct writing *w, const json_t *item, con
 static enum gz_err write_report_annex(struct writing *w, const struct filing_row *f,
                                       const json_t *items, const json_t *sections)
 {
-    const json_t *item;
-    size_t        i;
-    char          number[TEXT_U64_SIZE];
+    char number[TEXT_U64_SIZE];
     TRY(write_annex_title(w));
     TRY(write_text_value(w, "申请编号", bytes_str(f->reference)));
     TRY(write_text_value(w, "回执编号", bytes_str(f->receipt_id)));
     TRY(write_text_value(w, "二维码",
                          BYTES_LIT("指向最近一次核验的存证记录，其原文见本 PDF 的附件。")));
-    json_array_foreach(items, i, item)
+    JSON_EACH(item, items)
         TRY(write_item_section(w, item, json_object_get(sections, item_number_text(item, number))));
     return GZ_OK;
 }

@@ -5,8 +5,8 @@
 #include "app/court/plaintiff_response.h"
 #include "base/text.h"
 #include "core/verify.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/personal_paper.h"
 
 const struct docket_entry *served_decision(const struct party_case     *c,
@@ -36,9 +36,8 @@ static bool is_served_response(const struct party_case *c, const struct case_def
                                const json_t *sm3)
 {
     const struct paper_reader reader = {READER_DEFENDANT, d->place};
-    const json_t             *joined;
-    size_t                    i, papers_n = 0;
-    json_array_foreach(json_object_get(c->open.line, "responses"), i, joined) {
+    size_t                    papers_n = 0;
+    JSON_EACH(joined, json_object_get(c->open.line, "responses")) {
         if (!json_equal(json_object_get(json_object_get(joined, "shown"), "sm3"), sm3)) continue;
         const struct paper_key        key = paper_key_decode(joined);
         const struct case_defendant  *author = party_case_defendant(c, key.party);

@@ -1,6 +1,7 @@
 #include "app/court/party/shared_papers.h"
 
 #include "base/refusal.h"
+#include "host/json_value.h"
 #include "litigation/personal_paper.h"
 
 /* A kind that is not named here reaches no co-defendant, so a new kind is private too.
@@ -110,7 +111,7 @@ enum gz_err shared_paper_change(const struct court_desk *d, const struct party_o
     DB_BEGIN(d->db);
     TRY(party_order_open(d, o, &c, &author, why));
     const struct submitted_paper *found =
-        case_defendant_paper(author, json_integer_value(json_object_get(o->body, "paper")));
+        case_defendant_paper(author, json_member_int(o->body, "paper"));
     if (found == NULL) return refuse(why, GZ_MISSING, "无此材料，或被告已撤回");
     if (!found->step.is_sent) return refuse(why, GZ_CONFLICT, "该材料尚未转送：请先转送");
     struct submitted_paper p = *found;

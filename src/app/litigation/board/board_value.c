@@ -18,15 +18,3 @@ struct date board_date(const json_t *object, const char *member)
     if (time_decode(text, &moment) == GZ_OK) day = date_in_beijing(moment);
     return date_is_real(day) ? day : (struct date){0};
 }
-
-json_t *board_date_json(struct date d)
-{
-    char text[DATE_TEXT_SIZE];
-    return d.year == 0 ? json_null() : json_string(date_encode(d, text));
-}
-
-json_t *board_money_json(struct money m)
-{
-    char text[MONEY_TEXT_SIZE];
-    return json_string(money_encode(m, text));
-}

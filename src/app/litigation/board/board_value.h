@@ -9,6 +9,3 @@
 struct date board_day(int64_t s);
 /* A member that says a day, or a moment, of what a court has sent; year 0 where it does not. */
 struct date board_date(const json_t *object, const char *member);
-/* null for the year 0. */
-json_t     *board_date_json(struct date d);
-json_t     *board_money_json(struct money m);

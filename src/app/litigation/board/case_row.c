@@ -2,9 +2,10 @@
 
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "app/docket.h"
+#include "app/litigation/board/board_value.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "litigation/court_state.h"
 #include "store/litigation/court_feed.h"
@@ -106,10 +107,11 @@ json_t *case_row_json(const json_t *rules, const struct case_row *c)
     const char                 *stage = s->is_filed ? case_stage_name(s->stage) : "ready";
     json_t *row = json_pack("{s:s, s:s, s:s, s:o, s:o, s:o, s:o}", "reference", c->reference,
                             "batch", s->batch, "stage", stage, "says", says_of(rules, s), "total",
-                            board_money_json(c->total), "fee_open", board_money_json(s->fee),
-                            "due_on", board_date_json(own_deadline(s)));
-    json_object_set_new(row, "received_on", board_date_json(board_date(s->status, "received_at")));
-    json_object_set_new(row, "review_by", board_date_json(board_date(s->status, "accept_by")));
+                            json_of_money(c->total), "fee_open", json_of_money(s->fee), "due_on",
+                            json_of_date_or_null(own_deadline(s)));
+    json_object_set_new(row, "received_on",
+                        json_of_date_or_null(board_date(s->status, "received_at")));
+    json_object_set_new(row, "review_by", json_of_date_or_null(board_date(s->status, "accept_by")));
     json_object_set_new(row, "has_task", json_boolean(s->told != 0));
     if (!s->is_filed && c->is_changed) {
         json_object_set_new(row, "says", json_string("起草后记录有变更，不能提交"));

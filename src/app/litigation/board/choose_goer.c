@@ -5,8 +5,8 @@
 
 #include "app/litigation/board/duty_holder.h"
 #include "app/loan/loan_reach.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 
 struct goer_search {
@@ -17,9 +17,7 @@ struct goer_search {
 
 bool goer_is_agent(const json_t *suit, const char *person)
 {
-    const json_t *agent;
-    size_t        i;
-    json_array_foreach(json_path_get(suit, "plaintiff/agents"), i, agent)
+    JSON_EACH(agent, json_path_get(suit, "plaintiff/agents"))
         if (json_member_is(agent, "name", person)) return true;
     return false;
 }
@@ -59,9 +57,7 @@ enum gz_err goer_choices_read(const struct litigation *l, const struct permit *w
                               const struct hearing *h, const json_t *suit, struct buf *out)
 {
     struct goer_search s = {.house = who->house, .choices = out};
-    const json_t      *agent;
-    size_t             i;
-    json_array_foreach(json_path_get(suit, "plaintiff/agents"), i, agent)
+    JSON_EACH(agent, json_path_get(suit, "plaintiff/agents"))
         TRY(add_agent_choice(json_member_str(agent, "name"), out));
     TRY(loan_branch_of(l->bank, l->db, h->loan_id, &s.lent_by));
     return account_list(l->db, add_colleague_choice, &s);

@@ -13,9 +13,9 @@
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/kept_life.h"
 #include "store/litigation/loan_change.h"
@@ -185,8 +185,8 @@ static json_t *row_of_failure(struct date day)
         "{s:s, s:s, s:n, s:n, s:n, s:n, s:o, s:o, s:n, s:s, s:i, s:s, s:n, s:b, s:s, s:s, s:s, s:s,"
         " s:n, s:n, s:s}",
         "code", DAYS_UNKNOWN_CODE, "who", "bank", "note", "party", "suit", "thing", "from",
-        json_day(day), "last", json_day(day), "latest", "state", "doubtful", "at_stake", 0, "level",
-        "red", "time", "provisional", false, "kind", "无法计算期限", "todo",
+        json_of_date(day), "last", json_of_date(day), "latest", "state", "doubtful", "at_stake", 0,
+        "level", "red", "time", "provisional", false, "kind", "无法计算期限", "todo",
         "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对", "loss",
         "可能错过诉讼时效和保证期间", "law", "", "party_name", "thing_name", "says",
         "该笔贷款的记录无法读取，期限计算不完整");
@@ -198,15 +198,13 @@ static enum gz_err list_rows(const struct held_loan *h, const struct loan_histor
 {
     const struct date day = date_of_days(to->day);
     const enum gz_err e = history == NULL ? GZ_CORRUPT : deadline_rows_of(history, day, NULL, all);
-    json_t           *row;
-    size_t            i;
     if (e == GZ_MEMORY) return e;
     if (e != GZ_OK && !h->has_failed)
         log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
                  (long long)h->id);
     if ((e != GZ_OK || h->has_failed) && json_array_append_new(to->rows, row_of_failure(day)) != 0)
         return GZ_MEMORY;
-    json_array_foreach(*all, i, row) {
+    JSON_EACH(row, *all) {
         json_t *list = is_listed_row(row) ? to->rows : is_calendar_row(row) ? to->ahead : NULL;
         if (list != NULL && json_array_append(list, row) != 0) return GZ_MEMORY;
     }

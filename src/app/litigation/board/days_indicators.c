@@ -2,8 +2,8 @@
 
 #include "base/beijing.h"
 #include "host/alarm.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/metric.h"
 
 struct nearest_days {
@@ -35,9 +35,7 @@ static enum gz_err take_day_row(struct nearest_days *n, const json_t *row)
 
 static enum gz_err take_loan_days(void *ctx, const struct listed_days *loan)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(loan->rows, i, row) TRY(take_day_row(ctx, row));
+    JSON_EACH(row, loan->rows) TRY(take_day_row(ctx, row));
     return GZ_OK;
 }
 

@@ -10,8 +10,8 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum {
     WEEK_DAYS = 7,
@@ -158,7 +158,7 @@ static struct duty dated_duty(const struct duty_list *l, const struct day_row *r
                        .is_held = strcmp(state, "held") == 0,
                        .on = board_date(r->row, "last"),
                        .latest = board_date(r->row, "latest"),
-                       .at_stake = (size_t)json_integer_value(json_object_get(r->row, "at_stake"))};
+                       .at_stake = (size_t)json_member_int(r->row, "at_stake")};
     const int64_t left = date_to_days(d.on) - date_to_days(l->today);
     d.group = strcmp(json_member_str(r->row, "who"), "court") == 0 ? DUTIES_COURT
               : d.urgency == DUTY_OVER                             ? DUTIES_OPEN
@@ -325,9 +325,7 @@ static enum gz_err add_status_review(struct duty_list *l, const struct listed_da
 
 static bool has_listed_row(const struct listed_days *loan, const char *code, const char *reference)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(loan->rows, i, row)
+    JSON_EACH(row, loan->rows)
         if (json_member_is(row, "code", code) && json_member_is(row, "suit", reference))
             return true;
     return false;
@@ -369,7 +367,7 @@ static enum gz_err add_instalment(struct duty_list *l, const struct listed_days 
     DEFER(json_unref)
     json_t *row = json_pack(
         "{s:s, s:s, s:o, s:o, s:s, s:s, s:s, s:s}", "code", "instalment", "suit", suit->reference,
-        "last", json_day(date_of_days(due)), "latest", json_day(date_of_days(due)), "level",
+        "last", json_of_date(date_of_days(due)), "latest", json_of_date(date_of_days(due)), "level",
         "yellow", "kind", "调解书分期付款", "todo", "提醒对方按期付款，并核对到账", "loss",
         part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行");
     if (row == NULL) return GZ_MEMORY;

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 enum {
     /* What keeps papers from the court. */
@@ -172,7 +172,7 @@ const struct duty_way *duty_way_choose(struct duty_list *l, struct day_row *r)
     const bool has_suit = json_is_string(json_object_get(r->row, "suit"));
     if (r->duty.group == DUTIES_COURT) return duty_way_named(WAY_ASK_COURT);
     if (day_row_is(r, DAYS_UNKNOWN_CODE)) return duty_way_named(WAY_UNCOUNTED);
-    if (json_is_true(json_object_get(r->row, "waits_for_review"))) {
+    if (json_member_flag(r->row, "waits_for_review")) {
         r->duty.is_mine = account_may(l->who, ACT_SUIT_REVIEW);
         return duty_way_named(r->duty.is_mine ? WAY_CONFIRM_WAIVER : WAY_WAIVED);
     }

@@ -6,17 +6,15 @@
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/loan_news.h"
 
 #define JUDGED_EVENTS "decided effective"
 
 static bool has_entered(const json_t *entries, const char *suit, const char *events)
 {
-    const json_t *entry;
-    size_t        i;
-    json_array_foreach(entries, i, entry)
+    JSON_EACH(entry, entries)
         if (json_member_is(entry, "suit", suit) && json_member_is(entry, "state", "counts") &&
             event_is_among(entry, events))
             return true;
@@ -25,9 +23,7 @@ static bool has_entered(const json_t *entries, const char *suit, const char *eve
 
 static void set_entered_number(const json_t *entries, const char *suit, json_t *to)
 {
-    const json_t *entry;
-    size_t        i;
-    json_array_foreach(entries, i, entry)
+    JSON_EACH(entry, entries)
         if (json_member_is(entry, "suit", suit) && json_member_is(entry, "state", "counts") &&
             json_member_bytes(entry, "case_no").n > 0)
             json_member_set(to, "entered_case_number", json_member_bytes(entry, "case_no"));

@@ -3,14 +3,12 @@
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/court_fee.h"
 
 static const json_t *find_suit_deadline(const json_t *deadlines, const char *suit, const char *code)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(deadlines, i, row)
+    JSON_EACH(row, deadlines)
         if (json_member_is(row, "code", code) && json_member_is(row, "suit", suit)) return row;
     return NULL;
 }

@@ -6,7 +6,7 @@
 #include "app/litigation/board/board_value.h"
 #include "app/loan/loan_reach.h"
 #include "base/time.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 /* --- one -------------------------------------------------------------------------------------- */
 
@@ -58,9 +58,7 @@ void hearing_list_fini(struct hearing_list *l)
 static enum gz_err add_hearing_rows(struct hearing_list *l, const struct listed_days *loan,
                                     const json_t *rows)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(rows, i, row) {
+    JSON_EACH(row, rows) {
         if (!json_member_is(row, "code", "hearing")) continue;
         DEFER(hearing_fini) struct hearing h = {0};
         TRY(hearing_read(l->db, loan->loan_id, loan->history, row, &h));

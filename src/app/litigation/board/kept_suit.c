@@ -8,8 +8,8 @@
 #include "app/litigation/board/case_row.h"
 #include "base/time.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/joined_matter.h"
 
 char *json_members_text(const json_t *object)
@@ -65,13 +65,12 @@ enum gz_err kept_suit_set_head(struct kept_suit *s, const struct suit_head *head
 
 enum gz_err kept_suit_set_brief(struct kept_suit *s, json_t *overview)
 {
-    s->is_changed = json_is_true(json_object_get(overview, "is_changed"));
-    s->lacks_facts = json_is_true(json_object_get(overview, "lacks_facts"));
+    s->is_changed = json_member_flag(overview, "is_changed");
+    s->lacks_facts = json_member_flag(overview, "lacks_facts");
     const json_t *review = json_object_get(overview, "review");
-    s->review =
-        (struct kept_review){(uint64_t)json_integer_value(json_object_get(review, "version")),
-                             (unsigned)json_integer_value(json_object_get(review, "marks")),
-                             board_date(json_object_get(overview, "expiry"), "on")};
+    s->review = (struct kept_review){(uint64_t)json_member_int(review, "version"),
+                                     (unsigned)json_member_int(review, "marks"),
+                                     board_date(json_object_get(overview, "expiry"), "on")};
     json_object_del(overview, "lacks_facts");
     json_object_del(overview, "review");
     json_decref(s->court);
@@ -138,7 +137,7 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
 
 static void set_news(json_t *news, const char *code, int64_t at_s)
 {
-    if (at_s > 0) json_object_set_new(news, code, board_date_json(board_day(at_s)));
+    if (at_s > 0) json_object_set_new(news, code, json_of_date_or_null(board_day(at_s)));
 }
 
 /* What the page of today counts of it, so that its figures lead to their cases. */
@@ -162,7 +161,7 @@ static enum gz_err read_case(const struct kept_suit *s, struct db *db, const jso
     DEFER(json_unref) json_t *brief = kept_suit_brief(s);
     if (brief == NULL) return GZ_MEMORY;
     /* Nothing of it is to be sent from here, and its last days are those of the list. */
-    if (json_is_true(json_object_get(brief, "is_at_counter"))) return GZ_OK;
+    if (json_member_flag(brief, "is_at_counter")) return GZ_OK;
     const struct stage_filing filing = suit_stage_filing(&at);
     suit_standing_take_ruling(&at, brief);
     const bool is_in_hand = suit_has_papers_in_hand(&(struct suit){.state = s->head.state}, &at);

@@ -8,8 +8,8 @@
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/reminder_text.h"
 #include "store/litigation/reminder_mark.h"
 
@@ -77,9 +77,7 @@ static enum gz_err copy_due_rows(void *ctx, const struct listed_days *loan)
 {
     static const char *const members[] = {"code", "kind", "last", "level", "state", "suit", "time"};
     struct reminder_round   *x = ctx;
-    const json_t            *row;
-    size_t                   i;
-    json_array_foreach(loan->rows, i, row) {
+    JSON_EACH(row, loan->rows) {
         struct reminder_duty d;
         if (!read_row_duty(row, &d) || reminder_reason_of(&d, x->clock) == REMINDER_NONE) continue;
         json_t *copy = json_pack("{s:I, s:s, s:b}", "loan_id", (json_int_t)loan->loan_id, "loan",
@@ -110,7 +108,7 @@ static enum gz_err read_due_duty(const struct reminder_round *x, size_t i, struc
     const json_t           *row = json_array_get(x->rows, i);
     const struct duty_place at = {x->r->bank, x->db, x->r->house(x->r->ctx, BYTES_LIT(""))};
     struct duty_holder      holder;
-    *d = (struct due_duty){json_integer_value(json_object_get(row, "loan_id")), .row = row};
+    *d = (struct due_duty){json_member_int(row, "loan_id"), .row = row};
     (void)read_row_duty(row, &d->duty);
     (void)snprintf(d->name, sizeof d->name, "%lld %s %s %s %s", (long long)d->loan_id,
                    json_member_str(row, "code"), json_member_str(row, "last"),
@@ -174,7 +172,7 @@ static enum gz_err read_marks(struct db *db, const char *reader, struct reader_m
 
 static int64_t mark_of(const struct reader_marks *m, const struct due_duty *d)
 {
-    return json_integer_value(json_object_get(m->by_duty, d->name));
+    return json_member_int(m->by_duty, d->name);
 }
 
 static enum gz_err mark_unseen(struct reminder_round *x)
@@ -212,7 +210,7 @@ static enum gz_err mark_told(const struct reminder_round *x, const char *reader)
 
 static struct reminder_line line_of_duty(const struct due_duty *d, struct reminder_clock clock)
 {
-    const bool is_at_suit = json_is_true(json_object_get(d->row, "is_at_suit"));
+    const bool is_at_suit = json_member_flag(d->row, "is_at_suit");
     const bool is_uncounted = strcmp(json_member_str(d->row, "code"), DAYS_UNKNOWN_CODE) == 0;
     return (struct reminder_line){.loan = json_member_str(d->row, "loan"),
                                   .suit = is_at_suit ? json_member_str(d->row, "suit") : "",

@@ -8,15 +8,15 @@
 #include "app/litigation/board/listed_name.h"
 #include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_standing.h"
-#include "app/litigation/filing/changed_filing.h"
-#include "app/litigation/suit/amended_claim.h"
-#include "app/litigation/draft/check_suit.h"
 #include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/loan_history.h"
 #include "app/litigation/deadline/right_findings.h"
+#include "app/litigation/draft/check_suit.h"
 #include "app/litigation/draft/screened_rules.h"
 #include "app/litigation/draft/suit_papers.h"
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/amended_claim.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_reach.h"
 #include "app/loan/loan_stranger.h"
@@ -24,20 +24,15 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "litigation/court_state.h"
 #include "litigation/suit_claim.h"
 #include "litigation/working_day.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/suit.h"
-
-static json_t *json_of(struct bytes b)
-{
-    return json_stringn(b.n == 0 ? "" : (const char *)b.p, b.n);
-}
 
 /* --- sealing ---------------------------------------------------------------------------------- */
 
@@ -103,7 +98,7 @@ void overview_name_borrower(const struct bank *bank, struct db *db, int64_t loan
 
 static void set_branch(json_t *row, const struct loan_facts *f)
 {
-    json_object_set_new(row, "sub_branch", json_of(loan_lent_by(f, "sub_branch")));
+    json_object_set_new(row, "sub_branch", json_of_bytes(loan_lent_by(f, "sub_branch")));
 }
 
 static bool is_expiring_right(const json_t *day)
@@ -122,11 +117,9 @@ static bool is_expiring_right(const json_t *day)
 static enum gz_err set_expiry(json_t *row, const struct loan_history *history, struct date today)
 {
     DEFER(json_unref) json_t *days = NULL;
-    const json_t             *day;
-    size_t                    i;
     if (history != NULL && deadline_rows_of(history, today, NULL, &days) == GZ_MEMORY)
         return GZ_MEMORY;
-    json_array_foreach(days, i, day) {
+    JSON_EACH(day, days) {
         if (!is_expiring_right(day)) continue;
         const bool is_period = strcmp(json_member_str(day, "code"), "guarantee") == 0;
         json_t *expiry = json_pack("{s:O, s:O*}", "on", json_object_get(day, "last"), "guarantor",
@@ -176,7 +169,7 @@ enum gz_err overview_of_screening(const struct litigation *l, struct date today,
                                   struct overview *o)
 {
     DEFER(json_unref) json_t *row = json_object();
-    DEFER(json_unref) json_t *detail = json_pack("{s:o}", "on", json_day(today));
+    DEFER(json_unref) json_t *detail = json_pack("{s:o}", "on", json_of_date(today));
     bool                      is_whole = false;
     if (s->suit != NULL) {
         TRY(suit_check_rules(s->suit, true, &s->findings));

@@ -2,8 +2,8 @@
 
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 json_t *suit_stage_services(const struct loan_history *h, const char *reference)
 {
@@ -17,7 +17,7 @@ json_t *suit_stage_services(const struct loan_history *h, const char *reference)
         if (is_waiting && e->kind == EVENT_JOINED)
             json_object_set_new(sued, party, json_string(""));
         if (is_waiting && e->kind == EVENT_SERVED)
-            json_object_set_new(sued, party, json_day(e->on));
+            json_object_set_new(sued, party, json_of_date(e->on));
         if (e->kind == EVENT_DROPPED) json_object_del(sued, party);
     }
     return sued;

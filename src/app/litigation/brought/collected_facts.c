@@ -6,6 +6,7 @@
 
 #include "app/record/collected.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { POINTER_MAX = 128, FROM_MAX = 3 };
 #define SECURITIES "/collateral"
@@ -271,7 +272,7 @@ enum gz_err collected_add_sources(const json_t *collected, const json_t *suit, j
         const char   *at = json_string_value(json_object_get(fact, "at"));
         const json_t *before = json_object_get(json_object_get(sources, at), "value");
         json_t       *scan = json_object_get(source, "record"); /* NULL: it stood on a page */
-        if (!json_is_true(json_object_get(fact, "is_used")) ||
+        if (!json_member_flag(fact, "is_used") ||
             json_equal(before, json_object_get(fact, "value")))
             continue;
         json_t *row = json_pack(

@@ -6,8 +6,8 @@
 #include "app/litigation/brought/collected_facts.h"
 #include "app/loan/loan_claim.h"
 #include "base/money.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "litigation/repayment_method.h"
 #include "litigation/same_text.h"
@@ -162,9 +162,7 @@ static bool is_recorded_guarantor(const struct loan_comparing *x, struct bytes n
 /* One whom the records lack may have been added to the suit by hand. */
 static bool is_known_guarantor(const struct loan_comparing *x, struct bytes name)
 {
-    const json_t *d;
-    size_t        i;
-    json_array_foreach(json_object_get(x->suit, "defendants"), i, d)
+    JSON_EACH(d, json_object_get(x->suit, "defendants"))
         if (strcmp(json_member_str(d, "role"), "guarantor") == 0 &&
             texts_compare(json_member_bytes(d, "name"), name) == TEXTS_SAME)
             return true;
@@ -361,7 +359,7 @@ static enum gz_err find_strange_files(const struct loan_comparing *x)
         DEFER(conflict_fini)
         struct conflict c = {.id = FINDING_CONFLICT_IMAGE, .mask = MASK_NONE};
         const json_t   *file = json_array_get(files, i);
-        if (!json_is_true(json_object_get(file, "elsewhere"))) continue;
+        if (!json_member_flag(file, "elsewhere")) continue;
         TRY(buf_add_str(&c.words, "影像中有一份文件属于另一笔贷款"));
         TRY(conflict_say(&c, bytes_str(json_string_value(json_object_get(file, "name"))),
                          collected_source(file)));

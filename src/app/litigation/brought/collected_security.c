@@ -2,7 +2,7 @@
 
 #include "app/litigation/brought/collected_conflict.h"
 #include "app/litigation/brought/collected_facts.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 /* Ways to secure a loan, as a ledger and a suit call them, and whose record tells of one. */
 static const struct security {
@@ -52,9 +52,7 @@ static enum gz_err tell_security(const struct security *s, struct bytes ours, js
 /* One whom the records lack may have been added by hand. */
 static bool sues_guarantor(const json_t *suit)
 {
-    const json_t *d;
-    size_t        i;
-    json_array_foreach(json_object_get(suit, "defendants"), i, d)
+    JSON_EACH(d, json_object_get(suit, "defendants"))
         if (strcmp(json_member_str(d, "role"), "guarantor") == 0) return true;
     return false;
 }

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/field_value.h"
 #include "litigation/working_day.h"
 #include "store/litigation/overview.h"
@@ -46,13 +47,11 @@ static enum gz_err correct_field(json_t *fields, const char *name, const json_t 
                                  bool *changed, struct buf *why)
 {
     const char *text = json_string_value(value);
-    json_t     *f;
-    size_t      i;
     if (text == NULL || json_string_length(value) > SCAN_VALUE_MAX)
         return refusef(why, GZ_MALFORMED, "%s不是文本，或内容过长", name);
     if (field_has_hidden(bytes_str(text)))
         return refusef(why, GZ_MALFORMED, "%s含有换行或不可见字符：请删除", name);
-    json_array_foreach(fields, i, f) {
+    JSON_EACH(f, fields) {
         if (strcmp(json_string_value(json_object_get(f, "name")), name) != 0) continue;
         *changed |= strcmp(json_string_value(json_object_get(f, "text")), text) != 0;
         json_object_set_new(f, "text", json_string(text));
@@ -78,9 +77,7 @@ static enum gz_err correct_fields(json_t *read, const json_t *corrections, bool 
 
 static bool is_said_as_is(const struct scan_answer *a, const json_t *name)
 {
-    const json_t *said;
-    size_t        i;
-    json_array_foreach(a->as_is, i, said)
+    JSON_EACH(said, a->as_is)
         if (json_equal(said, name)) return true;
     return false;
 }
@@ -91,10 +88,8 @@ static enum gz_err settle_faults(const struct scan_answer *a, json_t *about, str
                                  struct buf *why)
 {
     DEFER(json_unref) json_t *faults = NULL, *names = json_array();
-    const json_t             *fault;
-    size_t                    i;
     TRY(scan_faults(json_object_get(about, "result"), date_in_beijing(now), &faults));
-    json_array_foreach(faults, i, fault) {
+    JSON_EACH(fault, faults) {
         json_t *name = json_object_get(fault, "name");
         if (json_array_append(names, name) != 0) return GZ_MEMORY;
         if (is_said_as_is(a, name)) continue;

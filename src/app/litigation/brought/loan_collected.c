@@ -6,11 +6,7 @@
 #include "document/read_fields.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
-
-static json_t *text_json(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
+#include "host/json_value.h"
 
 /* The record's own fields come first: a correction names one of them, and in the sentence of an
  * earlier record nothing tells a name from a value that looks like one. */
@@ -25,7 +21,7 @@ static json_t *scan_values(const struct loan_facts *f, const struct voucher_reco
     json_t           *values = read_fields_values(loan_fact(f, r, READ_FIELDS));
     for (size_t i = 0; i < COUNT_OF(own); i++) {
         const struct bytes text = loan_fact(f, r, own[i][0]);
-        if (text.n > 0) (void)json_object_set_new(values, own[i][1], text_json(text));
+        if (text.n > 0) (void)json_object_set_new(values, own[i][1], json_of_bytes(text));
     }
     return values;
 }
@@ -42,12 +38,12 @@ static enum gz_err add_scanned_card(const struct cards *c, const struct loan_fac
                                     const struct voucher_record *r, const struct card_paper *kind,
                                     json_t *values)
 {
-    DEFER(json_unref) json_t *system = text_json(loan_fact(f, r, "source_system"));
+    DEFER(json_unref) json_t *system = json_of_bytes(loan_fact(f, r, "source_system"));
     DEFER(json_unref) json_t *number = json_incref(json_object_get(values, kind->number));
     DEFER(json_unref)
     json_t *where = json_pack("{s:s, s:o, s:i, s:o}", "page", recognition_kind_label(kind->kind),
-                              "at", text_json(loan_fact(f, r, "occurred_at")), "picture", 0,
-                              "record", text_json(r->id));
+                              "at", json_of_bytes(loan_fact(f, r, "occurred_at")), "picture", 0,
+                              "record", json_of_bytes(r->id));
     if (number == NULL) return GZ_OK;
     return card_add(c, collected_card_word(kind->about), json_string_value(number),
                     json_string_value(system), where, json_incref(values));

@@ -7,8 +7,8 @@
 #include "app/loan/scan_settle.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/overview.h"
 
 enum gz_err scan_is_waiting(struct db *db, bool *out)
@@ -87,7 +87,7 @@ static enum gz_err keep_result(const struct litigation *l, struct scanned_paper 
                          strcmp(json_member_str(result, "kind"), "unknown") != 0;
     if (e == GZ_OK) e = is_sure ? scan_record(l, p, about, NULL, false, now, &why) : GZ_DENIED;
     if (e == GZ_OK || is_for_later(e)) return e;
-    json_object_set_new(about, "why", json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
+    json_object_set_new(about, "why", json_of_bytes(buf_bytes(&why)));
     p->state = SCANNED_OPEN;
     return store_state(l, p, about, now);
 }
@@ -113,7 +113,7 @@ static enum gz_err read_waiting(const struct litigation *l, struct recognition *
         TRY(buf_add(halt, buf_bytes(&why)));
         return e;
     }
-    json_object_set_new(about, "why", json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
+    json_object_set_new(about, "why", json_of_bytes(buf_bytes(&why)));
     p->state = SCANNED_UNREADABLE;
     return store_state(l, p, about, now);
 }

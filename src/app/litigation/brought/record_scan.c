@@ -13,6 +13,7 @@
 #include "document/read_fields.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/json_item.h"
 #include "intake/masked_text.h"
 #include "witness/witness_clock.h"
@@ -106,8 +107,7 @@ static json_t *fields_of(const struct scan_item *x, const struct kind *kind, str
                            CATALOG_TEXT_MAX, &all) != GZ_OK ||
         write_as_is(x->about, &as_is) != GZ_OK)
         return NULL;
-    (void)snprintf(sure, sizeof sure, "%lld%%",
-                   (long long)json_integer_value(json_object_get(x->about, "percent")));
+    (void)snprintf(sure, sizeof sure, "%lld%%", (long long)json_member_int(x->about, "percent"));
     json_t *fields = json_pack(
         "{s:s, s:s, s:s%, s:s%, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s}",
         "contract_no", json_string_value(json_object_get(x->about, "contract_no")), "image_kind",

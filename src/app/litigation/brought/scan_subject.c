@@ -5,8 +5,8 @@
 #include "app/loan/scan_settle.h"
 #include "app/loan/scan_sheet.h"
 #include "document/read_fields.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 #define AGREES       "通过"
@@ -128,9 +128,7 @@ static bool names_party(const struct loan_facts *f, const json_t *read, struct b
 static json_t *sheet_of_reading(const json_t *read)
 {
     DEFER(json_unref) json_t *texts = json_object();
-    const json_t             *field;
-    size_t                    i;
-    json_array_foreach(json_object_get(read, "fields"), i, field)
+    JSON_EACH(field, json_object_get(read, "fields"))
         json_object_set(texts, json_member_str(field, "name"), json_object_get(field, "text"));
     return scan_sheet_of_texts(texts);
 }

@@ -9,9 +9,9 @@
 #include "base/beijing.h"
 #include "base/identity_document.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_check.h"
 
 /* --- a fact ----------------------------------------------------------------------------------- */
@@ -217,12 +217,11 @@ static enum gz_err add_successor(struct correction_act *x)
 
 static enum gz_err check_may_go(const struct correction_act *x)
 {
-    const json_t *other;
-    size_t        i, borrowers = 0;
-    json_array_foreach(json_object_get(x->m.suit, "collateral"), i, other)
+    size_t borrowers = 0;
+    JSON_EACH(other, json_object_get(x->m.suit, "collateral"))
         if (strcmp(json_member_str(other, "owner"), defendant_name(x->party)) == 0)
             return refuse(x->why, GZ_CONFLICT, "仍在对该被告的担保物主张权利：请先删除该担保物");
-    json_array_foreach(json_object_get(x->m.suit, "defendants"), i, other)
+    JSON_EACH(other, json_object_get(x->m.suit, "defendants"))
         borrowers += other != x->party && strcmp(json_member_str(other, "role"), "borrower") == 0;
     /* Removing a successor restores the original party, so a borrower remains. */
     if (borrowers > 0 || strcmp(json_member_str(x->party, "role"), "borrower") != 0 ||
@@ -249,9 +248,8 @@ static enum gz_err leave_out_party(struct correction_act *x)
 static enum gz_err take_back_party(struct correction_act *x)
 {
     const char   *key = correction_named(x, "party");
-    const json_t *correction, *left = NULL;
-    size_t        i;
-    json_array_foreach(x->m.corrections, i, correction)
+    const json_t *left = NULL;
+    JSON_EACH(correction, x->m.corrections)
         if (strcmp(json_member_str(correction, "party"), key) == 0 &&
             strcmp(json_member_str(correction, "member"), "sued") == 0)
             left = correction;
@@ -292,11 +290,9 @@ static enum gz_err correct_guarantee(struct correction_act *x)
 
 static enum gz_err check_named_party(const struct correction_act *x, const char *key)
 {
-    const json_t *thing;
-    size_t        i;
     if (next_draft_party(&x->m, correction_typed(x, key)) != NULL) return GZ_OK;
     /* Collateral keeps its owner's name even if heirs are sued in the owner's place. */
-    json_array_foreach(json_object_get(x->m.suit, "collateral"), i, thing)
+    JSON_EACH(thing, json_object_get(x->m.suit, "collateral"))
         if (json_equal(json_object_get(thing, "owner"), json_object_get(x->values, key)))
             return GZ_OK;
     return refuse(x->why, GZ_MALFORMED,
@@ -437,18 +433,14 @@ static enum gz_err find_evidence(const struct correction_act *x, json_t **out)
 {
     const char  *about = correction_named(x, "about");
     struct bytes id = {0};
-    json_t      *item;
-    size_t       i;
     TRY(find_original(x, &id));
     DEFER(json_unref)
     json_t *mark =
         json_pack("{s:s, s:s*, s:o*, s:b}", "kind", correction_named(x, "kind"), "about",
-                  about[0] != 0 ? about : NULL, "id",
-                  id.n == 0 ? NULL : json_stringn((const char *)id.p, id.n), "is_unused", true);
-    json_array_foreach(json_object_get(x->m.suit, "evidence"), i, item) {
+                  about[0] != 0 ? about : NULL, "id", json_of_bytes_if_any(id), "is_unused", true);
+    JSON_EACH(item, json_object_get(x->m.suit, "evidence")) {
         if (json_equal(item, mark)) return correction_refuse_outdated(x);
-        if (json_is_true(json_object_get(item, "is_added")) &&
-            bytes_eq(json_member_bytes(item, "id"), id))
+        if (json_member_flag(item, "is_added") && bytes_eq(json_member_bytes(item, "id"), id))
             return (*out = json_incref(item)) == NULL ? GZ_MEMORY : GZ_OK;
     }
     *out = json_incref(mark);
@@ -457,7 +449,7 @@ static enum gz_err find_evidence(const struct correction_act *x, json_t **out)
 
 static enum gz_err step_to_leave_out(const struct correction_act *x, json_t *item)
 {
-    const bool is_added = json_is_true(json_object_get(item, "is_added"));
+    const bool is_added = json_member_flag(item, "is_added");
     return correction_list(x, "evidence", is_added ? "drop" : "add", item);
 }
 
@@ -469,8 +461,8 @@ static enum gz_err leave_out_evidence(struct correction_act *x)
     TRY(find_evidence(x, &item));
     TRY(step_to_leave_out(x, item));
     const json_t *first = suit_corrections_origin(x->m.corrections, item);
-    const bool    is_undone = json_is_true(json_object_get(item, "is_added")) &&
-                           json_array_size(json_object_get(first, "steps")) == 1;
+    const bool    is_undone =
+        json_member_flag(item, "is_added") && json_array_size(json_object_get(first, "steps")) == 1;
     return correction_tell(
         x, (struct correction_told){"evidence", "", name_of_evidence(item), json_string("列为证据"),
                                     json_string(is_undone ? "" : "不予采用"),
@@ -481,7 +473,7 @@ static enum gz_err take_back_evidence(struct correction_act *x)
 {
     json_t *mark;
     TRY(correction_find_item(x, json_object_get(x->m.suit, "evidence"), &mark));
-    if (!json_is_true(json_object_get(mark, "is_unused"))) return correction_refuse_outdated(x);
+    if (!json_member_flag(mark, "is_unused")) return correction_refuse_outdated(x);
     TRY(correction_list(x, "evidence", "drop", mark));
     const bool is_undone = json_array_size(json_object_get(
                                suit_corrections_origin(x->m.corrections, mark), "steps")) == 1;
@@ -510,12 +502,10 @@ static enum gz_err add_cost(struct correction_act *x)
     DEFER(buf_fini) struct buf proves = {0};
     struct money               amount;
     const char                *name = correction_typed(x, "name");
-    const json_t              *other;
-    size_t                     i;
     TRY(correction_check_room(x, x->m.costs));
     if (suit_cost_is_courts(bytes_str(name)))
         return refuse(x->why, GZ_MALFORMED, "法院收取的费用不计入标的额：起诉状已请求由被告负担");
-    json_array_foreach(x->m.costs, i, other)
+    JSON_EACH(other, x->m.costs)
         if (json_equal(other, cost))
             return refuse(x->why, GZ_MALFORMED, "该笔费用已存在：同日同额的两笔，请合并为一笔");
     TRY(money_decode(bytes_str(correction_typed(x, "amount")), &amount));
@@ -557,10 +547,8 @@ static bool cut_mark(struct bytes *line, const char *mark)
  * ends with 。; between claims and between remarks the complaint sets its own marks. */
 static json_t *ended_lines(const struct own_part *part, const json_t *lines)
 {
-    json_t       *list = lines == NULL ? NULL : json_array();
-    const json_t *typed;
-    size_t        i;
-    json_array_foreach(lines, i, typed) {
+    json_t *list = lines == NULL ? NULL : json_array();
+    JSON_EACH(typed, lines) {
         struct bytes line = bytes_str(json_string_value(typed));
         while (cut_mark(&line, "。") || cut_mark(&line, "；") || cut_mark(&line, ";")) continue;
         json_array_append_new(list, json_sprintf("%.*s%s", (int)line.n, (const char *)line.p,

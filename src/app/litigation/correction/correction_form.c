@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 #include "litigation/suit_read.h"
 
@@ -230,7 +230,7 @@ bool correction_form_get(const char *key, const struct party_fact *fact,
 
 static json_t *json_of_shown(const struct buf *text)
 {
-    return json_stringn(text->n == 0 ? "" : (const char *)text->p, text->n);
+    return json_of_bytes(buf_bytes(text));
 }
 
 json_t *correction_field_shown(const struct form_field *f, const json_t *value)

@@ -2,21 +2,16 @@
 
 #include <string.h>
 
-#include "app/litigation/suit/cited_records.h"
 #include "app/litigation/correction/correction_form.h"
+#include "app/litigation/suit/cited_records.h"
 #include "app/loan/party_kind.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/record.h"
 #include "store/people/account.h"
-
-static json_t *json_of_told(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
 
 /* --- corrections of records ------------------------------------------------------------------- */
 
@@ -50,7 +45,7 @@ static json_t *corrector_of(struct db *db, const struct voucher_record *c)
     struct account     by;
     if (account_get(db, voucher_recorded(c, BYTES_LIT("collected_by")), &by) == GZ_OK)
         return json_string(by.person);
-    return json_of_told(system.n > 0 ? system : c->source);
+    return json_of_bytes(system.n > 0 ? system : c->source);
 }
 
 /* Returns the members that tie a record's correction to a defendant's fact, or NULL if it concerns
@@ -66,7 +61,7 @@ static json_t *place_at_party(const struct loan_facts *f, const struct voucher_r
     return json_pack("{s:s, s:s, s:o, s:o, s:s}", "topic", fact->topic, "row", party_row(kind),
                      "name",
                      json_sprintf("被告%.*s的%s", (int)name.n, (const char *)name.p, fact->label),
-                     "party", json_of_told(party_number(f, party)), "member", fact->member);
+                     "party", json_of_bytes(party_number(f, party)), "member", fact->member);
 }
 
 /* Appends the record correction c to the list, in the shape of a suit correction. */
@@ -85,10 +80,10 @@ static enum gz_err tell_correction(struct db *db, const struct loan_facts *f,
         "topic", "record", "row", "", "name",
         json_sprintf("%.*s记录的%.*s", (int)target->kind_label.n,
                      (const char *)target->kind_label.p, (int)label.n, (const char *)label.p),
-        "before", json_of_told(value_before(f, c, target)), "after",
-        json_of_told(voucher_recorded(c, BYTES_LIT("value"))), "by", corrector_of(db, c), "at_ms",
+        "before", json_of_bytes(value_before(f, c, target)), "after",
+        json_of_bytes(voucher_recorded(c, BYTES_LIT("value"))), "by", corrector_of(db, c), "at_ms",
         (json_int_t)whole.received_ms, "why",
-        json_of_told(voucher_recorded(c, BYTES_LIT("reason"))));
+        json_of_bytes(voucher_recorded(c, BYTES_LIT("reason"))));
     DEFER(json_unref) json_t *place = place_at_party(f, c, target);
     if (place != NULL) (void)json_object_update(told, place);
     return json_array_append_new(list, told) == 0 ? GZ_OK : GZ_MEMORY;
@@ -98,7 +93,7 @@ static enum gz_err tell_correction(struct db *db, const struct loan_facts *f,
 
 static int64_t time_of_told(const json_t *told)
 {
-    return json_integer_value(json_object_get(told, "at_ms"));
+    return json_member_int(told, "at_ms");
 }
 
 /* Inserts `told` in order of time. It replaces an earlier entry with the same slot and keeps that
@@ -121,10 +116,8 @@ static enum gz_err fold_told(json_t *list, json_t *told)
 
 static bool is_dropped(const json_t *corrections, const json_t *file)
 {
-    const json_t *correction, *step;
-    size_t        i, k;
-    json_array_foreach(corrections, i, correction)
-        json_array_foreach(json_object_get(correction, "steps"), k, step)
+    JSON_EACH(correction, corrections)
+        JSON_EACH(step, json_object_get(correction, "steps"))
             if (json_equal(json_object_get(json_object_get(step, "drop"), "id"),
                            json_object_get(file, "id")))
                 return true;
@@ -135,14 +128,11 @@ static bool is_dropped(const json_t *corrections, const json_t *file)
  * evidence even if the values are changed back and their row disappears. */
 static enum gz_err tell_files(const json_t *corrections, json_t *correction, json_t *list)
 {
-    const char   *topic = json_member_str(correction, "topic");
-    const json_t *step;
-    size_t        i;
+    const char *topic = json_member_str(correction, "topic");
     if (strcmp(topic, "guarantee") != 0 && strcmp(topic, "security") != 0) return GZ_OK;
-    json_array_foreach(json_object_get(correction, "steps"), i, step) {
+    JSON_EACH(step, json_object_get(correction, "steps")) {
         const json_t *file = json_object_get(step, "add");
-        if (!json_is_true(json_object_get(file, "is_added")) || is_dropped(corrections, file))
-            continue;
+        if (!json_member_flag(file, "is_added") || is_dropped(corrections, file)) continue;
         DEFER(json_unref)
         json_t *shown =
             evidence_shown(json_member_str(file, "kind"), json_member_str(file, "about"));
@@ -235,6 +225,7 @@ enum gz_err correction_story_add_given(const json_t *suit, const json_t *given, 
     TRY(json_add_text(rest, &text));
     return add_given_row(common,
                          json_pack("{s:s, s:s, s:o}", "topic", "record", "name",
-                                   "起草时另行填写的内容", "after", json_of_told(buf_bytes(&text))),
+                                   "起草时另行填写的内容", "after",
+                                   json_of_bytes(buf_bytes(&text))),
                          rows);
 }

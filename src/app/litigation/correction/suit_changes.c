@@ -20,9 +20,9 @@
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/loan_mending.h"
@@ -202,11 +202,9 @@ static enum gz_err find_adverse(const struct loan_facts *screened, const struct 
                                 struct suit_changes *out)
 {
     DEFER(suit_findings_fini) struct suit_findings found = {0};
-    const json_t                                  *row;
-    size_t                                         i;
     if (now->suit == NULL) return GZ_OK;
     TRY(adverse_records_screen(&now->facts, &now->claim, now->suit, &found));
-    json_array_foreach(found.list, i, row) {
+    JSON_EACH(row, found.list) {
         const char *record = json_string_value(json_path_get(row, "records/0"));
         if (record == NULL ||
             (screened != NULL && cited_record_of(screened, bytes_str(record)) != NULL))
@@ -228,11 +226,6 @@ static bool claims_too_much(const json_t *papers, const json_t *result)
 
 /* --- what has changed ------------------------------------------------------------------------- */
 
-static json_t *json_of_name(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
-
 static enum gz_err name_records(const struct loan_state *then, const struct loan_state *now,
                                 struct suit_changes *out)
 {
@@ -249,11 +242,11 @@ static enum gz_err name_records(const struct loan_state *then, const struct loan
             out->first_paid_on = day;
         if (json_array_size(out->records) == RECORDS_NAMED_MAX) json_array_remove(out->records, 0);
         json_t *amount =
-            is_repaid_by(e) ? json_money(money_of_fen(loan_sums_total(loan_sums_of(e)))) : NULL;
+            is_repaid_by(e) ? json_of_money(money_of_fen(loan_sums_total(loan_sums_of(e)))) : NULL;
         json_t *row =
-            json_pack("{s:o, s:o, s:o, s:o, s:o, s:o*}", "id", json_of_name(r->id), "event",
-                      json_of_name(r->event), "kind", json_of_name(r->kind), "record",
-                      json_of_name(r->kind_label), "on", json_day(day), "amount", amount);
+            json_pack("{s:o, s:o, s:o, s:o, s:o, s:o*}", "id", json_of_bytes(r->id), "event",
+                      json_of_bytes(r->event), "kind", json_of_bytes(r->kind), "record",
+                      json_of_bytes(r->kind_label), "on", json_of_date(day), "amount", amount);
         if (json_array_append_new(out->records, row) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
@@ -414,7 +407,7 @@ static enum gz_err read_corrected_since(const struct litigation *l, const struct
     int64_t                   last = 0;
     TRY(loan_mending_last(l->db, s->matter_id, &last));
     if (last != 0) TRY(suit_mended_open(l->bank, l->db, s, &kept));
-    const int64_t seen = json_integer_value(json_object_get(kept, "last"));
+    const int64_t seen = json_member_int(kept, "last");
     if (last <= seen) return GZ_OK;
     TRY(suit_corrections_read(l->bank, l->db, s->matter_id, &corrections));
     while (json_integer_value(json_path_get(corrections, "0/id")) <= seen)
@@ -432,10 +425,8 @@ static enum gz_err add_corrected(const struct litigation *l, const struct suit *
                                  struct suit_changes *out)
 {
     DEFER(json_unref) json_t *story = NULL;
-    const json_t             *told;
-    size_t                    i;
     TRY(read_corrected_since(l, s, &story));
-    json_array_foreach(story, i, told) {
+    JSON_EACH(told, story) {
         if (out->rows == NULL) out->rows = json_array();
         if (out->records == NULL) out->records = json_array();
         json_t *row =

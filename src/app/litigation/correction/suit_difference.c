@@ -6,6 +6,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { ROWS_SAID_MAX = 8 };
 
@@ -226,7 +227,7 @@ static json_t *shown_repayments(const struct loan_answer *a)
 
 static json_t *shown_last_day(const struct loan_answer *a)
 {
-    return json_day(date_of_days(date_to_days(a->day) - 1));
+    return json_of_date(date_of_days(date_to_days(a->day) - 1));
 }
 
 enum gz_err suit_difference_of_sums(const struct loan_state *then, const struct loan_state *now,

@@ -10,8 +10,8 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/suit.h"
 #include "store/litigation/waiver.h"
@@ -194,7 +194,7 @@ static void note_asked_fee(const struct loan_history *history, const json_t *old
     if (!event_is_among(entry, "fee_paid") || money_fen(fee.sum) == 0) return;
     if (json_equal(json_object_get(old, "suit"), json_object_get(entry, "suit")))
         json_object_set(entry, "fee_asked", json_object_get(old, "fee_asked"));
-    else json_object_set_new(entry, "fee_asked", json_money(fee.sum));
+    else json_object_set_new(entry, "fee_asked", json_of_money(fee.sum));
 }
 
 enum gz_err enter_event(struct event_entering *x)
@@ -236,9 +236,7 @@ static enum gz_err begin_answer(struct event_entering *x, const char *event, con
 
 static bool has_sequel(const struct loan_deadlines *loan, const json_t *filed)
 {
-    const json_t *entry;
-    size_t        i;
-    json_array_foreach(loan->entries, i, entry)
+    JSON_EACH(entry, loan->entries)
         if (!event_is_among(entry, "filed asked waived") &&
             strcmp(json_member_str(entry, "state"), "counts") == 0 &&
             json_equal(json_object_get(entry, "suit"), json_object_get(filed, "suit")))
@@ -316,9 +314,7 @@ enum gz_err send_back_waiver(struct event_entering *x)
 
 enum gz_err ask_for_status(struct event_entering *x)
 {
-    const json_t *other;
-    size_t        i;
-    char          today[DATE_TEXT_SIZE];
+    char today[DATE_TEXT_SIZE];
     TRY(entered_read(x->loan->history, x->said, &x->entry, x->why));
     const char *status = entered_status(x->entry);
     assert(status != NULL);
@@ -327,7 +323,7 @@ enum gz_err ask_for_status(struct event_entering *x)
         return refuse(x->why, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
     if (strcmp(json_member_str(x->entry, "until"), today) > 0)
         return refuse(x->why, GZ_MALFORMED, "“转让通知送达日”晚于今日：请在送达后补填");
-    json_array_foreach(x->loan->entries, i, other)
+    JSON_EACH(other, x->loan->entries)
         if (entered_status(other) == status && json_member_is(other, "state", "waits"))
             return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
     return record_step(x, (struct recorded_step){
@@ -342,8 +338,9 @@ static enum gz_err read_about_row(struct event_entering *x, const char *event, c
     DEFER(json_unref) json_t *typed = json_deep_copy(x->said);
     const struct date         again = date_of_days(date_to_days(x->loan->today) + ASKED_REST_DAYS);
     size_t                    n = 0;
-    json_object_update_new(typed, json_pack("{s:s, s:o, s:o}", "event", event, "on",
-                                            json_day(x->loan->today), "until", json_day(again)));
+    json_object_update_new(typed,
+                           json_pack("{s:s, s:o, s:o}", "event", event, "on",
+                                     json_of_date(x->loan->today), "until", json_of_date(again)));
     TRY(entered_read(x->loan->history, typed, &x->entry, x->why));
     for (size_t i = 0; i < json_array_size(x->loan->rows); i++) {
         if (!entered_event_names_row(x->entry, json_array_get(x->loan->rows, i))) continue;
@@ -372,8 +369,7 @@ const char *waive_right_obstacle(const struct loan_history *history, const json_
     if (strcmp(json_member_str(row, "who"), "party") == 0 ||
         strcmp(json_member_str(row, "code"), "keep") == 0)
         return "该项不属于本行可放弃的权利";
-    if (json_is_true(json_object_get(row, "waits_for_review")))
-        return "本项已有人申请放弃：请等待复核";
+    if (json_member_flag(row, "waits_for_review")) return "本项已有人申请放弃：请等待复核";
     /* A missed instalment can be enforced before the two years begin with the last one. */
     const struct date due = loan_history_suit(history, json_member_str(row, "suit"))->enforce_from;
     if (json_member_is(row, "code", "enforce") && due.year != 0 &&

@@ -10,8 +10,8 @@
 #include "app/litigation/suit/taken_suit.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "store/litigation/filing.h"
 
@@ -65,12 +65,10 @@ static enum gz_err ask_last_days(const struct loan_history *history, const json_
                                  struct date day, json_t *guarantors, json_t **rows)
 {
     DEFER(loan_history_free) struct loan_history *asked = loan_history_new();
-    const json_t                                 *d;
-    size_t                                        i;
     if (asked == NULL) return GZ_MEMORY;
     POOL_EACH(e, history->events)
         if (e->kind != EVENT_WAIVED) event_list_add(&asked->events, *e);
-    json_array_foreach(json_object_get(suit, "defendants"), i, d) {
+    JSON_EACH(d, json_object_get(suit, "defendants")) {
         const struct history_key own = loan_history_key(bytes_str(defendant_key(d)));
         const char              *key = loan_history_party(history, bytes_str(defendant_key(d)));
         if (key == NULL) key = own.text;
@@ -86,9 +84,7 @@ static enum gz_err ask_last_days(const struct loan_history *history, const json_
 
 static bool is_note_claimed(const json_t *suit, const json_t *note)
 {
-    const json_t *claimed;
-    size_t        i;
-    json_array_foreach(json_object_get(suit, "notes"), i, claimed)
+    JSON_EACH(claimed, json_object_get(suit, "notes"))
         if (json_is_string(note) && strcmp(loan_history_key(json_member_bytes(claimed, "no")).text,
                                            json_string_value(note)) == 0)
             return true;
@@ -133,10 +129,9 @@ static enum gz_err apply_rule(const struct right_rule *rule, const json_t *rows,
                               const json_t *guarantors, struct suit_findings *f)
 {
     DEFER(json_unref) json_t *by_party = json_object();
-    json_t                   *row, *his;
+    json_t                   *his;
     const char               *party;
-    size_t                    i;
-    json_array_foreach(rows, i, row) {
+    JSON_EACH(row, rows) {
         party = json_member_str(row, "party");
         if (!row_meets_rule(row, rule) || !is_note_claimed(suit, json_object_get(row, "note")) ||
             (party[0] != 0 && json_object_get(guarantors, party) == NULL))
@@ -202,9 +197,7 @@ static enum gz_err open_suit_in_hand(const struct litigation *l, const struct su
 
 static void carry_reason(const json_t *kept, json_t *todays, struct suit_findings *f)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(kept, i, row) {
+    JSON_EACH(row, kept) {
         json_t *decision = json_object_get(row, "decision");
         if (decision == NULL || !finding_is(row, finding_of(todays)) ||
             !json_member_is(row, "reason", json_member_str(todays, "reason")))

@@ -2,8 +2,8 @@
 
 #include "base/wiped_buf.h"
 #include "document/identity_checks.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 #include "litigation/suit_fact.h"
 
@@ -22,9 +22,7 @@ static enum gz_err add_about_record(struct suit_findings *out, enum finding id,
 static bool is_number_sued(const json_t *suit, struct bytes id_number)
 {
     static const char *const places[] = {"id_number", "operator/id_number", "head/id_number"};
-    const json_t            *defendant;
-    size_t                   i;
-    json_array_foreach(json_object_get(suit, "defendants"), i, defendant)
+    JSON_EACH(defendant, json_object_get(suit, "defendants"))
         for (size_t k = 0; k < COUNT_OF(places); k++) {
             const char *own = json_string_value(json_path_get(defendant, places[k]));
             if (own != NULL && numbers_are_same(bytes_str(own), id_number)) return true;
@@ -80,11 +78,9 @@ static enum gz_err screen_missing_checks(const struct loan_facts *f, const json_
                                          struct suit_findings *out)
 {
     DEFER(wiped_buf_fini) struct buf names = {0};
-    const json_t                    *defendant;
-    size_t                           i;
     TRY(name_if_unchecked(f, number_of_signer(f),
                           loan_fact(f, loan_first_contract(f), "borrower.name"), &names));
-    json_array_foreach(json_object_get(suit, "defendants"), i, defendant) {
+    JSON_EACH(defendant, json_object_get(suit, "defendants")) {
         const struct bytes number = json_member_bytes(defendant, "id_number");
         if (number.n > 0 && json_is_true(json_path_get(defendant, "guarantee/in_contract")))
             TRY(name_if_unchecked(f, number, json_member_bytes(defendant, "name"), &names));

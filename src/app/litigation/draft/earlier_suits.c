@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_earlier.h"
 
 /* LAW 民诉解释#212, 民诉解释#214 */
@@ -19,8 +20,8 @@ enum gz_err earlier_suits_name(const struct loan_history *history, const char *o
         json_t *one = json_pack("{s:s*, s:s*, s:o, s:s, s:o}", "court",
                                 earlier->court[0] == 0 ? NULL : earlier->court, "case_no",
                                 earlier->case_number[0] == 0 ? NULL : earlier->case_number,
-                                "filed_on", json_day(filed->on), "end",
-                                event_shapes[end->kind].name, "ended_on", json_day(end->on));
+                                "filed_on", json_of_date(filed->on), "end",
+                                event_shapes[end->kind].name, "ended_on", json_of_date(end->on));
         if (json_array_append_new(named, one) != 0) return GZ_MEMORY;
     }
     if (json_array_size(named) == 0) return GZ_OK;

@@ -10,6 +10,7 @@
 #include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/json_item.h"
 #include "store/evidence/record.h"
 #include "witness/witness_clock.h"
@@ -31,11 +32,6 @@ static bool exhibit_part(void *ctx, struct bytes name, struct json_item_part *ou
     return true;
 }
 
-static json_t *text_json(struct bytes b)
-{
-    return json_stringn(b.n == 0 ? "" : (const char *)b.p, b.n);
-}
-
 static char *item_text_of(const struct loan_facts *f, const char *reference, size_t number,
                           const struct exhibit *e, struct time now)
 {
@@ -50,15 +46,16 @@ static char *item_text_of(const struct loan_facts *f, const char *reference, siz
     (void)snprintf(name, sizeof name, "%s.pdf", e->title);
     DEFER(json_unref)
     json_t *fields =
-        json_pack("{s:o, s:s, s:s, s:o, s:s, s:s}", "contract_no", text_json(no), "claim_no",
-                  reference, "title", e->title, "records", text_json(e->records), "records_n",
+        json_pack("{s:o, s:s, s:s, s:o, s:s, s:s}", "contract_no", json_of_bytes(no), "claim_no",
+                  reference, "title", e->title, "records", json_of_bytes(e->records), "records_n",
                   count, "occurred_at", time_encode(now, BEIJING_MINUTES, at));
-    if (e->terms.n > 0) json_object_set_new(fields, "terms", text_json(buf_bytes(&e->terms)));
+    if (e->terms.n > 0) json_object_set_new(fields, "terms", json_of_bytes(buf_bytes(&e->terms)));
     DEFER(json_unref)
-    json_t *item = json_pack("{s:s, s:o, s:s, s:o, s:O, s:[{s:s, s:s, s:s, s:s}]}", "event_number",
-                             event, "source", text_json(f->source), "kind", "case.exhibit",
-                             "matter", text_json(no), "fields", fields, "files", "field", "file/1",
-                             "name", name, "media_type", "application/pdf", "part", "pdf");
+    json_t *item =
+        json_pack("{s:s, s:o, s:s, s:o, s:O, s:[{s:s, s:s, s:s, s:s}]}", "event_number", event,
+                  "source", json_of_bytes(f->source), "kind", "case.exhibit", "matter",
+                  json_of_bytes(no), "fields", fields, "files", "field", "file/1", "name", name,
+                  "media_type", "application/pdf", "part", "pdf");
     return json_dumps(item, JSON_COMPACT);
 }
 

@@ -6,24 +6,24 @@
 
 #include "app/litigation/brought/scan_subject.h"
 #include "app/litigation/draft/adverse_records.h"
-#include "app/litigation/draft/consent_bundle.h"
-#include "app/litigation/suit/cited_records.h"
-#include "app/litigation/draft/evidence_fixing.h"
 #include "app/litigation/draft/check_suit.h"
-#include "app/litigation/suit/suit_corrections.h"
+#include "app/litigation/draft/consent_bundle.h"
+#include "app/litigation/draft/evidence_fixing.h"
 #include "app/litigation/draft/record_sheet.h"
-#include "base/text.h"
-#include "document/identity_checks.h"
-#include "litigation/same_text.h"
-#include "litigation/suit_derive.h"
 #include "app/litigation/draft/smaller_copy.h"
 #include "app/litigation/draft/suit_papers.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit_findings.h"
 #include "app/loan/verify_evidence.h"
+#include "base/text.h"
+#include "document/identity_checks.h"
 #include "document/paper_page.h"
 #include "document/voucher.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
+#include "litigation/same_text.h"
+#include "litigation/suit_derive.h"
 #include "litigation/suit_fact.h"
 #include "store/evidence/record.h"
 
@@ -55,13 +55,11 @@ static void free_rows(const struct voucher_record ***rows)
 
 static bool is_kept_out(const struct linking *x, const struct evidence_link *link)
 {
-    const json_t *mark;
-    size_t        i;
     if (link->annex != NULL &&
         fact_has_word(BYTES_LIT(SUIT_ADVERSE_ANNEXES), bytes_str(link->annex)))
         return false;
-    json_array_foreach(json_object_get(x->suit, "evidence"), i, mark)
-        if (json_is_true(json_object_get(mark, "is_unused")) &&
+    JSON_EACH(mark, json_object_get(x->suit, "evidence"))
+        if (json_member_flag(mark, "is_unused") &&
             strcmp(json_member_str(mark, "kind"), link->kind) == 0 &&
             bytes_eq(json_member_bytes(mark, "about"), link->about) &&
             bytes_eq(json_member_bytes(mark, "id"), link->id))
@@ -296,9 +294,7 @@ static enum gz_err link_identities(struct linking *x)
 /* LAW 最高人民法院关于适用民事诉讼法的解释#59: a complaint names a shop's operator. */
 static enum gz_err link_operators(struct linking *x)
 {
-    const json_t *d;
-    size_t        i;
-    json_array_foreach(json_object_get(x->suit, "defendants"), i, d) {
+    JSON_EACH(d, json_object_get(x->suit, "defendants")) {
         const json_t                *keeper = json_object_get(d, "operator");
         const struct voucher_record *r =
             identity_image(x->f, IMAGE_OF_PERSON, json_member_bytes(keeper, "id_number"));
@@ -413,9 +409,7 @@ static enum gz_err link_undelivered(struct linking *x)
 static bool is_to_sued_guarantor(const struct linking *x, const struct voucher_record *notice)
 {
     const struct bytes to = loan_fact(x->f, notice, "party.name");
-    const json_t      *d;
-    size_t             i;
-    json_array_foreach(json_object_get(x->suit, "defendants"), i, d)
+    JSON_EACH(d, json_object_get(x->suit, "defendants"))
         if (to.n > 0 && json_member_is(d, "role", "guarantor") &&
             (texts_compare(bytes_str(defendant_name(d)), to) != TEXTS_DIFFER ||
              numbers_are_same(bytes_str(defendant_key(d)), to)))
@@ -478,11 +472,9 @@ static bool is_about_stranger(const struct linking *x, const json_t *item)
  */
 static enum gz_err link_named(struct linking *x)
 {
-    const json_t *item;
-    size_t        i;
-    json_array_foreach(json_object_get(x->suit, "evidence"), i, item) {
+    JSON_EACH(item, json_object_get(x->suit, "evidence")) {
         const struct voucher_record *r = cited_record_of(x->f, json_member_bytes(item, "id"));
-        const bool                   is_added = json_is_true(json_object_get(item, "is_added"));
+        const bool                   is_added = json_member_flag(item, "is_added");
         if (r == NULL || json_object_get(item, "is_unused") != NULL ||
             (is_added ? is_about_stranger(x, item)
                       : !fact_has_word(BYTES_LIT("cost security succession guarantee"),
@@ -665,8 +657,8 @@ static enum gz_err add_timing(const struct bank *bank, const struct loan_facts *
     char                         words[FIXING_SHORT_SIZE];
     if (r != NULL) TRY(evidence_fixing(bank, f, r, &fixing));
     if (fixing.happened.year != 0)
-        json_object_set_new(item, "happened_on", json_day(fixing.happened));
-    if (fixing.fixed.year != 0) json_object_set_new(item, "fixed_on", json_day(fixing.fixed));
+        json_object_set_new(item, "happened_on", json_of_date(fixing.happened));
+    if (fixing.fixed.year != 0) json_object_set_new(item, "fixed_on", json_of_date(fixing.fixed));
     if (fixing.is_made) json_object_set_new(item, "is_made", json_true());
     json_object_set_new(item, "timing_tone", json_string(fixing_tone(&fixing)));
     return json_object_set_new(item, "timing", json_string(fixing_short(&fixing, words))) == 0
@@ -691,7 +683,7 @@ static enum gz_err list_item(const struct bank *bank, struct db *db, const struc
     json_t *item =
         json_pack("{s:s, s:s%, s:s%, s:I, s:o, s:s}", "kind", l->kind, "id", id.p, id.n, "source",
                   l->source.n == 0 ? "" : (const char *)l->source.p, l->source.n, "pages",
-                  (json_int_t)v.pages, "on", json_day(v.on), "check", v.check);
+                  (json_int_t)v.pages, "on", json_of_date(v.on), "check", v.check);
     json_object_set_new(item, "file", json_integer(file.n));
     if (l->annex != NULL) json_object_set_new(item, "annex", json_string(l->annex));
     set_said(item, "about", l->about);

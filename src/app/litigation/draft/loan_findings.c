@@ -2,22 +2,15 @@
 
 #include <stdlib.h>
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
-
-static json_t *json_of_words(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
 
 /* --- who is sued no more ---------------------------------------------------------------------- */
 
 static bool is_defendant(const json_t *suit, struct bytes name)
 {
-    const json_t *d;
-    size_t        i;
-    json_array_foreach(json_object_get(suit, "defendants"), i, d) {
+    JSON_EACH(d, json_object_get(suit, "defendants")) {
         const json_t *named =
             json_object_get(d, "name") != NULL ? d : json_object_get(d, "operator");
         if (texts_compare(name, json_member_bytes(named, "name")) != TEXTS_DIFFER) return true;
@@ -57,10 +50,10 @@ static enum gz_err add_finding(const struct loan_claim *c, const struct loan_fin
     json_t *row = suit_findings_last(f);
     for (size_t i = 0; i < found->records_n; i++)
         if (json_array_append_new(records,
-                                  json_of_words(loan_claim_record(c, found->records[i])->id)) != 0)
+                                  json_of_bytes(loan_claim_record(c, found->records[i])->id)) != 0)
             return GZ_MEMORY;
     if (found->note != NULL &&
-        json_object_set_new(row, "note", json_of_words(found->note->no)) != 0)
+        json_object_set_new(row, "note", json_of_bytes(found->note->no)) != 0)
         return GZ_MEMORY;
     return json_object_set(row, "records", records) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -87,9 +80,7 @@ enum gz_err loan_findings_add(const struct loan_claim *c, const json_t *suit,
 /* Of one note the reason about its principal goes first, as the rows do. NULL: nobody decided. */
 static json_t *reason_for_books(const struct suit_findings *f, const struct loan_note *n)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(f->list, i, row)
+    JSON_EACH(row, f->list)
         if ((finding_is(row, FINDING_LOAN_BALANCE) || finding_is(row, FINDING_LOAN_BOOKS_LESS)) &&
             bytes_eq(json_member_bytes(row, "note"), n->no))
             return json_object_get(row, "decision");
@@ -100,11 +91,12 @@ static json_t *books_json(const struct loan_note *n, json_t *reason)
 {
     const struct loan_books *b = &n->books;
     const int64_t gap = llabs(b->principal + b->interest - b->our_principal - b->our_interest);
-    return json_pack(
-        "{s:o, s:o, s:o, s:o*, s:b, s:o, s:O}", "no", json_of_words(n->no), "as_of",
-        json_day(date_of_days(b->as_of)), "principal", json_money(money_of_fen(b->principal)),
-        "interest", b->has_interest ? json_money(money_of_fen(b->interest)) : NULL, "has_interest",
-        b->has_interest, "difference", json_money(money_of_fen(gap)), "reason", reason);
+    return json_pack("{s:o, s:o, s:o, s:o*, s:b, s:o, s:O}", "no", json_of_bytes(n->no), "as_of",
+                     json_of_date(date_of_days(b->as_of)), "principal",
+                     json_of_money(money_of_fen(b->principal)), "interest",
+                     b->has_interest ? json_of_money(money_of_fen(b->interest)) : NULL,
+                     "has_interest", b->has_interest, "difference",
+                     json_of_money(money_of_fen(gap)), "reason", reason);
 }
 
 enum gz_err loan_findings_set_books(const struct loan_claim *c, const struct suit_findings *f,

@@ -6,19 +6,19 @@
 #include "app/litigation/brought/collected_conflicts.h"
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/brought/scan_subject.h"
+#include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/draft/adverse_records.h"
 #include "app/litigation/draft/contract_signature.h"
-#include "app/litigation/suit/demand_answers.h"
 #include "app/litigation/draft/earlier_suits.h"
 #include "app/litigation/draft/loan_findings.h"
 #include "app/litigation/history/loan_history.h"
-#include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/demand_answers.h"
+#include "app/litigation/suit/suit_corrections.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/settlement_row.h"
 #include "store/robot/robot_collection.h"
 #include "store/robot/scanned_paper.h"
@@ -225,7 +225,6 @@ void screened_loan_name(const struct screened_loan *s, json_t *row)
     for (size_t i = 0; i < COUNT_OF(members); i++) {
         const struct bytes text = loan_fact(&s->facts, contract, members[i][1]);
         if (json_object_get(row, members[i][0]) == NULL)
-            json_object_set_new(row, members[i][0],
-                                json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n));
+            json_object_set_new(row, members[i][0], json_of_bytes(text));
     }
 }

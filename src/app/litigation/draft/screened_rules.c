@@ -1,8 +1,8 @@
 #include "app/litigation/draft/screened_rules.h"
 
 #include "document/signature/pdf_signature.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/rule_group.h"
 
 static unsigned basis_of_notes(const struct screened_loan *s)
@@ -33,18 +33,14 @@ static unsigned basis_of_loan(const struct screened_loan *s)
 
 static bool suit_has_guarantor(const json_t *suit)
 {
-    const json_t *defendant;
-    size_t        i;
-    json_array_foreach(json_object_get(suit, "defendants"), i, defendant)
+    JSON_EACH(defendant, json_object_get(suit, "defendants"))
         if (bytes_eq(json_member_bytes(defendant, "role"), BYTES_LIT("guarantor"))) return true;
     return false;
 }
 
 static bool rule_has_finding(const struct suit_rule_group *g, const struct suit_findings *f)
 {
-    const json_t *finding;
-    size_t        i;
-    json_array_foreach(f->list, i, finding)
+    JSON_EACH(finding, f->list)
         if (finding_row(finding_of(finding))->group == g->findings) return true;
     return false;
 }

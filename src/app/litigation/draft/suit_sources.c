@@ -4,16 +4,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/suit/cited_records.h"
 #include "app/litigation/draft/evidence_fixing.h"
+#include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/suit_origin.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/party_kind.h"
 #include "app/loan/verify_evidence.h"
 #include "app/verify/report_fixing.h"
 #include "base/time.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "store/evidence/record.h"
 
@@ -22,11 +22,6 @@ enum { POINTER_MAX = 128 };
 static void free_rows(const struct voucher_record ***rows)
 {
     free((void *)*rows);
-}
-
-static json_t *json_of(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
 }
 
 /* --- which record says it --------------------------------------------------------------------- */
@@ -53,10 +48,11 @@ static enum gz_err add_source(const struct sourcing *x, const char *at, const st
     if (r == NULL || value.n == 0) return GZ_OK;
     (void)snprintf(pointer, sizeof pointer, "%s/%s", at, o->member);
     const struct bytes label = voucher_label(&x->f->rows, r, o->field);
-    json_t *source = json_pack("{s:o, s:o, s:o, s:o, s:o, s:o}", "label", json_of(label), "value",
-                               json_of(value), "record", json_of(r->kind_label), "system",
-                               json_of(loan_fact(x->f, r, "source_system")), "at",
-                               json_of(loan_fact(x->f, r, "occurred_at")), "id", json_of(r->id));
+    json_t            *source =
+        json_pack("{s:o, s:o, s:o, s:o, s:o, s:o}", "label", json_of_bytes(label), "value",
+                  json_of_bytes(value), "record", json_of_bytes(r->kind_label), "system",
+                  json_of_bytes(loan_fact(x->f, r, "source_system")), "at",
+                  json_of_bytes(loan_fact(x->f, r, "occurred_at")), "id", json_of_bytes(r->id));
     return json_object_set_new(x->out, pointer, source) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -204,7 +200,7 @@ static enum gz_err time_item(const struct litigation *l, const struct loan_facts
     for (size_t i = 0; i < cited.n; i++) TRY(time_record(&t, cited.rows[i]));
     if (cited.n == 0) TRY(time_record(&t, r));
     if (t.records == 0) return GZ_OK;
-    json_object_set_new(item, "happened", json_of(t.happened));
+    json_object_set_new(item, "happened", json_of_bytes(t.happened));
     json_object_set_new(item, "lag_s", json_integer(t.lag_s));
     json_object_set_new(item, "is_late", json_boolean(t.is_late));
     json_object_set_new(item, "records", json_integer(cited.n > 0 ? t.records : 0));
@@ -230,8 +226,8 @@ enum gz_err suit_evidence_times(const struct litigation *l, const struct loan_fa
 static enum gz_err add_event(json_t *list, struct bytes at, const char *tone,
                              const struct buf *what)
 {
-    json_t *event = json_pack("{s:o, s:o, s:s}", "at", json_of(at), "what",
-                              json_of(buf_bytes(what)), "tone", tone);
+    json_t *event = json_pack("{s:o, s:o, s:s}", "at", json_of_bytes(at), "what",
+                              json_of_bytes(buf_bytes(what)), "tone", tone);
     return json_array_append_new(list, event) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -338,10 +334,10 @@ enum gz_err suit_balances(const struct loan_facts *f, const json_t *suit, json_t
         const struct bytes           own = loan_fact(f, r, "balance"),
                            as_of = loan_fact(f, r, "balance.as_of");
         if (own.n == 0) continue;
-        json_t *row =
-            json_pack("{s:o, s:o, s:o, s:o}", "note", json_of(no), "own", json_of(own), "ours",
-                      json_of(json_member_bytes(json_array_get(results, i), "principal")), "at",
-                      json_of(as_of.n > 0 ? as_of : loan_fact(f, r, "occurred_at")));
+        json_t *row = json_pack(
+            "{s:o, s:o, s:o, s:o}", "note", json_of_bytes(no), "own", json_of_bytes(own), "ours",
+            json_of_bytes(json_member_bytes(json_array_get(results, i), "principal")), "at",
+            json_of_bytes(as_of.n > 0 ? as_of : loan_fact(f, r, "occurred_at")));
         if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
     }
     *out = json_incref(list);

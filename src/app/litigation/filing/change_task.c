@@ -7,13 +7,8 @@
 #include "app/litigation/correction/suit_changes.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
-
-static int64_t number_in(const json_t *detail, const char *member)
-{
-    return json_integer_value(json_object_get(detail, member));
-}
+#include "host/json_value.h"
 
 static unsigned reasons_named(const json_t *names)
 {
@@ -33,12 +28,12 @@ struct change_task change_task_of(const struct filing_todo *t)
     DEFER(json_unref) json_t *detail = json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
     struct change_task        c = {.filing_id = t->filing_id,
                                    .told_ms = t->told_ms,
-                                   .from = (uint64_t)number_in(detail, "from"),
-                                   .until = (uint64_t)number_in(detail, "until"),
+                                   .from = (uint64_t)json_member_int(detail, "from"),
+                                   .until = (uint64_t)json_member_int(detail, "until"),
                                    .reasons = reasons_named(json_object_get(detail, "since")),
-                                   .amendment = number_in(detail, "amendment"),
-                                   .amended = (uint64_t)number_in(detail, "amended"),
-                                   .reason_by = number_in(detail, "reason_by")};
+                                   .amendment = json_member_int(detail, "amendment"),
+                                   .amended = (uint64_t)json_member_int(detail, "amended"),
+                                   .reason_by = json_member_int(detail, "reason_by")};
     (void)snprintf(c.reason, sizeof c.reason, "%s", json_member_str(detail, "reason"));
     if (date_decode(json_member_bytes(detail, "due"), &c.due) != GZ_OK)
         c.due = change_last_day(c.reasons, date_in_beijing((struct time){t->told_ms / 1000, 0}),
@@ -61,12 +56,12 @@ enum gz_err change_task_get(struct db *db, int64_t filing_id, struct change_task
 enum gz_err change_task_put(struct db *db, const struct change_task *t)
 {
     DEFER(json_unref)
-    json_t *detail = json_pack("{s:I, s:I, s:o, s:o, s:I, s:I, s:I, s:s}", "from",
-                               (json_int_t)t->from, "until", (json_int_t)t->until, "since",
-                               suit_change_names(t->reasons), "due", json_day(t->due), "amendment",
-                               (json_int_t)t->amendment, "amended", (json_int_t)t->amended,
-                               "reason_by", (json_int_t)t->reason_by, "reason", t->reason);
-    char   *text = json_dumps(detail, JSON_COMPACT);
+    json_t *detail = json_pack(
+        "{s:I, s:I, s:o, s:o, s:I, s:I, s:I, s:s}", "from", (json_int_t)t->from, "until",
+        (json_int_t)t->until, "since", suit_change_names(t->reasons), "due", json_of_date(t->due),
+        "amendment", (json_int_t)t->amendment, "amended", (json_int_t)t->amended, "reason_by",
+        (json_int_t)t->reason_by, "reason", t->reason);
+    char *text = json_dumps(detail, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     const struct filing_todo task = {t->filing_id, FILING_TASK_CHANGED, t->told_ms,
                                      bytes_str(text)};
@@ -91,8 +86,8 @@ bool change_task_may_confirm(const struct change_task *t, const struct account *
 enum gz_err change_task_set(const struct change_task *t, json_t *to)
 {
     DEFER(json_unref)
-    json_t *members = json_pack("{s:s, s:o, s:o, s:s*}", "words", change_remedy(t->reasons),
-                                "due_on", json_day(t->due), "since", suit_change_names(t->reasons),
-                                "reason", t->reason_by == 0 ? NULL : t->reason);
+    json_t *members = json_pack(
+        "{s:s, s:o, s:o, s:s*}", "words", change_remedy(t->reasons), "due_on", json_of_date(t->due),
+        "since", suit_change_names(t->reasons), "reason", t->reason_by == 0 ? NULL : t->reason);
     return json_object_update(to, members) == 0 ? GZ_OK : GZ_MEMORY;
 }

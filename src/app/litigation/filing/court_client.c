@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/http_signature.h"
+#include "host/json_value.h"
 
 enum { TARGET_MAX = 512, URL_MAX = 1024 };
 
@@ -130,7 +131,7 @@ enum gz_err court_put_piece(struct court_client *c, struct hash file, uint64_t s
     (void)snprintf(target, sizeof target, "/v1/files/%s?size=%" PRIu64 "&offset=%" PRIu64, hex,
                    size, offset);
     TRY(exchange_signed(c, "PUT", target, "application/octet-stream", piece, out));
-    *received = (uint64_t)json_integer_value(json_object_get(out->body, "received"));
+    *received = (uint64_t)json_member_int(out->body, "received");
     return GZ_OK;
 }
 

@@ -3,8 +3,8 @@
 #include <stdio.h>
 
 #include "app/litigation/filing/upload_files.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/original.h"
 
 enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
@@ -16,7 +16,7 @@ json_t *court_rules_decode(const struct court_feed *f)
 
 static size_t least_of(const json_t *limits, const char *member, size_t ours)
 {
-    const json_int_t v = json_integer_value(json_object_get(limits, member));
+    const json_int_t v = json_member_int(limits, member);
     return v > 0 && (size_t)v < ours ? (size_t)v : ours;
 }
 
@@ -25,7 +25,7 @@ struct court_limits court_limits_of(const struct court_feed *f)
     DEFER(json_unref) json_t *rules = court_rules_decode(f);
     const json_t             *limits = json_object_get(rules, "limits");
     /* Half of them stay free for what staff ask the court meanwhile. */
-    const json_int_t parallel = json_integer_value(json_object_get(limits, "parallel_requests"));
+    const json_int_t          parallel = json_member_int(limits, "parallel_requests");
     return (struct court_limits){.lines = least_of(limits, "batch_lines", LINES),
                                  .batch = least_of(limits, "batch_bytes", BATCH),
                                  .piece = least_of(limits, "chunk_bytes", UPLOAD_PIECE_MAX),
@@ -55,7 +55,7 @@ uint64_t court_file_max(const struct court_feed *f, const char *member, struct b
     if (rules == NULL) return ORIGINAL_COURT_MAX;
     for (size_t i = 0; i < json_array_size(courts); i++) {
         const json_t    *court = json_array_get(courts, i);
-        const json_int_t max = json_integer_value(json_object_get(court, "file_bytes"));
+        const json_int_t max = json_member_int(court, "file_bytes");
         if (max > 0 && bytes_eq(json_member_bytes(court, member), value)) return (uint64_t)max;
     }
     return UINT64_MAX;

@@ -24,8 +24,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
@@ -172,8 +172,7 @@ static enum gz_err add_replies(const struct litigation *l, const struct suit *s,
                                const json_t *status, json_t *supplement)
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
-    if (!json_is_true(json_object_get(json_object_get(status, "supplement"), "takes_replies")))
-        return GZ_OK;
+    if (!json_member_flag(json_object_get(status, "supplement"), "takes_replies")) return GZ_OK;
     TRY(suit_demands_read(l, s->matter_id, s, &d));
     if (json_array_size(d.replies) == 0 || d.has_other_replies) return GZ_OK;
     return json_object_set_new(supplement, "replies", suit_demands_replies_by_code(&d)) == 0

@@ -11,8 +11,8 @@
 #include "core/receipt.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/filing_receipt.h"
 #include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
@@ -248,9 +248,9 @@ enum gz_err filing_put_status(const struct court *court, struct db *db, const js
 {
     DEFER(filing_fini) struct filing f = {0};
     const struct filing_papers       p = {.status = status};
-    const uint64_t       version = (uint64_t)json_integer_value(json_object_get(status, "version"));
-    enum filing_act_kind act;
-    const char          *why;
+    const uint64_t                   version = (uint64_t)json_member_int(status, "version");
+    enum filing_act_kind             act;
+    const char                      *why;
     TRY(filing_get(db, json_member_bytes(status, "reference"), &f));
     if (!is_our_line(&f, status))
         return filing_happen(db, &f, (struct filing_event){.kind = FILING_OTHER}, &p, &act, NULL);

@@ -10,8 +10,8 @@
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 
@@ -28,13 +28,6 @@ void filing_parcel_fini(struct filing_parcel *p)
     *p = (struct filing_parcel){0};
 }
 
-static json_t *digest_json(struct hash h)
-{
-    char hex[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(h.b), hex);
-    return json_string(hex);
-}
-
 /* record "": the content itself is kept. */
 static enum gz_err add_file(struct filing_parcel *p, struct bytes record, struct bytes content,
                             json_t **digest)
@@ -42,7 +35,7 @@ static enum gz_err add_file(struct filing_parcel *p, struct bytes record, struct
     struct filing_file f = {.content = hash_of(SUITE_GM, content), .size = content.n};
     (void)snprintf(f.record, sizeof f.record, "%.*s", (int)record.n,
                    record.n == 0 ? "" : (const char *)record.p);
-    *digest = digest_json(f.content);
+    *digest = json_of_hash(f.content);
     for (size_t i = 0; i < p->files_n; i++)
         if (hash_eq(p->files[i].content, f.content)) return GZ_OK;
     if (p->files_n == FILING_FILES_MAX) return GZ_LIMIT;
@@ -241,13 +234,12 @@ enum gz_err filing_parcel_add_items(const struct litigation *l, const json_t *it
     const json_t                              *item;
     size_t                                     i;
     json_array_foreach(items, i, item) {
-        const struct suit_exhibit e = {
-            .id = json_member_bytes(item, "id"),
-            .file = suit_evidence_file(item).n,
-            .number = (uint64_t)json_integer_value(json_object_get(item, "number"))};
-        const struct paper_row row = {.cells = {[1] = json_member_bytes(item, "name"),
-                                                json_member_bytes(item, "source"),
-                                                json_member_bytes(item, "proves")}};
+        const struct suit_exhibit e = {.id = json_member_bytes(item, "id"),
+                                       .file = suit_evidence_file(item).n,
+                                       .number = (uint64_t)json_member_int(item, "number")};
+        const struct paper_row    row = {.cells = {[1] = json_member_bytes(item, "name"),
+                                                   json_member_bytes(item, "source"),
+                                                   json_member_bytes(item, "proves")}};
         if (i == 0) TRY(read_loan_of(e.id, &loan));
         TRY(add_evidence(&loan, &e, &row, p));
     }

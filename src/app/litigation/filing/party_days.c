@@ -4,8 +4,8 @@
 
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/docket_events.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define HIS_KEY "his/"
 
@@ -30,11 +30,9 @@ static bool is_his_number(const json_t *rolls, uint64_t his, const json_t *parti
 
 static enum gz_err give_keys(const json_t *rolls, uint64_t his)
 {
-    json_t *roll, *p;
-    size_t  i, k;
-    int     failed = 0;
-    json_array_foreach(rolls, i, roll)
-        json_array_foreach(json_object_get(roll, "participants"), k, p)
+    int failed = 0;
+    JSON_EACH(roll, rolls)
+        JSON_EACH(p, json_object_get(roll, "participants"))
             if (strcmp(json_member_str(p, "role"), "defendant") == 0)
                 failed |= json_object_set_new(
                     p, "key",
@@ -56,9 +54,7 @@ static bool is_for_him(const json_t *row, enum party_stage stage)
  * if only the one for the challenge is left. */
 static bool is_waived(const json_t *rows, const json_t *row)
 {
-    const json_t *other;
-    size_t        i;
-    json_array_foreach(rows, i, other)
+    JSON_EACH(other, rows)
         if (json_member_is(other, "code", "answer") &&
             json_member_is(other, "party", json_member_str(row, "party")))
             return false;
@@ -70,12 +66,10 @@ enum gz_err party_days_of(json_t *held, uint64_t his, enum party_stage stage, st
 {
     DEFER(loan_history_free) struct loan_history *course = loan_history_new();
     DEFER(json_unref) json_t                     *rows = NULL, *days = json_array();
-    const json_t                                 *row;
-    size_t                                        i;
     TRY(give_keys(json_object_get(held, "rolls"), his));
     TRY(course == NULL ? GZ_MEMORY : docket_events_add_held(held, COURSE_FOR_PARTY, course));
     TRY(deadline_rows_of(course, today, NULL, &rows));
-    json_array_foreach(rows, i, row) {
+    JSON_EACH(row, rows) {
         if (!is_for_him(row, stage) || is_waived(rows, row) ||
             has_code(days, json_member_str(row, "code")))
             continue;

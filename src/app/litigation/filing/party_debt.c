@@ -9,9 +9,9 @@
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static struct date date_after(struct date day)
 {
@@ -29,7 +29,7 @@ static void list_payments(const struct loan_answer *a, const json_t *suit, struc
             e->day < date_to_days(from) || !suit_has_note(suit, e->note->no))
             continue;
         const int64_t amount = loan_sums_total(loan_sums_of(e));
-        json_t       *on = json_day(date_of_days(e->day));
+        json_t       *on = json_of_date(date_of_days(e->day));
         size_t        place = json_array_size(list);
         while (place > 0 && on != NULL &&
                strcmp(json_member_str(json_array_get(list, place - 1), "on"),
@@ -37,7 +37,7 @@ static void list_payments(const struct loan_answer *a, const json_t *suit, struc
             place--;
         json_array_insert_new(list, place,
                               json_pack("{s:o, s:o, s:b}", "on", on, "amount",
-                                        json_money(money_of_fen(amount)), "is_remitted",
+                                        json_of_money(money_of_fen(amount)), "is_remitted",
                                         loan_entry_says(e, LOAN_CHANNEL, "减免")));
     }
 }
@@ -76,8 +76,8 @@ static enum gz_err add_contract_sums(const struct litigation *l, const struct lo
         (next.sums.total == 0 && loan.overdue_since.year != 0))
         return GZ_OK;
     json_t *owed =
-        json_pack("{s:o, s:o, s:s}", "today", json_money(money_of_fen(now.sums.total)), "tomorrow",
-                  json_money(money_of_fen(next.sums.total)), "delay", "0.00");
+        json_pack("{s:o, s:o, s:s}", "today", json_of_money(money_of_fen(now.sums.total)),
+                  "tomorrow", json_of_money(money_of_fen(next.sums.total)), "delay", "0.00");
     return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -87,10 +87,10 @@ static enum gz_err add_contract_sums(const struct litigation *l, const struct lo
  * all that he is in the suit. */
 static const json_t *find_his_part(const struct party_judgment *j)
 {
-    const json_t *his = NULL, *row, *key;
-    size_t        i, k, named = 0;
-    json_array_foreach(j->keys, k, key)
-        json_array_foreach(json_object_get(j->today, "liable"), i, row) {
+    const json_t *his = NULL;
+    size_t        named = 0;
+    JSON_EACH(key, j->keys)
+        JSON_EACH(row, json_object_get(j->today, "liable")) {
             if (!json_equal(json_object_get(row, "key"), key) ||
                 liability_of(row) == LIABLE_UNNAMED)
                 continue;
@@ -109,10 +109,8 @@ static bool is_enforced_in_full(const struct party_standing *at)
 
 static json_t *payments_that_came_in(const json_t *entered)
 {
-    json_t       *list = json_array();
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(json_object_get(entered, "came_in"), i, row)
+    json_t *list = json_array();
+    JSON_EACH(row, json_object_get(entered, "came_in"))
         json_array_append_new(list, json_pack("{s:O, s:O, s:b}", "on", json_object_get(row, "on"),
                                               "amount", json_object_get(row, "amount"),
                                               "is_remitted", false));
@@ -134,8 +132,7 @@ enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_
                              json_t *debt)
 {
     const json_t *his = find_his_part(j), *now = j->today;
-    if (!at->has_decision || !json_is_true(json_object_get(now, "is_entered")) || his == NULL)
-        return GZ_OK;
+    if (!at->has_decision || !json_member_flag(now, "is_entered") || his == NULL) return GZ_OK;
     const bool is_freed = json_member_is(his, "part", "none");
     json_t    *asked =
         json_path_get(now, "asked/is_unsure") ? NULL : json_path_get(now, "asked/total");
@@ -152,7 +149,7 @@ enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_
         return GZ_OK;
     json_t *owed =
         json_pack("{s:O, s:o, s:O}", "today", json_path_get(now, "owed/total"), "tomorrow",
-                  json_money(j->tomorrow), "delay", json_path_get(now, "owed/delay"));
+                  json_of_money(j->tomorrow), "delay", json_path_get(now, "owed/delay"));
     return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 
@@ -163,14 +160,12 @@ static enum gz_err add_judged_sums(const struct litigation *l, const struct serv
     DEFER(loan_history_free) struct loan_history *history = NULL;
     DEFER(json_unref) json_t                     *now = NULL, *keys = json_array();
     struct loan_debt                              next;
-    const json_t                                 *number;
-    size_t                                        i;
     TRY(suit_get(l->db, bytes_str(s->reference), &suit));
     TRY(loan_history_read(l, suit.matter_id, today, &history));
     TRY(judged_debt_read(l, &suit, history, today, &now));
     TRY(loan_debt_on(history, (struct debt_scope){.suit = suit.reference}, date_after(today),
                      &next));
-    json_array_foreach(s->numbers, i, number) {
+    JSON_EACH(number, s->numbers) {
         const char *text = json_string_value(number);
         const char *key = text == NULL ? NULL : loan_history_party(history, bytes_str(text));
         json_array_append_new(keys, key == NULL ? json_null() : json_string(key));

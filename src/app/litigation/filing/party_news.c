@@ -6,20 +6,15 @@
 #include "app/litigation/suit/held_suit.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/loan/loan_field.h"
 #include "litigation/suit_fact.h"
 
 bool party_news_reads(const char *kind)
 {
     return fact_has_word(BYTES_LIT("amendment withdrawal preservation"), bytes_str(kind));
-}
-
-static json_t *day_or_null(struct date day)
-{
-    return day.year != 0 ? json_day(day) : json_null();
 }
 
 /* The participants as the court listed them when it made this entry. */
@@ -32,7 +27,8 @@ static const json_t *participants_at(const struct party_file *f, const struct do
 static json_t *member_day_of(const json_t *object, const char *member)
 {
     struct date day;
-    return loan_day(json_member_bytes(object, member), &day) == GZ_OK ? json_day(day) : json_null();
+    return loan_day(json_member_bytes(object, member), &day) == GZ_OK ? json_of_date(day)
+                                                                      : json_null();
 }
 
 /* --- steps ------------------------------------------------------------------------------------ */
@@ -67,9 +63,10 @@ static json_t *steps_of(const struct party_file *f, const struct party_standing 
         const bool has_hour = e->code == DOCKET_HEARING && e->has_when;
         const bool has_text = at->has_decision && docket_decides(e) && e->text[0] != 0;
         json_array_append_new(
-            list, json_pack("{s:s, s:o, s:s?, s:s?}", "code", e->code_name, "on", json_day(e->on),
-                            "at", has_hour ? time_encode(e->when, BEIJING_MINUTES, hour) : NULL,
-                            "text", has_text ? e->text : NULL));
+            list,
+            json_pack("{s:s, s:o, s:s?, s:s?}", "code", e->code_name, "on", json_of_date(e->on),
+                      "at", has_hour ? time_encode(e->when, BEIJING_MINUTES, hour) : NULL, "text",
+                      has_text ? e->text : NULL));
     }
     return list;
 }
@@ -133,10 +130,8 @@ static json_t *amended_parts_of(const json_t *elements)
 /* One that leaves the sum as it is has only mended an address, which may be another's. */
 static json_t *amendments_of(const struct party_file *f, json_t **total)
 {
-    json_t       *list = json_array();
-    const json_t *request;
-    size_t        i;
-    json_array_foreach(f->requests, i, request) {
+    json_t *list = json_array();
+    JSON_EACH(request, f->requests) {
         const bool is_granted = is_request_in(request, "amendment", "accepted");
         json_t    *after = json_path_get(request, "line/amount");
         if (!is_granted && !is_request_in(request, "amendment", "received")) continue;
@@ -158,17 +153,14 @@ static json_t *amendments_of(const struct party_file *f, json_t **total)
 /* As the bank has described it to the court; "": not known. */
 static const char *thing_name_of(const struct party_file *f, const char *number)
 {
-    const json_t *request, *thing;
-    size_t        i, k;
     const long    wanted = strtol(number, NULL, 10);
     const json_t *own = json_path_get(f->suit, "preserve/property");
     if (wanted < 1) return "";
     const char *name = json_string_value(json_array_get(own, (size_t)wanted - 1));
-    json_array_foreach(f->requests, i, request) {
+    JSON_EACH(request, f->requests) {
         if (is_request_in(request, "preservation", "refused")) continue;
-        json_array_foreach(json_path_get(request, "line/things"), k, thing)
-            if (json_integer_value(json_object_get(thing, "number")) == wanted)
-                name = json_member_str(thing, "name");
+        JSON_EACH(thing, json_path_get(request, "line/things"))
+            if (json_member_int(thing, "number") == wanted) name = json_member_str(thing, "name");
     }
     return name == NULL ? "" : name;
 }
@@ -201,11 +193,12 @@ static void note_preservation(const struct docket_entry *e, json_t *things)
     const bool has_kind = e->result == RESULT_DEPOSIT || e->result == RESULT_MOVABLE ||
                           e->result == RESULT_OTHER_PROPERTY;
     const bool is_renewal = json_is_null(json_object_get(was, "released_on"));
-    json_object_set_new(
-        things, e->thing,
-        json_pack("{s:s?, s:o, s:o, s:n}", "kind", has_kind ? e->result_name : NULL, "on",
-                  is_renewal ? json_incref(json_object_get(was, "on")) : day_or_null(e->on),
-                  "until", day_or_null(e->until), "released_on"));
+    json_object_set_new(things, e->thing,
+                        json_pack("{s:s?, s:o, s:o, s:n}", "kind", has_kind ? e->result_name : NULL,
+                                  "on",
+                                  is_renewal ? json_incref(json_object_get(was, "on"))
+                                             : json_of_date_or_null(e->on),
+                                  "until", json_of_date_or_null(e->until), "released_on"));
 }
 
 static json_t *preserved_of(const struct party_file *f)
@@ -217,7 +210,7 @@ static json_t *preserved_of(const struct party_file *f)
         if (e->code == DOCKET_PRESERVED && is_his_thing(f, e)) note_preservation(e, things);
         thing = json_object_get(things, e->thing);
         if (e->code == DOCKET_RELEASED && thing != NULL)
-            json_object_set_new(thing, "released_on", day_or_null(e->on));
+            json_object_set_new(thing, "released_on", json_of_date_or_null(e->on));
     }
     json_object_foreach(things, number, thing) json_array_append(list, thing);
     return list;

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/site_filing.h"
 
@@ -44,7 +45,7 @@ static enum gz_err store_feed(struct db *db, const struct court_feed *feed)
 static bool has_rules(const struct court_feed *f, json_int_t newest)
 {
     DEFER(json_unref) json_t *rules = court_rules_decode(f);
-    return rules != NULL && json_integer_value(json_object_get(rules, "version")) >= newest;
+    return rules != NULL && json_member_int(rules, "version") >= newest;
 }
 
 enum gz_err court_rules_read(struct filing_sender *s, json_int_t newest)
@@ -169,7 +170,7 @@ static enum gz_err read_page(struct reading *r, bool *more)
     if (snprintf(r->feed.next, sizeof r->feed.next, "%s", next) >= (int)sizeof r->feed.next)
         return GZ_BUSY;
     *more = json_array_size(filings) > 0;
-    return court_rules_read(r->s, json_integer_value(json_object_get(a.body, "policy_version")));
+    return court_rules_read(r->s, json_member_int(a.body, "policy_version"));
 }
 
 /* --- what it does not show -------------------------------------------------------------------- */

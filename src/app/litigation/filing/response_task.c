@@ -3,6 +3,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/litigation/filing_todo.h"
 
 struct response_task {
@@ -78,12 +79,10 @@ enum gz_err response_task_cover(struct db *db, struct bytes suit, const json_t *
     DEFER(response_task_fini) struct response_task task = {0};
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(json_unref) json_t                      *left = json_array();
-    json_t                                        *key;
-    size_t                                         i;
     if (responses == NULL) return GZ_OK;
     TRY(filing_get(db, suit, &f));
     TRY(filing_todo_list(db, f.id, note_response_task, &task));
-    json_array_foreach(task.keys, i, key)
+    JSON_EACH(key, task.keys)
         if (paper_key_find(responses, paper_key_decode(key)) == NULL) json_array_append(left, key);
     return store_response_task(db, f.id, &task, left);
 }

@@ -11,6 +11,7 @@
 #include "host/http_client.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 
 #define ON_PAPER "，或在“盖章”页打印盖章、上传扫描件"
 
@@ -153,7 +154,7 @@ enum gz_err suit_requires_seals(const struct litigation *l, const struct suit *s
 {
     DEFER(json_unref) json_t *kept = NULL;
     TRY(suit_mended_open(l->bank, l->db, s, &kept));
-    *out = seals_are_required(l) || json_is_true(json_object_get(kept, "promises_seals"));
+    *out = seals_are_required(l) || json_member_flag(kept, "promises_seals");
     return GZ_OK;
 }
 

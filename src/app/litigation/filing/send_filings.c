@@ -12,6 +12,7 @@
 #include "base/wiped_buf.h"
 #include "host/alarm.h"
 #include "host/host.h"
+#include "host/json_value.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/loan_news.h"
 #include "store/litigation/site_filing.h"
@@ -245,7 +246,7 @@ static const json_t *result_of(const json_t *results, size_t i)
 {
     for (size_t k = 0; k < json_array_size(results); k++) {
         const json_t *r = json_array_get(results, (i + k) % json_array_size(results));
-        if (json_integer_value(json_object_get(r, "line")) == (json_int_t)i + 1) return r;
+        if (json_member_int(r, "line") == (json_int_t)i + 1) return r;
     }
     return NULL;
 }

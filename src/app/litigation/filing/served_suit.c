@@ -10,8 +10,8 @@
 #include "app/litigation/suit/held_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/court_feed.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/site_filing.h"
@@ -190,11 +190,9 @@ static json_t *numbers_of_places(const json_t *held, uint64_t his)
 /* The list has the statutory periods, and a judge may have extended the one for answering. */
 static void extend_answer_day(json_t *last_days, struct working_day answer_by)
 {
-    char    text[DATE_TEXT_SIZE];
-    json_t *day;
-    size_t  i;
+    char text[DATE_TEXT_SIZE];
     (void)date_encode(answer_by.date, text);
-    json_array_foreach(last_days, i, day) {
+    JSON_EACH(day, last_days) {
         if (!json_member_is(day, "code", "answer") ||
             strcmp(json_member_str(day, "last"), text) >= 0)
             continue;

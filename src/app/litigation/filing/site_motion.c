@@ -3,8 +3,8 @@
 #include <stdio.h>
 
 #include "app/docket.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/suit.h"
 
 /* What flows/words.yaml makes of the site's word, and what that is to the bank. */
@@ -105,10 +105,8 @@ static enum gz_err tell_site_suit(struct db *db, const struct filing *f,
 
 static const struct site_ruling *find_site_ruling(const json_t *status, const json_t *rows)
 {
-    const char   *serial = json_member_str(json_object_get(status, "site"), "serial");
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(rows, i, row)
+    const char *serial = json_member_str(json_object_get(status, "site"), "serial");
+    JSON_EACH(row, rows)
         for (size_t k = 0; k < COUNT_OF(rulings) && json_member_is(row, "申请流水号", serial); k++)
             if (json_member_is(row, "申请结果", rulings[k].word)) return &rulings[k];
     return NULL;

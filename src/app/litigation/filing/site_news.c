@@ -7,8 +7,8 @@
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/site_motion.h"
 #include "base/date.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/flow_once.h"
 #include "store/litigation/filing_todo.h"
 
@@ -125,9 +125,8 @@ static const char *remark_of(const json_t *result)
 /* Entries about its motions may stand behind it. */
 static const json_t *last_own_entry(const json_t *status)
 {
-    const json_t *entry, *last = NULL;
-    size_t        i;
-    json_array_foreach(json_object_get(status, "docket"), i, entry)
+    const json_t *last = NULL;
+    JSON_EACH(entry, json_object_get(status, "docket"))
         if (json_member_is(entry, "by", "clerk") || json_member_is(entry, "by", "platform"))
             last = entry;
     return last;

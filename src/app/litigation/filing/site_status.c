@@ -2,19 +2,13 @@
 
 #include "app/litigation/filing/filing_news.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
-
-static json_t *time_json(struct time t)
-{
-    char text[TIME_TEXT_SIZE];
-    return json_string(time_encode(t, BEIJING_MINUTES, text));
-}
+#include "host/json_value.h"
 
 enum gz_err site_status_add(json_t *status, const char *by, const char *code, const char *text,
                             struct time now)
 {
-    json_t *entry = json_pack("{s:o, s:s, s:s, s:s}", "at", time_json(now), "by", by, "code", code,
-                              "text", text);
+    json_t *entry = json_pack("{s:o, s:s, s:s, s:s}", "at", json_of_time(now), "by", by, "code",
+                              code, "text", text);
     return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -22,7 +16,7 @@ json_t *site_status_of(const struct filing *f, const struct site_filing *s, stru
 {
     if (f->status.n > 0) return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
     return json_pack("{s:s, s:s, s:s, s:o, s:[], s:[], s:{s:s, s:s}}", "reference", f->reference,
-                     "kind", f->kind, "state", "received", "received_at", time_json(now),
+                     "kind", f->kind, "state", "received", "received_at", json_of_time(now),
                      "evidence", "docket", "site", "name", s->system, "receipt", s->receipt);
 }
 

@@ -5,14 +5,14 @@
 
 #include "app/docket.h"
 #include "app/form/form.h"
-#include "app/litigation/filing/filing_news.h"
 #include "app/litigation/correction/suit_changes.h"
+#include "app/litigation/filing/filing_news.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/court_feed.h"
 #include "store/litigation/filing_todo.h"
 
@@ -188,9 +188,7 @@ static json_t *reply_to(const json_t *demand)
 
 static enum gz_err list_replies(struct suit_demands *d)
 {
-    const json_t *demand;
-    size_t        i;
-    json_array_foreach(d->asked, i, demand)
+    JSON_EACH(demand, d->asked)
         if (is_courts(demand) && json_object_get(demand, "answer") != NULL &&
             json_array_append_new(d->replies, reply_to(demand)) != 0)
             return GZ_MEMORY;
@@ -199,10 +197,8 @@ static enum gz_err list_replies(struct suit_demands *d)
 
 json_t *suit_demands_replies_by_code(const struct suit_demands *d)
 {
-    json_t       *list = json_array();
-    const json_t *demand;
-    size_t        i;
-    json_array_foreach(d->asked, i, demand) {
+    json_t *list = json_array();
+    JSON_EACH(demand, d->asked) {
         const json_t *answer = json_object_get(demand, "answer");
         if (!is_courts(demand) || answer == NULL) continue;
         json_array_append_new(list, json_pack("{s:s, s:o}", "code", json_member_str(demand, "code"),
@@ -241,11 +237,9 @@ static bool is_still_amended(const json_t *demand, const json_t *amended)
 static bool is_still_replied(const json_t *demand, const json_t *drafted, const json_t *amended)
 {
     DEFER(json_unref) json_t *reply = reply_to(demand);
-    const json_t             *item;
-    size_t                    i;
     bool                      is_drafted = false, is_kept = false;
-    json_array_foreach(drafted, i, item) is_drafted |= json_equal(item, reply);
-    json_array_foreach(json_path_get(demand, "answer/changes"), i, item)
+    JSON_EACH(item, drafted) is_drafted |= json_equal(item, reply);
+    JSON_EACH(item, json_path_get(demand, "answer/changes"))
         is_kept |= !json_equal(json_object_get(find_same_row(amended, item), "after"),
                                json_object_get(item, "before"));
     return is_drafted && is_kept;
@@ -257,9 +251,7 @@ static enum gz_err drop_void_answers(const struct litigation *l, const struct su
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     bool                                         is_read = false;
-    json_t                                      *demand;
-    size_t                                       i;
-    json_array_foreach(d->asked, i, demand) {
+    JSON_EACH(demand, d->asked) {
         const bool is_new = is_answered_behind(demand, s);
         if (json_path_get(demand, "answer/changes") == NULL || (!is_new && !is_courts(demand)))
             continue;

@@ -1,6 +1,7 @@
 #include "app/litigation/history/debt_json.h"
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const struct {
     const char *code, *says;
@@ -77,7 +78,7 @@ static json_t *parts_json(const struct loan_debt *d)
     for (const struct debt_part *p = parts.all; p < parts.all + DEBT_PARTS; p++)
         if (p->fen != 0 && has_stated_sum(d))
             json_array_append_new(list, json_pack("{s:s, s:o}", "name", p->name, "amount",
-                                                  json_money(money_of_fen(p->fen))));
+                                                  json_of_money(money_of_fen(p->fen))));
     return list;
 }
 
@@ -95,8 +96,8 @@ static json_t *brief_of_debt(const struct loan_history *h, const struct loan_deb
 {
     const bool is_contracts = loan_sums_total(d->contract) > 0;
     return json_pack("{s:s, s:o, s:o*, s:o*, s:o*, s:o*}", "basis", debt_bases[d->basis].code, "on",
-                     json_day(is_contracts ? h->day : day), "total",
-                     has_stated_sum(d) ? json_money(money_of_fen(d->sums.total)) : NULL,
+                     json_of_date(is_contracts ? h->day : day), "total",
+                     has_stated_sum(d) ? json_of_money(money_of_fen(d->sums.total)) : NULL,
                      "is_estimate", true_or_absent(d->is_estimate || d->is_doubtful), "is_sold",
                      true_or_absent(d->is_all_sold), "is_written_off",
                      true_or_absent(d->is_written_off));
@@ -135,6 +136,6 @@ json_t *debt_full_json(const struct loan_history *h, const char *suit, struct da
     json_t *more = json_pack(
         "{s:o, s:s%, s:o*}", "parts", parts_json(&d), "says", (const char *)says.p, says.n,
         "principal",
-        has_stated_sum(&d) ? json_money(money_of_fen(d.sums.left[OWED_PRINCIPAL])) : NULL);
+        has_stated_sum(&d) ? json_of_money(money_of_fen(d.sums.left[OWED_PRINCIPAL])) : NULL);
     return json_object_update_new(owed, more) == 0 ? json_incref(owed) : NULL;
 }

@@ -4,13 +4,13 @@
 
 #include "app/docket.h"
 #include "app/litigation/history/history_json.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/held_suit.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 enum { NAMES_MAX = 100 }; /* in a list of an event */
@@ -84,9 +84,7 @@ static struct course_roll decode_roll(const json_t *stored, struct pool *pool)
     const struct docket_entry time = docket_entry_decode(stored);
     struct course_roll        roll = {.at_ms = time.has_at ? time_to_ms(time.at) : INT64_MIN,
                                       .on = time.on};
-    const json_t             *p;
-    size_t                    i;
-    json_array_foreach(json_object_get(stored, "participants"), i, p) {
+    JSON_EACH(p, json_object_get(stored, "participants")) {
         /* The agents in the bank's suits are its own. */
         const bool is_bank =
             json_member_is(p, "role", "plaintiff") || json_member_is(p, "role", "agent");
@@ -148,9 +146,7 @@ enum gz_err docket_events_add_held(const json_t *held, enum course_reader reader
 
 static enum gz_err add_held_suit(json_t *held, const char *court_name, struct loan_history *history)
 {
-    const json_t *roll;
-    size_t        i;
-    json_array_foreach(json_object_get(held, "rolls"), i, roll) TRY(name_defendants(history, roll));
+    JSON_EACH(roll, json_object_get(held, "rolls")) TRY(name_defendants(history, roll));
     json_t *notes = claimed_notes(json_object_get(held, "notes"));
     json_t *things = claimed_things(history, json_object_get(held, "things"));
     json_object_del(held, "notes");
@@ -185,11 +181,9 @@ enum gz_err docket_events_add(const struct litigation *l, int64_t matter_id,
     DEFER(court_feed_fini) struct court_feed feed = {0};
     DEFER(json_unref) json_t                *suits = json_array();
     struct gathering                         g = {l, suits};
-    json_t                                  *held;
-    size_t                                   i;
     TRY(suit_list_matter(l->db, matter_id, gather_suit, &g));
     if (json_array_size(suits) > 0) TRY(court_feed_get(l->db, &feed));
-    json_array_foreach(suits, i, held) {
+    JSON_EACH(held, suits) {
         const char *court = json_member_str(held, "court");
         char        name[COURT_NAME_MAX + 1];
         court_name_of(&feed, bytes_str(court), name);

@@ -10,8 +10,8 @@
 #include "base/beijing.h"
 #include "base/time.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/waiver.h"
 
 /* --- from records ----------------------------------------------------------------------------- */
@@ -31,7 +31,7 @@ static json_t *entry_of_record(const struct voucher_record *r)
     for (size_t i = 0; i < COUNT_OF(others); i++)
         json_member_set(entry, others[i][0], voucher_recorded(r, bytes_str(others[i][1])));
     if (time_decode(json_member_bytes(entry, "on"), &at) == GZ_OK)
-        json_object_set_new(entry, "on", json_day(date_in_beijing(at)));
+        json_object_set_new(entry, "on", json_of_date(date_in_beijing(at)));
     json_member_set(entry, "record", r->id);
     json_member_set(entry, "first", r->id);
     if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) json_member_set(entry, "scan", r->id);
@@ -180,10 +180,8 @@ enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
                                struct loan_history *history)
 {
     DEFER(json_unref) json_t *entries = NULL;
-    const json_t             *entry;
-    size_t                    i;
     TRY(entered_events_read(db, f, &entries));
-    json_array_foreach(entries, i, entry) {
+    JSON_EACH(entry, entries) {
         const bool waits = json_member_is(entry, "state", "waits");
         if (!waits && !json_member_is(entry, "state", "counts")) continue;
         if (is_outgrown_payment(entry, history)) continue;
@@ -223,16 +221,14 @@ bool entered_event_is_of_row(const json_t *entry, const json_t *row)
 
 void entered_events_remark(const struct loan_history *history, struct date day, json_t *rows)
 {
-    json_t *row;
-    size_t  i;
     POOL_EACH(remark, history->remarks) {
         DEFER(json_unref) json_t *names = loan_event_encode(remark);
-        json_array_foreach(rows, i, row) {
+        JSON_EACH(row, rows) {
             if (!entered_event_is_of_row(names, row)) continue;
             if (remark->kind == EVENT_WAIVED)
                 json_object_set_new(row, "waits_for_review", json_true());
             else if (day_number(day) < day_number(remark->until))
-                json_object_set_new(row, "rests_until", json_day(remark->until));
+                json_object_set_new(row, "rests_until", json_of_date(remark->until));
         }
     }
 }

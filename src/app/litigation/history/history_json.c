@@ -1,8 +1,8 @@
 #include "app/litigation/history/history_json.h"
 
 #include "app/litigation/history/judgment.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* The C types: const char *, struct bytes, name_list, date, bool, int64_t, known_sum, and
  * enum event_choice, whose value also tells the member's name. */
@@ -94,10 +94,10 @@ static int encode_member(const struct kept_member *m, const void *at, json_t *to
     case KEPT_TEXT: return SET_IF(**text != 0, json_string(*text));
     case KEPT_NAME: return SET_IF(name->n > 0, json_stringn((const char *)name->p, name->n));
     case KEPT_NAMES: return SET_IF(names->all != NULL, encode_names(*names));
-    case KEPT_DATE: return SET_IF(day->year != 0, json_day(*day));
+    case KEPT_DATE: return SET_IF(day->year != 0, json_of_date(*day));
     case KEPT_FLAG: return SET_IF(*(const bool *)at, json_true());
     case KEPT_NUMBER: return SET_IF(*number != 0, json_integer(*number));
-    case KEPT_SUM: return SET_IF(sum->is_known, json_money(sum->sum));
+    case KEPT_SUM: return SET_IF(sum->is_known, json_of_money(sum->sum));
     default:
         return *choice == CHOICE_NONE
                    ? 0

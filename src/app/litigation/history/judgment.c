@@ -8,7 +8,7 @@
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/daily_interest.h"
 #include "litigation/working_day.h"
 
@@ -52,10 +52,8 @@ struct judgment judgment_of(const struct loan_history *history, const char *suit
 
 const json_t *judgment_last_part(const struct loan_history *history, const char *suit)
 {
-    const json_t *entry, *last = NULL;
-    size_t        i;
-    json_array_foreach(json_object_get(loan_history_suit(history, suit)->judged, "entries"), i,
-                       entry)
+    const json_t *last = NULL;
+    JSON_EACH(entry, json_object_get(loan_history_suit(history, suit)->judged, "entries"))
         if (judgment_entry_counts(entry, "part")) last = entry;
     return last;
 }

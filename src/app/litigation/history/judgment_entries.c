@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "app/evidence/enter_record.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char *const entry_texts[] = {"event",
                                           "title",
@@ -76,9 +76,7 @@ bool judgment_entry_counts(const json_t *entry, const char *event)
 static void overtake_entries(json_t *entries, json_t *later)
 {
     const bool is_undoing = json_member_is(later, "event", "taken_back");
-    json_t    *entry;
-    size_t     i;
-    json_array_foreach(entries, i, entry) {
+    JSON_EACH(entry, entries) {
         if (is_undoing && json_member_is(entry, "record", json_member_str(later, "about"))) {
             json_object_set_new(entry, "state", json_string("taken_back"));
             json_object_set(entry, "answer", later);

@@ -6,8 +6,8 @@
 #include "app/litigation/history/judgment_entries.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/loan/loan_claim.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/judged/same_money.h"
 
 /* Takes the row over, and puts it behind all of its day. */
@@ -51,17 +51,15 @@ static json_t *row_of_repayment(const struct judged_loan *loan, const struct loa
                                 const json_t *entries)
 {
     const struct voucher_record *r = &loan->facts->rows.records[e->place];
-    const json_t                *entry;
-    size_t                       i;
-    json_t *row = json_pack("{s:o, s:o, s:s}", "on", json_day(date_of_days(e->day)), "amount",
-                            json_money(money_of_fen(repaid_fen(e))), "way", "还款");
+    json_t *row = json_pack("{s:o, s:o, s:s}", "on", json_of_date(date_of_days(e->day)), "amount",
+                            json_of_money(money_of_fen(repaid_fen(e))), "way", "还款");
     json_member_set(row, "way", loan_entry_text(e, LOAN_CHANNEL));
     json_member_set(row, "by", loan_fact(loan->facts, r, "party.name"));
     json_member_set(row, "number", loan_entry_text(e, LOAN_TRANSACTION_NO));
     json_member_set(row, "record", r->id);
     json_object_set_new(row, "principal",
-                        json_money(money_of_fen(loan_entry_number(e, LOAN_PRINCIPAL))));
-    json_array_foreach(entries, i, entry)
+                        json_of_money(money_of_fen(loan_entry_number(e, LOAN_PRINCIPAL))));
+    JSON_EACH(entry, entries)
         if (judgment_entry_counts(entry, "apart") &&
             bytes_eq(json_member_bytes(entry, "about"), r->id))
             json_object_set(row, "apart", json_object_get(entry, "record"));
@@ -79,15 +77,14 @@ static enum gz_err list_repayments(const struct judged_loan *loan, json_t *judge
         else
             TRY(insert_by_day(rows, row_of_repayment(loan, e, json_object_get(judged, "entries"))));
     }
-    if (remitted > 0) json_object_set_new(judged, "remitted", json_money(money_of_fen(remitted)));
+    if (remitted > 0)
+        json_object_set_new(judged, "remitted", json_of_money(money_of_fen(remitted)));
     return GZ_OK;
 }
 
 static enum gz_err list_transfers(const json_t *entries, json_t *rows)
 {
-    const json_t *e;
-    size_t        i;
-    json_array_foreach(entries, i, e) {
+    JSON_EACH(e, entries) {
         if (!judgment_entry_counts(e, "transfer")) continue;
         TRY(insert_by_day(
             rows,
@@ -106,9 +103,7 @@ static enum gz_err list_transfers(const json_t *entries, json_t *rows)
 /* Appends a struct told_money for each row, which borrows from it. */
 static enum gz_err tell_money(const json_t *rows, struct buf *out)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(rows, i, row) {
+    JSON_EACH(row, rows) {
         const struct told_money m = {.day = judgment_day(row, "on"),
                                      .amount = judgment_fen(row, "amount"),
                                      .number = json_member_bytes(row, "number"),
@@ -138,9 +133,9 @@ static enum gz_err join_money(json_t *transfers, json_t *repayments, json_t *cam
         if (m->shared > 0)
             json_array_append_new(json_object_get(json_array_get(transfers, m->transfer), "booked"),
                                   json_pack("{s:O, s:o, s:O}", "on", json_object_get(row, "on"),
-                                            "amount", json_money(money_of_fen(m->shared)), "record",
-                                            json_object_get(row, "record")));
-        json_object_set_new(row, "amount", json_money(money_of_fen(m->amount - m->shared)));
+                                            "amount", json_of_money(money_of_fen(m->shared)),
+                                            "record", json_object_get(row, "record")));
+        json_object_set_new(row, "amount", json_of_money(money_of_fen(m->amount - m->shared)));
         if (m->shared < m->amount) TRY(insert_by_day(came_in, json_incref(row)));
     }
     json_array_foreach(transfers, i, row) TRY(insert_by_day(came_in, json_incref(row)));
@@ -150,13 +145,11 @@ static enum gz_err join_money(json_t *transfers, json_t *repayments, json_t *cam
 
 int64_t judgment_money_unbooked(const json_t *judged)
 {
-    const json_t *row, *share;
-    size_t        i, k;
-    int64_t       sum = 0;
-    json_array_foreach(json_object_get(judged, "came_in"), i, row) {
+    int64_t sum = 0;
+    JSON_EACH(row, json_object_get(judged, "came_in")) {
         const json_t *booked = json_object_get(row, "booked");
         if (booked != NULL) sum += judgment_fen(row, "amount");
-        json_array_foreach(booked, k, share) sum -= judgment_fen(share, "amount");
+        JSON_EACH(share, booked) sum -= judgment_fen(share, "amount");
     }
     return sum;
 }

@@ -9,9 +9,9 @@
 #include "app/loan/party_kind.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "litigation/same_text.h"
 
@@ -30,9 +30,7 @@ static bool has_role(const json_t *defendant, const char *role)
 
 static void keep_dropped_things(json_t *mendings)
 {
-    json_t *mending;
-    size_t  i;
-    json_array_foreach(mendings, i, mending) {
+    JSON_EACH(mending, mendings) {
         json_t *steps = json_object_get(mending, "steps");
         for (size_t k = json_array_size(steps); k-- > 0;)
             if (json_object_get(json_array_get(steps, k), "drop") != NULL)
@@ -299,10 +297,8 @@ enum gz_err loan_history_add_people(const struct litigation *l, const struct loa
 {
     DEFER(json_unref) json_t  *liable = NULL;
     const struct people_making x = {f, history, since};
-    const json_t              *d;
-    size_t                     i;
     TRY(compose_liable(l, f, &liable));
-    json_array_foreach(json_object_get(liable, "defendants"), i, d) add_party(&x, d);
+    JSON_EACH(d, json_object_get(liable, "defendants")) add_party(&x, d);
     add_contract_borrower(&x);
     return add_things(&x, json_object_get(liable, "collateral"));
 }

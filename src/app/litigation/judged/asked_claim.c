@@ -3,17 +3,17 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/suit/filed_line.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/daily_interest.h"
 #include "store/litigation/motion_row.h"
 
@@ -31,7 +31,7 @@ static json_t *load_text(const struct buf *text)
 
 static void set_asked_sum(json_t *asked, const char *name, const json_t *from, const char *member)
 {
-    json_object_set_new(asked, name, json_money(money_of_fen(judgment_fen(from, member))));
+    json_object_set_new(asked, name, json_of_money(money_of_fen(judgment_fen(from, member))));
 }
 
 /* --- the suit --------------------------------------------------------------------------------- */
@@ -39,12 +39,10 @@ static void set_asked_sum(json_t *asked, const char *name, const json_t *from, c
 /* A new reference; NULL: the suit does not say. */
 static json_t *weighted_rate(const json_t *notes, const char *sum, const char *member)
 {
-    exact         weighted = 0, whole = 0;
-    int64_t       rate = 0;
-    const json_t *note;
-    size_t        i;
-    char          text[RATE_TEXT_SIZE];
-    json_array_foreach(notes, i, note) {
+    exact   weighted = 0, whole = 0;
+    int64_t rate = 0;
+    char    text[RATE_TEXT_SIZE];
+    JSON_EACH(note, notes) {
         if (rate_decode(json_member_bytes(note, member), &rate) != GZ_OK) return NULL;
         weighted += (exact)judgment_fen(note, sum) * rate;
         whole += judgment_fen(note, sum);
@@ -64,7 +62,7 @@ static void ask_sums(const json_t *suit, json_t *asked)
     set_asked_sum(asked, "total", result, "total");
     set_asked_sum(asked, "first_total", result, "total");
     if (cutoff != 0)
-        json_object_set_new(asked, "counted_until", json_day(date_of_days(cutoff - 1)));
+        json_object_set_new(asked, "counted_until", json_of_date(date_of_days(cutoff - 1)));
     json_object_set_new(asked, "rate", weighted_rate(notes, "principal", "penalty_rate"));
     json_object_set_new(asked, "compound_rate", weighted_rate(notes, "interest", "compound_rate"));
     json_object_set_new(asked, "day_base", json_string(is_365 ? "365" : "360"));
@@ -101,10 +99,8 @@ static const json_t *defendant_of_party(const struct loan_history *history, cons
                                         const char *party)
 {
     static const char *const members[] = {"credit_code", "id_number", "name"};
-    const json_t            *d;
-    size_t                   i;
     for (size_t m = 0; m < COUNT_OF(members); m++)
-        json_array_foreach(json_object_get(suit, "defendants"), i, d) {
+        JSON_EACH(d, json_object_get(suit, "defendants")) {
             const char *key = loan_history_party(history, json_member_bytes(d, members[m]));
             if (key != NULL && strcmp(party, key) == 0) return d;
         }
@@ -145,7 +141,7 @@ static bool ask_as_line(const json_t *line, json_t *asked)
         set_asked_sum(asked, asked_sums[i][0], elements, asked_sums[i][1]);
         total += judgment_fen(elements, asked_sums[i][1]);
     }
-    json_object_set_new(asked, "total", json_money(money_of_fen(total)));
+    json_object_set_new(asked, "total", json_of_money(money_of_fen(total)));
     json_object_set(asked, "counted_until", json_object_get(elements, "interest_until"));
     json_object_del(asked, "is_unsure");
     return true;
@@ -211,7 +207,8 @@ static void ask_court_facts(const struct loan_history *history, const char *refe
                             json_t *asked)
 {
     const struct loan_event *decided = suit_progress_last(history, reference, ON(DECIDED));
-    json_object_set_new(asked, "fee", json_money(loan_history_suit(history, reference)->fee.sum));
+    json_object_set_new(asked, "fee",
+                        json_of_money(loan_history_suit(history, reference)->fee.sum));
     if (decided != NULL && decided->has_number)
         json_object_set_new(asked, "days", json_sprintf("%d", decided->number));
 }

@@ -9,9 +9,9 @@
 #include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/judged/read_part.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 
 #define CHANGED_MEANWHILE "本项已被他人登记、更正或撤销：请刷新页面"
@@ -64,7 +64,7 @@ static enum gz_err record_judged(struct judged_entering *x, const json_t *entry,
 
 static enum gz_err record_part(struct judged_entering *x, json_t *entry)
 {
-    const bool    is_second = json_is_true(json_object_get(x->suit.debt, "is_second"));
+    const bool    is_second = json_member_flag(x->suit.debt, "is_second");
     const json_t *old = judgment_part(x->suit.history, x->suit.reference);
     json_object_set_new(entry, "instance",
                         json_string(is_second ? SECOND_INSTANCE : FIRST_INSTANCE));
@@ -122,11 +122,9 @@ enum gz_err enter_judgment_in_full(struct judged_entering *x)
 {
     DEFER(json_unref) json_t *form = judged_form_json(judged_ask_judgment, &x->suit);
     DEFER(json_unref) json_t *said = json_object();
-    const json_t             *field;
-    size_t                    i;
     if (!judged_may_be_in_full(&x->suit))
         return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
-    json_array_foreach(form, i, field)
+    JSON_EACH(field, form)
         json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
     return enter_part(x, JUDGMENT_PAPER, said);
 }
@@ -158,9 +156,7 @@ static enum gz_err read_judged_entry(const struct judged_entering *x, judged_ask
 static bool is_entered_already(const struct judged_suit *s, const char *event, const json_t *entry,
                                const char *const *members)
 {
-    const json_t *other;
-    size_t        i;
-    json_array_foreach(entries_of_suit(s), i, other) {
+    JSON_EACH(other, entries_of_suit(s)) {
         bool is_same = judgment_entry_counts(other, event);
         for (size_t k = 0; members[k] != NULL; k++)
             is_same &= json_member_is(other, members[k], json_member_str(entry, members[k]));
@@ -193,9 +189,9 @@ enum gz_err enter_transfer(struct judged_entering *x)
 
 enum gz_err enter_money_apart(struct judged_entering *x)
 {
-    const json_t *row, *booked;
-    size_t        i, k;
-    json_array_foreach(json_object_get(x->suit.debt, "came_in"), i, row)
+    const json_t *booked;
+    size_t        k;
+    JSON_EACH(row, json_object_get(x->suit.debt, "came_in"))
         json_array_foreach(json_object_get(row, "booked"), k, booked) {
             if (!json_member_is(booked, "record", json_member_str(x->said, "record"))) continue;
             DEFER(json_unref)
@@ -222,10 +218,8 @@ enum gz_err enter_lead(struct judged_entering *x)
 enum gz_err take_back_judged(struct judged_entering *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
-    const json_t             *old;
-    size_t                    i;
     TRY(read_judged_entry(x, judged_ask_reason, &entry));
-    json_array_foreach(entries_of_suit(&x->suit), i, old) {
+    JSON_EACH(old, entries_of_suit(&x->suit)) {
         if (!json_member_is(old, "record", json_member_str(x->said, "record"))) continue;
         if (!json_member_is(old, "state", "counts"))
             return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);

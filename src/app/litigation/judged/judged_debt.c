@@ -1,12 +1,12 @@
 #include "app/litigation/judged/judged_debt.h"
 
+#include "app/litigation/history/judgment_entries.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/judged/asked_claim.h"
 #include "app/litigation/judged/judged_orders.h"
-#include "app/litigation/history/judgment_entries.h"
 #include "app/loan/loan_claim.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char *const judged_sums[] = {"principal", "interest", "penalty",
                                           "compound",  "damages",  "costs"};
@@ -20,7 +20,7 @@ int64_t judged_total(const json_t *sums)
 
 static json_t *json_of_fen(int64_t amount)
 {
-    return json_money(money_of_fen(amount));
+    return json_of_money(money_of_fen(amount));
 }
 
 /* --- what was given --------------------------------------------------------------------------- */
@@ -63,7 +63,8 @@ static json_t *named_liable(const struct loan_history *history, const json_t *as
             loan_history_party_at(history, json_member_str(one, "key"));
         const json_t *sued = find_by_key(json_object_get(asked, "liable"), one);
         json_object_set_new(one, "name", json_string(party->name));
-        if (party->gone_on.year != 0) json_object_set_new(one, "gone_on", json_day(party->gone_on));
+        if (party->gone_on.year != 0)
+            json_object_set_new(one, "gone_on", json_of_date(party->gone_on));
         json_object_set_new(one, "is_less", json_boolean(is_less_liable(sued, one)));
     }
     return list != NULL ? list : json_array();
@@ -73,7 +74,7 @@ static json_t *named_liable(const struct loan_history *history, const json_t *as
 static bool is_less_given(const json_t *asked, const json_t *part, const json_t *liable)
 {
     for (size_t i = 0; i < json_array_size(liable); i++)
-        if (json_is_true(json_object_get(json_array_get(liable, i), "is_less"))) return true;
+        if (json_member_flag(json_array_get(liable, i), "is_less")) return true;
     return judged_total(part) < judgment_fen(asked, "total") ||
            judgment_fen(part, "principal") < judgment_fen(asked, "principal") ||
            judgment_fen(part, "costs") < judgment_fen(asked, "costs") ||
@@ -107,16 +108,14 @@ static json_t *money_members(const json_t *judged, struct date day)
 static enum gz_err note_own_debts(const struct loan_history *history, const char *suit,
                                   struct date day, json_t *liable)
 {
-    json_t *one;
-    size_t  i;
-    json_array_foreach(liable, i, one) {
+    JSON_EACH(one, liable) {
         struct loan_debt own;
         TRY(loan_debt_on(history, (struct debt_scope){suit, json_member_str(one, "key")}, day,
                          &own));
         if (own.limit_left < own.limit)
             json_object_set_new(one, "max_left", json_of_fen(own.limit_left));
         if (own.bankrupt_on.year != 0)
-            json_object_set_new(one, "bankrupt_on", json_day(own.bankrupt_on));
+            json_object_set_new(one, "bankrupt_on", json_of_date(own.bankrupt_on));
     }
     return GZ_OK;
 }
@@ -138,12 +137,13 @@ static json_t *owed_members(const struct owed_debt *d)
 static json_t *days_members(const struct loan_debt *s)
 {
     const bool is_paid = s->sums.paid_on != OWED_NEVER;
-    return json_pack(
-        "{s:o*, s:o*, s:o*, s:b, s:o*}", "effective_on",
-        s->is_in_force ? json_day(s->effective_on) : NULL, "pay_by",
-        s->is_in_force ? json_day(s->pay_by) : NULL, "enforce_from",
-        s->pay_by.year == 0 ? NULL : json_day(date_of_days(date_to_days(s->pay_by) + 1)), "is_paid",
-        is_paid, "paid_on", is_paid ? json_day(date_of_days(s->sums.paid_on)) : NULL);
+    return json_pack("{s:o*, s:o*, s:o*, s:b, s:o*}", "effective_on",
+                     s->is_in_force ? json_of_date(s->effective_on) : NULL, "pay_by",
+                     s->is_in_force ? json_of_date(s->pay_by) : NULL, "enforce_from",
+                     s->pay_by.year == 0 ? NULL
+                                         : json_of_date(date_of_days(date_to_days(s->pay_by) + 1)),
+                     "is_paid", is_paid, "paid_on",
+                     is_paid ? json_of_date(date_of_days(s->sums.paid_on)) : NULL);
 }
 
 enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s,
@@ -158,10 +158,11 @@ enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s,
     TRY(loan_debt_on(history, (struct debt_scope){.suit = s->reference}, day, &counted));
     const char *paper = part != NULL ? json_member_str(part, "paper") : j.paper;
     DEFER(json_unref)
-    json_t *debt = json_pack(
-        "{s:s, s:o, s:b, s:b, s:O, s:o*}", "paper", paper != NULL ? paper : JUDGMENT_PAPER,
-        "decided_on", json_day(j.on), "is_second", j.is_second, "is_entered", part != NULL, "asked",
-        asked, "unaccounted", counted.unaccounted > 0 ? json_of_fen(counted.unaccounted) : NULL);
+    json_t *debt =
+        json_pack("{s:s, s:o, s:b, s:b, s:O, s:o*}", "paper",
+                  paper != NULL ? paper : JUDGMENT_PAPER, "decided_on", json_of_date(j.on),
+                  "is_second", j.is_second, "is_entered", part != NULL, "asked", asked,
+                  "unaccounted", counted.unaccounted > 0 ? json_of_fen(counted.unaccounted) : NULL);
     int failed = json_object_update_new(
                      debt, money_members(loan_history_suit(history, s->reference)->judged, day)) |
                  json_object_update_new(debt, days_members(&counted));
@@ -172,7 +173,7 @@ enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s,
         DEFER(json_unref) json_t *liable = named_liable(history, asked, part);
         TRY(note_own_debts(history, s->reference, day, liable));
         if (counted.bankrupt_on.year != 0)
-            json_object_set_new(debt, "stopped_on", json_day(counted.bankrupt_on));
+            json_object_set_new(debt, "stopped_on", json_of_date(counted.bankrupt_on));
         failed |= json_object_update_new(debt, owed_members(&counted.sums));
         failed |= json_object_update_new(
             debt, json_pack("{s:o, s:O, s:b}", "given", given_sums(part), "liable", liable,

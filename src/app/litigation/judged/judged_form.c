@@ -4,14 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/judged/judged_debt.h"
-#include "app/litigation/judged/judged_orders.h"
 #include "app/litigation/history/judgment_money.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/judged_orders.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_fee.h"
 
 static const char *const part_words[][2] = {{"debtor", "还款"},
@@ -142,9 +142,7 @@ static void ask_interest(struct form *form, const json_t *asked, const json_t *k
 
 static const json_t *find_liable(const json_t *known, const json_t *asked)
 {
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(json_object_get(known, "liable"), i, one)
+    JSON_EACH(one, json_object_get(known, "liable"))
         if (json_member_is(one, "key", json_member_str(asked, "key"))) return one;
     return asked;
 }
@@ -238,7 +236,7 @@ static void ask_part(struct form *form, const struct judged_suit *s, const char 
     const json_t             *known = last != NULL ? last : asked;
     DEFER(json_unref) json_t *sums = json_deep_copy(known);
     if (last == NULL)
-        json_object_set_new(sums, "fee", json_money(money_of_fen(usual_fee(s, paper))));
+        json_object_set_new(sums, "fee", json_of_money(money_of_fen(usual_fee(s, paper))));
     ask_known(form, sum_fields, sums);
     ask_interest(form, asked, known);
     if (strcmp(paper, SETTLEMENT_PAPER) == 0) ask_plan(form, known);

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 struct ordering {
     const json_t           *part, *debt;
@@ -43,9 +43,7 @@ enum gz_err judged_say_interest_end(const json_t *part, struct buf *out)
 /* A guarantor who is sued alone is the one who is ordered to pay. */
 static enum gz_err say_debtors(const struct ordering *x, struct buf *out)
 {
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(json_object_get(x->debt, "liable"), i, one)
+    JSON_EACH(one, json_object_get(x->debt, "liable"))
         if (json_member_is(one, "part", "debtor"))
             TRY(buf_add_all(out, out->n == 0 ? "" : "、", json_member_str(one, "name")));
     return GZ_OK;
@@ -149,9 +147,7 @@ static enum gz_err order_instalments(const struct ordering *x, struct buf *out)
 
 static enum gz_err order_guarantors(const struct ordering *x, struct buf *out)
 {
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(json_object_get(x->debt, "liable"), i, one) {
+    JSON_EACH(one, json_object_get(x->debt, "liable")) {
         const bool is_general = json_member_is(one, "part", "general");
         if (!is_general && !json_member_is(one, "part", "joint")) continue;
         if (json_member_is(one, "max_left", "0.00") || json_object_get(one, "gone_on") != NULL)

@@ -9,8 +9,8 @@
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static enum gz_err check_part_days(const struct judged_suit *s, const json_t *entry,
                                    struct buf *why)
@@ -103,8 +103,9 @@ static json_t *bases_before_repayments(const struct judged_suit *s, const json_t
         base += judgment_fen(row, "principal");
         if (judgment_day(json_array_get(bases, 0), "on") == eve) json_array_remove(bases, 0);
         json_array_insert_new(bases, 0,
-                              json_pack("{s:o, s:o}", "on", json_day(date_of_days(eve)), "amount",
-                                        json_money(money_of_fen(base < asked ? base : asked))));
+                              json_pack("{s:o, s:o}", "on", json_of_date(date_of_days(eve)),
+                                        "amount",
+                                        json_of_money(money_of_fen(base < asked ? base : asked))));
     }
     return bases;
 }

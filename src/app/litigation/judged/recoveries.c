@@ -5,8 +5,8 @@
 #include "base/wiped_buf.h"
 #include "document/page_text.h"
 #include "document/printed_text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static enum gz_err write_yuan(struct writing *w, const char *label, int64_t amount_fen,
                               enum page_style style)
@@ -41,8 +41,6 @@ static enum gz_err write_recoveries(struct writing *w, const struct history_suit
                                     struct date today)
 {
     DEFER(buf_fini) struct buf number = {0};
-    const json_t              *row;
-    size_t                     i;
     int64_t                    sum = 0;
     TRY(write_heading(w, "起诉后的回款"));
     TRY(write_paragraph(
@@ -51,7 +49,7 @@ static enum gz_err write_recoveries(struct writing *w, const struct history_suit
         "含账面未记的法院执行款；同一笔款项只计一次。"));
     TRY(printed_text_add_typed(w->fonts, bytes_str(suit->case_number), &number));
     if (number.n > 0) TRY(write_value(w, "案号", buf_bytes(&number), PAGE_BODY));
-    json_array_foreach(json_object_get(suit->judged, "came_in"), i, row) {
+    JSON_EACH(row, json_object_get(suit->judged, "came_in")) {
         if (judgment_day(row, "on") > date_to_days(today)) continue;
         sum += judgment_fen(row, "amount");
         TRY(write_recovery(w, row));
@@ -61,11 +59,9 @@ static enum gz_err write_recoveries(struct writing *w, const struct history_suit
 
 static enum gz_err write_debt(struct writing *w, const json_t *owed)
 {
-    const json_t *part;
-    size_t        i;
     TRY(write_heading(w, "当前欠款"));
     TRY(write_value(w, "截至", json_member_bytes(owed, "on"), PAGE_BODY));
-    json_array_foreach(json_object_get(owed, "parts"), i, part)
+    JSON_EACH(part, json_object_get(owed, "parts"))
         TRY(write_yuan(w, json_member_str(part, "name"), judgment_fen(part, "amount"), PAGE_BODY));
     if (json_object_get(owed, "total") != NULL)
         TRY(write_yuan(w, "欠款合计", judgment_fen(owed, "total"), PAGE_STRONG));

@@ -6,8 +6,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* Two of one kind would give their evidence or their things the same numbers. */
 static enum gz_err check_none_in_hand(const struct motion_work *w, enum motion_kind kind)
@@ -55,10 +55,8 @@ static enum gz_err begin_motion(struct motion_work *w, enum motion_kind kind)
 /* What he has left as the form had it follows the form next time too. */
 static json_t *own_answers(const json_t *form, const json_t *answers)
 {
-    json_t       *own = json_object();
-    const json_t *field;
-    size_t        i;
-    json_array_foreach(json_object_get(form, "fields"), i, field) {
+    json_t *own = json_object();
+    JSON_EACH(field, json_object_get(form, "fields")) {
         const char *key = json_member_str(field, "key");
         json_t     *said = json_object_get(answers, key);
         if (json_is_string(said) && !json_member_is(field, "known", json_string_value(said)))

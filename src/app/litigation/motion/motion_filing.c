@@ -12,8 +12,8 @@
 #include "app/loan/verify_evidence.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/site_filing.h"
 
 /* --- which way -------------------------------------------------------------------------------- */
@@ -110,7 +110,7 @@ static enum gz_err add_site_paper(const struct litigation *l, const struct filin
                                   const json_t *item, struct site_parcel *to)
 {
     const struct filing_file *file = find_parcel_file(p, item);
-    const json_int_t          number = json_integer_value(json_object_get(item, "number"));
+    const json_int_t          number = json_member_int(item, "number");
     struct site_paper        *paper = &to->papers[to->n++];
     if (file == NULL) return GZ_CORRUPT;
     TRY(file->record[0] == 0

@@ -7,9 +7,9 @@
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const struct motion_rules *const kinds[MOTION_KINDS] = {
     [MOTION_AMENDMENT] = &amendment_rules,   [MOTION_EVIDENCE] = &evidence_rules,
@@ -89,7 +89,7 @@ enum gz_err motion_compose(const struct motion_suit *m, enum motion_kind kind,
     struct motion_writing d = {
         .m = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
     TRY(ask_kind(&d, kind));
-    d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_day(d.day), "basis",
+    d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_of_date(d.day), "basis",
                        d.basis, "figures", "notices", "papers", "line");
     if (d.text == NULL) return GZ_MEMORY;
     TRY(kinds[kind]->write(&d));
@@ -102,12 +102,9 @@ enum gz_err motion_compose(const struct motion_suit *m, enum motion_kind kind,
 /* Has another motion given one of these numbers to something else? member tells them apart. */
 static bool is_number_taken(const json_t *items, const json_t *numbered, const char *member)
 {
-    const json_t *item;
-    size_t        i;
-    json_array_foreach(items, i, item) {
+    JSON_EACH(item, items) {
         char key[24];
-        (void)snprintf(key, sizeof key, "%lld",
-                       (long long)json_integer_value(json_object_get(item, "number")));
+        (void)snprintf(key, sizeof key, "%lld", (long long)json_member_int(item, "number"));
         const json_t *taken = json_object_get(numbered, key);
         if (json_is_object(taken)) taken = json_object_get(taken, member);
         if (taken != NULL && !json_equal(taken, json_object_get(item, member))) return true;
@@ -153,14 +150,12 @@ enum gz_err motion_check_fresh(const struct motion_suit *m, enum motion_kind kin
 enum gz_err motion_papers_each(const struct litigation *l, const json_t *text,
                                motion_paper_visitor visit, void *ctx)
 {
-    const json_t *kept;
-    size_t        i;
-    json_array_foreach(json_object_get(text, "papers"), i, kept) {
+    JSON_EACH(kept, json_object_get(text, "papers")) {
         DEFER(wiped_buf_fini) struct buf pdf = {0};
         TRY(kept_paper_pdf(l->fonts, kept, &pdf));
-        const struct motion_paper paper = {
-            json_member_str(kept, "slot"), json_member_str(kept, "name"),
-            json_is_true(json_object_get(kept, "needs_seal")), buf_bytes(&pdf)};
+        const struct motion_paper paper = {json_member_str(kept, "slot"),
+                                           json_member_str(kept, "name"),
+                                           json_member_flag(kept, "needs_seal"), buf_bytes(&pdf)};
         TRY(visit(ctx, &paper));
     }
     return GZ_OK;

@@ -1,19 +1,17 @@
 #include "app/litigation/motion/motion_turn.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 enum gz_err motion_seals_read(const struct motion_work *w, struct suit_seals *out)
 {
-    const json_t *paper;
-    size_t        i;
     out->suit = w->suit;
     out->motion = w->motion.row.reference;
-    json_array_foreach(json_object_get(w->motion.drafted, "papers"), i, paper) {
+    JSON_EACH(paper, json_object_get(w->motion.drafted, "papers")) {
         struct hash text;
         TRY(text_from_hex(json_member_bytes(paper, "sm3"), text.b, sizeof text.b));
         const struct printed_paper printed = {json_member_str(paper, "name"), text,
-                                              json_is_true(json_object_get(paper, "needs_seal"))};
+                                              json_member_flag(paper, "needs_seal")};
         TRY(suit_seals_add(w->l, out, &printed));
     }
     return GZ_OK;

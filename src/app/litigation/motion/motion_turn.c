@@ -8,8 +8,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_news.h"
@@ -59,7 +59,7 @@ struct amended_changes motion_covers(const struct motion *m)
 {
     const unsigned of_people = CHANGE_PARTY | CHANGE_PAPERS | CHANGE_GONE;
     return (struct amended_changes){
-        .seq = (uint64_t)json_integer_value(json_object_get(m->drafted, "seen_seq")),
+        .seq = (uint64_t)json_member_int(m->drafted, "seen_seq"),
         .reasons = CHANGE_SETTLED | CHANGE_PAID | CHANGE_RECOUNT | CHANGE_STOPPED |
                    (json_path_get(m->text, "line/participants") != NULL ? of_people : 0)};
 }

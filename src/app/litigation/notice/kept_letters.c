@@ -6,18 +6,13 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 
 pthread_mutex_t letter_turn = PTHREAD_MUTEX_INITIALIZER;
-
-static json_int_t letter_integer(const json_t *letter, const char *member)
-{
-    return json_integer_value(json_object_get(letter, member));
-}
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
@@ -44,8 +39,8 @@ static enum gz_err unseal_letter(void *ctx, const struct notice_letter *n)
     if (letter == NULL) return GZ_CORRUPT;
     json_t *standing = json_pack("{s:s, s:I, s:i, s:o, s:I, s:I}", "loan", loan.handle, "loan_id",
                                  (json_int_t)n->loan_id, "state", (int)n->state, "since",
-                                 json_day(date_of_days(n->since_day)), "seen", (json_int_t)n->seen,
-                                 "records_now", (json_int_t)n->records_n);
+                                 json_of_date(date_of_days(n->since_day)), "seen",
+                                 (json_int_t)n->seen, "records_now", (json_int_t)n->records_n);
     if (json_object_update_new(letter, standing) != 0) return GZ_MEMORY;
     return json_array_append(x->letters, letter) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -64,7 +59,7 @@ enum gz_err letter_read(const struct letter_desk *d, struct bytes number, json_t
     json_t           *letter = json_array_get(found, 0);
     const enum gz_err e = letter == NULL ? GZ_MISSING
                                          : loan_admit(d->l->bank, d->l->db, d->permit,
-                                                      letter_integer(letter, "loan_id"));
+                                                      json_member_int(letter, "loan_id"));
     if (e == GZ_MISSING)
         TRY(buf_add_str(why, "通知不存在：已重新起草或取消寄送，或属于其他支行。请刷新页面"));
     TRY(e);
@@ -118,9 +113,9 @@ static enum gz_err renew_letter_state(const struct litigation *l, json_t *letter
     const struct notice_letter n = {.number = json_member_bytes(letter, "number"),
                                     .state = c.state,
                                     .since_day = date_to_days(c.since),
-                                    .seen = letter_integer(letter, "records_now")};
+                                    .seen = json_member_int(letter, "records_now")};
     json_object_set_new(letter, "state", json_integer(c.state));
-    json_object_set_new(letter, "since", json_day(c.since));
+    json_object_set_new(letter, "since", json_of_date(c.since));
     DB_BEGIN(l->db);
     TRY(notice_letter_set_state(l->db, &n));
     return db_commit(l->db);
@@ -137,15 +132,13 @@ enum gz_err letters_list(const struct litigation *l, const struct permit *who, s
                          json_t **out)
 {
     DEFER(json_unref) json_t *all = json_array(), *his = json_array();
-    json_t                   *letter;
-    size_t                    i;
     TRY(unseal_listed(l, today, all));
-    json_array_foreach(all, i, letter) {
+    JSON_EACH(letter, all) {
         const enum gz_err e =
-            loan_check_reach(l->bank, l->db, who, letter_integer(letter, "loan_id"));
+            loan_check_reach(l->bank, l->db, who, json_member_int(letter, "loan_id"));
         if (e == GZ_MISSING) continue;
         TRY(e);
-        if (letter_integer(letter, "seen") != letter_integer(letter, "records_now"))
+        if (json_member_int(letter, "seen") != json_member_int(letter, "records_now"))
             TRY(renew_letter_state(l, letter));
         if (json_array_append(his, letter) != 0) return GZ_MEMORY;
     }
@@ -173,7 +166,7 @@ static enum gz_err add_kept_letter(const struct letter_desk *d, int64_t loan_id,
                                           .number = json_member_bytes(letter, "number"),
                                           .state = LETTER_WRITTEN,
                                           .since_day = date_to_days(letter_day(letter)),
-                                          .seen = letter_integer(letter, "records")};
+                                          .seen = json_member_int(letter, "records")};
     TRY(json_add_text(letter, &text));
     TRY(loan_text_seal(d->l->bank, d->l->db, loan_id, n.number, buf_bytes(&text), &sealed));
     n.sealed = buf_bytes(&sealed);

@@ -1,8 +1,8 @@
 #include "app/litigation/notice/letter_course.h"
 
 #include "app/litigation/notice/letter_text.h"
+#include "host/json_value.h"
 #include "litigation/loan/loan_field.h"
-#include "host/json_member.h"
 #include "litigation/same_text.h"
 
 static enum letter_state state_of_delivery(struct bytes delivery)
@@ -26,7 +26,7 @@ static bool notice_fits_letter(const struct loan_facts *f, const struct voucher_
     const struct bytes name = loan_fact(f, r, "party.name");
     const bool is_call = bytes_eq(loan_fact(f, r, "notice_kind"), BYTES_LIT("宣布提前到期"));
     if (letter_kind(letter) == NOTICE_CALL && !is_call) return false;
-    if (name.n == 0) return json_is_true(json_object_get(letter, "is_borrower"));
+    if (name.n == 0) return json_member_flag(letter, "is_borrower");
     return texts_compare(json_member_bytes(letter, "to"), name) == TEXTS_SAME;
 }
 
@@ -62,9 +62,9 @@ bool letter_is_overtaken(const struct loan_facts *f, const struct loan_history *
 {
     static const char *const kinds[] = {"loan.repayment", "loan.status", "evidence.correction",
                                         "case.judgment", "loan.settlement"};
-    const size_t             then = (size_t)json_integer_value(json_object_get(letter, "records"));
+    const size_t             then = (size_t)json_member_int(letter, "records");
     for (size_t i = then; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
             if (bytes_eq(f->rows.records[i].kind, bytes_str(kinds[k]))) return true;
-    return json_integer_value(json_object_get(letter, "suit")) != letter_suit_mark(history);
+    return json_member_int(letter, "suit") != letter_suit_mark(history);
 }

@@ -2,24 +2,17 @@
 
 #include <string.h>
 
-#include "app/litigation/notice/letter_text.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/loan_history.h"
-#include "host/json_member.h"
+#include "app/litigation/notice/letter_text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
-
-static struct date day_of_row(const json_t *row, const char *member)
-{
-    struct date day = {0};
-    (void)date_decode(json_member_bytes(row, member), &day);
-    return day;
-}
 
 /* A day that a row lacks is no end. */
 static int64_t days_until(const json_t *row, const char *member, struct date today)
 {
-    const struct date day = day_of_row(row, member);
+    const struct date day = json_member_date(row, member);
     return day.year == 0 ? INT32_MAX : date_to_days(day) - date_to_days(today);
 }
 
@@ -53,7 +46,7 @@ bool letter_is_about_row(const json_t *letter, const json_t *row)
 {
     enum notice_kind kind;
     if (!kind_for_row(row, &kind) || kind != letter_kind(letter)) return false;
-    if (kind == NOTICE_CALL) return json_is_true(json_object_get(letter, "is_borrower"));
+    if (kind == NOTICE_CALL) return json_member_flag(letter, "is_borrower");
     return kind == NOTICE_DEMAND ||
            json_member_is(row, "party", json_member_str(letter, "party")) ||
            json_member_is(row, "party_name", json_member_str(letter, "to"));
@@ -76,7 +69,7 @@ static enum gz_err say_with_day(const char *before, const json_t *row, const cha
                                 const char *after, struct buf *out)
 {
     TRY(buf_add_str(out, before));
-    TRY(fact_add_date(day_of_row(row, member), out));
+    TRY(fact_add_date(json_member_date(row, member), out));
     return buf_add_str(out, after);
 }
 
@@ -84,7 +77,7 @@ static enum gz_err say_with_day(const char *before, const json_t *row, const cha
 
 static enum gz_err say_call(const json_t *letter, struct buf *out)
 {
-    if (json_is_true(json_object_get(letter, "is_borrower")))
+    if (json_member_flag(letter, "is_borrower"))
         return buf_add_str(
             out, "全部本金于送达之日到期，次日即可起草诉讼。有保证人的，保证期间也自该日起算。");
     return buf_add_all(out, "提前到期自", json_member_str(letter, "borrower"),
@@ -162,8 +155,8 @@ enum gz_err letter_effect_to_come(const struct loan_history *history, const json
     TRY(rows_if_arrived(history, letter, today, &later));
     const json_t *now = row_of_letter(rows, letter, today);
     const json_t *then = row_of_letter(later, letter, today);
-    *due =
-        letter_saves_row(history, now, today, &kind) ? day_of_row(now, "last") : (struct date){0};
+    *due = letter_saves_row(history, now, today, &kind) ? json_member_date(now, "last")
+                                                        : (struct date){0};
     if (letter_kind(letter) == NOTICE_CALL) return say_call(letter, out);
     if (now == NULL) return say_enforcement(rows, later, today, out);
     if (!json_member_is(now, "code", "guarantee")) return say_limitation(now, then, today, out);

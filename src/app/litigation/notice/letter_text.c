@@ -5,23 +5,18 @@
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/settlement/loan_settlement.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
-#include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/settlement/loan_settlement.h"
 #include "app/loan/loan_stranger.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
-
-static json_t *letter_json_text(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
 
 static struct bytes text_at_path(const json_t *root, const char *path)
 {
@@ -59,8 +54,8 @@ static json_t *borrower_of_contract(const struct letter_loan *loan)
     const bool is_person = bytes_eq(contract_fact(loan, "borrower.kind"), BYTES_LIT("小微企业主"));
     return json_pack("{s:s, s:s, s:o, s:o}", "role", "borrower", "kind",
                      is_person ? "person" : "firm", "name",
-                     letter_json_text(contract_fact(loan, "borrower.name")), "phone",
-                     letter_json_text(contract_fact(loan, "borrower.phone")));
+                     json_of_bytes(contract_fact(loan, "borrower.name")), "phone",
+                     json_of_bytes(contract_fact(loan, "borrower.phone")));
 }
 
 static enum gz_err compose_letter_parties(const struct litigation *l, struct letter_loan *loan)
@@ -330,8 +325,7 @@ static enum gz_err write_letter_rows(enum notice_kind kind, const struct notice_
     TRY(notice_paper_make(kind, facts, &(struct arena){.p = memory.p, .cap = NOTICE_MEMORY},
                           &paper));
     for (const struct paper_row *r = paper.rows; r < paper.rows + paper.rows_n; r++) {
-        json_t *row =
-            json_pack("[o, o]", letter_json_text(r->cells[0]), letter_json_text(r->cells[1]));
+        json_t *row = json_pack("[o, o]", json_of_bytes(r->cells[0]), json_of_bytes(r->cells[1]));
         if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
@@ -353,12 +347,12 @@ enum gz_err letter_compose(const struct letter_loan *loan, const struct letter_o
     TRY(write_letter_rows(order->kind, &facts, rows));
     *out = json_pack(
         "{s:s, s:s, s:o, s:s, s:o, s:o, s:o, s:s, s:b, s:s, s:s, s:o, s:s*, s:I, s:I, s:O}",
-        "number", order->number, "kind", notice_kind_name(order->kind), "on", json_day(facts.on),
-        "loan", f->matter, "contract_no", letter_json_text(facts.contract_no), "borrower",
-        letter_json_text(facts.borrower), "to", letter_json_text(facts.name), "party",
+        "number", order->number, "kind", notice_kind_name(order->kind), "on",
+        json_of_date(facts.on), "loan", f->matter, "contract_no", json_of_bytes(facts.contract_no),
+        "borrower", json_of_bytes(facts.borrower), "to", json_of_bytes(facts.name), "party",
         defendant_key(order->party), "is_borrower", is_contracts_borrower(loan, order->party),
         "address", order->address, "phone", json_member_str(order->party, "phone"), "amount",
-        json_money(doubt == NULL ? facts.total : facts.amount), "doubt", doubt, "records",
+        json_of_money(doubt == NULL ? facts.total : facts.amount), "doubt", doubt, "records",
         (json_int_t)f->rows.records_n, "suit", (json_int_t)letter_suit_mark(loan->history), "rows",
         rows);
     return *out == NULL ? GZ_MEMORY : GZ_OK;

@@ -12,8 +12,8 @@
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
 #include "document/pdf_join.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 #include "litigation/loan/loan_field.h"
 #include "litigation/suit_fact.h"
@@ -63,7 +63,7 @@ static void describe_letter(const json_t *letter, json_t *fields)
     json_member_set(fields, "notice_no", json_member_bytes(letter, "number"));
     json_member_set(fields, "notice_kind",
                     bytes_str(letter_kind(letter) == NOTICE_CALL ? "宣布提前到期" : kind));
-    if (!json_is_true(json_object_get(letter, "is_borrower")) ||
+    if (!json_member_flag(letter, "is_borrower") ||
         bytes_eq(to, json_member_bytes(letter, "borrower")))
         json_member_set(fields, "party.name", to);
     if (letter_kind(letter) == NOTICE_CALL || json_object_get(letter, "doubt") == NULL)

@@ -3,6 +3,7 @@
 #include "app/litigation/board/fee_standing.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 /* An event before the start of its deadline would be recorded, but leave the deadline open. */
@@ -37,7 +38,7 @@ enum gz_err enter_fee(const struct litigation *l, const struct record_entering *
     json_t *event =
         json_pack("{s:s, s:s, s:o, s:s+}", "event",
                   event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name, "suit",
-                  entry->suit, "on", json_day(entry->on), "reason", "凭证号：", entry->voucher);
+                  entry->suit, "on", json_of_date(entry->on), "reason", "凭证号：", entry->voucher);
     if (event == NULL) return GZ_MEMORY;
     DEFER(event_entering_fini)
     struct event_entering x = {.by = *by, .loan = &loan, .said = event, .why = why};

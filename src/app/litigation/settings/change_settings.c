@@ -6,8 +6,8 @@
 #include "app/loan/find_loans.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/field_value.h"
 #include "litigation/same_text.h"
 #include "store/litigation/overview.h"
@@ -39,11 +39,6 @@ static bool is_named_so(const json_t *place, const struct place_list *of,
     return true;
 }
 
-static json_t *json_of_name(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
-
 /* Returns the place with these two names, which is appended if it is new. NULL: out of memory. */
 static json_t *find_or_add_place(json_t *places, const struct place_list *of,
                                  const struct bytes said[2])
@@ -53,8 +48,8 @@ static json_t *find_or_add_place(json_t *places, const struct place_list *of,
     json_array_foreach(places, i, place) {
         if (is_named_so(place, of, said)) return place;
     }
-    json_t *names = json_pack("{s:o, s:o}", of->members[0], json_of_name(said[0]), of->members[1],
-                              json_of_name(said[1]));
+    json_t *names = json_pack("{s:o, s:o}", of->members[0], json_of_bytes(said[0]), of->members[1],
+                              json_of_bytes(said[1]));
     place = json_pack("{s:s, s:o, s:o, s:i}", "list", of->list, "title", title_of(of->list, names),
                       "for", names, "loans", 0);
     return json_array_append_new(places, place) == 0 ? place : NULL;
@@ -81,9 +76,7 @@ static enum gz_err count_label(void *places, const struct loan_label *label, uin
 static enum gz_err add_places_of_rows(const json_t *settings, const struct place_list *of,
                                       json_t *places)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(json_object_get(settings, of->list), i, row) {
+    JSON_EACH(row, json_object_get(settings, of->list)) {
         const struct bytes said[] = {json_member_bytes(row, of->members[0]),
                                      json_member_bytes(row, of->members[1])};
         if (said[0].p != NULL && said[1].p != NULL && find_or_add_place(places, of, said) == NULL)
@@ -201,7 +194,7 @@ static json_t *change_json(const struct litigation *l, const struct settings_cha
     if (c->is_for_all) (void)json_object_del(names, "sub_branch");
     return json_pack("{s:s, s:O, s:O, s:s++, s:o, s:o, s:s, s:s}", "list", c->form->list, "for",
                      names, "patch", patch, "title", json_string_value(place), "：", c->form->name,
-                     "rows", changed_values(l, c, patch), "reason", json_of_name(c->reason), "by",
+                     "rows", changed_values(l, c, patch), "reason", json_of_bytes(c->reason), "by",
                      c->who->person, "at",
                      time_encode((struct time){.s = c->now.s}, BEIJING_MINUTES, at));
 }

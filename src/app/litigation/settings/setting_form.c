@@ -4,9 +4,9 @@
 
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/field_value.h"
 #include "intake/typed_cell.h"
 #include "litigation/loan/loan.h"
@@ -118,7 +118,7 @@ json_t *setting_shown(const struct setting_field *f, const json_t *row)
     DEFER(buf_fini) struct buf text = {0};
     const enum mask            mask = f->type == SETTING_ID_NUMBER ? MASK_ID : MASK_NONE;
     if (mask_add(mask, bytes_str(setting_text(f, row)), &text) != GZ_OK) return NULL;
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+    return json_of_bytes(buf_bytes(&text));
 }
 
 /* Returns a new array of texts, or NULL if anything may be typed. */

@@ -10,8 +10,8 @@
 #include "base/folded_number.h"
 #include "base/refusal.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/typed_json.h"
 #include "litigation/input_value.h"
 #include "litigation/loan/loan.h"
@@ -165,10 +165,8 @@ json_t *suit_settings_terms(const json_t *settings, const struct loan_facts *f)
 
 static json_t *all_terms(const json_t *settings)
 {
-    json_t       *list = json_array();
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(json_object_get(settings, "branches"), i, row) {
+    json_t *list = json_array();
+    JSON_EACH(row, json_object_get(settings, "branches")) {
         if (json_object_get(row, "terms") == NULL) continue;
         json_array_append_new(list, json_pack("[O?, O?, O]", json_object_get(row, "lender"),
                                               json_object_get(row, "sub_branch"),
@@ -201,7 +199,7 @@ enum gz_err suit_settings_keep_terms(const json_t *settings, json_t *kept)
 
 size_t suit_settings_take_number(json_t *kept)
 {
-    const json_int_t number = json_integer_value(json_object_get(kept, "settings"));
+    const json_int_t number = json_member_int(kept, "settings");
     (void)json_object_del(kept, "settings");
     return (size_t)number;
 }

@@ -5,9 +5,9 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 
 enum { MOVES_KEPT = 200 }; /* The audit log has the older ones. */
 static const char sealed_as[] = "settlement";
@@ -46,16 +46,6 @@ enum step_refusal settlement_try(const struct loan_settlement *s, const struct a
 /* --- the sealed text: sums are fen, days count from 1970, and times are seconds ----------------
  */
 
-static int64_t stored_number(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
-static bool stored_flag(const json_t *object, const char *name)
-{
-    return json_is_true(json_object_get(object, name));
-}
-
 static const char *stored_text(const json_t *object, const char *name, struct pool *pool)
 {
     return pool_text(pool, bytes_str(json_member_str(object, name)));
@@ -85,18 +75,18 @@ static struct settlement_offer decode_offer(const json_t *stored, struct pool *p
     struct settlement_instalment *plan = n == 0 ? NULL : pool_alloc(pool, n * sizeof *plan);
     if (plan == NULL) return (struct settlement_offer){0};
     for (size_t i = 0; i < n; i++) {
-        plan[i].on = date_of_days(stored_number(json_array_get(list, i), "on"));
-        plan[i].amount = money_of_fen(stored_number(json_array_get(list, i), "amount"));
+        plan[i].on = date_of_days(json_member_int(json_array_get(list, i), "on"));
+        plan[i].amount = money_of_fen(json_member_int(json_array_get(list, i), "amount"));
     }
-    *paid_before = money_of_fen(stored_number(stored, "paid_before"));
-    return (struct settlement_offer){.number = stored_number(stored, "number"),
+    *paid_before = money_of_fen(json_member_int(stored, "paid_before"));
+    return (struct settlement_offer){.number = json_member_int(stored, "number"),
                                      .plan = plan,
                                      .plan_n = n,
-                                     .sum = money_of_fen(stored_number(stored, "sum")),
-                                     .owed = money_of_fen(stored_number(stored, "owed")),
-                                     .made_on = date_of_days(stored_number(stored, "made_on")),
-                                     .has_customer_agreed = stored_flag(stored, "customer"),
-                                     .has_bank_agreed = stored_flag(stored, "bank")};
+                                     .sum = money_of_fen(json_member_int(stored, "sum")),
+                                     .owed = money_of_fen(json_member_int(stored, "owed")),
+                                     .made_on = date_of_days(json_member_int(stored, "made_on")),
+                                     .has_customer_agreed = json_member_flag(stored, "customer"),
+                                     .has_bank_agreed = json_member_flag(stored, "bank")};
 }
 
 static json_t *encode_moves(const struct loan_settlement *s)
@@ -117,10 +107,10 @@ static void decode_moves(const json_t *list, struct loan_settlement *s)
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t                *one = json_array_get(list, i);
         const struct settlement_move m = {
-            .kind = (enum settlement_event_kind)stored_number(one, "kind"),
-            .at = {.s = stored_number(one, "at")},
-            .number = stored_number(one, "number"),
-            .is_by_customer = stored_flag(one, "customer"),
+            .kind = (enum settlement_event_kind)json_member_int(one, "kind"),
+            .at = {.s = json_member_int(one, "at")},
+            .number = json_member_int(one, "number"),
+            .is_by_customer = json_member_flag(one, "customer"),
             .by = stored_text(one, "by", &s->pool),
             .says = stored_text(one, "says", &s->pool)};
         POOL_APPEND(&s->pool, s->moves, &m);
@@ -146,25 +136,25 @@ static json_t *encode_settlement(const struct loan_settlement *s)
 static enum gz_err decode_settlement(const json_t *stored, struct loan_settlement *s)
 {
     struct pool *pool = &s->pool;
-    s->machine.state = (enum settlement_state)stored_number(stored, "state");
+    s->machine.state = (enum settlement_state)json_member_int(stored, "state");
     s->machine.newest =
         decode_offer(json_object_get(stored, "newest"), pool, &s->newest_paid_before);
     s->agreed = decode_offer(json_object_get(stored, "agreed"), pool, &s->agreed_paid_before);
     if (settlement_holds(s->machine.state)) s->machine.holding = s->agreed;
-    s->agreed_on = date_of_days(stored_number(stored, "agreed_on"));
-    s->officer = stored_number(stored, "officer");
-    s->approver = stored_number(stored, "approver");
+    s->agreed_on = date_of_days(json_member_int(stored, "agreed_on"));
+    s->officer = json_member_int(stored, "officer");
+    s->approver = json_member_int(stored, "approver");
     s->customer = stored_text(stored, "customer", pool);
-    s->was_mediated = stored_flag(stored, "was_mediated");
-    s->has_news = stored_flag(stored, "has_news");
+    s->was_mediated = json_member_flag(stored, "was_mediated");
+    s->has_news = json_member_flag(stored, "has_news");
     decode_moves(json_object_get(stored, "moves"), s);
     s->handle = stored_text(stored, "handle", pool);
     s->borrower = stored_text(stored, "borrower", pool);
     s->contract_no = stored_text(stored, "contract_no", pool);
     s->suit = stored_text(stored, "suit", pool);
-    s->paid = money_of_fen(stored_number(stored, "paid"));
-    s->needs_request = stored_flag(stored, "needs_request");
-    s->is_mediated = stored_flag(stored, "is_mediated");
+    s->paid = money_of_fen(json_member_int(stored, "paid"));
+    s->needs_request = json_member_flag(stored, "needs_request");
+    s->is_mediated = json_member_flag(stored, "is_mediated");
     return pool_check(pool);
 }
 

@@ -6,8 +6,8 @@
 #include "app/loan/join_matters.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 const struct form_field settlement_reason_field = {"reason",
@@ -164,8 +164,8 @@ static json_t *agreement_fields(const struct loan_settlement *s)
                         money_encode(o->plan[i].amount, sum), "元") != GZ_OK)
             return NULL;
     return json_pack("{s:o, s:o, s:o, s:s%, s:s}", "offer_no",
-                     json_sprintf("%lld", (long long)o->number), "owed", json_money(o->owed),
-                     "amount", json_money(o->sum), "plan", plan.p, plan.n, "party.name",
+                     json_sprintf("%lld", (long long)o->number), "owed", json_of_money(o->owed),
+                     "amount", json_of_money(o->sum), "plan", plan.p, plan.n, "party.name",
                      s->customer);
 }
 
@@ -178,9 +178,9 @@ static enum gz_err record_agreement(struct settling *x)
     char                             id[ENTRY_ID_SIZE + 1];
     DEFER(json_unref) json_t        *terms = agreement_fields(&c->s);
     DEFER(json_unref)
-    json_t *promise =
-        json_pack("{s:s, s:s, s:s, s:o}", "event", "promised", "title", "债务人承诺还款", "reason",
-                  "双方达成和解", "until", json_day(c->s.agreed.plan[c->s.agreed.plan_n - 1].on));
+    json_t *promise = json_pack("{s:s, s:s, s:s, s:o}", "event", "promised", "title",
+                                "债务人承诺还款", "reason", "双方达成和解", "until",
+                                json_of_date(c->s.agreed.plan[c->s.agreed.plan_n - 1].on));
     if (terms == NULL || promise == NULL) return GZ_MEMORY;
     TRY(account_get_id(l->db, c->s.approver, &x->approver));
     const struct record_entering  by = {l->bank, l->db, &x->approver, x->request->permit, c->now};

@@ -5,7 +5,7 @@
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/deadline/period.h"
 #include "litigation/suit_fact.h"
 #include "litigation/working_day.h"
@@ -142,11 +142,11 @@ json_t *settlement_plan_json(const struct settlement_offer *o, struct money paid
     if (settlement_plan_say(o, &says) != GZ_OK) return NULL;
     json_t *list = json_array();
     for (size_t i = 0; i < o->plan_n; i++)
-        json_array_append_new(list, json_pack("{s:o, s:o, s:o}", "on", json_day(o->plan[i].on),
-                                              "amount", json_money(o->plan[i].amount), "left",
-                                              json_money(unpaid_of(o, i, paid))));
-    return json_pack("{s:s%, s:o, s:o, s:o}", "says", says.p, says.n, "sum", json_money(o->sum),
-                     "owed", json_money(o->owed), "instalments", list);
+        json_array_append_new(list, json_pack("{s:o, s:o, s:o}", "on", json_of_date(o->plan[i].on),
+                                              "amount", json_of_money(o->plan[i].amount), "left",
+                                              json_of_money(unpaid_of(o, i, paid))));
+    return json_pack("{s:s%, s:o, s:o, s:o}", "says", says.p, says.n, "sum", json_of_money(o->sum),
+                     "owed", json_of_money(o->owed), "instalments", list);
 }
 
 const char *settlement_state_code(const struct loan_settlement *s)
@@ -167,11 +167,11 @@ json_t *settlement_terms_json(const struct loan_settlement *s)
     json_t                        *offer = NULL, *agreed = NULL;
     if (settlement_has_offer(s))
         offer = json_pack("{s:o, s:o, s:b, s:b}", "plan", settlement_plan_json(o, money_of_fen(0)),
-                          "answer_by", json_day(settlement_answer_by(o)), "has_customer_agreed",
+                          "answer_by", json_of_date(settlement_answer_by(o)), "has_customer_agreed",
                           o->has_customer_agreed, "has_bank_agreed", o->has_bank_agreed);
     if (settlement_is_running(s) || state == SETTLEMENT_KEPT || state == SETTLEMENT_BROKEN)
         agreed = json_pack("{s:o, s:o, s:o}", "plan", settlement_plan_json(&s->agreed, s->paid),
-                           "on", json_day(s->agreed_on), "paid", json_money(s->paid));
+                           "on", json_of_date(s->agreed_on), "paid", json_of_money(s->paid));
     return json_pack("{s:s, s:I, s:o*, s:o*}", "state", settlement_state_code(s), "number",
                      (json_int_t)o->number, "offer", offer, "agreed", agreed);
 }

@@ -9,9 +9,9 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 /* --- answers ---------------------------------------------------------------------------------- */
@@ -108,11 +108,11 @@ static enum gz_err add_note(json_t *list, const struct loan_note *n)
         loan_note_has_last_balance(n) || llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
     const int64_t principal = is_as_counted ? counted : paid.principal;
     const int64_t interest = loan_sums_total(paid) - principal;
-    json_t       *note =
-        json_pack("{s:s%, s:o, s:o, s:{s:o, s:o}}", "no", n->no.p, n->no.n, "drawn_on",
-                  json_day(date_of_days(n->drawn_on)), "amount", json_money(money_of_fen(n->drawn)),
-                  "paid", "principal", json_money(money_of_fen(principal)), "interest",
-                  json_money(money_of_fen(interest > 0 ? interest : 0)));
+    json_t *note = json_pack("{s:s%, s:o, s:o, s:{s:o, s:o}}", "no", n->no.p, n->no.n, "drawn_on",
+                             json_of_date(date_of_days(n->drawn_on)), "amount",
+                             json_of_money(money_of_fen(n->drawn)), "paid", "principal",
+                             json_of_money(money_of_fen(principal)), "interest",
+                             json_of_money(money_of_fen(interest > 0 ? interest : 0)));
     return json_array_append_new(list, note) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -128,10 +128,11 @@ static enum gz_err set_notes(json_t *suit, const struct loan_answer *a)
         if (a->notes[i].overdue_since < since) since = a->notes[i].overdue_since;
     }
     if (since != LOAN_NEVER)
-        json_object_set_new(suit, "overdue_since", json_day(date_of_days(since)));
+        json_object_set_new(suit, "overdue_since", json_of_date(date_of_days(since)));
     if (reminder != NULL)
-        json_object_set_new(suit, "reminded_on",
-                            json_day(date_of_days(loan_entry_day(reminder, LOAN_DELIVERED_AT))));
+        json_object_set_new(
+            suit, "reminded_on",
+            json_of_date(date_of_days(loan_entry_day(reminder, LOAN_DELIVERED_AT))));
     return GZ_OK;
 }
 
@@ -143,9 +144,9 @@ static void set_terms_in_force(json_t *contract, const struct loan_answer *a)
     if (a->claim.notes_n == 0) return;
     while (!n->is_sued) n++;
     json_object_set_new(contract, "amount",
-                        json_money(money_of_fen(loan_entry_number(a->contract, LOAN_AMOUNT))));
+                        json_of_money(money_of_fen(loan_entry_number(a->contract, LOAN_AMOUNT))));
     json_object_set_new(contract, "to",
-                        json_day(date_of_days(loan_entry_day(a->contract, LOAN_TERM_END))));
+                        json_of_date(date_of_days(loan_entry_day(a->contract, LOAN_TERM_END))));
     if (n->box.n > 0)
         json_object_set_new(contract, "method", json_stringn((const char *)n->box.p, n->box.n));
 }
@@ -247,7 +248,7 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     const struct suit_answers said = answers != NULL ? *answers : (struct suit_answers){0};
     if (suit == NULL) return GZ_MEMORY;
     TRY(set_branch(suit, f, settings, why));
-    json_object_set_new(suit, "date", json_day(today));
+    json_object_set_new(suit, "date", json_of_date(today));
     json_object_set_new(suit, "defendants", suit_defendants(f));
     const enum gz_err e = set_contract(suit, f, settings);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "借款合同记录的日期不可用：请先更正该记录");

@@ -8,12 +8,8 @@
 #include "app/record/collected_correction.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
-
-static json_t *json_of_text(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
 
 static bool has_number(const json_t *defendant, const char *member, struct bytes number)
 {
@@ -89,7 +85,7 @@ static enum gz_err restore_defendant(const struct loan_facts *f, const json_t *r
         char                      at[64];
         (void)snprintf(at, sizeof at, "/defendants/%zu/%s", place, o->member);
         if (value.by != NULL && !is_mended_later(mended, at, value.by->seq))
-            TRY(json_path_set(defendant, o->member, json_of_text(value.text)));
+            TRY(json_path_set(defendant, o->member, json_of_bytes(value.text)));
     }
     return GZ_OK;
 }
@@ -145,9 +141,9 @@ static enum gz_err add_source(const struct loan_facts *f, const struct voucher_r
         (void)snprintf(at, sizeof at, "/defendants/%zu/%s", i, read.member);
         json_t *source = json_pack(
             "{s:s, s:o, s:O, s:I, s:o, s:o, s:o, s:o}", "label", read.label, "value",
-            json_of_text(text), "member", read.value, "seq", (json_int_t)c->seq, "record",
-            json_of_text(c->kind_label), "system", json_of_text(loan_fact(f, c, "source_system")),
-            "at", json_of_text(loan_fact(f, c, "occurred_at")), "id", json_of_text(c->id));
+            json_of_bytes(text), "member", read.value, "seq", (json_int_t)c->seq, "record",
+            json_of_bytes(c->kind_label), "system", json_of_bytes(loan_fact(f, c, "source_system")),
+            "at", json_of_bytes(loan_fact(f, c, "occurred_at")), "id", json_of_bytes(c->id));
         return json_object_set_new(sources, at, source) == 0 ? GZ_OK : GZ_MEMORY;
     }
     return GZ_OK;
@@ -197,7 +193,7 @@ enum gz_err corrected_suit_restore(const struct loan_facts *f, const json_t *rec
                               json_array_get(json_object_get(suit, "defendants"), i)));
     TRY(add_sources(f, collected, recorded, brought));
     json_object_foreach(brought, at, source) {
-        const uint64_t seq = (uint64_t)json_integer_value(json_object_get(source, "seq"));
+        const uint64_t seq = (uint64_t)json_member_int(source, "seq");
         if (!is_mended_later(mended, at, seq))
             TRY(json_path_set(suit, at + 1, json_incref(json_object_get(source, "member"))));
     }

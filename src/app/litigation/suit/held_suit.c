@@ -8,8 +8,8 @@
 #include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/filing_receipt.h"
 #include "store/litigation/kept_status.h"
 
@@ -63,9 +63,8 @@ static json_t *first_received_at(const struct filing *f, const json_t *status)
     struct filing_receipt r;
     struct note           note;
     const char           *why;
-    char                  text[TIME_TEXT_SIZE];
     if (f->receipt.n > 0 && filing_receipt_decode(buf_bytes(&f->receipt), &note, &r, &why) == GZ_OK)
-        return json_string(time_encode(r.received_at, BEIJING_MINUTES, text));
+        return json_of_time(r.received_at);
     return json_string(json_member_str(status, "received_at"));
 }
 
@@ -97,10 +96,8 @@ static enum gz_err hold_supplement(const struct holding *h, const json_t *status
 
 static json_t *site_participants(const json_t *application)
 {
-    json_t       *list = json_array();
-    const json_t *d;
-    size_t        i;
-    json_array_foreach(json_object_get(application, "被告"), i, d) {
+    json_t *list = json_array();
+    JSON_EACH(d, json_object_get(application, "被告")) {
         const char *code = json_member_str(d, "被告信用代码");
         json_array_append_new(list,
                               json_pack("{s:s, s:s, s:s}", "role", "defendant", "name",
@@ -112,10 +109,8 @@ static json_t *site_participants(const json_t *application)
 
 static json_t *members_of_items(const json_t *items, const char *member)
 {
-    json_t       *list = json_array();
-    const json_t *item;
-    size_t        i;
-    json_array_foreach(items, i, item) json_array_append(list, json_object_get(item, member));
+    json_t *list = json_array();
+    JSON_EACH(item, items) json_array_append(list, json_object_get(item, member));
     return list;
 }
 

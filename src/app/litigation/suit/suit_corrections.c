@@ -6,9 +6,9 @@
 #include "app/litigation/suit/corrected_suit.h"
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/loan_mending.h"
@@ -79,15 +79,14 @@ enum gz_err suit_corrections_add(const struct bank *bank, struct db *db, const s
 int64_t suit_corrections_last(const json_t *corrections)
 {
     const json_t *last = json_array_get(corrections, json_array_size(corrections) - 1);
-    return json_integer_value(json_object_get(last, "id"));
+    return json_member_int(last, "id");
 }
 
 const json_t *suit_corrections_origin(const json_t *corrections, const json_t *item)
 {
-    const json_t *correction, *step, *found = NULL;
-    size_t        i, k;
-    json_array_foreach(corrections, i, correction)
-        json_array_foreach(json_object_get(correction, "steps"), k, step)
+    const json_t *found = NULL;
+    JSON_EACH(correction, corrections)
+        JSON_EACH(step, json_object_get(correction, "steps"))
             if (json_equal(json_object_get(step, "add"), item)) found = correction;
     return found;
 }
@@ -158,10 +157,8 @@ static enum gz_err change_list(json_t *list, const json_t *step, const json_t *p
 json_t *suit_corrections_costs(const json_t *corrections, const json_t *costs)
 {
     DEFER(json_unref) json_t *list = json_is_array(costs) ? json_deep_copy(costs) : json_array();
-    const json_t             *correction, *step;
-    size_t                    i, k;
-    json_array_foreach(corrections, i, correction)
-        json_array_foreach(json_object_get(correction, "steps"), k, step)
+    JSON_EACH(correction, corrections)
+        JSON_EACH(step, json_object_get(correction, "steps"))
             if (strcmp(json_member_str(step, "list"), "costs") == 0 &&
                 change_list(list, step, NULL) != GZ_OK)
                 return NULL;
@@ -170,9 +167,7 @@ json_t *suit_corrections_costs(const json_t *corrections, const json_t *costs)
 
 static void rename_in_list(json_t *suit, const char *list, const char *before, json_t *after)
 {
-    json_t *item;
-    size_t  i;
-    json_array_foreach(json_object_get(suit, list), i, item)
+    JSON_EACH(item, json_object_get(suit, list))
         if (strcmp(json_member_str(item, naming_member(list)), before) == 0)
             json_object_set(item, naming_member(list), after);
 }
@@ -227,10 +222,8 @@ static enum gz_err take_step(const struct loan_facts *f, const json_t *step, jso
 enum gz_err suit_corrections_apply(const struct loan_facts *f, const json_t *corrections,
                                    json_t *suit, json_t *places)
 {
-    const json_t *correction, *step;
-    size_t        i, k;
-    json_array_foreach(corrections, i, correction)
-        json_array_foreach(json_object_get(correction, "steps"), k, step)
+    JSON_EACH(correction, corrections)
+        JSON_EACH(step, json_object_get(correction, "steps"))
             TRY(take_step(f, step, json_object_get(correction, "seq"), suit, places));
     return GZ_OK;
 }

@@ -2,8 +2,8 @@
 
 #include <stdio.h>
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/exhibit_kind.h"
 #include "litigation/suit_fact.h"
 
@@ -18,9 +18,7 @@ json_t *suit_evidence_all(const json_t *suit)
 enum gz_err suit_evidence_set(json_t *suit, const json_t *items)
 {
     DEFER(json_unref) json_t *main_items = json_array(), *annexes = json_array();
-    json_t                   *item;
-    size_t                    i;
-    json_array_foreach(items, i, item)
+    JSON_EACH(item, items)
         if (json_array_append(json_object_get(item, "annex") != NULL ? annexes : main_items, item))
             return GZ_MEMORY;
     return json_object_set(suit, "evidence", main_items) == 0 &&
@@ -31,7 +29,7 @@ enum gz_err suit_evidence_set(json_t *suit, const json_t *items)
 
 struct evidence_file suit_evidence_file(const json_t *item)
 {
-    const json_int_t n = json_integer_value(json_object_get(item, "file"));
+    const json_int_t n = json_member_int(item, "file");
     return (struct evidence_file){json_member_bytes(item, "id"), n > 1 ? (unsigned)n : 1};
 }
 

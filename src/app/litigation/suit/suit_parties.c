@@ -6,6 +6,7 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/party_kind.h"
 #include "base/text.h"
+#include "host/json_value.h"
 #include "litigation/repayment_method.h"
 #include "litigation/same_text.h"
 
@@ -80,7 +81,7 @@ static json_t *recorded_guarantee(const struct loan_facts *f, const struct vouch
     set_text(g, "max", loan_fact(f, r, "guarantee.max"));
     if (loan_day(said_day.n > 0 ? said_day : loan_fact(f, loan_first_contract(f), "occurred_at"),
                  &day) == GZ_OK)
-        json_object_set_new(g, "signed_on", json_day(day));
+        json_object_set_new(g, "signed_on", json_of_date(day));
     if (text_to_u64(loan_fact(f, r, "guarantee.months"), INT32_MAX, &months) == GZ_OK)
         json_object_set_new(g, "months", months == 0 ? json_null() : json_integer((int)months));
     return g;
@@ -169,7 +170,7 @@ static enum gz_err set_day(json_t *object, const char *member, struct bytes text
 {
     struct date day;
     TRY(loan_day(text, &day));
-    return json_object_set_new(object, member, json_day(day)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_object_set_new(object, member, json_of_date(day)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static json_t *recorded_clauses(const struct loan_facts *f, const struct voucher_record *contract)

@@ -7,6 +7,7 @@
 #include "base/date.h"
 #include "base/err.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char mark[] = "taken_over";
 
@@ -153,5 +154,5 @@ json_t *taken_suit_make(const json_t *line, const char *court_name)
 
 bool suit_is_taken_over(const json_t *suit)
 {
-    return json_is_true(json_object_get(suit, mark));
+    return json_member_flag(suit, mark);
 }

@@ -7,9 +7,9 @@
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/kinds/new_evidence.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 static const struct form_field reason_field = {
@@ -30,7 +30,7 @@ static const struct {
 static bool is_all_paid(const struct recounted_suit *r)
 {
     return r->is_cleared &&
-           money_fen(motion_money(json_object_get(r->suit, "result"), "total")) == 0;
+           money_fen(json_member_money(json_object_get(r->suit, "result"), "total")) == 0;
 }
 
 /* Where nothing is owed, there is nothing to answer for but the court's fee. */
@@ -108,8 +108,8 @@ static bool has_other_parties(const json_t *before, const json_t *now)
 
 static int64_t paid_fen(const json_t *elements)
 {
-    return money_fen(motion_money(elements, "principal_paid")) +
-           money_fen(motion_money(elements, "interest_paid"));
+    return money_fen(json_member_money(elements, "principal_paid")) +
+           money_fen(json_member_money(elements, "interest_paid"));
 }
 
 /* Sums within a yuan are the same, as everywhere in a draft. NULL: nothing differs. */
@@ -120,8 +120,8 @@ static const char *reason_of_difference(const json_t *before, const json_t *then
     const json_t            *b = json_object_get(then, "elements");
     if (has_other_parties(before, then)) return "party";
     for (size_t i = 0; i < COUNT_OF(sums); i++)
-        if (llabs(money_fen(motion_money(a, sums[i].element)) -
-                  money_fen(motion_money(b, sums[i].element))) > LOAN_LITTLE_FEN)
+        if (llabs(money_fen(json_member_money(a, sums[i].element)) -
+                  money_fen(json_member_money(b, sums[i].element))) > LOAN_LITTLE_FEN)
             return strcmp(sums[i].element, "costs") == 0 ? "other"
                    : paid_fen(b) > paid_fen(a)           ? "paid"
                                                          : "recount";
@@ -158,7 +158,8 @@ static enum gz_err find_reason(struct motion_writing *d, const struct recounted_
     TRY(suit_recount_until(d, cutoff, &then));
     TRY(find_members(d, &then, &members));
     *reason = reason_of_difference(d->file.claim, members);
-    if (now->is_cleared && money_fen(motion_money(elements, "principal")) > 0) *reason = "cleared";
+    if (now->is_cleared && money_fen(json_member_money(elements, "principal")) > 0)
+        *reason = "cleared";
     return GZ_OK;
 }
 
@@ -175,8 +176,8 @@ static json_t *say_amendment(const struct motion_writing *d, const json_t *line)
     if (is_of_contacts_alone(d))
         return json_sprintf("变更%s，诉讼请求不变", json_string_value(what));
     return json_sprintf("诉讼请求由%s变更为%s",
-                        spoken_yuan(motion_money(d->file.claim, "amount")).text,
-                        spoken_yuan(motion_money(line, "amount")).text);
+                        spoken_yuan(json_member_money(d->file.claim, "amount")).text,
+                        spoken_yuan(json_member_money(line, "amount")).text);
 }
 
 static enum gz_err ask_amendment(struct motion_writing *d)
@@ -225,11 +226,11 @@ static void add_figures(struct motion_writing *d, const json_t *line)
                                            {"other_claims", "其他请求"}};
     const json_t            *a = json_object_get(d->file.claim, "elements"),
                  *b = json_object_get(line, "elements");
-    add_sum_figure(d, "标的总额", motion_money(d->file.claim, "amount"),
-                   motion_money(line, "amount"));
+    add_sum_figure(d, "标的总额", json_member_money(d->file.claim, "amount"),
+                   json_member_money(line, "amount"));
     for (size_t i = 0; i < COUNT_OF(sums); i++) {
-        const struct money before = motion_money(a, sums[i].element);
-        const struct money after = motion_money(b, sums[i].element);
+        const struct money before = json_member_money(a, sums[i].element);
+        const struct money after = json_member_money(b, sums[i].element);
         if (money_fen(before) + money_fen(after) > 0)
             add_sum_figure(d, sums[i].name, before, after);
     }
@@ -249,11 +250,9 @@ static void add_figures(struct motion_writing *d, const json_t *line)
 static enum gz_err tell_joined_rights(struct motion_writing *d, const json_t *joined)
 {
     DEFER(json_unref) json_t *rows = NULL;
-    const json_t             *row, *party;
-    size_t                    i, k;
     TRY(deadline_rows_of(d->m->history, d->m->today, NULL, &rows));
-    json_array_foreach(rows, i, row)
-        json_array_foreach(joined, k, party)
+    JSON_EACH(row, rows)
+        JSON_EACH(party, joined)
             if (json_equal(json_object_get(row, "party_name"), json_object_get(party, "name")))
                 motion_add_notice(d, motion_say_right("追加前，", row));
     return GZ_OK;
@@ -287,7 +286,7 @@ static void add_notices(struct motion_writing *d, const struct recounted_suit *r
 {
     const struct loan_event *hearing = motion_last_event(d, ON(HEARING));
     const int                order =
-        money_cmp(motion_money(line, "amount"), motion_money(d->file.claim, "amount"));
+        money_cmp(json_member_money(line, "amount"), json_member_money(d->file.claim, "amount"));
     json_array_extend(json_object_get(d->text, "notices"), json_object_get(d->found, "notices"));
     if (r->is_cleared)
         motion_add_notice(
@@ -339,9 +338,7 @@ static enum gz_err add_papers(struct motion_writing *d, const struct recounted_s
 
 static void add_contacts(struct motion_writing *d, const json_t *line)
 {
-    json_t *change;
-    size_t  i;
-    json_array_foreach(json_object_get(d->found, "changed"), i, change) {
+    JSON_EACH(change, json_object_get(d->found, "changed")) {
         motion_set_line(d, "participants", json_incref(json_object_get(line, "participants")));
         motion_add_figure(d, json_member_str(change, "text"),
                           json_incref(json_object_get(change, "before")),

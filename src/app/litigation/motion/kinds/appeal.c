@@ -6,8 +6,8 @@
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_fee.h"
 
 /* What can be appealed against. */
@@ -91,12 +91,10 @@ static enum gz_err find_last_day(const struct motion_writing *d, const struct ap
                                  json_t **last)
 {
     DEFER(json_unref) json_t *rows = NULL;
-    const json_t             *row;
-    size_t                    i;
     const struct date         served = loan_event_on(last_own_event(d, a->service));
     if (served.year == 0) return GZ_OK;
     TRY(deadline_rows_of(d->m->history, served, NULL, &rows));
-    json_array_foreach(rows, i, row)
+    JSON_EACH(row, rows)
         if (*last == NULL && json_member_is(row, "code", a->row) &&
             json_member_is(row, "who", "bank") &&
             json_member_is(row, "suit", d->m->suit->reference))
@@ -144,8 +142,8 @@ static enum gz_err ask_appeal(struct motion_writing *d)
 /* LAW 诉讼费用交纳办法#17 */
 static void add_contested(struct motion_writing *d, struct money amount)
 {
-    json_object_set_new(d->text, "amount", json_money(amount));
-    motion_set_line(d, "amount", json_money(amount));
+    json_object_set_new(d->text, "amount", json_of_money(amount));
+    motion_set_line(d, "amount", json_of_money(amount));
     motion_add_figure(d, "上诉金额", NULL, json_string(spoken_yuan(amount).text));
     motion_add_notice(
         d, json_sprintf(
@@ -156,7 +154,7 @@ static void add_contested(struct motion_writing *d, struct money amount)
 static enum gz_err write_appeal(struct motion_writing *d)
 {
     const struct appealable *a = find_appealable(d);
-    const struct money       amount = motion_money(d->values, "amount");
+    const struct money       amount = json_member_money(d->values, "amount");
     const char              *last = json_member_str(d->found, "last");
     json_t                  *above = json_object_get(d->values, "above");
     if (json_equal(above, json_object_get(d->file.parties, "court")))

@@ -2,8 +2,8 @@
 
 #include "app/litigation/suit/suit_corrections.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 #define NOW_IS "变更为："
@@ -49,11 +49,9 @@ static struct bytes told_service_address(const struct court_file *file, const ch
 
 static void add_of_service(json_t *list, const struct court_file *file, const json_t *defendant)
 {
-    json_t       *what = json_sprintf("%s的送达地址", defendant_name(defendant));
-    struct bytes  before = told_service_address(file, json_string_value(what));
-    const json_t *sent;
-    size_t        i;
-    json_array_foreach(json_object_get(file->sent, "defendants"), i, sent)
+    json_t      *what = json_sprintf("%s的送达地址", defendant_name(defendant));
+    struct bytes before = told_service_address(file, json_string_value(what));
+    JSON_EACH(sent, json_object_get(file->sent, "defendants"))
         if (before.n == 0 && strcmp(defendant_key(sent), defendant_key(defendant)) == 0)
             before = json_member_bytes(sent, "service_address");
     const struct bytes after = json_member_bytes(defendant, "service_address");
@@ -65,13 +63,11 @@ static void add_of_service(json_t *list, const struct court_file *file, const js
 
 json_t *changed_contacts_find(const struct court_file *file, const json_t *suit, const json_t *line)
 {
-    json_t       *list = json_array();
-    const json_t *now, *before;
-    size_t        i, k;
-    json_array_foreach(json_object_get(line, "participants"), i, now)
-        json_array_foreach(json_object_get(file->claim, "participants"), k, before)
+    json_t *list = json_array();
+    JSON_EACH(now, json_object_get(line, "participants"))
+        JSON_EACH(before, json_object_get(file->claim, "participants"))
             add_of_participant(list, before, now);
-    json_array_foreach(json_object_get(suit, "defendants"), i, now) add_of_service(list, file, now);
+    JSON_EACH(now, json_object_get(suit, "defendants")) add_of_service(list, file, now);
     return list;
 }
 
@@ -79,10 +75,8 @@ enum gz_err changed_contacts_remark(const struct court_file *file, const json_t 
                                     json_t *elements)
 {
     DEFER(wiped_buf_fini) struct buf remarks = {0};
-    const json_t                    *change;
-    size_t                           i;
     TRY(buf_add_str(&remarks, remarks_of(file)));
-    json_array_foreach(contacts, i, change)
+    JSON_EACH(change, contacts)
         if (json_object_get(change, "is_of_service") != NULL)
             TRY(buf_add_all(&remarks, remarks.n > 0 ? "\n被告" : "被告",
                             json_member_str(change, "text"), NOW_IS,

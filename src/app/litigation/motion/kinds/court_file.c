@@ -3,19 +3,19 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/correction/suit_changes.h"
 #include "app/litigation/filing/filing_news.h"
+#include "app/litigation/history/loan_history.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/motion.h"
 #include "app/litigation/suit/filed_line.h"
-#include "app/litigation/history/loan_history.h"
-#include "app/litigation/correction/suit_changes.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { NUMBER_SIZE = 24 };
 
@@ -85,14 +85,11 @@ static void set_numbered(json_t *numbered, json_int_t number, json_t *value)
 
 static void note_numbers(struct court_file *file, const json_t *line)
 {
-    json_t *item;
-    size_t  i;
-    json_array_foreach(json_object_get(line, "evidence"), i, item)
-        set_numbered(file->evidence, json_integer_value(json_object_get(item, "number")),
+    JSON_EACH(item, json_object_get(line, "evidence"))
+        set_numbered(file->evidence, json_member_int(item, "number"),
                      json_string(json_member_str(item, "sm3")));
-    json_array_foreach(json_object_get(line, "things"), i, item)
-        set_numbered(file->things, json_integer_value(json_object_get(item, "number")),
-                     json_incref(item));
+    JSON_EACH(item, json_object_get(line, "things"))
+        set_numbered(file->things, json_member_int(item, "number"), json_incref(item));
 }
 
 static enum gz_err note_had(void *had, const char *record)
@@ -208,7 +205,7 @@ static enum gz_err open_sent_suit(struct file_reading *x)
     TRY(suit_text_open(l->bank, l->db, sent, &text));
     TRY(suit_mended_open(l->bank, l->db, sent, &mended));
     TRY(suit_seen_seq(l, sent, &x->file->seen_seq));
-    x->file->mended = json_integer_value(json_object_get(mended, "last"));
+    x->file->mended = json_member_int(mended, "last");
     x->file->sent = json_loadb((const char *)text.p, text.n, 0, NULL);
     return x->file->sent == NULL ? GZ_CORRUPT : GZ_OK;
 }

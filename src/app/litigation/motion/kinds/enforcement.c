@@ -6,8 +6,8 @@
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* The event by which the court has given up for want of property. NULL: it has not. */
 static const struct loan_event *find_fruitless_end(const struct motion_writing *d)
@@ -21,7 +21,7 @@ static enum gz_err check_enforceable(struct motion_writing *d, const json_t *deb
     char                     today[DATE_TEXT_SIZE];
     const struct loan_event *last = motion_last_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     const char              *from = json_member_str(debt, "enforce_from");
-    if (json_is_true(json_object_get(debt, "is_paid")))
+    if (json_member_flag(debt, "is_paid"))
         return refuse(d->why, GZ_CONFLICT, "已全部履行，无需执行");
     /* LAW 民法典#547: the right under the judgment passes to the buyer of the claim. */
     if (json_object_get(debt, "is_sold") != NULL)
@@ -36,7 +36,7 @@ static enum gz_err check_enforceable(struct motion_writing *d, const json_t *deb
     if (strcmp(date_encode(d->m->today, today), from) < 0)
         return refuse_all(d->why, GZ_CONFLICT, "付款期限尚未届满：", spoken_day(from).text,
                           "起可以申请执行");
-    if (!json_is_true(json_object_get(debt, "is_entered")))
+    if (!json_member_flag(debt, "is_entered"))
         return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先在“判决”中对照裁判文书登记");
     if (json_object_get(debt, "is_penalty_open") != NULL && json_member_is(debt, "due", "0.00"))
         return refuse(d->why, GZ_CONFLICT,
@@ -58,9 +58,7 @@ static enum gz_err check_respondents(struct motion_writing *d)
 {
     DEFER(json_unref) json_t *gone = json_array();
     bool                      has_living = false;
-    json_t                   *one;
-    size_t                    i;
-    json_array_foreach(json_object_get(d->found, "liable"), i, one) {
+    JSON_EACH(one, json_object_get(d->found, "liable")) {
         if (!is_respondent(one)) continue;
         if (json_object_get(one, "gone_on") == NULL) has_living = true;
         else json_array_append(gone, one);
@@ -77,10 +75,8 @@ static enum gz_err check_respondents(struct motion_writing *d)
 static enum gz_err tell_last_day(struct motion_writing *d)
 {
     DEFER(json_unref) json_t *rows = NULL;
-    const json_t             *row;
-    size_t                    i;
     TRY(deadline_rows_of(d->m->history, d->m->today, NULL, &rows));
-    json_array_foreach(rows, i, row)
+    JSON_EACH(row, rows)
         if (json_member_is(row, "code", "enforce") &&
             json_member_is(row, "suit", d->m->suit->reference))
             motion_add_notice(d, motion_say_right("", row));
@@ -91,9 +87,7 @@ static enum gz_err tell_last_day(struct motion_writing *d)
 static json_t *known_leads(const json_t *debt)
 {
     DEFER(json_unref) json_t *lines = json_array();
-    const json_t             *lead;
-    size_t                    i;
-    json_array_foreach(json_object_get(debt, "leads"), i, lead)
+    JSON_EACH(lead, json_object_get(debt, "leads"))
         json_array_append_new(lines, json_sprintf("%s：%s", json_member_str(lead, "party"),
                                                   json_member_str(lead, "says")));
     return motion_join(lines, NULL, "\n");
@@ -124,7 +118,7 @@ static enum gz_err ask_enforcement(struct motion_writing *d)
     json_object_set_new(d->form, "says",
                         json_sprintf("按%s申请执行，扣除已收回的款项后，到期未付%s。",
                                      json_member_str(d->found, "paper"),
-                                     spoken_yuan(motion_money(d->found, "due")).text));
+                                     spoken_yuan(json_member_money(d->found, "due")).text));
     DEFER(json_unref) json_t *leads = known_leads(d->found);
     return motion_ask(d, &field, json_string_value(leads));
 }
@@ -163,21 +157,21 @@ static void add_figures(struct motion_writing *d)
                                            {"delay", "加倍部分的利息"},
                                            {"costs", "费用"}};
     const json_t            *owed = json_object_get(d->found, "owed");
-    const struct money       recovered = motion_money(d->found, "recovered");
+    const struct money       recovered = json_member_money(d->found, "recovered");
     motion_add_figure(d, "申请执行的总额", NULL,
-                      json_string(spoken_yuan(motion_money(d->found, "due")).text));
+                      json_string(spoken_yuan(json_member_money(d->found, "due")).text));
     for (size_t i = 0; i < COUNT_OF(parts); i++)
         motion_add_figure(d, parts[i][1], NULL,
-                          json_string(spoken_yuan(motion_money(owed, parts[i][0])).text));
+                          json_string(spoken_yuan(json_member_money(owed, parts[i][0])).text));
     if (json_object_get(owed, "damages") != NULL)
         motion_add_figure(d, "违约金", NULL,
-                          json_string(spoken_yuan(motion_money(owed, "damages")).text));
+                          json_string(spoken_yuan(json_member_money(owed, "damages")).text));
     if (json_object_get(d->found, "is_penalty_open") != NULL)
         motion_add_notice(d,
                           json_string("调解书的违约责任尚未登记，未计入申请金额：请先更正登记。"));
     else if (json_object_get(d->found, "is_estimate") != NULL)
         motion_add_notice(d, json_string("利息按系统所载最近一期 LPR 估算：请核对此后的 LPR。"));
-    if (money_cmp(motion_money(d->found, "due"), motion_money(owed, "total")) < 0)
+    if (money_cmp(json_member_money(d->found, "due"), json_member_money(owed, "total")) < 0)
         motion_add_notice(d,
                           json_string("分期履行的，仅申请已到期的各期；各项数额按全部欠款列示。"));
     if (money_fen(recovered) > 0)
@@ -188,13 +182,13 @@ static enum gz_err write_enforcement(struct motion_writing *d)
 {
     const json_t             *debt = d->found;
     const struct loan_event  *end = find_fruitless_end(d);
-    DEFER(json_unref) json_t *ended_on = end == NULL ? NULL : json_day(end->on);
+    DEFER(json_unref) json_t *ended_on = end == NULL ? NULL : json_of_date(end->on);
     TRY(tell_last_day(d));
     DEFER(json_unref)
     json_t *debtors = find_debtors(d), *names = motion_join(debtors, "name", "、");
     json_object_set_new(d->text, "says",
                         json_sprintf("申请%s执行%s", end != NULL ? "恢复" : "",
-                                     spoken_yuan(motion_money(d->found, "due")).text));
+                                     spoken_yuan(json_member_money(d->found, "due")).text));
     json_object_set(d->text, "amount", json_object_get(debt, "due"));
     motion_set_line(d, "amount", json_incref(json_object_get(debt, "due")));
     add_figures(d);

@@ -2,9 +2,9 @@
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/motion/kinds/new_evidence.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const struct form_field remark_field = {
     "remark", "说明", TYPED_LINES, .is_optional = true,
@@ -52,17 +52,14 @@ static enum gz_err ask_evidence(struct motion_writing *d)
 static enum gz_err write_evidence(struct motion_writing *d)
 {
     DEFER(recounted_suit_fini) struct recounted_suit now = {0};
-    json_t                                          *item;
-    size_t                                           i;
     TRY(suit_recount_signed(d, &now));
     TRY(new_evidence_add(d, &now, WITHOUT_CALCULATION, json_object_get(d->values, "remark")));
     const json_t *items = json_path_get(d->text, "line/evidence");
     if (items == NULL) return refuse(d->why, GZ_CONFLICT, nothing_new);
     json_object_set_new(d->text, "says", json_sprintf("补充证据 %zu 项", json_array_size(items)));
-    json_array_foreach(items, i, item) {
+    JSON_EACH(item, items) {
         DEFER(json_unref)
-        json_t *name = json_sprintf("证据%lld",
-                                    (long long)json_integer_value(json_object_get(item, "number")));
+        json_t *name = json_sprintf("证据%lld", (long long)json_member_int(item, "number"));
         motion_add_figure(
             d, json_string_value(name), NULL,
             json_sprintf("%s：%s", json_member_str(item, "name"), json_member_str(item, "proves")));

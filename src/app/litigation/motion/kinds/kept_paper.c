@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "document/paper_page.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 enum { FORM_MEMORY = 4 * 1024 * 1024 }; /* for the longest answers and a hundred parties */
 
@@ -23,16 +23,11 @@ void suit_json_close(struct suit_json *s)
 
 /* --- to JSON and back ------------------------------------------------------------------------- */
 
-static json_t *cell_json(struct bytes text)
-{
-    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
-
 static json_t *row_json(const struct paper_row *row)
 {
     json_t *cells = json_array();
     for (size_t i = 0; i < row->cells_n; i++)
-        json_array_append_new(cells, cell_json(row->cells[i]));
+        json_array_append_new(cells, json_of_bytes(row->cells[i]));
     return cells;
 }
 
@@ -41,8 +36,8 @@ static enum gz_err keep_paper(const struct paper *p, json_t **out)
     json_t *rows = json_array();
     for (size_t i = 0; i < p->rows_n; i++) json_array_append_new(rows, row_json(&p->rows[i]));
     *out = json_pack("{s:i, s:o, s:o, s:o, s:o, s:o}", "kind", (int)p->kind, "title",
-                     cell_json(p->title), "head", cell_json(p->head), "foot", cell_json(p->foot),
-                     "columns", row_json(&p->columns), "rows", rows);
+                     json_of_bytes(p->title), "head", json_of_bytes(p->head), "foot",
+                     json_of_bytes(p->foot), "columns", row_json(&p->columns), "rows", rows);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -66,8 +61,7 @@ enum gz_err kept_paper_pdf(struct fonts *fonts, const json_t *paper, struct buf 
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < json_array_size(kept); i++)
         rows[i] = row_of_json(json_array_get(kept, i));
-    const struct paper p = {.kind =
-                                (enum paper_kind)json_integer_value(json_object_get(paper, "kind")),
+    const struct paper p = {.kind = (enum paper_kind)json_member_int(paper, "kind"),
                             .title = json_member_bytes(paper, "title"),
                             .head = json_member_bytes(paper, "head"),
                             .foot = json_member_bytes(paper, "foot"),

@@ -9,9 +9,9 @@
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 void motion_writing_fini(struct motion_writing *d)
 {
@@ -93,7 +93,7 @@ enum gz_err motion_read_payments(struct motion_writing *d)
     for (const struct loan_entry *e = c.counted.entries;
          e < c.counted.entries + c.counted.entries_n; e++)
         if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS)
-            json_array_append_new(list, json_pack("[o, I]", json_day(date_of_days(e->day)),
+            json_array_append_new(list, json_pack("[o, I]", json_of_date(date_of_days(e->day)),
                                                   (json_int_t)loan_sums_total(loan_sums_of(e))));
     d->payments = json_incref(list);
     return GZ_OK;
@@ -108,10 +108,8 @@ enum gz_err motion_rest_on_payments(struct motion_writing *d)
 
 struct money motion_paid_since(const struct motion_writing *d, const char *day)
 {
-    const json_t *payment;
-    size_t        i;
-    int64_t       sum = 0;
-    json_array_foreach(d->payments, i, payment)
+    int64_t sum = 0;
+    JSON_EACH(payment, d->payments)
         if (strcmp(json_string_value(json_array_get(payment, 0)), day) >= 0)
             sum += json_integer_value(json_array_get(payment, 1));
     return money_of_fen(sum);
@@ -156,7 +154,7 @@ enum gz_err motion_fill_form(const struct motion_writing *d, const char *form, j
 {
     DEFER(json_unref) json_t *all = facts;
     if (json_object_update_missing(all, d->file.parties) != 0 ||
-        json_object_set_new(all, "asked_on", json_day(d->day)) != 0)
+        json_object_set_new(all, "asked_on", json_of_date(d->day)) != 0)
         return GZ_MEMORY;
     return kept_paper_of_form(form, all, out);
 }
@@ -170,12 +168,6 @@ enum gz_err motion_add_letter(struct motion_writing *d, const char *slot, const 
 }
 
 /* --- words ------------------------------------------------------------------------------------ */
-
-struct money motion_money(const json_t *object, const char *member)
-{
-    struct money m;
-    return money_decode(json_member_bytes(object, member), &m) == GZ_OK ? m : money_of_fen(0);
-}
 
 struct spoken spoken_yuan(struct money m)
 {
@@ -215,16 +207,14 @@ json_t *motion_join(const json_t *list, const char *member, const char *between)
                         member != NULL ? json_member_str(item, member) : json_string_value(item)) !=
             GZ_OK)
             return NULL;
-    return json_stringn(all.n == 0 ? "" : (const char *)all.p, all.n);
+    return json_of_bytes(buf_bytes(&all));
 }
 
 json_t *motion_clauses(const json_t *lines)
 {
-    const size_t  sign = strlen("。");
-    json_t       *clauses = json_array();
-    const json_t *line;
-    size_t        i;
-    json_array_foreach(lines, i, line) {
+    const size_t sign = strlen("。");
+    json_t      *clauses = json_array();
+    JSON_EACH(line, lines) {
         const char *text = json_string_value(line);
         size_t      n = json_string_length(line);
         while (n >= sign && (memcmp(text + n - sign, "。", sign) == 0 ||

@@ -73,8 +73,6 @@ enum gz_err motion_fill_form(const struct motion_writing *d, const char *form, j
 enum gz_err motion_add_letter(struct motion_writing *d, const char *slot, const char *form,
                               json_t *facts);
 
-/* Zero where the member is no money. */
-struct money motion_money(const json_t *object, const char *member);
 /* As people read them: "1,234.00元", and "2026年3月2日" of "2026-03-02". */
 struct spoken {
     char text[48];

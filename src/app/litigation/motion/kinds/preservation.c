@@ -8,9 +8,9 @@
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum {
     THING_CHARACTERS_MAX = 500, /* as courts take them */
@@ -72,11 +72,9 @@ static json_t *preserved_thing(const struct motion_writing *d, const json_t *row
 static enum gz_err find_preserved(const struct motion_writing *d, json_t **out)
 {
     DEFER(json_unref) json_t *rows = NULL;
-    const json_t             *row;
-    size_t                    i;
     TRY(deadline_rows_of(d->m->history, d->m->today, NULL, &rows));
     *out = json_array();
-    json_array_foreach(rows, i, row) {
+    JSON_EACH(row, rows) {
         const struct loan_event *measure = json_member_is(row, "code", "renew")
                                                ? last_measure(d, json_member_str(row, "thing"))
                                                : NULL;
@@ -110,7 +108,7 @@ static json_t *say_renewal_time(const struct motion_writing *d, const json_t *th
 /* One without a number is told from the others by its place. */
 static json_t *renewal_key(const json_t *thing, size_t place)
 {
-    const json_int_t number = json_integer_value(json_object_get(thing, "number"));
+    const json_int_t number = json_member_int(thing, "number");
     return number > 0 ? json_sprintf("renew_%lld", (long long)number)
                       : json_sprintf("renew_entered_%zu", place + 1);
 }
@@ -177,7 +175,7 @@ static enum gz_err take_renewals(struct motion_writing *d, struct asked_things *
     const json_t *thing;
     size_t        i;
     json_array_foreach(d->found, i, thing) {
-        const json_int_t number = json_integer_value(json_object_get(thing, "number"));
+        const json_int_t number = json_member_int(thing, "number");
         if (number >= t->next) t->next = number + 1;
     }
     json_array_foreach(d->found, i, thing) {
@@ -186,8 +184,8 @@ static enum gz_err take_renewals(struct motion_writing *d, struct asked_things *
         if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
         if (days_until(d, thing, "until") < 0)
             return refuse_all(d->why, GZ_MALFORMED, name, json_string_value(time));
-        json_t *text = add_thing(t, json_integer_value(json_object_get(thing, "number")), name,
-                                 json_member_str(thing, "kind"));
+        json_t *text =
+            add_thing(t, json_member_int(thing, "number"), name, json_member_str(thing, "kind"));
         json_array_append_new(t->renewed, json_pack("{s:o, s:O}", "text", text, "until",
                                                     json_object_get(thing, "until")));
         motion_add_figure(d, "续行", NULL, json_incref(text));
@@ -207,9 +205,7 @@ static enum gz_err take_new_things(struct motion_writing *d, const struct form_f
                                    struct asked_things *t)
 {
     DEFER(json_unref) json_t *names = motion_clauses(json_object_get(d->values, f->key));
-    const json_t             *name;
-    size_t                    i;
-    json_array_foreach(names, i, name) {
+    JSON_EACH(name, names) {
         if (count_runes(json_string_value(name)) > THING_CHARACTERS_MAX)
             return refuse_all(d->why, GZ_MALFORMED, "“", f->label,
                               "”每项最多 500 个字：请精简内容");
@@ -225,7 +221,7 @@ static enum gz_err take_new_things(struct motion_writing *d, const struct form_f
 static enum gz_err check_amount(struct motion_writing *d, struct money amount)
 {
     const json_t          *elements = json_object_get(d->file.claim, "elements");
-    const int64_t          claimed = money_fen(motion_money(d->file.claim, "amount"));
+    const int64_t          claimed = money_fen(json_member_money(d->file.claim, "amount"));
     const char            *suit = d->m->suit->reference;
     const struct known_sum owed = debt_total(d->m->history, suit, d->m->today);
     const bool             is_judged = owed.is_known && judgment_is_known(d->m->history, suit);
@@ -266,9 +262,9 @@ static enum gz_err write_preservation(struct motion_writing *d)
     struct asked_things t = {json_array(), json_array(), json_array(),
                              court_file_next_number(d->file.things)};
     json_t             *amount = json_object_get(d->values, "amount");
-    const struct spoken yuan = spoken_yuan(motion_money(d->values, "amount"));
+    const struct spoken yuan = spoken_yuan(json_member_money(d->values, "amount"));
     motion_add_figure(d, "保全金额", NULL, json_string(yuan.text));
-    TRY(check_amount(d, motion_money(d->values, "amount")));
+    TRY(check_amount(d, json_member_money(d->values, "amount")));
     TRY(take_renewals(d, &t));
     for (size_t i = 0; i < COUNT_OF(thing_fields); i++)
         TRY(take_new_things(d, &thing_fields[i], &t));

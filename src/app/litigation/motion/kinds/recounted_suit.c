@@ -11,9 +11,9 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 
 enum { SIGNING_WAIT_MS = 15000 };
@@ -43,7 +43,7 @@ static json_t *mendings_of_time(const struct court_file *file, const json_t *men
     json_t *list = json_array(), *mending;
     size_t  i;
     json_array_foreach(mendings, i, mending) {
-        const bool is_later = json_integer_value(json_object_get(mending, "id")) > file->mended;
+        const bool is_later = json_member_int(mending, "id") > file->mended;
         if (is_later == (time == MENDED_SINCE)) json_array_append(list, mending);
     }
     return list;
@@ -60,10 +60,8 @@ static json_t *costs_now(const struct court_file *file, const json_t *mendings)
 static bool is_decided_on(const struct loan_facts *f, const json_t *mendings,
                           const json_t *defendants, size_t place)
 {
-    const json_t *mending, *step;
-    size_t        i, k;
-    json_array_foreach(mendings, i, mending)
-        json_array_foreach(json_object_get(mending, "steps"), k, step)
+    JSON_EACH(mending, mendings)
+        JSON_EACH(step, json_object_get(mending, "steps"))
             if ((json_member_is(step, "member", "sued") ||
                  json_object_get(step, "joins") != NULL) &&
                 defendant_find(f, defendants, json_member_str(step, "party")) == place)
@@ -104,9 +102,7 @@ static enum gz_err keep_left_out(const struct motion_writing *d, const json_t *m
 static void keep_defendants(const struct loan_facts *f, const json_t *sent, const json_t *liable,
                             json_t *defendants)
 {
-    json_t *before;
-    size_t  i;
-    json_array_foreach(sent, i, before) {
+    JSON_EACH(before, sent) {
         const char  *key = defendant_key(before);
         const size_t place = defendant_find(f, defendants, key);
         if (place < json_array_size(defendants))
@@ -135,7 +131,7 @@ static void clear_sums(json_t *sums, const char *also)
 {
     const char *const members[] = {"principal", "interest", "penalty", "compound", also};
     for (size_t i = 0; i < COUNT_OF(members); i++)
-        json_object_set_new(sums, members[i], json_money(money_of_fen(0)));
+        json_object_set_new(sums, members[i], json_of_money(money_of_fen(0)));
 }
 
 /* The books take no payment for costs, so all of them are open. */
@@ -143,20 +139,18 @@ static void set_cost_steps(json_t *result, const json_t *costs)
 {
     json_t *steps =
         json_pack("[{s:s, s:i, s:s}]", "kind", "principal", "note", 1, "amount", "0.00");
-    const json_t *cost;
-    size_t        i;
-    int64_t       sum = 0;
-    json_array_foreach(costs, i, cost) {
+    int64_t sum = 0;
+    JSON_EACH(cost, costs) {
         struct money amount = {0};
         (void)input_money_decode(json_member_bytes(cost, "amount"), &amount);
         sum += money_fen(amount);
         json_array_append_new(steps, json_pack("{s:s, s:s, s:o}", "kind", "cost", "name",
                                                json_member_str(cost, "name"), "amount",
-                                               json_money(amount)));
+                                               json_of_money(amount)));
     }
     json_object_set_new(result, "steps", steps);
-    json_object_set_new(result, "costs", json_money(money_of_fen(sum)));
-    json_object_set_new(result, "total", json_money(money_of_fen(sum)));
+    json_object_set_new(result, "costs", json_of_money(money_of_fen(sum)));
+    json_object_set_new(result, "total", json_of_money(money_of_fen(sum)));
 }
 
 /* No claim can be calculated of nothing, so the one that was sent is emptied. */
@@ -169,7 +163,7 @@ static void set_cleared_claim(const json_t *sent, const json_t *costs, struct da
     for (i = 0; i < COUNT_OF(members); i++)
         json_object_set_new(suit, members[i], json_deep_copy(json_object_get(sent, members[i])));
     json_t *result = json_object_get(suit, "result");
-    json_object_set_new(json_object_get(suit, "claim"), "cutoff", json_day(cutoff));
+    json_object_set_new(json_object_get(suit, "claim"), "cutoff", json_of_date(cutoff));
     json_object_del(result, "warnings");
     clear_sums(result, "total");
     set_cost_steps(result, costs);
@@ -274,11 +268,9 @@ enum gz_err recounted_suit_judge(struct motion_writing *d, const struct recounte
 {
     DEFER(suit_findings_fini) struct suit_findings found = {0};
     DEFER(json_unref) json_t                      *told = json_array();
-    const json_t                                  *row;
-    size_t                                         i;
     TRY(loan_findings_add(&r->claim, r->suit, &found));
     if (!r->is_cleared) TRY(suit_check_rules(r->suit, true, &found));
-    json_array_foreach(found.list, i, row) {
+    JSON_EACH(row, found.list) {
         const enum finding_level level = finding_level_of(row);
         if (level == FINDING_FIXED || finding_is(row, FINDING_SCREEN_NOT_OVERDUE) ||
             is_of_other_note(d, row))

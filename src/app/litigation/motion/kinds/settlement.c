@@ -3,7 +3,7 @@
 #include "app/litigation/settlement/loan_settlement.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 /* Returns a new reference to the facts that the form prints. */
 static json_t *agreement_facts(const struct loan_settlement *s)
@@ -14,7 +14,7 @@ static json_t *agreement_facts(const struct loan_settlement *s)
         json_array_append_new(lines, json_sprintf("于%s前归还%s",
                                                   spoken_day(day_text(o->plan[i].on).text).text,
                                                   spoken_yuan(o->plan[i].amount).text));
-    return json_pack("{s:o, s:s, s:o, s:o}", "effective_on", json_day(s->agreed_on), "debtors",
+    return json_pack("{s:o, s:s, s:o, s:o}", "effective_on", json_of_date(s->agreed_on), "debtors",
                      s->borrower, "words",
                      json_sprintf("约定分%zu期归还共计%s", o->plan_n, spoken_yuan(o->sum).text),
                      "requests", lines);
@@ -46,7 +46,7 @@ static enum gz_err write_settlement(struct motion_writing *d)
     const char *terms = json_member_str(d->found, "words");
     json_object_set_new(d->text, "says", json_sprintf("请求制作调解书：%s", terms));
     motion_add_figure(d, "诉讼请求", NULL,
-                      json_string(spoken_yuan(motion_money(d->file.claim, "amount")).text));
+                      json_string(spoken_yuan(json_member_money(d->file.claim, "amount")).text));
     motion_add_figure(d, "和解方案", NULL, json_string(terms));
     motion_add_notice(
         d, json_string("方案未约定诉讼费、担保人的责任和违约后果：请在法院调解时一并提出。"));

@@ -4,8 +4,8 @@
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_fee.h"
 #include "litigation/suit_fact.h"
 
@@ -34,7 +34,7 @@ static json_t *say_fee(const struct motion_writing *d)
 {
     const int64_t paid =
         money_fen(loan_history_suit(d->m->history, d->m->suit->reference)->fee.sum);
-    const int64_t claimed = money_fen(motion_money(d->file.claim, "amount"));
+    const int64_t claimed = money_fen(json_member_money(d->file.claim, "amount"));
     if (motion_last_event(d, ON(ACCEPTED)) == NULL)
         return json_string("尚未立案，无需交纳诉讼费。");
     if (motion_last_event(d, ON(FEE_PAID)) == NULL)
@@ -54,12 +54,10 @@ static enum gz_err say_rights(const struct motion_writing *d, json_t **out)
     const struct loan_event   more = {EVENT_WITHDRAWN, d->m->today,
                                       .suit = bytes_str(d->m->suit->reference)};
     DEFER(json_unref) json_t *rows = NULL;
-    const json_t             *row;
-    size_t                    i;
     bool                      has_frozen = false;
     TRY(deadline_rows_of(d->m->history, d->m->today, &more, &rows));
     *out = json_array();
-    json_array_foreach(rows, i, row) {
+    JSON_EACH(row, rows) {
         if (fact_has_word(rights, json_member_bytes(row, "code")))
             json_array_append_new(*out, motion_say_right("撤诉后，", row));
         has_frozen |= json_member_is(row, "code", "renew");
@@ -86,10 +84,8 @@ static bool is_asked_already(const struct motion_writing *d)
     const char       *asked_on = d->file.asked_on[MOTION_WITHDRAWAL];
     const struct date went_on =
         loan_event_on(motion_last_event(d, ON(ACCEPTED) | ON(PROOF_DUE) | ON(HEARING)));
-    const json_t *payment;
-    size_t        i;
     if (d->file.waits[MOTION_WITHDRAWAL]) return true;
-    json_array_foreach(d->payments, i, payment)
+    JSON_EACH(payment, d->payments)
         if (strcmp(json_string_value(json_array_get(payment, 0)), asked_on) > 0) return false;
     return asked_on[0] != 0 && strcmp(day_text(went_on).text, asked_on) <= 0;
 }
@@ -121,7 +117,7 @@ static enum gz_err write_withdrawal(struct motion_writing *d)
     while (strcmp(chosen->code, reason) != 0) chosen++;
     json_object_set_new(d->text, "says", json_sprintf("撤回起诉：%s", chosen->word));
     motion_add_figure(d, "撤回的请求", NULL,
-                      json_string(spoken_yuan(motion_money(d->file.claim, "amount")).text));
+                      json_string(spoken_yuan(json_member_money(d->file.claim, "amount")).text));
     motion_add_figure(d, "理由", NULL, is_other ? json_incref(words) : json_string(chosen->word));
     if (strcmp(reason, "paid") == 0 && !is_all_paid(d->m->history))
         motion_add_notice(

@@ -1,0 +1,46 @@
+/* Conversions between jansson values and the program's own types. */
+#pragma once
+#include "base/date.h"
+#include "base/money.h"
+#include "base/time.h"
+#include "core/crypto/hash.h"
+#include "host/json_member.h"
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* The object may be NULL. A member that is missing or has another form reads as 0, false, the
+ * year 0 or 0.00. Use the type's own decoder where that must be told from a real value. */
+json_int_t   json_member_int(const json_t *object, const char *name);
+bool         json_member_flag(const json_t *object, const char *name);
+struct date  json_member_date(const json_t *object, const char *name);
+struct money json_member_money(const json_t *object, const char *name);
+
+/* Loops over an array, which may be NULL. It declares `item`, which borrows each element in turn.
+ * `break` and `continue` work as usual. */
+#define JSON_EACH(item, array)                                                                     \
+    for (struct json_cursor item##_cursor = {(array), 0, true}; item##_cursor.is_open;             \
+         item##_cursor.is_open = false)                                                            \
+        for (json_t * (item);                                                                      \
+             ((item) = json_array_get(item##_cursor.list, item##_cursor.next++)) != NULL;)
+struct json_cursor {
+    const json_t *list;
+    size_t        next;
+    bool          is_open;
+};
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+/* Each returns a new reference. NULL means that memory ran out or a text is not UTF-8. */
+json_t *json_of_bytes(struct bytes text);
+json_t *json_of_date(struct date day);      /* "2026-03-05" */
+json_t *json_of_time(struct time moment);   /* RFC 3339 in Beijing time, with milliseconds */
+json_t *json_of_money(struct money amount); /* "120000.00" */
+json_t *json_of_hash(struct hash digest);   /* in hex */
+
+/* An absent value is an empty text, the year 0 or 0 milliseconds. These write it as `null`. */
+json_t *json_of_bytes_or_null(struct bytes text);
+json_t *json_of_date_or_null(struct date day);
+json_t *json_of_ms_or_null(int64_t ms); /* as json_of_time */
+/* These return NULL for it, so that an optional member is left out. */
+json_t *json_of_bytes_if_any(struct bytes text);
+json_t *json_of_date_if_any(struct date day);
