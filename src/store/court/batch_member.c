@@ -1,21 +1,13 @@
 #include "store/court/batch_member.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define MEMBER_COLUMNS "filed_id, batch, drawn_ms, place, is_sample"
 
 enum gz_err batch_member_add(struct db *db, const struct batch_member *m)
 {
-    static const char sql[] =
-        "INSERT INTO batch_member (" MEMBER_COLUMNS ") VALUES (?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, m->filed_id);
-    bind_i64(&q, m->batch);
-    bind_i64(&q, m->drawn_ms);
-    bind_u64(&q, m->place);
-    bind_i64(&q, m->is_sample);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO batch_member (" MEMBER_COLUMNS ") VALUES (?, ?, ?, ?, ?)",
+                  m->filed_id, m->batch, m->drawn_ms, m->place, m->is_sample);
 }
 
 static struct batch_member read_batch_member(const struct statement *q)
@@ -26,10 +18,7 @@ static struct batch_member read_batch_member(const struct statement *q)
 
 enum gz_err batch_member_get(struct db *db, int64_t filed_id, struct batch_member *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " MEMBER_COLUMNS " FROM batch_member WHERE filed_id = ?", &q));
-    bind_i64(&q, filed_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " MEMBER_COLUMNS " FROM batch_member WHERE filed_id = ?", filed_id);
     *out = read_batch_member(&q);
     return GZ_OK;
 }
@@ -39,12 +28,9 @@ enum gz_err batch_member_list(struct db *db, int64_t batch,
 {
     static const char sql[] =
         "SELECT " MEMBER_COLUMNS " FROM batch_member WHERE batch = ? ORDER BY filed_id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, batch);
+    DB_QUERY(q, db, sql, batch);
     *n = 0;
-    for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
-        TRY(e);
+    DB_EACH_ROW(q) {
         if (*n == BATCH_MEMBERS_MAX) return GZ_CORRUPT;
         out[(*n)++] = read_batch_member(&q);
     }

@@ -1,6 +1,6 @@
 #include "store/court/call_back.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err call_back_set(struct db *db, const struct call_back *c)
 {
@@ -8,24 +8,14 @@ enum gz_err call_back_set(struct db *db, const struct call_back *c)
                               " VALUES (?, ?, ?, ?, ?)"
                               " ON CONFLICT (filed_id) DO UPDATE SET version = excluded.version,"
                               " tries = excluded.tries, next_ms = excluded.next_ms";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, c->filed_id);
-    bind_i64(&q, c->filer_id);
-    bind_u64(&q, c->version);
-    bind_u64(&q, c->tries);
-    bind_i64(&q, c->next_ms);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, c->filed_id, c->filer_id, c->version, c->tries, c->next_ms);
 }
 
 enum gz_err call_back_first(struct db *db, int64_t filer_id, struct call_back *out)
 {
     static const char sql[] = "SELECT filed_id, version, tries, next_ms FROM call_back"
                               " WHERE filer_id = ? ORDER BY next_ms, filed_id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filer_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, filer_id);
     *out = (struct call_back){.filed_id = column_i64(&q, 0),
                               .filer_id = filer_id,
                               .version = column_u64(&q, 1),
@@ -36,25 +26,15 @@ enum gz_err call_back_first(struct db *db, int64_t filer_id, struct call_back *o
 
 enum gz_err call_back_end(struct db *db, const struct call_back *c)
 {
-    static const char sql[] = "DELETE FROM call_back WHERE filed_id = ? AND version = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, c->filed_id);
-    bind_u64(&q, c->version);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM call_back WHERE filed_id = ? AND version = ?", c->filed_id,
+                  c->version);
 }
 
 enum gz_err call_back_put_off(struct db *db, const struct call_back *c)
 {
-    static const char                     sql[] = "UPDATE call_back SET tries = ?, next_ms = ?"
-                                                  " WHERE filed_id = ? AND version = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_u64(&q, c->tries);
-    bind_i64(&q, c->next_ms);
-    bind_i64(&q, c->filed_id);
-    bind_u64(&q, c->version);
-    return statement_run(&q, NULL);
+    static const char sql[] = "UPDATE call_back SET tries = ?, next_ms = ?"
+                              " WHERE filed_id = ? AND version = ?";
+    return DB_RUN(db, sql, c->tries, c->next_ms, c->filed_id, c->version);
 }
 
 enum gz_err call_back_now(struct db *db, const struct filing_row *f, struct time now)

@@ -1,50 +1,33 @@
 #include "store/court/compared_suit.h"
 
 #include "store/court/suit_mark.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static enum gz_err remove_loan_marks(struct db *db, int64_t filed_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM loan_mark WHERE filed_id = ?", &q));
-    bind_i64(&q, filed_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM loan_mark WHERE filed_id = ?", filed_id);
 }
 
 static enum gz_err add_loan_mark(struct db *db, int64_t filed_id, struct bytes hash)
 {
-    static const char sql[] =
-        "INSERT INTO loan_mark (hash, filed_id) VALUES (?, ?) ON CONFLICT DO NOTHING";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_blob(&q, hash);
-    bind_i64(&q, filed_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO loan_mark (hash, filed_id) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                  BLOB(hash), filed_id);
 }
 
 enum gz_err compared_suit_set(struct db *db, const struct compared_suit *s, struct bytes marks)
 {
     static const char sql[] =
         "INSERT OR REPLACE INTO compared_suit (filed_id, changes, open) VALUES (?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
     TRY(remove_loan_marks(db, s->filed_id));
     for (size_t at = 0; at + HASH_SIZE <= marks.n; at += HASH_SIZE)
         TRY(add_loan_mark(db, s->filed_id, bytes_slice(marks, at, at + HASH_SIZE)));
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, s->filed_id);
-    bind_i64(&q, s->changes);
-    bind_text(&q, s->open);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, s->filed_id, s->changes, s->open);
 }
 
 enum gz_err compared_suit_get(struct db *db, int64_t filed_id, int64_t changes, struct buf *open)
 {
-    static const char sql[] = "SELECT open FROM compared_suit WHERE filed_id = ? AND changes = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filed_id);
-    bind_i64(&q, changes);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT open FROM compared_suit WHERE filed_id = ? AND changes = ?",
+                 filed_id, changes);
     return buf_add(open, column_bytes(&q, 0));
 }
 
@@ -52,10 +35,7 @@ enum gz_err compared_suit_next(struct db *db, uint64_t *place, int64_t *filed_id
 {
     static const char sql[] =
         "SELECT id, place FROM filed WHERE place > ? AND about_id IS NULL ORDER BY place LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, *place);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, *place);
     *filed_id = column_i64(&q, 0);
     *place = column_u64(&q, 1);
     return GZ_OK;
@@ -81,22 +61,16 @@ enum gz_err compared_suit_next(struct db *db, uint64_t *place, int64_t *filed_id
 enum gz_err compared_suit_twin(struct db *db, int64_t filed_id, enum twin_side side,
                                struct suit_twin *out)
 {
-    static const char                     earlier[] = TWIN("<"), later[] = TWIN(">");
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, side == TWIN_EARLIER ? earlier : later, &q));
-    bind_i64(&q, filed_id);
-    TRY(statement_row(&q));
+    static const char earlier[] = TWIN("<"), later[] = TWIN(">");
+    DB_FIRST_ROW(q, db, side == TWIN_EARLIER ? earlier : later, filed_id);
     TRY(column_text(&q, 0, out->reference, sizeof out->reference));
     return column_text(&q, 1, out->court, sizeof out->court);
 }
 
 enum gz_err compared_suit_basis(struct db *db, int64_t filed_id, struct buf *out)
 {
-    static const char sql[] = "SELECT changes || open FROM compared_suit WHERE filed_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    struct suit_twin                      twin;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filed_id);
+    struct suit_twin twin;
+    DB_QUERY(q, db, "SELECT changes || open FROM compared_suit WHERE filed_id = ?", filed_id);
     enum gz_err e = statement_row(&q);
     if (e == GZ_OK) e = buf_add(out, column_bytes(&q, 0));
     if (e == GZ_OK) e = compared_suit_twin(db, filed_id, TWIN_EARLIER, &twin);
@@ -114,10 +88,7 @@ enum gz_err compared_suit_doubt(struct db *db, int64_t filed_id, enum twin_doubt
         " AND m.filed_id <> ?1 AND f.id = m.filed_id"
         " AND NOT EXISTS (SELECT 1 FROM loan_mark WHERE filed_id = f.id) AND" IS_PENDING SHARES(
             "1") ")";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filed_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, filed_id);
     *out = column_i64(&q, 0) == 0   ? TWIN_DOUBT_OWN
            : column_i64(&q, 1) != 0 ? TWIN_DOUBT_OTHER
                                     : TWIN_DOUBT_NONE;

@@ -4,7 +4,7 @@
 
 #include "host/turn.h"
 #include "store/court/filing_row.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 /* States 1 and 2 wait, 3 and 4 are registered. The last condition is its index's, word for word. */
 #define SELECT_ROWS                                                                                \
@@ -31,10 +31,7 @@ static struct desk_row read_desk_row(const struct statement *q)
 
 enum gz_err desk_row_get(struct db *db, int64_t id, struct desk_row *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECT_ROWS " WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, SELECT_ROWS " WHERE id = ?", id);
     *out = read_desk_row(&q);
     return GZ_OK;
 }
@@ -86,11 +83,8 @@ enum gz_err desk_index_update(struct desk_index *index, struct db *db)
     TRY(filing_row_last_place(db, &last));
     if (last < index->place) index->place = index->rows.n = 0; /* The database was set back. */
     if (last == index->place) return GZ_OK;
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, index->place);
-    for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
-        TRY(e);
+    DB_QUERY(q, db, sql, index->place);
+    DB_EACH_ROW(q) {
         struct indexed_row one = {.row = read_desk_row(&q)};
         TRY(column_text(&q, 9, one.court, sizeof one.court));
         TRY(put_indexed_row(&index->rows, &one));

@@ -1,32 +1,20 @@
 #include "store/court/desk_step.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err filed_correction_add(struct db *db, int64_t filed_id, int64_t at_ms,
                                  struct bytes sealed)
 {
-    static const char sql[] =
-        "INSERT INTO filed_correction (filed_id, at_ms, sealed) VALUES (?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, filed_id);
-    bind_i64(&q, at_ms);
-    bind_blob(&q, sealed);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO filed_correction (filed_id, at_ms, sealed) VALUES (?, ?, ?)",
+                  filed_id, at_ms, BLOB(sealed));
 }
 
 enum gz_err filed_correction_list(struct db *db, int64_t filed_id, filed_correction_visitor visit,
                                   void *ctx)
 {
-    static const char sql[] =
-        "SELECT at_ms, sealed FROM filed_correction WHERE filed_id = ? ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filed_id);
-    for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
-        TRY(e);
-        TRY(visit(ctx, column_i64(&q, 0), column_bytes(&q, 1)));
-    }
+    DB_QUERY(q, db, "SELECT at_ms, sealed FROM filed_correction WHERE filed_id = ? ORDER BY id",
+             filed_id);
+    DB_EACH_ROW(q) TRY(visit(ctx, column_i64(&q, 0), column_bytes(&q, 1)));
     return GZ_OK;
 }
 
@@ -34,14 +22,8 @@ enum gz_err filed_correction_list(struct db *db, int64_t filed_id, filed_correct
 
 enum gz_err filed_transfer_add(struct db *db, const struct filed_transfer *t)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "INSERT INTO filed_transfer (" TRANSFER_COLUMNS ") VALUES (?, ?, ?, ?)",
-                        &q));
-    bind_i64(&q, t->filed_id);
-    bind_i64(&q, t->at_ms);
-    bind_text(&q, t->from);
-    bind_text(&q, t->to);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO filed_transfer (" TRANSFER_COLUMNS ") VALUES (?, ?, ?, ?)",
+                  t->filed_id, t->at_ms, t->from, t->to);
 }
 
 static enum gz_err visit_transfers(struct statement *q, filed_transfer_visitor visit, void *ctx)
@@ -60,9 +42,7 @@ enum gz_err filed_transfer_list(struct db *db, int64_t filed_id, filed_transfer_
 {
     static const char sql[] =
         "SELECT " TRANSFER_COLUMNS " FROM filed_transfer WHERE filed_id = ? ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filed_id);
+    DB_QUERY(q, db, sql, filed_id);
     return visit_transfers(&q, visit, ctx);
 }
 
@@ -71,18 +51,14 @@ enum gz_err filed_transfer_list_from(struct db *db, struct bytes court,
 {
     static const char sql[] =
         "SELECT " TRANSFER_COLUMNS " FROM filed_transfer WHERE from_court = ? ORDER BY id DESC";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, court);
+    DB_QUERY(q, db, sql, court);
     return visit_transfers(&q, visit, ctx);
 }
 
 enum gz_err filed_transfer_list_since(struct db *db, int64_t since_ms, filed_transfer_visitor visit,
                                       void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " TRANSFER_COLUMNS " FROM filed_transfer WHERE at_ms >= ?", &q));
-    bind_i64(&q, since_ms);
+    DB_QUERY(q, db, "SELECT " TRANSFER_COLUMNS " FROM filed_transfer WHERE at_ms >= ?", since_ms);
     return visit_transfers(&q, visit, ctx);
 }
 
@@ -92,12 +68,7 @@ enum gz_err filed_reader_set(struct db *db, int64_t filed_id, struct bytes court
     static const char sql[] =
         "INSERT INTO filed_reader (filed_id, court, account) VALUES (?, ?, ?)"
         " ON CONFLICT (filed_id, court) DO UPDATE SET account = excluded.account";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, filed_id);
-    bind_text(&q, court);
-    bind_text(&q, account);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, filed_id, court, account);
 }
 
 enum gz_err filed_reader_get(struct db *db, int64_t filed_id, struct bytes court,
@@ -105,11 +76,7 @@ enum gz_err filed_reader_get(struct db *db, int64_t filed_id, struct bytes court
 {
     static const char sql[] = "SELECT a.person FROM filed_reader r JOIN account a"
                               " ON a.name = r.account WHERE r.filed_id = ? AND r.court = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filed_id);
-    bind_text(&q, court);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, filed_id, court);
     return buf_add(person, column_bytes(&q, 0));
 }
 
@@ -119,10 +86,6 @@ enum gz_err desk_step_person(struct db *db, struct bytes reference, int64_t at_m
     static const char sql[] = "SELECT person FROM audit JOIN account ON account.name = audit.who"
                               " WHERE at_ms = ? AND action IN ('court_act', 'court_told')"
                               " ORDER BY instr(detail, ? || ' ') = 1 DESC LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, at_ms);
-    bind_text(&q, reference);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, at_ms, reference);
     return buf_add(person, column_bytes(&q, 0));
 }

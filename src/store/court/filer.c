@@ -1,6 +1,7 @@
 #include "store/court/filer.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 
 static struct row_sum filer_sum(const struct filer *f)
 {
@@ -27,46 +28,31 @@ static enum gz_err read_filer(const struct statement *q, struct filer *out)
 
 enum gz_err filer_get(struct db *db, struct bytes name, struct filer *out)
 {
-    static const char sql[] = "SELECT id, name, wrapped_key, row_sum FROM filer WHERE name = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, name);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT id, name, wrapped_key, row_sum FROM filer WHERE name = ?", name);
     return read_filer(&q, out);
 }
 
 enum gz_err filer_add(struct db *db, struct filer *f)
 {
-    static const char sql[] = "INSERT INTO filer (name, wrapped_key, row_sum) VALUES (?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    struct row_sum                        sum = filer_sum(f);
-    const struct hash                     end = row_sum_end(&sum);
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(f->name));
-    bind_blob(&q, (struct bytes){f->wrapped, f->wrapped_n});
-    bind_blob(&q, BYTES_OF(end.b));
-    return statement_insert(&q, &f->id);
+    struct row_sum    sum = filer_sum(f);
+    const struct hash end = row_sum_end(&sum);
+    return DB_INSERT(&f->id, db, "INSERT INTO filer (name, wrapped_key, row_sum) VALUES (?, ?, ?)",
+                     f->name, BLOB((struct bytes){f->wrapped, f->wrapped_n}),
+                     BLOB(BYTES_OF(end.b)));
 }
 
 enum gz_err filer_set_key(struct db *db, const struct filer *f)
 {
-    static const char sql[] = "UPDATE filer SET wrapped_key = ?, row_sum = ? WHERE id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    struct row_sum                        sum = filer_sum(f);
-    const struct hash                     end = row_sum_end(&sum);
-    TRY(statement_write(db, sql, &q));
-    bind_blob(&q, (struct bytes){f->wrapped, f->wrapped_n});
-    bind_blob(&q, BYTES_OF(end.b));
-    bind_i64(&q, f->id);
-    return statement_run(&q, NULL);
+    struct row_sum    sum = filer_sum(f);
+    const struct hash end = row_sum_end(&sum);
+    return DB_RUN(db, "UPDATE filer SET wrapped_key = ?, row_sum = ? WHERE id = ?",
+                  BLOB((struct bytes){f->wrapped, f->wrapped_n}), BLOB(BYTES_OF(end.b)), f->id);
 }
 
 enum gz_err filer_list(struct db *db, filer_visitor visit, void *ctx)
 {
-    static const char sql[] = "SELECT id, name, wrapped_key, row_sum FROM filer ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT id, name, wrapped_key, row_sum FROM filer ORDER BY id");
     while ((e = statement_row(&q)) == GZ_OK) {
         struct filer f;
         TRY(read_filer(&q, &f));

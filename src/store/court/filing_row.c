@@ -1,6 +1,7 @@
 #include "store/court/filing_row.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 
 #define COLUMNS                                                                                    \
     "id, filer_id, coalesce(about_id, 0), reference, kind, court, receipt_id, sm3, state,"         \
@@ -64,9 +65,7 @@ static enum gz_err read_row(const struct statement *q, struct filing_row *out)
 
 enum gz_err filing_row_last_place(struct db *db, uint64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT coalesce(max(place), 0) FROM filed", &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT coalesce(max(place), 0) FROM filed");
     *out = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -82,13 +81,8 @@ static enum gz_err take_place(struct db *db, struct filing_row *f)
 
 static void bind_changing(struct statement *q, const struct filing_row *f, const struct hash *sum)
 {
-    bind_text(q, bytes_str(f->court));
-    bind_i64(q, f->state);
-    bind_u64(q, f->version);
-    bind_u64(q, f->place);
-    bind_i64(q, f->accept_by);
-    bind_text(q, buf_bytes(&f->status));
-    bind_blob(q, BYTES_OF(sum->b));
+    DB_BIND(q, f->court, f->state, f->version, f->place, f->accept_by, buf_bytes(&f->status),
+            BLOB(BYTES_OF(sum->b)));
 }
 
 enum gz_err filing_row_add(struct db *db, struct filing_row *f, struct bytes line)
@@ -106,12 +100,8 @@ enum gz_err filing_row_add(struct db *db, struct filing_row *f, struct bytes lin
     bind_i64(&q, f->filer_id);
     if (f->about_id == 0) bind_null(&q);
     else bind_i64(&q, f->about_id);
-    bind_text(&q, bytes_str(f->reference));
-    bind_text(&q, bytes_str(f->kind));
-    bind_text(&q, bytes_str(f->receipt_id));
-    bind_blob(&q, BYTES_OF(f->sm3.b));
-    bind_i64(&q, f->received_ms);
-    bind_blob(&q, line);
+    DB_BIND(&q, f->reference, f->kind, f->receipt_id, BLOB(BYTES_OF(f->sm3.b)), f->received_ms,
+            BLOB(line));
     return statement_insert(&q, &f->id);
 }
 
@@ -134,42 +124,28 @@ enum gz_err filing_row_set(struct db *db, struct filing_row *f)
 enum gz_err filing_row_get(struct db *db, int64_t filer_id, struct bytes reference,
                            struct filing_row *out)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM filed WHERE filer_id = ? AND reference = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filer_id);
-    bind_text(&q, reference);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM filed WHERE filer_id = ? AND reference = ?",
+                 filer_id, reference);
     return read_row(&q, out);
 }
 
 enum gz_err filing_row_get_id(struct db *db, int64_t id, struct filing_row *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM filed WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM filed WHERE id = ?", id);
     return read_row(&q, out);
 }
 
 enum gz_err filing_row_get_line(struct db *db, int64_t id, struct buf *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT line FROM filed WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT line FROM filed WHERE id = ?", id);
     return buf_add(out, column_bytes(&q, 0));
 }
 
 enum gz_err filing_row_find_line(struct db *db, int64_t filer_id, const struct hash *sm3,
                                  int64_t *id)
 {
-    static const char sql[] = "SELECT id FROM filed WHERE filer_id = ? AND sm3 = ? LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filer_id);
-    bind_blob(&q, BYTES_OF(sm3->b));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT id FROM filed WHERE filer_id = ? AND sm3 = ? LIMIT 1", filer_id,
+                 BLOB(BYTES_OF(sm3->b)));
     *id = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -192,11 +168,7 @@ enum gz_err filing_row_changes(struct db *db, int64_t filer_id, uint64_t after, 
 {
     static const char sql[] = "SELECT " COLUMNS " FROM filed WHERE filer_id = ? AND place > ?"
                               " ORDER BY place LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filer_id);
-    bind_u64(&q, after);
-    bind_u64(&q, limit);
+    DB_QUERY(q, db, sql, filer_id, after, limit);
     return visit_rows(&q, visit, ctx);
 }
 
@@ -219,17 +191,13 @@ enum gz_err filing_row_referred(struct db *db, struct bytes court, filing_row_vi
     static const char sql[] =
         "SELECT " COLUMNS " FROM filed INDEXED BY filed_referred WHERE court = ?"
         " AND instr(status, '\"result\":\"referred\"') > 0";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, court);
+    DB_QUERY(q, db, sql, court);
     return visit_rows(&q, visit, ctx);
 }
 
 enum gz_err filing_row_about(struct db *db, int64_t id, filing_row_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM filed WHERE about_id = ? ORDER BY id", &q));
-    bind_i64(&q, id);
+    DB_QUERY(q, db, "SELECT " COLUMNS " FROM filed WHERE about_id = ? ORDER BY id", id);
     return visit_rows(&q, visit, ctx);
 }
 
@@ -250,18 +218,13 @@ enum gz_err filing_row_waiting(struct db *db, int64_t about_id, struct bytes kin
 enum gz_err filing_row_named(struct db *db, struct bytes reference, filing_row_visitor visit,
                              void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM filed WHERE reference = ? ORDER BY id", &q));
-    bind_text(&q, reference);
+    DB_QUERY(q, db, "SELECT " COLUMNS " FROM filed WHERE reference = ? ORDER BY id", reference);
     return visit_rows(&q, visit, ctx);
 }
 
 enum gz_err filing_row_of_receipt(struct db *db, struct bytes receipt_id, struct filing_row *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM filed WHERE receipt_id = ?", &q));
-    bind_text(&q, receipt_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM filed WHERE receipt_id = ?", receipt_id);
     return read_row(&q, out);
 }
 
@@ -273,21 +236,15 @@ enum gz_err filing_row_overdue(struct db *db, int64_t day, struct filing_row *ou
         " AND id NOT IN (SELECT filed_id FROM told_entry WHERE state = 1)"
         " AND NOT EXISTS (SELECT 1 FROM case_event e WHERE e.number IS NOT NULL"
         "  AND e.court IN (filed.court, '') AND e.receipt_id < filed.receipt_id) LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, day);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, day);
     return read_row(&q, out);
 }
 
 enum gz_err filing_row_newest(struct db *db, int64_t before_ms, struct filing_row *out)
 {
-    static const char sql[] =
-        "SELECT " COLUMNS " FROM filed WHERE received_ms < ? ORDER BY id DESC LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, before_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db,
+                 "SELECT " COLUMNS " FROM filed WHERE received_ms < ? ORDER BY id DESC LIMIT 1",
+                 before_ms);
     return read_row(&q, out);
 }
 
@@ -297,9 +254,6 @@ enum gz_err filing_row_pending(struct db *db, int64_t after, struct filing_row *
     static const char sql[] =
         "SELECT " COLUMNS " FROM filed WHERE instr(status, '\"result\":\"pending\"') > 0 AND id > ?"
         " ORDER BY id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, after);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, after);
     return read_row(&q, out);
 }

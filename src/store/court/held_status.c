@@ -1,6 +1,6 @@
 #include "store/court/held_status.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err held_status_set(struct db *db, int64_t filer_id, struct bytes reference,
                             int64_t upload_id)
@@ -8,23 +8,14 @@ enum gz_err held_status_set(struct db *db, int64_t filer_id, struct bytes refere
     static const char sql[] =
         "INSERT INTO held_status (filer_id, reference, upload_id) VALUES (?, ?, ?)"
         " ON CONFLICT (filer_id, reference) DO UPDATE SET upload_id = excluded.upload_id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, filer_id);
-    bind_text(&q, reference);
-    bind_i64(&q, upload_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, filer_id, reference, upload_id);
 }
 
 static enum gz_err get_upload_id(struct db *db, int64_t filer_id, struct bytes reference,
                                  int64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT upload_id FROM held_status WHERE filer_id = ? AND reference = ?",
-                       &q));
-    bind_i64(&q, filer_id);
-    bind_text(&q, reference);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT upload_id FROM held_status WHERE filer_id = ? AND reference = ?",
+                 filer_id, reference);
     *out = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -39,9 +30,6 @@ enum gz_err held_status_get(struct db *db, int64_t filer_id, struct bytes refere
 
 enum gz_err held_status_end(struct db *db, int64_t filer_id, struct bytes reference)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM held_status WHERE filer_id = ? AND reference = ?", &q));
-    bind_i64(&q, filer_id);
-    bind_text(&q, reference);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM held_status WHERE filer_id = ? AND reference = ?", filer_id,
+                  reference);
 }

@@ -1,27 +1,18 @@
 #include "store/court/suit_mark.h"
 
 #include "litigation/court_state.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static enum gz_err add_mark(struct db *db, int64_t filed_id, const struct suit_mark *m)
 {
     static const char sql[] = "INSERT INTO suit_mark (hash, role, filed_id) VALUES (?, ?, ?)"
                               " ON CONFLICT DO NOTHING";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_blob(&q, BYTES_OF(m->hash));
-    bind_i64(&q, m->role);
-    bind_i64(&q, filed_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, BLOB(BYTES_OF(m->hash)), m->role, filed_id);
 }
 
 static enum gz_err remove_marks(struct db *db, int64_t filed_id, enum suit_mark_role role)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM suit_mark WHERE filed_id = ? AND role = ?", &q));
-    bind_i64(&q, filed_id);
-    bind_i64(&q, role);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM suit_mark WHERE filed_id = ? AND role = ?", filed_id, role);
 }
 
 enum gz_err suit_mark_set(struct db *db, int64_t filed_id, enum suit_mark_role role,
@@ -37,16 +28,11 @@ enum gz_err suit_mark_set(struct db *db, int64_t filed_id, enum suit_mark_role r
 static enum gz_err has_any(struct db *db, int64_t filed_id, enum suit_mark_role role,
                            const struct suit_mark *marks, size_t n, bool *has)
 {
-    static const char sql[] =
-        "SELECT 1 FROM suit_mark WHERE hash = ? AND role = ? AND filed_id = ?";
     *has = false;
     for (size_t i = 0; i < n && !*has; i++) {
-        DEFER(statement_end) struct statement q = {0};
         if (marks[i].role != role) continue;
-        TRY(statement_read(db, sql, &q));
-        bind_blob(&q, BYTES_OF(marks[i].hash));
-        bind_i64(&q, role);
-        bind_i64(&q, filed_id);
+        DB_QUERY(q, db, "SELECT 1 FROM suit_mark WHERE hash = ? AND role = ? AND filed_id = ?",
+                 BLOB(BYTES_OF(marks[i].hash)), role, filed_id);
         const enum gz_err e = statement_row(&q);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         *has = e == GZ_OK;
@@ -69,11 +55,9 @@ enum gz_err suit_mark_find(struct db *db, const struct suit_mark *marks, size_t 
         " f.id = m.filed_id WHERE m.hash = ? AND m.role = 0 AND" SUIT_NOT_DISMISSED;
     *found = false;
     for (size_t i = 0; i < n; i++) {
-        DEFER(statement_end) struct statement q = {0};
-        enum gz_err                           e;
+        enum gz_err e;
         if (marks[i].role != MARK_SUBJECT) continue;
-        TRY(statement_read(db, sql, &q));
-        bind_blob(&q, BYTES_OF(marks[i].hash));
+        DB_QUERY(q, db, sql, BLOB(BYTES_OF(marks[i].hash)));
         while ((e = statement_row(&q)) == GZ_OK) {
             if (!court_state_is_pending((enum court_state)column_i64(&q, 1))) continue;
             TRY(is_same(db, column_i64(&q, 0), marks, n, found));

@@ -1,6 +1,6 @@
 #include "store/court/told_entry.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 void told_entry_fini(struct told_entry *t)
 {
@@ -11,13 +11,7 @@ enum gz_err told_entry_add(struct db *db, const struct told_entry *t)
 {
     static const char sql[] = "INSERT INTO told_entry (filed_id, sm3, told, state)"
                               " VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, t->filed_id);
-    bind_blob(&q, BYTES_OF(t->sm3.b));
-    bind_text(&q, buf_bytes(&t->told));
-    bind_i64(&q, TOLD_WAITS);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, t->filed_id, BLOB(BYTES_OF(t->sm3.b)), buf_bytes(&t->told), TOLD_WAITS);
 }
 
 /* The conditions on state are the index's, word for word. */
@@ -25,11 +19,7 @@ enum gz_err told_entry_next(struct db *db, int64_t filed_id, int64_t after, stru
 {
     static const char sql[] = "SELECT id, sm3, told FROM told_entry WHERE state = 1"
                               " AND filed_id = ? AND id > ? ORDER BY id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filed_id);
-    bind_i64(&q, after);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, filed_id, after);
     out->id = column_i64(&q, 0);
     out->filed_id = filed_id;
     out->told.n = 0;
@@ -39,11 +29,7 @@ enum gz_err told_entry_next(struct db *db, int64_t filed_id, int64_t after, stru
 
 enum gz_err told_entry_settle(struct db *db, int64_t id, enum told_state state)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE told_entry SET state = ? WHERE id = ?", &q));
-    bind_i64(&q, state);
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE told_entry SET state = ? WHERE id = ?", state, id);
 }
 
 enum gz_err told_entry_filings(struct db *db, struct bytes court, filing_row_visitor visit,
@@ -52,10 +38,8 @@ enum gz_err told_entry_filings(struct db *db, struct bytes court, filing_row_vis
     static const char sql[] = "SELECT f.id FROM (SELECT DISTINCT filed_id FROM told_entry"
                               " WHERE state = 1) t JOIN filed f ON f.id = t.filed_id"
                               " WHERE f.court = ? ORDER BY f.id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, court);
+    enum gz_err       e;
+    DB_QUERY(q, db, sql, court);
     while ((e = statement_row(&q)) == GZ_OK) {
         DEFER(filing_row_fini) struct filing_row f = {0};
         TRY(filing_row_get_id(db, column_i64(&q, 0), &f));

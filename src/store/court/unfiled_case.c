@@ -1,6 +1,6 @@
 #include "store/court/unfiled_case.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define SELECT_CASES "SELECT seq, receipt_id, number, day FROM case_event WHERE number IS NOT NULL"
 /* A number that does not say its court may be of any. */
@@ -22,9 +22,7 @@ static enum gz_err visit_cases(struct statement *q, unfiled_case_visitor visit, 
 enum gz_err unfiled_case_each(struct db *db, struct bytes court, unfiled_case_visitor visit,
                               void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECT_CASES OF_COURT " ORDER BY seq", &q));
-    bind_text(&q, court);
+    DB_QUERY(q, db, SELECT_CASES OF_COURT " ORDER BY seq", court);
     return visit_cases(&q, visit, ctx);
 }
 
@@ -32,27 +30,19 @@ enum gz_err unfiled_case_each(struct db *db, struct bytes court, unfiled_case_vi
 enum gz_err unfiled_case_like(struct db *db, const struct filing_row *suit,
                               unfiled_case_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECT_CASES OF_COURT " AND receipt_id < ? ORDER BY seq", &q));
-    bind_text(&q, bytes_str(suit->court));
-    bind_text(&q, bytes_str(suit->receipt_id));
+    DB_QUERY(q, db, SELECT_CASES OF_COURT " AND receipt_id < ? ORDER BY seq", suit->court,
+             suit->receipt_id);
     return visit_cases(&q, visit, ctx);
 }
 
 static enum gz_err settle_number(struct db *db, const struct unfiled_case *c)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE case_event SET number = NULL WHERE receipt_id = ?", &q));
-    bind_text(&q, bytes_str(c->receipt_id));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE case_event SET number = NULL WHERE receipt_id = ?", c->receipt_id);
 }
 
 enum gz_err unfiled_case_adopt(struct db *db, const struct unfiled_case *c, int64_t filed_id)
 {
-    DEFER(statement_end) struct statement q = {0};
     TRY(settle_number(db, c));
-    TRY(statement_write(db, "INSERT INTO adopted_case (receipt_id, filed_id) VALUES (?, ?)", &q));
-    bind_text(&q, bytes_str(c->receipt_id));
-    bind_i64(&q, filed_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO adopted_case (receipt_id, filed_id) VALUES (?, ?)",
+                  c->receipt_id, filed_id);
 }

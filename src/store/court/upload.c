@@ -1,6 +1,6 @@
 #include "store/court/upload.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define COLUMNS                                                                                    \
     "id, filer_id, sm3, sha256, size, received, media_type, coalesce(blob, ''), touched_ms"
@@ -22,21 +22,14 @@ static enum gz_err read_upload(const struct statement *q, struct upload *out)
 
 enum gz_err upload_get(struct db *db, int64_t filer_id, const struct hash *sm3, struct upload *out)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM upload WHERE filer_id = ? AND sm3 = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filer_id);
-    bind_blob(&q, BYTES_OF(sm3->b));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM upload WHERE filer_id = ? AND sm3 = ?", filer_id,
+                 BLOB(BYTES_OF(sm3->b)));
     return read_upload(&q, out);
 }
 
 enum gz_err upload_get_id(struct db *db, int64_t id, struct upload *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM upload WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM upload WHERE id = ?", id);
     return read_upload(&q, out);
 }
 
@@ -49,11 +42,7 @@ enum gz_err upload_of_filing(struct db *db, int64_t filed_id, const struct hash 
         " AND filer_id = (SELECT filer_id FROM filed WHERE id = ?2)"
         " AND EXISTS (SELECT 1 FROM filed f CROSS JOIN filed_upload u"
         "  WHERE (f.id = ?2 OR f.about_id = ?2) AND u.upload_id = upload.id AND u.filed_id = f.id)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, BYTES_OF(sm3->b));
-    bind_i64(&q, filed_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, BLOB(BYTES_OF(sm3->b)), filed_id);
     return read_upload(&q, out);
 }
 
@@ -67,12 +56,8 @@ enum gz_err upload_put(struct db *db, struct upload *u)
         " RETURNING id";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_i64(&q, u->filer_id);
-    bind_blob(&q, BYTES_OF(u->sm3.b));
-    bind_blob(&q, BYTES_OF(u->sha256.b));
-    bind_u64(&q, u->size);
-    bind_u64(&q, u->received);
-    bind_text(&q, bytes_str(u->media_type));
+    DB_BIND(&q, u->filer_id, BLOB(BYTES_OF(u->sm3.b)), BLOB(BYTES_OF(u->sha256.b)), u->size,
+            u->received, u->media_type);
     if (upload_is_whole(u)) bind_text(&q, bytes_str(u->blob));
     else bind_null(&q);
     bind_i64(&q, u->touched_ms);
@@ -86,18 +71,12 @@ enum gz_err upload_keep(struct db *db, int64_t upload_id, int64_t filed_id)
 {
     static const char sql[] = "INSERT INTO filed_upload (upload_id, filed_id) VALUES (?, ?)"
                               " ON CONFLICT DO NOTHING";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, upload_id);
-    bind_i64(&q, filed_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, upload_id, filed_id);
 }
 
 enum gz_err upload_holds_blob(struct db *db, const char *blob, bool *holds)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT 1 FROM upload WHERE blob = ?", &q));
-    bind_text(&q, bytes_str(blob));
+    DB_QUERY(q, db, "SELECT 1 FROM upload WHERE blob = ?", blob);
     const enum gz_err e = statement_row(&q);
     *holds = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -108,18 +87,12 @@ static enum gz_err find_old(struct db *db, int64_t before_ms, struct upload *out
     static const char sql[] = "SELECT " COLUMNS " FROM upload WHERE touched_ms < ? AND NOT EXISTS"
                               " (SELECT 1 FROM filed_upload f WHERE f.upload_id = upload.id)"
                               " LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, before_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, before_ms);
     return read_upload(&q, out);
 }
 
 enum gz_err upload_expire(struct db *db, int64_t before_ms, struct upload *out)
 {
-    DEFER(statement_end) struct statement q = {0};
     TRY(find_old(db, before_ms, out));
-    TRY(statement_write(db, "DELETE FROM upload WHERE id = ?", &q));
-    bind_i64(&q, out->id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM upload WHERE id = ?", out->id);
 }

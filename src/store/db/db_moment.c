@@ -5,7 +5,7 @@
 
 #include "host/file.h"
 #include "host/host.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum { PATH_SIZE = 4096, STEP_PAGES = 256 };
 
@@ -42,9 +42,7 @@ static struct db *connection_of(struct db *moment, enum db_part part)
 
 static enum gz_err read_pragma(struct db *db, const char *sql, uint64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *out = column_u64(&q, 0);
     return GZ_OK;
 }

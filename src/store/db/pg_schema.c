@@ -4,6 +4,7 @@
 #include "store/db/migration.h"
 #include "store/db/pg_definition.h"
 #include "store/db/pg_link.h"
+#include "store/db/sql.h"
 
 static const char foundation[] =
     "CREATE SCHEMA guzheng; CREATE SCHEMA business; CREATE SCHEMA identity;"
@@ -84,9 +85,8 @@ static enum gz_err write_script(struct db *model, struct buf *script)
 {
     static const char sql[] = "SELECT sql, name, type = 'table' FROM sqlite_schema"
                               " WHERE sql IS NOT NULL ORDER BY 3 DESC, rowid";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(model, sql, &q));
+    enum gz_err       e;
+    DB_QUERY(q, model, sql);
     while ((e = statement_row(&q)) == GZ_OK) {
         TRY(buf_add(script, column_bytes(&q, 0)));
         TRY(buf_add_byte(script, ';'));

@@ -8,7 +8,7 @@
 
 #include "host/file.h"
 #include "host/host.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum {
     LOG_HEAD_SIZE = 32,
@@ -64,10 +64,8 @@ enum gz_err wal_stamp_take(const char *database, struct wal_stamp *out)
 
 static enum gz_err open_tail_file(struct tail_file *f)
 {
-    DEFER(statement_end) struct statement q = {0};
-    sqlite3                              *c = f->db->c;
-    TRY(statement_read(f->db, "PRAGMA page_size", &q));
-    TRY(statement_row(&q));
+    sqlite3 *c = f->db->c;
+    DB_FIRST_ROW(q, f->db, "PRAGMA page_size");
     f->page_size = (size_t)column_u64(&q, 0);
     TRY(db_error(f->db, sqlite3_file_control(c, "main", SQLITE_FCNTL_FILE_POINTER, &f->file)));
     return file_open(sqlite3_filename_wal(sqlite3_db_filename(c, "main")), O_RDONLY, 0, &f->log);
@@ -138,9 +136,7 @@ enum gz_err wal_tail_progress(struct wal_tail *t, struct wal_progress *out)
 {
     static const char sql[] = "SELECT (SELECT coalesce(max(id), 0) FROM record),"
                               " (SELECT coalesce(max(id), 0) FROM audit)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(t->files[0].db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, t->files[0].db, sql);
     *out = (struct wal_progress){column_u64(&q, 0), column_u64(&q, 1)};
     return GZ_OK;
 }

@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 const char *delivery_door_name(enum delivery_door d)
 {
@@ -61,12 +61,7 @@ static enum gz_err read_row(const struct statement *q, struct delivery *out)
 /* What delivery_set changes too, in this order. */
 static void bind_course(struct statement *q, const struct delivery *d)
 {
-    bind_i64(q, d->state);
-    bind_i64(q, d->ended_ms);
-    bind_text(q, bytes_str(d->folder));
-    bind_u64(q, d->file);
-    bind_u64(q, d->lines);
-    bind_text(q, bytes_str(d->reason));
+    DB_BIND(q, d->state, d->ended_ms, d->folder, d->file, d->lines, d->reason);
     if (d->batch.id == 0) bind_null(q);
     else bind_i64(q, d->batch.id);
 }
@@ -79,11 +74,7 @@ enum gz_err delivery_add(struct db *db, struct delivery *d)
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_course(&q, d);
-    bind_text(&q, bytes_str(d->name));
-    bind_i64(&q, d->door);
-    bind_text(&q, bytes_str(d->person));
-    bind_i64(&q, d->given_ms);
-    bind_i64(&q, d->mends);
+    DB_BIND(&q, d->name, d->door, d->person, d->given_ms, d->mends);
     return statement_insert(&q, &d->id);
 }
 
@@ -102,10 +93,7 @@ enum gz_err delivery_set(struct db *db, const struct delivery *d)
 
 enum gz_err delivery_get(struct db *db, int64_t id, struct delivery *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECT " WHERE d.id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, SELECT " WHERE d.id = ?", id);
     return read_row(&q, out);
 }
 
@@ -122,20 +110,14 @@ enum gz_err delivery_origin(struct db *db, const struct delivery *d, struct deli
 
 enum gz_err delivery_next(struct db *db, struct delivery *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECT " WHERE d.state <= 2 AND d.state = 1 ORDER BY d.id LIMIT 1", &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, SELECT " WHERE d.state <= 2 AND d.state = 1 ORDER BY d.id LIMIT 1");
     return read_row(&q, out);
 }
 
 enum gz_err delivery_is_open(struct db *db, int64_t before_ms, bool *out)
 {
-    static const char sql[] =
-        "SELECT EXISTS (SELECT 1 FROM delivery WHERE state <= 2 AND given_ms < ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, before_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT EXISTS (SELECT 1 FROM delivery WHERE state <= 2 AND given_ms < ?)",
+                 before_ms);
     *out = column_i64(&q, 0) != 0;
     return GZ_OK;
 }
@@ -145,10 +127,7 @@ enum gz_err delivery_next_of_folder(struct db *db, int64_t after, struct deliver
     static const char sql[] =
         SELECT " WHERE d.id IN (SELECT min(id) FROM delivery WHERE state <= 2 GROUP BY folder)"
                " AND d.state = 1 AND +d.id > ? ORDER BY d.id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, after);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, after);
     return read_row(&q, out);
 }
 
@@ -159,12 +138,8 @@ enum gz_err delivery_list(struct db *db, struct bytes folder, int64_t before,
 {
     static const char sql[] = SELECT " WHERE d.id < ? AND substr(d.folder, 1, ?) = ?"
                                      " ORDER BY d.id DESC LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, before == 0 ? INT64_MAX : before);
-    bind_i64(&q, (int64_t)folder.n);
-    bind_text(&q, folder);
-    bind_i64(&q, DELIVERY_PAGE);
+    DB_QUERY(q, db, sql, before == 0 ? INT64_MAX : before, (int64_t)folder.n, folder,
+             DELIVERY_PAGE);
     for (;;) {
         struct delivery   d;
         const enum gz_err e = statement_row(&q);
@@ -177,9 +152,7 @@ enum gz_err delivery_list(struct db *db, struct bytes folder, int64_t before,
 
 static enum gz_err find_folder(struct db *db, const char *sql, struct bytes folder, bool *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, folder);
+    DB_QUERY(q, db, sql, folder);
     const enum gz_err e = statement_row(&q);
     *out = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -200,9 +173,7 @@ enum gz_err delivery_recover(struct db *db)
 {
     static const char sql[] = "UPDATE delivery SET state = CASE door WHEN 3 THEN 1 ELSE 6 END"
                               " WHERE state <= 2 AND state = 2";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql);
 }
 
 /* outbox and place have one row for a run of records whose numbers follow one another: those of the
@@ -216,10 +187,7 @@ enum gz_err delivery_count_unpublished(struct db *db, int64_t batch_id, uint64_t
         "  FROM u, place WHERE log_index > u.size - 4096 AND log_index + count > u.size)"
         " SELECT count(*) FROM run JOIN record r ON r.id BETWEEN run.a AND run.z"
         " WHERE +r.batch_id = ?"; /* without the sign SQLite builds an index of all records first */
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, batch_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, batch_id);
     *n = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -231,14 +199,8 @@ enum gz_err delivery_add_report(struct db *db, const struct delivery_report *r)
     static const char sql[] =
         "INSERT OR REPLACE INTO delivery_report (delivery_id, until_ms, wrapped_key, text, file)"
         " VALUES (?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, r->delivery_id);
-    bind_i64(&q, r->until_ms);
-    bind_blob(&q, r->wrapped_key);
-    bind_blob(&q, r->text);
-    bind_blob(&q, r->file);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, r->delivery_id, r->until_ms, BLOB(r->wrapped_key), BLOB(r->text),
+                  BLOB(r->file));
 }
 
 enum gz_err delivery_get_report(struct db *db, int64_t id, struct delivery_report *out,
@@ -247,10 +209,7 @@ enum gz_err delivery_get_report(struct db *db, int64_t id, struct delivery_repor
 {
     static const char sql[] =
         "SELECT until_ms, wrapped_key, text, file FROM delivery_report WHERE delivery_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, id);
     const struct bytes wrapped = column_bytes(&q, 1);
     if (wrapped.n > DELIVERY_KEY_MAX) return GZ_CORRUPT;
     memcpy(wrapped_key, wrapped.p, wrapped.n);
@@ -263,8 +222,5 @@ enum gz_err delivery_get_report(struct db *db, int64_t id, struct delivery_repor
 
 enum gz_err delivery_forget_reports(struct db *db, int64_t now_ms)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM delivery_report WHERE until_ms <= ?", &q));
-    bind_i64(&q, now_ms);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM delivery_report WHERE until_ms <= ?", now_ms);
 }

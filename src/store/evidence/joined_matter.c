@@ -1,6 +1,7 @@
 #include "store/evidence/joined_matter.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 #define JOINED "SELECT matter_id, loan_id, joined_size, row_sum FROM joined_matter WHERE "
@@ -18,11 +19,8 @@ static struct row_sum joined_sum(int64_t matter_id, struct joined_loan loan)
 /* Any row of a loan says the same of it. */
 enum gz_err joined_matter_get(struct db *db, int64_t matter_id, struct joined_loan *out)
 {
-    static const char sql[] = JOINED "matter_id = ?1 UNION ALL " JOINED "loan_id = ?1 LIMIT 1";
 
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
+    DB_QUERY(q, db, JOINED "matter_id = ?1 UNION ALL " JOINED "loan_id = ?1 LIMIT 1", matter_id);
     const enum gz_err e = statement_row(&q);
     if (e == GZ_MISSING) *out = (struct joined_loan){.id = matter_id};
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
@@ -45,22 +43,14 @@ enum gz_err joined_matter_next(struct db *db, int64_t loan_id, int64_t *matter_i
 {
     static const char sql[] =
         "SELECT id FROM matter WHERE id IN " MATTERS_OF("?1") " AND +id > ?2 ORDER BY +id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, loan_id);
-    bind_i64(&q, *matter_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, loan_id, *matter_id);
     *matter_id = column_i64(&q, 0);
     return GZ_OK;
 }
 
 static enum gz_err count_both(struct db *db, int64_t loan_id, int64_t other_id, uint64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), &q));
-    bind_i64(&q, loan_id);
-    bind_i64(&q, other_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), loan_id, other_id);
     *out = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -72,15 +62,9 @@ static enum gz_err put_joined(struct db *db, int64_t matter_id, struct joined_lo
                               " ON CONFLICT (matter_id) DO UPDATE SET loan_id = excluded.loan_id,"
                               " joined_size = excluded.joined_size, row_sum = excluded.row_sum";
 
-    const struct row_sum                  sum = joined_sum(matter_id, loan);
-    const struct hash                     digest = row_sum_end(&sum);
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, matter_id);
-    bind_i64(&q, loan.id);
-    bind_u64(&q, loan.joined_size);
-    bind_blob(&q, BYTES_OF(digest.b));
-    return statement_run(&q, NULL);
+    const struct row_sum sum = joined_sum(matter_id, loan);
+    const struct hash    digest = row_sum_end(&sum);
+    return DB_RUN(db, sql, matter_id, loan.id, loan.joined_size, BLOB(BYTES_OF(digest.b)));
 }
 
 static enum gz_err put_matters_of(struct db *db, int64_t from_id, struct joined_loan loan)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 static struct row_sum name_sum(const struct loan_name *name)
@@ -18,12 +19,8 @@ static struct row_sum name_sum(const struct loan_name *name)
 
 enum gz_err loan_name_get(struct db *db, const uint8_t folded[HASH_SIZE], struct loan_name *out)
 {
-    static const char sql[] =
-        "SELECT matter_id, typed, parts, row_sum FROM loan_name WHERE folded = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, (struct bytes){folded, HASH_SIZE});
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT matter_id, typed, parts, row_sum FROM loan_name WHERE folded = ?",
+                 BLOB((struct bytes){folded, HASH_SIZE}));
     struct loan_name name = {
         .matter_id = column_i64(&q, 0), .typed = column_i64(&q, 1), .parts = column_i64(&q, 2)};
     memcpy(name.folded, folded, HASH_SIZE);
@@ -37,16 +34,10 @@ enum gz_err loan_name_add(struct db *db, const struct loan_name *name)
 {
     static const char sql[] =
         "INSERT INTO loan_name (folded, matter_id, typed, parts, row_sum) VALUES (?, ?, ?, ?, ?)";
-    const struct row_sum                  sum = name_sum(name);
-    const struct hash                     digest = row_sum_end(&sum);
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_blob(&q, BYTES_OF(name->folded));
-    bind_i64(&q, name->matter_id);
-    bind_i64(&q, name->typed);
-    bind_i64(&q, name->parts);
-    bind_blob(&q, BYTES_OF(digest.b));
-    return statement_run(&q, NULL);
+    const struct row_sum sum = name_sum(name);
+    const struct hash    digest = row_sum_end(&sum);
+    return DB_RUN(db, sql, BLOB(BYTES_OF(name->folded)), name->matter_id, name->typed, name->parts,
+                  BLOB(BYTES_OF(digest.b)));
 }
 
 enum gz_err loan_name_alike(struct db *db, const struct loan_name *name, int64_t *loan_id)
@@ -57,11 +48,7 @@ enum gz_err loan_name_alike(struct db *db, const struct loan_name *name, int64_t
         " ON r.kind = 'loan.contract' AND r.matter_id = " LOAN_OF("n.matter_id")
         " WHERE n.parts = ? AND n.folded <> ? LIMIT 1";
     // clang-format on
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, name->parts);
-    bind_blob(&q, BYTES_OF(name->folded));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, name->parts, BLOB(BYTES_OF(name->folded)));
     *loan_id = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -70,9 +57,7 @@ enum gz_err loan_name_alike(struct db *db, const struct loan_name *name, int64_t
 
 enum gz_err matter_feed_get(struct db *db, struct matter_feed *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT after_matter, last_matter FROM matter_feed", &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT after_matter, last_matter FROM matter_feed");
     *out = (struct matter_feed){column_i64(&q, 0), column_i64(&q, 1)};
     return GZ_OK;
 }
@@ -83,9 +68,7 @@ enum gz_err matter_feed_next(struct db *db, int64_t *matter_id, int64_t *record_
         "SELECT matter_id, id FROM record WHERE matter_id > (SELECT after_matter FROM matter_feed)"
         " AND matter_id <= (SELECT last_matter FROM matter_feed) AND seq = 1"
         " ORDER BY matter_id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *matter_id = column_i64(&q, 0);
     *record_id = column_i64(&q, 1);
     return GZ_OK;
@@ -93,8 +76,5 @@ enum gz_err matter_feed_next(struct db *db, int64_t *matter_id, int64_t *record_
 
 enum gz_err matter_feed_set(struct db *db, int64_t matter_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE matter_feed SET after_matter = ?", &q));
-    bind_i64(&q, matter_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE matter_feed SET after_matter = ?", matter_id);
 }

@@ -1,4 +1,5 @@
 /* After two histories of the log: what had a place in the one that is given up waits again. */
+#include "store/db/sql.h"
 #include "store/evidence/outbox_inside.h"
 
 /* Rows of place that have an index from ?1 on. */
@@ -6,21 +7,14 @@
 
 static enum gz_err run_from(struct db *db, const char *sql, uint64_t from)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_u64(&q, from);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, from);
 }
 
 /* GZ_MISSING: none of the submissions from seq on has an answer. */
 static enum gz_err find_first_index(struct db *db, uint64_t seq, uint64_t *index)
 {
-    static const char sql[] =
-        "SELECT log_index FROM submission_answer WHERE seq >= ? ORDER BY seq LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, seq);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(
+        q, db, "SELECT log_index FROM submission_answer WHERE seq >= ? ORDER BY seq LIMIT 1", seq);
     *index = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -29,24 +23,17 @@ static enum gz_err wait_again(struct db *db, int64_t record_id)
 {
     static const char sql[] =
         "DELETE FROM fingerprint WHERE part = ?2 >> 16 AND front = ?1 AND record_id = ?2";
-    DEFER(statement_end) struct statement q = {0};
-    struct record                         head = {0};
+    struct record head = {0};
     TRY(record_get_head(db, record_id, &head));
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, fingerprint_front(head.fingerprint.b));
-    bind_i64(&q, record_id);
-    TRY(statement_run(&q, NULL));
+    TRY(DB_RUN(db, sql, fingerprint_front(head.fingerprint.b), record_id));
     return outbox_add(db, record_id, head.fingerprint);
 }
 
 /* Rows of place that an upgrade has joined may begin before the index. */
 static enum gz_err leave_places(struct db *db, uint64_t index, uint64_t *records)
 {
-    static const char sql[] = "SELECT record_id, count, log_index FROM place" REACHING;
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, index);
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT record_id, count, log_index FROM place" REACHING, index);
     while ((e = statement_row(&q)) == GZ_OK) {
         const uint64_t count = column_u64(&q, 1), first = column_u64(&q, 2);
         for (uint64_t i = first < index ? index - first : 0; i < count; i++, (*records)++)
@@ -75,10 +62,7 @@ enum gz_err outbox_carry(struct db *db, const struct outbox_submission *s)
 
 enum gz_err outbox_is_carried(struct db *db, uint64_t seq, bool *is_carried)
 {
-    static const char sql[] = "SELECT 1 FROM submission WHERE seq = ? AND records = '" CARRIED "'";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, seq);
+    DB_QUERY(q, db, "SELECT 1 FROM submission WHERE seq = ? AND records = '" CARRIED "'", seq);
     const enum gz_err e = statement_row(&q);
     *is_carried = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -86,10 +70,7 @@ enum gz_err outbox_is_carried(struct db *db, uint64_t seq, bool *is_carried)
 
 enum gz_err outbox_get_index(struct db *db, uint64_t seq, uint64_t *index)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT log_index FROM submission_answer WHERE seq = ?", &q));
-    bind_u64(&q, seq);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT log_index FROM submission_answer WHERE seq = ?", seq);
     *index = column_u64(&q, 0);
     return GZ_OK;
 }

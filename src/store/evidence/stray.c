@@ -1,6 +1,6 @@
 #include "store/evidence/stray.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 enum gz_err stray_add(struct db *db, struct bytes uuid, int64_t loan_id, enum stray_reason reason)
@@ -9,20 +9,12 @@ enum gz_err stray_add(struct db *db, struct bytes uuid, int64_t loan_id, enum st
         "INSERT OR IGNORE INTO stray (record_id, loan_id, reason) SELECT r.id, ?2, ?3 FROM record r"
         " WHERE r.uuid = ?1 AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.about = r.id)"
         " AND NOT EXISTS (SELECT 1 FROM erasure e WHERE e.matter_id = ?2)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, uuid);
-    bind_i64(&q, loan_id);
-    bind_i64(&q, reason);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, uuid, loan_id, reason);
 }
 
 static enum gz_err write_with_id(struct db *db, const char *sql, int64_t id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, id);
 }
 
 enum gz_err stray_remove_loan(struct db *db, int64_t loan_id)
@@ -39,10 +31,7 @@ enum gz_err stray_remove_noted(struct db *db, int64_t note_id)
 
 enum gz_err stray_loan_has(struct db *db, int64_t loan_id, bool *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT EXISTS (SELECT 1 FROM stray WHERE loan_id = ?)", &q));
-    bind_i64(&q, loan_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT EXISTS (SELECT 1 FROM stray WHERE loan_id = ?)", loan_id);
     *out = column_i64(&q, 0) != 0;
     return GZ_OK;
 }
@@ -54,13 +43,8 @@ enum gz_err stray_next(struct db *db, const struct stray_query *query, struct st
         " CROSS JOIN record r ON r.id = s.record_id WHERE s.record_id > ?1 AND +r.received_ms < ?2"
         " AND (?3 = 0 OR r.batch_id = ?3) AND (length(?4) = 0 OR r.source = ?4)"
         " ORDER BY s.record_id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, query->after);
-    bind_i64(&q, query->until_ms);
-    bind_i64(&q, query->batch_id);
-    bind_text(&q, query->source.n > 0 ? query->source : BYTES_LIT(""));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, query->after, query->until_ms, query->batch_id,
+                 query->source.n > 0 ? query->source : BYTES_LIT(""));
     struct stray s = {.record_id = column_i64(&q, 0),
                       .loan_id = column_i64(&q, 1),
                       .received_ms = column_i64(&q, 2),
@@ -81,10 +65,8 @@ enum gz_err stray_feed_next(struct db *db, struct unlooked_record out[STRAY_LOT]
         "SELECT r.id, " LOAN_OF("r.matter_id") ", r.received_ms, r.uuid, r.kind FROM record r"
         " WHERE r.id > (SELECT after_record FROM stray_feed) ORDER BY r.id LIMIT ?";
     // clang-format on
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, STRAY_LOT);
+    enum gz_err e;
+    DB_QUERY(q, db, sql, STRAY_LOT);
     for (*n = 0; (e = statement_row(&q)) == GZ_OK; (*n)++) {
         struct unlooked_record *r = &out[*n];
         r->id = column_i64(&q, 0);
@@ -110,11 +92,7 @@ enum gz_err stray_next_drawdown(struct db *db, int64_t loan_id, int64_t *record_
         " AND NOT EXISTS (SELECT 1 FROM correction c WHERE c.corrects = r.id)"
         " ORDER BY +r.id DESC LIMIT 1";
     // clang-format on
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, loan_id);
-    bind_i64(&q, *record_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, loan_id, *record_id);
     *record_id = column_i64(&q, 0);
     return GZ_OK;
 }

@@ -1,6 +1,6 @@
 #include "store/litigation/court_feed.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 void court_feed_fini(struct court_feed *f)
 {
@@ -9,9 +9,8 @@ void court_feed_fini(struct court_feed *f)
 
 enum gz_err court_feed_get(struct db *db, struct court_feed *out)
 {
-    DEFER(statement_end) struct statement    q = {0};
     DEFER(court_feed_fini) struct court_feed f = {0};
-    TRY(statement_read(db, "SELECT next, whole_ms, policy, read_ms FROM court_feed", &q));
+    DB_QUERY(q, db, "SELECT next, whole_ms, policy, read_ms FROM court_feed");
     const enum gz_err e = statement_row(&q);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK) {
@@ -32,11 +31,5 @@ enum gz_err court_feed_set(struct db *db, const struct court_feed *f)
                               " VALUES (1, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET"
                               " next = excluded.next, whole_ms = excluded.whole_ms,"
                               " policy = excluded.policy, read_ms = excluded.read_ms";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(f->next));
-    bind_i64(&q, f->whole_ms);
-    bind_text(&q, buf_bytes(&f->policy));
-    bind_i64(&q, f->read_ms);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, f->next, f->whole_ms, buf_bytes(&f->policy), f->read_ms);
 }

@@ -1,6 +1,7 @@
 #include "store/litigation/court_paper.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 
 void court_paper_fini(struct court_paper *p)
 {
@@ -23,17 +24,10 @@ enum gz_err court_paper_add(struct db *db, const struct court_paper *p)
 {
     static const char sql[] = "INSERT INTO court_paper (filing_id, content, slot, name, sealed,"
                               " row_sum) VALUES (?, ?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    struct row_sum                        sum = paper_sum(p);
-    const struct hash                     end = row_sum_end(&sum);
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, p->filing_id);
-    bind_blob(&q, BYTES_OF(p->content.b));
-    bind_text(&q, bytes_str(p->slot));
-    bind_text(&q, bytes_str(p->name));
-    bind_blob(&q, buf_bytes(&p->sealed));
-    bind_blob(&q, BYTES_OF(end.b));
-    return statement_run(&q, NULL);
+    struct row_sum    sum = paper_sum(p);
+    const struct hash end = row_sum_end(&sum);
+    return DB_RUN(db, sql, p->filing_id, BLOB(BYTES_OF(p->content.b)), p->slot, p->name,
+                  BLOB(buf_bytes(&p->sealed)), BLOB(BYTES_OF(end.b)));
 }
 
 static enum gz_err read_paper_head(const struct statement *q, struct court_paper *p)
@@ -55,10 +49,8 @@ enum gz_err court_paper_list(struct db *db, int64_t filing_id, court_paper_visit
 {
     static const char sql[] = "SELECT content, slot, name, sealed, row_sum FROM court_paper"
                               " WHERE filing_id = ? ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filing_id);
+    enum gz_err       e;
+    DB_QUERY(q, db, sql, filing_id);
     while ((e = statement_row(&q)) == GZ_OK) {
         DEFER(court_paper_fini) struct court_paper p = {.filing_id = filing_id};
         TRY(read_paper(&q, &p));
@@ -70,12 +62,9 @@ enum gz_err court_paper_list(struct db *db, int64_t filing_id, court_paper_visit
 enum gz_err court_paper_list_heads(struct db *db, int64_t filing_id, court_paper_visitor visit,
                                    void *ctx)
 {
-    static const char sql[] =
-        "SELECT content, slot, name FROM court_paper WHERE filing_id = ? ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filing_id);
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT content, slot, name FROM court_paper WHERE filing_id = ? ORDER BY id",
+             filing_id);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct court_paper p = {.filing_id = filing_id};
         TRY(read_paper_head(&q, &p));
@@ -89,11 +78,7 @@ enum gz_err court_paper_get(struct db *db, int64_t filing_id, struct hash conten
 {
     static const char sql[] = "SELECT content, slot, name, sealed, row_sum FROM court_paper"
                               " WHERE filing_id = ? AND content = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filing_id);
-    bind_blob(&q, BYTES_OF(content.b));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, filing_id, BLOB(BYTES_OF(content.b)));
     out->filing_id = filing_id;
     return read_paper(&q, out);
 }

@@ -1,29 +1,20 @@
 #include "store/litigation/duty.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err duty_handover_put(struct db *db, const struct duty_handover *h)
 {
     static const char sql[] = "INSERT INTO duty_handover (loan_id, code, account_id)"
                               " VALUES (?, ?, nullif(?, 0)) ON CONFLICT (loan_id, code)"
                               " DO UPDATE SET account_id = excluded.account_id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, h->loan_id);
-    bind_text(&q, bytes_str(h->code));
-    bind_i64(&q, h->account);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, h->loan_id, h->code, h->account);
 }
 
 enum gz_err duty_handover_get(struct db *db, int64_t loan_id, const char *code, int64_t *account)
 {
     static const char sql[] =
         "SELECT coalesce(account_id, 0) FROM duty_handover WHERE loan_id = ? AND code = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, loan_id);
-    bind_text(&q, bytes_str(code));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, loan_id, code);
     *account = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -32,9 +23,8 @@ enum gz_err duty_handover_list(struct db *db, struct buf *out)
 {
     static const char sql[] =
         "SELECT loan_id, code, coalesce(account_id, 0) FROM duty_handover ORDER BY loan_id, code";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
+    enum gz_err e;
+    DB_QUERY(q, db, sql);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct duty_handover h = {.loan_id = column_i64(&q, 0), .account = column_i64(&q, 2)};
         TRY(column_text(&q, 1, h.code, sizeof h.code));
@@ -45,11 +35,7 @@ enum gz_err duty_handover_list(struct db *db, struct buf *out)
 
 static void bind_look(struct statement *q, const struct duty_look *l)
 {
-    bind_i64(q, l->loan_id);
-    bind_text(q, bytes_str(l->code));
-    bind_i64(q, date_to_days(l->last));
-    bind_i64(q, l->urgency);
-    bind_i64(q, l->account);
+    DB_BIND(q, l->loan_id, l->code, date_to_days(l->last), l->urgency, l->account);
 }
 
 enum gz_err duty_look_add(struct db *db, const struct duty_look *l)

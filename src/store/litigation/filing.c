@@ -1,6 +1,7 @@
 #include "store/litigation/filing.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 
 #define COLUMNS                                                                                    \
     "id, matter_id, suit_id, reference, kind, state, version, fence_s, sent_s, tries, due_s,"      \
@@ -72,20 +73,9 @@ static enum gz_err read_filing(const struct statement *q, struct filing *out)
 static void bind_changing(struct statement *q, const struct filing *f, const struct hash *sum)
 {
     const struct filing_context *c = &f->context;
-    bind_i64(q, c->state);
-    bind_u64(q, c->version);
-    bind_i64(q, c->fence_s);
-    bind_i64(q, c->sent_s);
-    bind_i64(q, c->tries);
-    bind_i64(q, f->due_s);
-    bind_i64(q, f->filed_by);
-    bind_blob(q, BYTES_OF(f->approved.b));
-    bind_blob(q, BYTES_OF(f->line.b));
-    bind_blob(q, buf_bytes(&f->sealed));
-    bind_text(q, buf_bytes(&f->status));
-    bind_text(q, buf_bytes(&f->receipt));
-    bind_blob(q, BYTES_OF(sum->b));
-    bind_text(q, bytes_str(f->batch));
+    DB_BIND(q, c->state, c->version, c->fence_s, c->sent_s, c->tries, f->due_s, f->filed_by,
+            BLOB(BYTES_OF(f->approved.b)), BLOB(BYTES_OF(f->line.b)), BLOB(buf_bytes(&f->sealed)),
+            buf_bytes(&f->status), buf_bytes(&f->receipt), BLOB(BYTES_OF(sum->b)), f->batch);
 }
 
 enum gz_err filing_add(struct db *db, struct filing *f)
@@ -98,10 +88,7 @@ enum gz_err filing_add(struct db *db, struct filing *f)
     struct row_sum                        sum = filing_sum(f);
     const struct hash                     end = row_sum_end(&sum);
     TRY(statement_write(db, sql, &q));
-    bind_i64(&q, f->matter_id);
-    bind_i64(&q, f->suit_id);
-    bind_text(&q, bytes_str(f->reference));
-    bind_text(&q, bytes_str(f->kind));
+    DB_BIND(&q, f->matter_id, f->suit_id, f->reference, f->kind);
     bind_changing(&q, f, &end);
     return statement_insert(&q, &f->id);
 }
@@ -125,19 +112,13 @@ enum gz_err filing_set(struct db *db, const struct filing *f)
 
 enum gz_err filing_get(struct db *db, struct bytes reference, struct filing *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM filing WHERE reference = ?", &q));
-    bind_text(&q, reference);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM filing WHERE reference = ?", reference);
     return read_filing(&q, out);
 }
 
 enum gz_err filing_get_id(struct db *db, int64_t id, struct filing *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM filing WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM filing WHERE id = ?", id);
     return read_filing(&q, out);
 }
 
@@ -179,12 +160,8 @@ enum gz_err filing_in_state(struct db *db, enum filing_state s, filing_visitor v
 
 enum gz_err filing_due(struct db *db, int64_t now_s, int64_t *ids, size_t max, size_t *n)
 {
-    static const char sql[] = "SELECT id" DUE " AND due_s <= ? ORDER BY id LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e = GZ_MISSING;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, now_s);
-    bind_u64(&q, max);
+    enum gz_err e = GZ_MISSING;
+    DB_QUERY(q, db, "SELECT id" DUE " AND due_s <= ? ORDER BY id LIMIT ?", now_s, max);
     *n = 0;
     while (*n < max && (e = statement_row(&q)) == GZ_OK) ids[(*n)++] = column_i64(&q, 0);
     return e == GZ_MISSING ? GZ_OK : e;
@@ -192,10 +169,7 @@ enum gz_err filing_due(struct db *db, int64_t now_s, int64_t *ids, size_t max, s
 
 enum gz_err filing_next_due(struct db *db, int64_t *at_s)
 {
-    static const char                     sql[] = "SELECT due_s" DUE " ORDER BY due_s LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT due_s" DUE " ORDER BY due_s LIMIT 1");
     *at_s = column_i64(&q, 0);
     return GZ_OK;
 }

@@ -1,6 +1,7 @@
 #include "store/litigation/filing_file.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 
 void filing_file_fini(struct filing_file *f)
 {
@@ -24,34 +25,20 @@ enum gz_err filing_file_add(struct db *db, struct filing_file *f)
     static const char sql[] =
         "INSERT INTO filing_file (filing_id, content, size, record, sealed, uploaded_ms, row_sum)"
         " VALUES (?, ?, ?, ?, ?, 0, ?) ON CONFLICT (filing_id, content) DO NOTHING";
-    DEFER(statement_end) struct statement q = {0};
-    struct row_sum                        sum = file_sum(f);
-    const struct hash                     end = row_sum_end(&sum);
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, f->filing_id);
-    bind_blob(&q, BYTES_OF(f->content.b));
-    bind_u64(&q, f->size);
-    bind_text(&q, bytes_str(f->record));
-    bind_blob(&q, buf_bytes(&f->sealed));
-    bind_blob(&q, BYTES_OF(end.b));
-    return statement_insert(&q, &f->id);
+    struct row_sum    sum = file_sum(f);
+    const struct hash end = row_sum_end(&sum);
+    return DB_INSERT(&f->id, db, sql, f->filing_id, BLOB(BYTES_OF(f->content.b)), f->size,
+                     f->record, BLOB(buf_bytes(&f->sealed)), BLOB(BYTES_OF(end.b)));
 }
 
 static enum gz_err run_on(struct db *db, const char *sql, int64_t id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, id);
 }
 
 enum gz_err filing_file_set_uploaded(struct db *db, int64_t id, int64_t now_ms)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE filing_file SET uploaded_ms = ? WHERE id = ?", &q));
-    bind_i64(&q, now_ms);
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE filing_file SET uploaded_ms = ? WHERE id = ?", now_ms, id);
 }
 
 enum gz_err filing_file_remove_all(struct db *db, int64_t filing_id)
@@ -90,11 +77,7 @@ enum gz_err filing_file_next(struct db *db, int64_t filing_id, int64_t since_ms,
         "SELECT id, content, size, record, sealed, uploaded_ms, row_sum FROM filing_file"
         " WHERE id IN (SELECT id FROM filing_file WHERE filing_id = ? AND id > ?)"
         " AND uploaded_ms < ? ORDER BY id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filing_id);
-    bind_i64(&q, after_id);
-    bind_i64(&q, since_ms);
+    DB_QUERY(q, db, sql, filing_id, after_id, since_ms);
     return read_filing_file(&q, filing_id, out);
 }
 
@@ -103,20 +86,14 @@ enum gz_err filing_file_get(struct db *db, int64_t filing_id, struct hash conten
 {
     static const char sql[] = "SELECT id, content, size, record, sealed, uploaded_ms, row_sum"
                               " FROM filing_file WHERE filing_id = ? AND content = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filing_id);
-    bind_blob(&q, BYTES_OF(content.b));
+    DB_QUERY(q, db, sql, filing_id, BLOB(BYTES_OF(content.b)));
     return read_filing_file(&q, filing_id, out);
 }
 
 enum gz_err filing_file_was_sent(struct db *db, struct hash content, bool *was_sent)
 {
-    static const char sql[] =
-        "SELECT 1 FROM filing_file WHERE content = ? AND uploaded_ms > 0 LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, BYTES_OF(content.b));
+    DB_QUERY(q, db, "SELECT 1 FROM filing_file WHERE content = ? AND uploaded_ms > 0 LIMIT 1",
+             BLOB(BYTES_OF(content.b)));
     const enum gz_err e = statement_row(&q);
     *was_sent = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -125,12 +102,10 @@ enum gz_err filing_file_was_sent(struct db *db, struct hash content, bool *was_s
 enum gz_err filing_file_records(struct db *db, int64_t filing_id, filing_record_visitor visit,
                                 void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    struct filing_file                    f;
-    enum gz_err                           e;
-    TRY(statement_read(db, "SELECT record FROM filing_file WHERE filing_id = ? AND record <> ''",
-                       &q));
-    bind_i64(&q, filing_id);
+    struct filing_file f;
+    enum gz_err        e;
+    DB_QUERY(q, db, "SELECT record FROM filing_file WHERE filing_id = ? AND record <> ''",
+             filing_id);
     while ((e = statement_row(&q)) == GZ_OK) {
         TRY(column_text(&q, 0, f.record, sizeof f.record));
         TRY(visit(ctx, f.record));

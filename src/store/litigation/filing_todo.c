@@ -1,6 +1,6 @@
 #include "store/litigation/filing_todo.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t)
 {
@@ -8,24 +8,14 @@ enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t)
         "INSERT INTO filing_task (filing_id, code, told_ms, detail) VALUES (?, ?, ?, ?)"
         " ON CONFLICT (filing_id, code) DO UPDATE SET told_ms = excluded.told_ms,"
         " detail = excluded.detail";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, t->filing_id);
-    bind_i64(&q, t->task);
-    bind_i64(&q, t->told_ms);
-    bind_text(&q, t->detail);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, t->filing_id, t->task, t->told_ms, t->detail);
 }
 
 enum gz_err filing_todo_done(struct db *db, int64_t filing_id, enum filing_task task)
 {
-    static const char sql[] = "DELETE FROM filing_task WHERE filing_id = ? AND code = ?";
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              changed = 0;
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, filing_id);
-    bind_i64(&q, task);
-    TRY(statement_run(&q, &changed));
+    uint64_t changed = 0;
+    TRY(DB_CHANGE(&changed, db, "DELETE FROM filing_task WHERE filing_id = ? AND code = ?",
+                  filing_id, task));
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }
 
@@ -53,10 +43,8 @@ enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visit
 {
     static const char sql[] =
         "SELECT code, told_ms, detail FROM filing_task WHERE filing_id = ? ORDER BY told_ms, code";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filing_id);
+    enum gz_err e;
+    DB_QUERY(q, db, sql, filing_id);
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct filing_todo t = {.filing_id = filing_id,
                                       .task = (enum filing_task)column_i64(&q, 0),
@@ -69,11 +57,7 @@ enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visit
 
 enum gz_err filing_todo_exists(struct db *db, enum filing_task task, bool *out)
 {
-    static const char sql[] = "SELECT EXISTS (SELECT 1 FROM filing_task WHERE code = ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, task);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT EXISTS (SELECT 1 FROM filing_task WHERE code = ?)", task);
     *out = column_i64(&q, 0) != 0;
     return GZ_OK;
 }

@@ -1,6 +1,6 @@
 #include "store/litigation/found_filing.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define COLUMNS "reference, state, found_ms, due_ms, matter_id, status"
 
@@ -50,15 +50,8 @@ enum gz_err found_filing_put(struct db *db, const struct found_filing *f)
         "INSERT INTO found_filing (" COLUMNS ") VALUES (?, ?, ?, ?, nullif(?, 0), ?)"
         " ON CONFLICT (reference) DO UPDATE SET state = excluded.state, due_ms = excluded.due_ms,"
         " matter_id = excluded.matter_id, status = excluded.status";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(f->reference));
-    bind_i64(&q, f->state);
-    bind_i64(&q, f->found_ms);
-    bind_i64(&q, f->due_ms);
-    bind_i64(&q, f->matter_id);
-    bind_text(&q, buf_bytes(&f->status));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, f->reference, f->state, f->found_ms, f->due_ms, f->matter_id,
+                  buf_bytes(&f->status));
 }
 
 static enum gz_err read_found(const struct statement *q, struct found_filing *out)
@@ -78,10 +71,7 @@ static enum gz_err read_found(const struct statement *q, struct found_filing *ou
 
 enum gz_err found_filing_get(struct db *db, struct bytes reference, struct found_filing *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM found_filing WHERE reference = ?", &q));
-    bind_text(&q, reference);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM found_filing WHERE reference = ?", reference);
     return read_found(&q, out);
 }
 
@@ -89,31 +79,21 @@ enum gz_err found_filing_next(struct db *db, int64_t now_ms, struct found_filing
 {
     static const char sql[] = "SELECT " COLUMNS " FROM found_filing WHERE state NOT IN (?, ?)"
                               " AND due_ms <= ? ORDER BY due_ms, found_ms, reference LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, FOUND_TAKEN);
-    bind_i64(&q, FOUND_NOTED);
-    bind_i64(&q, now_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, FOUND_TAKEN, FOUND_NOTED, now_ms);
     return read_found(&q, out);
 }
 
 enum gz_err found_filing_call_all(struct db *db)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE found_filing SET due_ms = 0", &q));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE found_filing SET due_ms = 0");
 }
 
 enum gz_err found_filing_open(struct db *db, found_filing_visitor visit, void *ctx)
 {
     static const char sql[] = "SELECT " COLUMNS " FROM found_filing WHERE state NOT IN (?, ?)"
                               " ORDER BY found_ms, reference";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, FOUND_TAKEN);
-    bind_i64(&q, FOUND_NOTED);
+    enum gz_err       e;
+    DB_QUERY(q, db, sql, FOUND_TAKEN, FOUND_NOTED);
     while ((e = statement_row(&q)) == GZ_OK) {
         DEFER(found_filing_fini) struct found_filing f = {0};
         TRY(read_found(&q, &f));
@@ -124,11 +104,9 @@ enum gz_err found_filing_open(struct db *db, found_filing_visitor visit, void *c
 
 enum gz_err found_filing_count(struct db *db, uint64_t *open, uint64_t *foreign, uint64_t *taken)
 {
-    static const char sql[] = "SELECT state, count(*) FROM found_filing GROUP BY state";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
+    enum gz_err e;
     *open = *foreign = *taken = 0;
-    TRY(statement_read(db, sql, &q));
+    DB_QUERY(q, db, "SELECT state, count(*) FROM found_filing GROUP BY state");
     while ((e = statement_row(&q)) == GZ_OK) {
         const enum found_state state = (enum found_state)column_i64(&q, 0);
         const uint64_t         n = column_u64(&q, 1);
@@ -143,11 +121,7 @@ enum gz_err found_filing_count_settled(struct db *db, uint64_t *all, uint64_t *s
 {
     static const char sql[] =
         "SELECT count(*), count(CASE WHEN state IN (?, ?) THEN 1 END) FROM found_filing";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, FOUND_TAKEN);
-    bind_i64(&q, FOUND_NOTED);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, FOUND_TAKEN, FOUND_NOTED);
     *all = column_u64(&q, 0);
     *settled = column_u64(&q, 1);
     return GZ_OK;

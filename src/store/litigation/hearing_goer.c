@@ -1,6 +1,6 @@
 #include "store/litigation/hearing_goer.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err hearing_goer_put(struct db *db, int64_t loan_id, const char *suit,
                              const struct hearing_goer *g)
@@ -10,14 +10,8 @@ enum gz_err hearing_goer_put(struct db *db, int64_t loan_id, const char *suit,
         " VALUES (?, ?, nullif(?, 0), ?, ?) ON CONFLICT (loan_id, suit) DO UPDATE SET"
         " account_id = excluded.account_id, agent = excluded.agent,"
         " chosen_for = excluded.chosen_for";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, loan_id);
-    bind_text(&q, bytes_str(suit));
-    bind_i64(&q, g->account);
-    bind_text(&q, bytes_str(g->account == 0 ? g->person : ""));
-    bind_i64(&q, date_to_days(g->chosen_for));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, loan_id, suit, g->account, g->account == 0 ? g->person : "",
+                  date_to_days(g->chosen_for));
 }
 
 enum gz_err hearing_goer_get(struct db *db, int64_t loan_id, const char *suit,
@@ -27,10 +21,7 @@ enum gz_err hearing_goer_get(struct db *db, int64_t loan_id, const char *suit,
         "SELECT coalesce(a.id, 0), coalesce(a.person, g.agent), g.chosen_for FROM hearing_goer g"
         " LEFT JOIN account a ON a.id = g.account_id AND a.disabled = 0"
         " WHERE g.loan_id = ? AND g.suit = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, loan_id);
-    bind_text(&q, bytes_str(suit));
+    DB_QUERY(q, db, sql, loan_id, suit);
     *out = (struct hearing_goer){0};
     const enum gz_err e = statement_row(&q);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;

@@ -1,15 +1,11 @@
 #include "store/litigation/kept_delivery.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 static enum gz_err insert_kept_pair(struct db *db, const char *sql, const char *record, int64_t id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(record));
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, record, id);
 }
 
 enum gz_err kept_evidence_add(struct db *db, const char *record, int64_t matter_id)
@@ -34,12 +30,8 @@ enum gz_err kept_delivery_next(struct db *db, struct kept_delivery *d)
         " (SELECT 1 FROM kept_delivery d WHERE d.uuid = k.uuid AND d.suit_id = s.id)"
         " ORDER BY k.uuid, s.id LIMIT 1";
     // clang-format on
-    const struct kept_delivery            last = *d;
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, bytes_str(last.record));
-    bind_i64(&q, last.suit_id);
-    TRY(statement_row(&q));
+    const struct kept_delivery last = *d;
+    DB_FIRST_ROW(q, db, sql, last.record, last.suit_id);
     d->suit_id = column_i64(&q, 1);
     return column_text(&q, 0, d->record, sizeof d->record);
 }

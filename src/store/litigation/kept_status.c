@@ -1,6 +1,6 @@
 #include "store/litigation/kept_status.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 void kept_status_fini(struct kept_status *k)
 {
@@ -13,21 +13,12 @@ enum gz_err kept_status_put(struct db *db, const struct kept_status *k)
         "INSERT INTO kept_status (filing_id, kept_ms, status) VALUES (?, ?, ?)"
         " ON CONFLICT (filing_id) DO UPDATE SET kept_ms = excluded.kept_ms,"
         " status = excluded.status";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, k->filing_id);
-    bind_i64(&q, k->kept_ms);
-    bind_text(&q, buf_bytes(&k->status));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, k->filing_id, k->kept_ms, buf_bytes(&k->status));
 }
 
 enum gz_err kept_status_get(struct db *db, int64_t filing_id, struct kept_status *out)
 {
-    static const char sql[] = "SELECT kept_ms, status FROM kept_status WHERE filing_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, filing_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT kept_ms, status FROM kept_status WHERE filing_id = ?", filing_id);
     out->filing_id = filing_id;
     out->kept_ms = column_i64(&q, 0);
     out->status.n = 0;

@@ -1,12 +1,10 @@
 #include "store/litigation/loan_change.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static enum gz_err read_last(struct db *db, const char *sql, int64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *out = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -18,12 +16,9 @@ enum gz_err loan_changes_last(struct db *db, int64_t *place)
 
 enum gz_err loan_changes_after(struct db *db, int64_t *place, matter_visitor visit, void *ctx)
 {
-    static const char sql[] =
-        "SELECT matter_id, place FROM loan_change WHERE place > ? ORDER BY place";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, *place);
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT matter_id, place FROM loan_change WHERE place > ? ORDER BY place",
+             *place);
     while ((e = statement_row(&q)) == GZ_OK) {
         TRY(visit(ctx, column_i64(&q, 0)));
         *place = column_i64(&q, 1);

@@ -1,7 +1,7 @@
 #include "store/litigation/loan_look.h"
 
 #include "litigation/suit_state.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 /* due_ms is a time, or less than any: 1 where all are looked at anew, 0 for those of them that are
@@ -25,11 +25,7 @@
 
 enum gz_err look_feed_get(struct db *db, struct look_feed *out)
 {
-    static const char sql[] =
-        "SELECT after_record, after_change, terms, settings, day FROM look_feed";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT after_record, after_change, terms, settings, day FROM look_feed");
     *out = (struct look_feed){column_i64(&q, 0), column_i64(&q, 1), column_u64(&q, 2),
                               column_u64(&q, 3), column_i64(&q, 4)};
     return GZ_OK;
@@ -37,25 +33,14 @@ enum gz_err look_feed_get(struct db *db, struct look_feed *out)
 
 static enum gz_err run_between(struct db *db, const char *sql, int64_t after, int64_t last)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, after);
-    bind_i64(&q, last);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, after, last);
 }
 
 static enum gz_err store_feed(struct db *db, const struct look_feed *f)
 {
     static const char sql[] = "UPDATE look_feed SET after_record = ?, after_change = ?, terms = ?,"
                               " settings = ?, day = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, f->after_record);
-    bind_i64(&q, f->after_change);
-    bind_u64(&q, f->terms);
-    bind_u64(&q, f->settings);
-    bind_i64(&q, f->day);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, f->after_record, f->after_change, f->terms, f->settings, f->day);
 }
 
 /* A draft's own exhibits are no news. A clock that was set back has named days that are too late.
@@ -122,10 +107,7 @@ enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *li
                  {DUE_BETWEEN ", loan_id LIMIT ?", 0, just_ms}};
     *n = 0;
     for (size_t i = 0; i < COUNT_OF(turns); i++) {
-        DEFER(statement_end) struct statement q = {0};
-        TRY(statement_read(db, turns[i].sql, &q));
-        bind_i64(&q, turns[i].from);
-        bind_i64(&q, turns[i].to);
+        DB_QUERY(q, db, turns[i].sql, turns[i].from, turns[i].to);
         TRY(read_looks(&q, list, max, n));
     }
     return GZ_OK;
@@ -134,22 +116,15 @@ enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *li
 enum gz_err loan_looks_behind(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
                               size_t *n)
 {
-    static const char sql[] =
-        SELECT_LOOKS " WHERE +due_ms <= ? AND loan_id > ? ORDER BY loan_id LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, until_ms);
-    bind_i64(&q, list[0].loan_id);
+    DB_QUERY(q, db, SELECT_LOOKS " WHERE +due_ms <= ? AND loan_id > ? ORDER BY loan_id LIMIT ?",
+             until_ms, list[0].loan_id);
     *n = 0;
     return read_looks(&q, list, max, n);
 }
 
 enum gz_err loan_looks_count(struct db *db, int64_t until_ms, size_t *n)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT count(*) FROM loan_look WHERE due_ms <= ?", &q));
-    bind_i64(&q, until_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT count(*) FROM loan_look WHERE due_ms <= ?", until_ms);
     *n = (size_t)column_u64(&q, 0);
     return GZ_OK;
 }
@@ -168,12 +143,7 @@ enum gz_err loan_signs_get(struct db *db, int64_t loan_id, struct loan_signs *ou
         HAS_KIND("?1", "'loan.status'") ", " HAS_KIND("?1", "'case.event'") ", " HAS_LIFE("?1")
         " FROM matter m WHERE m.id = ?1";
     // clang-format on
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, loan_id);
-    bind_i64(&q, SUIT_DROPPED);
-    bind_i64(&q, SUIT_DRAFTING);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, loan_id, SUIT_DROPPED, SUIT_DRAFTING);
     const bool is_loan = column_i64(&q, 0) != 0;
     *out = (struct loan_signs){.is_loan = is_loan,
                                .is_drawn = is_loan && column_i64(&q, 1) != 0,
@@ -190,12 +160,9 @@ enum gz_err loan_signs_get(struct db *db, int64_t loan_id, struct loan_signs *ou
 enum gz_err loan_look_end(struct db *db, const struct loan_look *look, int64_t next_ms,
                           bool *is_overtaken)
 {
-    static const char newer[] = "SELECT turn, due_ms FROM loan_look WHERE loan_id = ?";
     static const char gone[] = "DELETE FROM loan_look WHERE loan_id = ?1 AND ?2 < 0";
     static const char next[] = "UPDATE loan_look SET due_ms = ?2 WHERE loan_id = ?1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, newer, &q));
-    bind_i64(&q, look->loan_id);
+    DB_QUERY(q, db, "SELECT turn, due_ms FROM loan_look WHERE loan_id = ?", look->loan_id);
     const enum gz_err e = statement_row(&q);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     const bool is_own = e == GZ_OK && column_u64(&q, 0) == look->turn;

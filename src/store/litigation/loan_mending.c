@@ -1,6 +1,7 @@
 #include "store/litigation/loan_mending.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 #define OF_LOAN " FROM loan_mending WHERE matter_id IN " MATTERS_OF(LOAN_OF("?1"))
@@ -20,16 +21,9 @@ enum gz_err loan_mending_add(struct db *db, const struct loan_mending *m)
 {
     static const char sql[] = "INSERT INTO loan_mending (matter_id, mended_by, mended_ms, sealed,"
                               " row_sum) VALUES (?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    const struct row_sum                  sum = mending_sum(m);
-    const struct hash                     end = row_sum_end(&sum);
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, m->matter_id);
-    bind_i64(&q, m->by);
-    bind_i64(&q, m->at_ms);
-    bind_blob(&q, m->sealed);
-    bind_blob(&q, BYTES_OF(end.b));
-    return statement_run(&q, NULL);
+    const struct row_sum sum = mending_sum(m);
+    const struct hash    end = row_sum_end(&sum);
+    return DB_RUN(db, sql, m->matter_id, m->by, m->at_ms, BLOB(m->sealed), BLOB(BYTES_OF(end.b)));
 }
 
 enum gz_err loan_mending_list(struct db *db, int64_t matter_id, loan_mending_visitor visit,
@@ -37,10 +31,8 @@ enum gz_err loan_mending_list(struct db *db, int64_t matter_id, loan_mending_vis
 {
     static const char sql[] =
         "SELECT id, matter_id, mended_by, mended_ms, sealed, row_sum" OF_LOAN " ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
+    enum gz_err e;
+    DB_QUERY(q, db, sql, matter_id);
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct loan_mending m = {.id = column_i64(&q, 0),
                                        .matter_id = column_i64(&q, 1),
@@ -56,10 +48,7 @@ enum gz_err loan_mending_list(struct db *db, int64_t matter_id, loan_mending_vis
 
 enum gz_err loan_mending_last(struct db *db, int64_t matter_id, int64_t *id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT coalesce(max(id), 0)" OF_LOAN, &q));
-    bind_i64(&q, matter_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT coalesce(max(id), 0)" OF_LOAN, matter_id);
     *id = column_i64(&q, 0);
     return GZ_OK;
 }

@@ -1,6 +1,6 @@
 #include "store/litigation/loan_news.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 #define NEWEST(condition)                                                                          \
@@ -10,10 +10,7 @@
 static enum gz_err read_news(struct db *db, const char *sql, int64_t matter_id, int64_t bound,
                              struct loan_news *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
-    bind_i64(&q, bound);
+    DB_QUERY(q, db, sql, matter_id, bound);
     const enum gz_err e = statement_row(&q);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     *out = e == GZ_OK ? (struct loan_news){column_u64(&q, 0), column_i64(&q, 1), false}
@@ -48,11 +45,7 @@ enum gz_err loan_has_kind(struct db *db, int64_t matter_id, struct bytes kind, b
 {
     static const char sql[] = "SELECT EXISTS (SELECT 1 FROM record WHERE matter_id IN " MATTERS_OF(
         LOAN_OF("?1")) " AND kind || '' = ?2)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
-    bind_text(&q, kind);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, matter_id, kind);
     *out = column_i64(&q, 0) != 0;
     return GZ_OK;
 }

@@ -1,6 +1,7 @@
 #include "store/litigation/motion_row.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 
 #define CHANGING                                                                                   \
     "state, version, turn, drafted_by, drafted_ms, changed_ms, content, row_sum, story, sealed"
@@ -43,23 +44,13 @@ enum gz_err motion_row_put(struct db *db, struct motion_row *r)
     const struct row_sum sum = motion_sum(r);
     const struct hash    end = row_sum_end(&sum);
     TRY(statement_write(db, r->id == 0 ? add : set, &q));
-    bind_i64(&q, r->state);
-    bind_u64(&q, r->version);
-    bind_u64(&q, r->turn);
-    bind_i64(&q, r->drafted_by);
-    bind_i64(&q, r->drafted_ms);
-    bind_i64(&q, r->changed_ms);
-    bind_blob(&q, BYTES_OF(r->content.b));
-    bind_blob(&q, BYTES_OF(end.b));
-    bind_blob(&q, buf_bytes(&r->story));
-    bind_blob(&q, buf_bytes(&r->sealed));
+    DB_BIND(&q, r->state, r->version, r->turn, r->drafted_by, r->drafted_ms, r->changed_ms,
+            BLOB(BYTES_OF(r->content.b)), BLOB(BYTES_OF(end.b)), BLOB(buf_bytes(&r->story)),
+            BLOB(buf_bytes(&r->sealed)));
     if (r->id == 0) {
-        bind_i64(&q, r->suit_id);
-        bind_text(&q, bytes_str(r->reference));
-        bind_text(&q, bytes_str(r->kind));
+        DB_BIND(&q, r->suit_id, r->reference, r->kind);
     } else {
-        bind_i64(&q, r->id);
-        bind_u64(&q, r->turn - 1);
+        DB_BIND(&q, r->id, r->turn - 1);
     }
     TRY(r->id == 0 ? statement_insert(&q, &r->id) : statement_run(&q, &changed));
     return changed == 0 ? GZ_CONFLICT : GZ_OK;
@@ -69,10 +60,7 @@ enum gz_err motion_row_get(struct db *db, struct bytes reference, struct motion_
 {
     static const char sql[] =
         "SELECT " CHANGING ", id, suit_id, reference, kind FROM motion WHERE reference = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, reference);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, reference);
     out->state = (enum motion_state)column_i64(&q, 0);
     out->version = column_u64(&q, 1);
     out->turn = column_u64(&q, 2);
@@ -93,9 +81,7 @@ enum gz_err motion_row_get(struct db *db, struct bytes reference, struct motion_
 
 enum gz_err motion_row_exists(struct db *db, struct bytes reference, bool *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT 1 FROM motion WHERE reference = ?", &q));
-    bind_text(&q, reference);
+    DB_QUERY(q, db, "SELECT 1 FROM motion WHERE reference = ?", reference);
     const enum gz_err e = statement_row(&q);
     *out = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -122,9 +108,7 @@ static enum gz_err add_heads(struct statement *q, struct buf *out)
 
 enum gz_err motion_heads_of_suit(struct db *db, int64_t suit_id, struct buf *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, HEADS "m.suit_id = ? ORDER BY m.id", &q));
-    bind_i64(&q, suit_id);
+    DB_QUERY(q, db, HEADS "m.suit_id = ? ORDER BY m.id", suit_id);
     return add_heads(&q, out);
 }
 
@@ -134,10 +118,6 @@ enum gz_err motion_heads_waiting(struct db *db, struct buf *out)
         HEADS "f.state IS NOT ? AND m.id IN (SELECT id FROM motion WHERE state <= 4 UNION ALL"
               " SELECT n.id FROM filing h JOIN motion n ON n.reference = h.reference"
               " WHERE h.state = ? AND n.state = ?) ORDER BY m.id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, FILING_FILED);
-    bind_i64(&q, FILING_HELD);
-    bind_i64(&q, MOTION_SENDING);
+    DB_QUERY(q, db, sql, FILING_FILED, FILING_HELD, MOTION_SENDING);
     return add_heads(&q, out);
 }

@@ -1,6 +1,6 @@
 #include "store/litigation/notice_letter.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 #define LETTERS                                                                                    \
@@ -13,29 +13,15 @@ enum gz_err notice_letter_add(struct db *db, const struct notice_letter *n)
 {
     static const char sql[] = "INSERT INTO notice_letter (matter_id, number, state, since_day,"
                               " seen, sealed) VALUES (?, ?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, n->matter_id);
-    bind_text(&q, n->number);
-    bind_i64(&q, n->state);
-    bind_i64(&q, n->since_day);
-    bind_i64(&q, n->seen);
-    bind_blob(&q, n->sealed);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, n->matter_id, n->number, n->state, n->since_day, n->seen,
+                  BLOB(n->sealed));
 }
 
 enum gz_err notice_letter_set_state(struct db *db, const struct notice_letter *n)
 {
     static const char sql[] = "UPDATE notice_letter SET state = ?, since_day = ?, seen = ?"
                               " WHERE number = ? AND state <> ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, n->state);
-    bind_i64(&q, n->since_day);
-    bind_i64(&q, n->seen);
-    bind_text(&q, n->number);
-    bind_i64(&q, LETTER_DROPPED);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, n->state, n->since_day, n->seen, n->number, LETTER_DROPPED);
 }
 
 static enum gz_err visit_letters(struct statement *q, notice_letter_visitor visit, void *ctx)
@@ -58,18 +44,14 @@ static enum gz_err visit_letters(struct statement *q, notice_letter_visitor visi
 enum gz_err notice_letter_by_number(struct db *db, struct bytes number, notice_letter_visitor visit,
                                     void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, LETTERS "n.number = ?", &q));
-    bind_text(&q, number);
+    DB_QUERY(q, db, LETTERS "n.number = ?", number);
     return visit_letters(&q, visit, ctx);
 }
 
 enum gz_err notice_letter_of_loan(struct db *db, int64_t loan_id, notice_letter_visitor visit,
                                   void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, LETTERS "n.matter_id IN " MATTERS_OF("?1") " ORDER BY n.id", &q));
-    bind_i64(&q, loan_id);
+    DB_QUERY(q, db, LETTERS "n.matter_id IN " MATTERS_OF("?1") " ORDER BY n.id", loan_id);
     return visit_letters(&q, visit, ctx);
 }
 
@@ -79,9 +61,6 @@ enum gz_err notice_letter_list(struct db *db, int64_t arrived_since, notice_lett
     static const char sql[] =
         LETTERS "n.id IN (SELECT id FROM notice_letter WHERE state < ?1 UNION ALL"
                 " SELECT id FROM notice_letter WHERE state = ?1 AND since_day >= ?2) ORDER BY n.id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, LETTER_ARRIVED);
-    bind_i64(&q, arrived_since);
+    DB_QUERY(q, db, sql, LETTER_ARRIVED, arrived_since);
     return visit_letters(&q, visit, ctx);
 }

@@ -3,6 +3,7 @@
 #include "litigation/filing_step.h"
 #include "litigation/suit_state.h"
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 void overview_fini(struct overview *o)
@@ -25,9 +26,7 @@ static struct row_sum overview_sum(const struct overview *o)
 
 static enum gz_err next_place(struct db *db, uint64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT coalesce(max(place), 0) + 1 FROM overview", &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT coalesce(max(place), 0) + 1 FROM overview");
     *out = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -35,43 +34,27 @@ static enum gz_err next_place(struct db *db, uint64_t *out)
 /* The trigger overview_forgotten sees only rows that are inserted. */
 static enum gz_err remove_overview(struct db *db, const struct overview *o)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM overview WHERE matter_id = ? AND suit_id = ?", &q));
-    bind_i64(&q, o->matter_id);
-    bind_i64(&q, o->suit_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM overview WHERE matter_id = ? AND suit_id = ?", o->matter_id,
+                  o->suit_id);
 }
 
 enum gz_err overview_put(struct db *db, struct overview *o)
 {
     static const char sql[] = "INSERT INTO overview (matter_id, suit_id, place, basis,"
                               " round, sealed, row_sum) VALUES (?, ?, ?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
     TRY(next_place(db, &o->place));
     TRY(remove_overview(db, o));
     struct row_sum    sum = overview_sum(o);
     const struct hash end = row_sum_end(&sum);
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, o->matter_id);
-    bind_i64(&q, o->suit_id);
-    bind_u64(&q, o->place);
-    bind_u64(&q, o->basis);
-    bind_u64(&q, o->round);
-    bind_blob(&q, buf_bytes(&o->sealed));
-    bind_blob(&q, BYTES_OF(end.b));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, o->matter_id, o->suit_id, o->place, o->basis, o->round,
+                  BLOB(buf_bytes(&o->sealed)), BLOB(BYTES_OF(end.b)));
 }
 
 enum gz_err overview_put_listed(struct db *db, struct overview *o)
 {
-    static const char                     sql[] = "SELECT coalesce(max(place), 0) = ? FROM overview"
-                                                  " WHERE matter_id = ? AND suit_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, o->place);
-    bind_i64(&q, o->matter_id);
-    bind_i64(&q, o->suit_id);
-    TRY(statement_row(&q));
+    static const char sql[] = "SELECT coalesce(max(place), 0) = ? FROM overview"
+                              " WHERE matter_id = ? AND suit_id = ?";
+    DB_FIRST_ROW(q, db, sql, o->place, o->matter_id, o->suit_id);
     return column_u64(&q, 0) == 1 ? overview_put(db, o) : GZ_OK;
 }
 
@@ -101,9 +84,7 @@ enum gz_err overview_forget_open_suits(struct db *db)
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
     TRY(statement_write(db, sql, &q));
-    bind_i64(&q, SUIT_DROPPED);
-    bind_i64(&q, FILING_FILED);
-    bind_i64(&q, FILING_TASK_SUPPLEMENT_DUE);
+    DB_BIND(&q, SUIT_DROPPED, FILING_FILED, FILING_TASK_SUPPLEMENT_DUE);
     while ((e = statement_row(&q)) == GZ_OK)
         TRY(forget_overview(db, column_i64(&q, 0), column_i64(&q, 1)));
     return e == GZ_MISSING ? GZ_OK : e;
@@ -131,13 +112,8 @@ static enum gz_err read_overview(const struct statement *q, struct overview *out
 
 enum gz_err overview_get(struct db *db, int64_t matter_id, int64_t suit_id, struct overview *out)
 {
-    static const char sql[] =
-        "SELECT " COLUMNS " FROM overview WHERE matter_id = ? AND suit_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
-    bind_i64(&q, suit_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM overview WHERE matter_id = ? AND suit_id = ?",
+                 matter_id, suit_id);
     return read_overview(&q, out);
 }
 
@@ -168,10 +144,7 @@ enum gz_err overview_changes(struct db *db, uint64_t after, overview_visitor vis
 
 enum gz_err overview_unsued(struct db *db, overview_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, UNSUED " ORDER BY matter_id", &q));
-    bind_i64(&q, SUIT_DROPPED);
-    bind_i64(&q, SUIT_DRAFTING);
+    DB_QUERY(q, db, UNSUED " ORDER BY matter_id", SUIT_DROPPED, SUIT_DRAFTING);
     return visit_rows(&q, visit, ctx);
 }
 
@@ -181,11 +154,7 @@ enum gz_err overview_uncollected(struct db *db, size_t max, overview_visitor vis
         UNSUED " AND NOT EXISTS (SELECT 1 FROM robot_collection c WHERE c.matter_id = o.matter_id)"
                " AND EXISTS (SELECT 1 FROM record r WHERE r.kind = 'loan.notice'"
                "  AND r.matter_id IN " MATTERS_OF("o.matter_id") ") ORDER BY place LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, SUIT_DROPPED);
-    bind_i64(&q, SUIT_DRAFTING);
-    bind_u64(&q, max);
+    DB_QUERY(q, db, sql, SUIT_DROPPED, SUIT_DRAFTING, max);
     return visit_rows(&q, visit, ctx);
 }
 
@@ -227,9 +196,7 @@ static enum gz_err visit_stale(struct statement *q, overview_visitor visit, void
 static enum gz_err ask_stale(struct db *db, const char *sql, uint64_t asked, struct statement *q)
 {
     TRY(statement_read(db, sql, q));
-    bind_u64(q, OVERVIEW_FORM * form_step);
-    bind_u64(q, asked);
-    bind_i64(q, SUIT_DRAFTING);
+    DB_BIND(q, OVERVIEW_FORM * form_step, asked, SUIT_DRAFTING);
     return GZ_OK;
 }
 

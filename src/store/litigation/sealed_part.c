@@ -1,6 +1,7 @@
 #include "store/litigation/sealed_part.h"
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 
 #define COLUMNS  "page, pages, state, sheet, made_by, made_ms"
 #define OF_PAPER " FROM sealed_part WHERE suit_id = ? AND text = ?"
@@ -27,19 +28,12 @@ static struct row_sum part_sum(const struct sealed_part *p)
 
 static enum gz_err run_on_suit(struct db *db, const char *sql, int64_t suit_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, suit_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, suit_id);
 }
 
 static enum gz_err make_room_for_paper(struct db *db, const struct sealed_part *p)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE" OF_PAPER, &q));
-    bind_i64(&q, p->suit_id);
-    bind_blob(&q, BYTES_OF(p->text.b));
-    TRY(statement_run(&q, NULL));
+    TRY(DB_RUN(db, "DELETE" OF_PAPER, p->suit_id, BLOB(BYTES_OF(p->text.b))));
     if (p->is_of_motion) return GZ_OK;
     return run_on_suit(db, "INSERT OR IGNORE INTO unfiled_seal (suit_id) VALUES (?)", p->suit_id);
 }
@@ -50,22 +44,12 @@ enum gz_err sealed_part_put(struct db *db, const struct sealed_part *p)
         "INSERT INTO sealed_part (suit_id, text, " COLUMNS ", row_sum, sealed)"
         " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (suit_id, text, page) DO UPDATE"
         " SET (" COLUMNS ", row_sum, sealed) = (?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
-    DEFER(statement_end) struct statement q = {0};
-    const struct row_sum                  sum = part_sum(p);
-    const struct hash                     end = row_sum_end(&sum);
+    const struct row_sum sum = part_sum(p);
+    const struct hash    end = row_sum_end(&sum);
     if (p->page == 0) TRY(make_room_for_paper(db, p));
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, p->suit_id);
-    bind_blob(&q, BYTES_OF(p->text.b));
-    bind_u64(&q, p->page);
-    bind_u64(&q, p->pages);
-    bind_i64(&q, p->state);
-    bind_u64(&q, p->sheet);
-    bind_i64(&q, p->made_by);
-    bind_i64(&q, p->made_ms);
-    bind_blob(&q, BYTES_OF(end.b));
-    bind_blob(&q, buf_bytes(&p->sealed));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, p->suit_id, BLOB(BYTES_OF(p->text.b)), p->page, p->pages, p->state,
+                  p->sheet, p->made_by, p->made_ms, BLOB(BYTES_OF(end.b)),
+                  BLOB(buf_bytes(&p->sealed)));
 }
 
 static void read_part_head(const struct statement *q, struct sealed_part *p)
@@ -80,12 +64,8 @@ static void read_part_head(const struct statement *q, struct sealed_part *p)
 
 enum gz_err sealed_part_get(struct db *db, struct sealed_part *p)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS ", row_sum, sealed" OF_PAPER " AND page = ?", &q));
-    bind_i64(&q, p->suit_id);
-    bind_blob(&q, BYTES_OF(p->text.b));
-    bind_u64(&q, p->page);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS ", row_sum, sealed" OF_PAPER " AND page = ?", p->suit_id,
+                 BLOB(BYTES_OF(p->text.b)), p->page);
     read_part_head(&q, p);
     p->sealed.n = 0;
     TRY(buf_add(&p->sealed, column_bytes(&q, SEALED)));
@@ -96,12 +76,9 @@ enum gz_err sealed_part_get(struct db *db, struct sealed_part *p)
 enum gz_err sealed_part_list(struct db *db, int64_t suit_id, struct hash text,
                              sealed_part_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    struct sealed_part                    p = {.suit_id = suit_id, .text = text};
-    enum gz_err                           e;
-    TRY(statement_read(db, "SELECT " COLUMNS OF_PAPER " ORDER BY page", &q));
-    bind_i64(&q, suit_id);
-    bind_blob(&q, BYTES_OF(text.b));
+    struct sealed_part p = {.suit_id = suit_id, .text = text};
+    enum gz_err        e;
+    DB_QUERY(q, db, "SELECT " COLUMNS OF_PAPER " ORDER BY page", suit_id, BLOB(BYTES_OF(text.b)));
     while ((e = statement_row(&q)) == GZ_OK) {
         read_part_head(&q, &p);
         TRY(visit(ctx, &p));
@@ -116,9 +93,7 @@ enum gz_err sealed_parts_note_filed(struct db *db, int64_t suit_id)
 
 enum gz_err sealed_parts_have_new(struct db *db, int64_t suit_id, bool *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT 1 FROM unfiled_seal WHERE suit_id = ?", &q));
-    bind_i64(&q, suit_id);
+    DB_QUERY(q, db, "SELECT 1 FROM unfiled_seal WHERE suit_id = ?", suit_id);
     const enum gz_err e = statement_row(&q);
     *out = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;

@@ -1,6 +1,6 @@
 #include "store/litigation/setting_change.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 void setting_change_fini(struct setting_change *c)
 {
@@ -9,24 +9,15 @@ void setting_change_fini(struct setting_change *c)
 
 enum gz_err setting_change_add(struct db *db, const struct setting_change *c)
 {
-    static const char sql[] =
-        "INSERT INTO setting_change (number, wrapped_key, sealed) VALUES (?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, c->number);
-    bind_blob(&q, (struct bytes){c->key, c->key_n});
-    bind_blob(&q, buf_bytes(&c->sealed));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO setting_change (number, wrapped_key, sealed) VALUES (?, ?, ?)",
+                  c->number, BLOB((struct bytes){c->key, c->key_n}), BLOB(buf_bytes(&c->sealed)));
 }
 
 enum gz_err setting_change_next(struct db *db, struct setting_change *c)
 {
     static const char sql[] = "SELECT number, wrapped_key, sealed FROM setting_change"
                               " WHERE number > ? ORDER BY number LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, c->number);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, c->number);
     const struct bytes key = column_bytes(&q, 1);
     if (key.n == 0 || key.n > sizeof c->key) return GZ_CORRUPT;
     memcpy(c->key, key.p, key.n);
@@ -38,9 +29,6 @@ enum gz_err setting_change_next(struct db *db, struct setting_change *c)
 
 enum gz_err setting_change_set_key(struct db *db, const struct setting_change *c)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE setting_change SET wrapped_key = ? WHERE number = ?", &q));
-    bind_blob(&q, (struct bytes){c->key, c->key_n});
-    bind_i64(&q, c->number);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE setting_change SET wrapped_key = ? WHERE number = ?",
+                  BLOB((struct bytes){c->key, c->key_n}), c->number);
 }

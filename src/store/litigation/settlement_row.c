@@ -1,6 +1,6 @@
 #include "store/litigation/settlement_row.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 #define LOAN_VERSION(loan)                                                                         \
@@ -14,51 +14,31 @@ enum gz_err settlement_row_put(struct db *db, const struct settlement_row *r)
         " VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (matter_id) DO UPDATE SET state = excluded.state,"
         " ended_day = excluded.ended_day, checked_day = excluded.checked_day,"
         " checked_version = excluded.checked_version, sealed = excluded.sealed";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, r->loan_id);
-    bind_i64(&q, r->state);
-    bind_i64(&q, r->ended_day);
-    bind_i64(&q, r->checked_day);
-    bind_i64(&q, r->checked_version);
-    bind_blob(&q, r->sealed);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, r->loan_id, r->state, r->ended_day, r->checked_day, r->checked_version,
+                  BLOB(r->sealed));
 }
 
 enum gz_err settlement_row_set_checked(struct db *db, int64_t loan_id, int64_t day, int64_t version)
 {
     static const char sql[] =
         "UPDATE settlement SET checked_day = ?, checked_version = ? WHERE matter_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, day);
-    bind_i64(&q, version);
-    bind_i64(&q, loan_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, day, version, loan_id);
 }
 
 enum gz_err settlement_row_remove(struct db *db, int64_t loan_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM settlement WHERE matter_id = ?", &q));
-    bind_i64(&q, loan_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM settlement WHERE matter_id = ?", loan_id);
 }
 
 enum gz_err settlement_row_sealed(struct db *db, int64_t loan_id, struct buf *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT sealed FROM settlement WHERE matter_id = ?", &q));
-    bind_i64(&q, loan_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT sealed FROM settlement WHERE matter_id = ?", loan_id);
     return buf_add(out, column_bytes(&q, 0));
 }
 
 enum gz_err settlement_row_state(struct db *db, int64_t loan_id, enum settlement_state *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT state FROM settlement WHERE matter_id = ?", &q));
-    bind_i64(&q, loan_id);
+    DB_QUERY(q, db, "SELECT state FROM settlement WHERE matter_id = ?", loan_id);
     const enum gz_err e = statement_row(&q);
     *out = e == GZ_OK ? (enum settlement_state)column_i64(&q, 0) : SETTLEMENT_NONE;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -66,10 +46,7 @@ enum gz_err settlement_row_state(struct db *db, int64_t loan_id, enum settlement
 
 enum gz_err settlement_loan_version(struct db *db, int64_t loan_id, int64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " LOAN_VERSION("m.id") " FROM matter m WHERE m.id = ?", &q));
-    bind_i64(&q, loan_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " LOAN_VERSION("m.id") " FROM matter m WHERE m.id = ?", loan_id);
     *out = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -88,9 +65,7 @@ enum gz_err settlement_rows_since(struct db *db, int64_t day, struct buf *out)
 {
     static const char sql[] =
         "SELECT matter_id FROM settlement WHERE ended_day >= ? ORDER BY ended_day, matter_id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, day);
+    DB_QUERY(q, db, sql, day);
     return collect_settled_loans(&q, out);
 }
 
@@ -99,9 +74,6 @@ enum gz_err settlement_rows_unchecked(struct db *db, int64_t day, struct buf *ou
     static const char sql[] =
         "SELECT s.matter_id FROM settlement s WHERE s.ended_day = ? AND (s.checked_day < ?"
         " OR s.checked_version <> " LOAN_VERSION("s.matter_id") ") ORDER BY s.matter_id LIMIT 50";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, SETTLEMENT_NOT_ENDED);
-    bind_i64(&q, day);
+    DB_QUERY(q, db, sql, SETTLEMENT_NOT_ENDED, day);
     return collect_settled_loans(&q, out);
 }

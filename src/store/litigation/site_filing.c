@@ -1,6 +1,6 @@
 #include "store/litigation/site_filing.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define COLUMNS                                                                                    \
     "s.filing_id, s.system, s.receipt, s.login, s.task_id, s.task_state, s.look_ms FROM"           \
@@ -25,11 +25,7 @@ static enum gz_err check_receipt_free(struct db *db, const struct site_filing *s
 {
     static const char sql[] = "SELECT 1 FROM site_filing WHERE system = ? AND receipt = ?"
                               " AND receipt <> '' AND filing_id <> ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, bytes_str(s->system));
-    bind_text(&q, bytes_str(s->receipt));
-    bind_i64(&q, s->filing_id);
+    DB_QUERY(q, db, sql, s->system, s->receipt, s->filing_id);
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK) return GZ_CONFLICT;
     return e == GZ_MISSING ? GZ_OK : e;
@@ -42,32 +38,20 @@ enum gz_err site_filing_put(struct db *db, const struct site_filing *s)
         " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (filing_id) DO UPDATE SET"
         " receipt = excluded.receipt, login = excluded.login, task_id = excluded.task_id,"
         " task_state = excluded.task_state, look_ms = excluded.look_ms";
-    DEFER(statement_end) struct statement q = {0};
     TRY(check_receipt_free(db, s));
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, s->filing_id);
-    bind_text(&q, bytes_str(s->system));
-    bind_text(&q, bytes_str(s->receipt));
-    bind_text(&q, bytes_str(s->login));
-    bind_i64(&q, s->task_id);
-    bind_i64(&q, s->task_state);
-    bind_i64(&q, s->look_ms);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, s->filing_id, s->system, s->receipt, s->login, s->task_id, s->task_state,
+                  s->look_ms);
 }
 
 enum gz_err site_filing_get(struct db *db, int64_t filing_id, struct site_filing *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " WHERE s.filing_id = ?", &q));
-    bind_i64(&q, filing_id);
+    DB_QUERY(q, db, "SELECT " COLUMNS " WHERE s.filing_id = ?", filing_id);
     return read_site_filing(&q, out);
 }
 
 enum gz_err site_filing_of_task(struct db *db, int64_t task_id, struct site_filing *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " WHERE s.task_id = ?", &q));
-    bind_i64(&q, task_id);
+    DB_QUERY(q, db, "SELECT " COLUMNS " WHERE s.task_id = ?", task_id);
     return read_site_filing(&q, out);
 }
 
@@ -75,8 +59,7 @@ enum gz_err site_filing_moved(struct db *db, struct site_filing *out)
 {
     static const char sql[] = "SELECT " COLUMNS " JOIN robot_task t ON t.id = s.task_id"
                               " WHERE t.state <> s.task_state ORDER BY s.filing_id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
+    DB_QUERY(q, db, sql);
     return read_site_filing(&q, out);
 }
 
@@ -85,9 +68,7 @@ enum gz_err site_filing_due(struct db *db, int64_t now_ms, struct site_filing *o
     static const char sql[] =
         "SELECT " COLUMNS " LEFT JOIN robot_task t ON t.id = s.task_id WHERE s.look_ms > 0"
         " AND s.look_ms <= ? AND coalesce(t.state, 0) NOT IN (1, 2, 6) ORDER BY s.look_ms LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, now_ms);
+    DB_QUERY(q, db, sql, now_ms);
     return read_site_filing(&q, out);
 }
 
@@ -99,13 +80,9 @@ enum gz_err site_filing_receipts(struct db *db, const struct site_filing_asker *
         "SELECT " COLUMNS " LEFT JOIN robot_task t ON t.id = s.task_id WHERE s.system = ?"
         " AND s.task_id <> ? AND (s.receipt <> '' OR (t.state = 3 AND s.task_state <> 3))"
         " ORDER BY s.receipt <> '', s.filing_id DESC LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    struct site_filing                    s;
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, asker->system);
-    bind_i64(&q, asker->task_id);
-    bind_i64(&q, SITE_RECEIPTS_MAX);
+    struct site_filing s;
+    enum gz_err        e;
+    DB_QUERY(q, db, sql, asker->system, asker->task_id, SITE_RECEIPTS_MAX);
     while ((e = read_site_filing(&q, &s)) == GZ_OK) {
         if (s.receipt[0] == 0) return GZ_BUSY;
         TRY(visit(ctx, s.receipt));
@@ -120,12 +97,9 @@ enum gz_err site_filing_doubles(struct db *db, struct bytes system, site_receipt
         "SELECT o.value FROM site_filing s JOIN filing f ON f.id = s.filing_id,"
         " json_each(CASE WHEN length(f.status) = 0 THEN '{}' ELSE CAST(f.status AS TEXT) END,"
         " '$.site.others') o WHERE s.system = ? AND s.receipt <> '' ORDER BY f.id DESC LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    char                                  receipt[SITE_NAME_MAX + 1];
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, system);
-    bind_i64(&q, SITE_RECEIPTS_MAX);
+    char        receipt[SITE_NAME_MAX + 1];
+    enum gz_err e;
+    DB_QUERY(q, db, sql, system, SITE_RECEIPTS_MAX);
     while ((e = statement_row(&q)) == GZ_OK) {
         TRY(column_text(&q, 0, receipt, sizeof receipt));
         TRY(visit(ctx, receipt));
@@ -141,12 +115,8 @@ enum gz_err site_filing_open(struct db *db, const struct site_filing_asker *aske
         "SELECT t.id FROM site_filing s JOIN robot_task t ON t.id = s.task_id WHERE s.system = ?1"
         " AND s.receipt = '' AND t.id <> ?2 AND t.begun_ms > 0 AND t.state NOT IN (3, 7)"
         " AND (?3 = '' OR t.login = ?3) ORDER BY t.id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, asker->system);
-    bind_i64(&q, asker->task_id);
-    bind_text(&q, asker->login);
+    enum gz_err e;
+    DB_QUERY(q, db, sql, asker->system, asker->task_id, asker->login);
     while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_i64(&q, 0)));
     return e == GZ_MISSING ? GZ_OK : e;
 }

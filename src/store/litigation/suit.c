@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 #define COLUMNS                                                                                    \
@@ -59,18 +60,13 @@ static enum gz_err read_suit(const struct statement *q, struct suit *out)
 
 static void bind_changing(struct statement *q, const struct suit *s, const struct hash *sum)
 {
-    bind_i64(q, s->state);
-    bind_u64(q, s->version);
-    bind_i64(q, s->drafted_by);
-    bind_i64(q, s->drafted_ms);
+    DB_BIND(q, s->state, s->version, s->drafted_by, s->drafted_ms);
     if (s->approved_by == 0) bind_null(q);
     else bind_i64(q, s->approved_by);
     if (s->approved_by == 0) bind_null(q);
     else bind_i64(q, s->approved_ms);
-    bind_blob(q, BYTES_OF(s->content.b));
-    bind_text(q, bytes_str(s->note));
-    bind_blob(q, buf_bytes(&s->sealed));
-    bind_blob(q, BYTES_OF(sum->b));
+    DB_BIND(q, BLOB(BYTES_OF(s->content.b)), s->note, BLOB(buf_bytes(&s->sealed)),
+            BLOB(BYTES_OF(sum->b)));
 }
 
 enum gz_err suit_add(struct db *db, struct suit *s)
@@ -83,8 +79,7 @@ enum gz_err suit_add(struct db *db, struct suit *s)
     struct row_sum                        sum = suit_sum(s);
     const struct hash                     end = row_sum_end(&sum);
     TRY(statement_write(db, sql, &q));
-    bind_i64(&q, s->matter_id);
-    bind_text(&q, bytes_str(s->reference));
+    DB_BIND(&q, s->matter_id, s->reference);
     bind_changing(&q, s, &end);
     return statement_insert(&q, &s->id);
 }
@@ -109,19 +104,13 @@ enum gz_err suit_set(struct db *db, const struct suit *s)
 
 enum gz_err suit_get(struct db *db, struct bytes reference, struct suit *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM suit WHERE reference = ?", &q));
-    bind_text(&q, reference);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM suit WHERE reference = ?", reference);
     return read_suit(&q, out);
 }
 
 enum gz_err suit_get_id(struct db *db, int64_t id, struct suit *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM suit WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM suit WHERE id = ?", id);
     return read_suit(&q, out);
 }
 
@@ -129,11 +118,7 @@ enum gz_err suit_of_matter(struct db *db, int64_t matter_id, struct suit *out)
 {
     static const char sql[] =
         OF_LOAN " AND state <> ?2 ORDER BY " IS_JOINED("suit.matter_id") ", id DESC LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
-    bind_i64(&q, SUIT_DROPPED);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, matter_id, SUIT_DROPPED);
     return read_suit(&q, out);
 }
 
@@ -142,22 +127,13 @@ enum gz_err suit_keep_former(struct db *db, int64_t id)
     static const char sql[] =
         "INSERT OR REPLACE INTO suit_former (suit_id, state, version, content, sealed)"
         " SELECT id, state, version, content, sealed FROM suit WHERE id = ? AND state IN (?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, id);
-    bind_i64(&q, SUIT_APPROVED);
-    bind_i64(&q, SUIT_RETURNED);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, id, SUIT_APPROVED, SUIT_RETURNED);
 }
 
 enum gz_err suit_get_former(struct db *db, const struct suit *s, struct suit *out)
 {
-    static const char sql[] =
-        "SELECT state, version, content, sealed FROM suit_former WHERE suit_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, s->id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT state, version, content, sealed FROM suit_former WHERE suit_id = ?",
+                 s->id);
     struct suit former = {.id = s->id,
                           .matter_id = s->matter_id,
                           .state = (enum suit_state)column_i64(&q, 0),
@@ -172,12 +148,8 @@ enum gz_err suit_get_former(struct db *db, const struct suit *s, struct suit *ou
 
 enum gz_err suit_count(struct db *db, struct bytes front, uint64_t *out)
 {
-    static const char sql[] = "SELECT count(*) FROM suit WHERE substr(reference, 1, ?) = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, front.n);
-    bind_text(&q, front);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT count(*) FROM suit WHERE substr(reference, 1, ?) = ?", front.n,
+                 front);
     *out = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -202,10 +174,7 @@ enum gz_err suit_list(struct db *db, suit_visitor visit, void *ctx)
 
 enum gz_err suit_list_matter(struct db *db, int64_t matter_id, suit_visitor visit, void *ctx)
 {
-    static const char                     sql[] = OF_LOAN " ORDER BY +id DESC";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
+    DB_QUERY(q, db, OF_LOAN " ORDER BY +id DESC", matter_id);
     return visit_suits(&q, visit, ctx);
 }
 
@@ -233,16 +202,13 @@ static enum gz_err visit_heads(struct statement *q, suit_head_visitor visit, voi
 
 enum gz_err suit_list_heads(struct db *db, suit_head_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, HEADS " ORDER BY s.id DESC", &q));
+    DB_QUERY(q, db, HEADS " ORDER BY s.id DESC");
     return visit_heads(&q, visit, ctx);
 }
 
 enum gz_err suit_list_matter_heads(struct db *db, int64_t matter_id, suit_head_visitor visit,
                                    void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, HEADS " WHERE s.matter_id = ? ORDER BY s.id DESC", &q));
-    bind_i64(&q, matter_id);
+    DB_QUERY(q, db, HEADS " WHERE s.matter_id = ? ORDER BY s.id DESC", matter_id);
     return visit_heads(&q, visit, ctx);
 }

@@ -2,32 +2,21 @@
 
 #include <stdio.h>
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define SELECTED "SELECT record, matter_id, asked_by, state FROM waiver"
 
 enum gz_err waiver_add(struct db *db, const struct waiver *w)
 {
-    static const char sql[] =
-        "INSERT INTO waiver (record, matter_id, asked_by, state) VALUES (?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(w->record));
-    bind_i64(&q, w->matter_id);
-    bind_i64(&q, w->asked_by);
-    bind_i64(&q, w->state);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO waiver (record, matter_id, asked_by, state) VALUES (?, ?, ?, ?)",
+                  w->record, w->matter_id, w->asked_by, w->state);
 }
 
 enum gz_err waiver_move(struct db *db, const struct waiver *w, enum waiver_state to)
 {
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              changed = 0;
-    TRY(statement_write(db, "UPDATE waiver SET state = ? WHERE record = ? AND state = ?", &q));
-    bind_i64(&q, to);
-    bind_text(&q, bytes_str(w->record));
-    bind_i64(&q, w->state);
-    TRY(statement_run(&q, &changed));
+    uint64_t changed = 0;
+    TRY(DB_CHANGE(&changed, db, "UPDATE waiver SET state = ? WHERE record = ? AND state = ?", to,
+                  w->record, w->state));
     return changed == 1 ? GZ_OK : GZ_CONFLICT;
 }
 
@@ -43,19 +32,15 @@ static struct waiver waiver_of_row(struct statement *q)
 
 enum gz_err waiver_get(struct db *db, struct bytes record, struct waiver *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECTED " WHERE record = ?", &q));
-    bind_text(&q, record);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, SELECTED " WHERE record = ?", record);
     *out = waiver_of_row(&q);
     return GZ_OK;
 }
 
 enum gz_err waiver_list_waiting(struct db *db, struct buf *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, SELECTED " WHERE state = 1 ORDER BY id", &q));
+    enum gz_err e;
+    DB_QUERY(q, db, SELECTED " WHERE state = 1 ORDER BY id");
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct waiver w = waiver_of_row(&q);
         TRY(buf_add(out, (struct bytes){(const uint8_t *)&w, sizeof w}));

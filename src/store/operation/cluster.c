@@ -1,6 +1,6 @@
 #include "store/operation/cluster.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err cluster_get(struct db *db, struct cluster *out)
 {
@@ -10,9 +10,7 @@ enum gz_err cluster_get(struct db *db, struct cluster *out)
         " WHERE datname NOT IN (current_database(), 'postgres', 'template0', 'template1')"
         " ORDER BY 1 LIMIT 1), ''), rolreplication OR rolsuper"
         " FROM pg_catalog.pg_roles WHERE rolname = session_user";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     out->version = (int)column_i64(&q, 0);
     out->may_replicate = column_i64(&q, 4) != 0;
     TRY(column_text(&q, 1, out->role, sizeof out->role));
@@ -24,8 +22,7 @@ enum gz_err cluster_hold_wal(struct db *db)
 {
     static const char sql[] = "SELECT 1 FROM pg_catalog.pg_create_physical_replication_slot("
                               "'guzheng_backup_' || pg_backend_pid(), true, true)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
+    DB_QUERY(q, db, sql);
     return statement_row(&q);
 }
 
@@ -43,9 +40,7 @@ enum gz_err cluster_get_copies(struct db *db, struct cluster_copies *out)
         " replay_lsn IS NOT NULL AS replays, sync_state = 'sync' AS is_named,"
         " sync_state = 'quorum' AS in_quorum, (flush_lsn - '0/0'::pg_lsn)::int8 AS synced"
         " FROM pg_catalog.pg_stat_replication WHERE state = 'streaming') AS streams";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *out = (struct cluster_copies){.is_visible = column_i64(&q, 0) != 0,
                                    .waits_for_receiver = column_i64(&q, 1) != 0,
                                    .waits_for_standby = column_i64(&q, 2) != 0,
@@ -60,9 +55,7 @@ enum gz_err cluster_get_recovery(struct db *db, struct cluster_recovery *out)
         "SELECT (pg_catalog.pg_last_wal_replay_lsn() - '0/0'::pg_lsn)::int8,"
         " coalesce(floor(date_part('epoch', pg_last_xact_replay_timestamp()))::int8, 0),"
         " ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int8";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *out = (struct cluster_recovery){column_u64(&q, 0), column_i64(&q, 1), column_u64(&q, 2)};
     return GZ_OK;
 }

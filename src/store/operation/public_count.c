@@ -1,7 +1,7 @@
 #include "store/operation/public_count.h"
 
 #include "litigation/filing_step.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err public_count_fixed(struct db *db, struct time from, struct time to,
                                struct fixed_counts *out)
@@ -15,8 +15,7 @@ enum gz_err public_count_fixed(struct db *db, struct time from, struct time to,
     enum gz_err                           e;
     *out = (struct fixed_counts){0};
     TRY(statement_read_long(db, sql, &q));
-    bind_i64(&q, time_to_ms(from));
-    bind_i64(&q, time_to_ms(to));
+    DB_BIND(&q, time_to_ms(from), time_to_ms(to));
     while ((e = statement_row(&q)) == GZ_OK) {
         if (column_is_null(&q, 1)) continue;
         out->records += column_i64(&q, 0);
@@ -27,8 +26,7 @@ enum gz_err public_count_fixed(struct db *db, struct time from, struct time to,
 
 enum gz_err public_last_cosigned(struct db *db, struct time *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT published_ms FROM publication ORDER BY size DESC LIMIT 1", &q));
+    DB_QUERY(q, db, "SELECT published_ms FROM publication ORDER BY size DESC LIMIT 1");
     const enum gz_err e = statement_row(&q);
     *out = (struct time){e == GZ_OK ? column_i64(&q, 0) / 1000 : 0, 0};
     return e == GZ_MISSING ? GZ_OK : e;
@@ -36,10 +34,8 @@ enum gz_err public_last_cosigned(struct db *db, struct time *out)
 
 enum gz_err public_last_filed(struct db *db, struct time *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT coalesce(max(sent_s), 0) FROM filing WHERE state = ?", &q));
-    bind_i64(&q, FILING_FILED);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT coalesce(max(sent_s), 0) FROM filing WHERE state = ?",
+                 FILING_FILED);
     *out = (struct time){column_i64(&q, 0), 0};
     return GZ_OK;
 }
@@ -48,10 +44,7 @@ enum gz_err public_last_report(struct db *db, const char *prefix, int64_t *recor
 {
     static const char sql[] = "SELECT id FROM record WHERE source = 'guzheng' AND number >= ?1"
                               " AND number < ?1 || '~' ORDER BY +id DESC LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, bytes_str(prefix));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, prefix);
     *record_id = column_i64(&q, 0);
     return GZ_OK;
 }

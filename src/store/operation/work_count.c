@@ -3,15 +3,13 @@
 #include <stdio.h>
 
 #include "litigation/filing_step.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define PUBLISHED_SIZE "(SELECT coalesce(max(size), 0) FROM publication)"
 
 enum gz_err work_published_size(struct db *db, uint64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " PUBLISHED_SIZE, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " PUBLISHED_SIZE);
     *out = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -25,10 +23,8 @@ enum gz_err work_published_runs(struct db *db, uint64_t from,
         " WHERE u.size >= p.log_index + p.count ORDER BY u.size LIMIT 1) - r.received_ms"
         " FROM place p JOIN record r ON r.id = p.record_id WHERE p.log_index >= ?"
         " AND p.log_index + p.count <= " PUBLISHED_SIZE " ORDER BY p.log_index";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, from);
+    enum gz_err e;
+    DB_QUERY(q, db, sql, from);
     while ((e = statement_row(&q)) == GZ_OK)
         visit(ctx,
               &(struct published_run){column_u64(&q, 0), column_u64(&q, 1), column_i64(&q, 2)});
@@ -42,9 +38,7 @@ enum gz_err work_oldest_unpublished(struct db *db, int64_t *received_ms)
     static const char sql[] = "SELECT coalesce(min(received_ms), 0) FROM record WHERE id IN ("
                               "(SELECT min(record_id) FROM outbox), (SELECT record_id FROM place"
                               " WHERE log_index >= " PUBLISHED_SIZE " ORDER BY log_index LIMIT 1))";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *received_ms = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -54,11 +48,7 @@ enum gz_err work_count(struct db *db, int64_t suits_since_s, struct work_counts 
     static const char sql[] =
         "SELECT (SELECT count(*) FROM account WHERE disabled = 0), count(*) FROM filing"
         " WHERE kind = 'first_instance' AND state = ? AND sent_s >= ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, FILING_FILED);
-    bind_i64(&q, suits_since_s);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, FILING_FILED, suits_since_s);
     *out = (struct work_counts){column_u64(&q, 0), column_u64(&q, 1)};
     return GZ_OK;
 }
@@ -69,11 +59,8 @@ enum gz_err work_last_reported(struct db *db, struct date until, struct date *ou
         "SELECT number FROM record WHERE source = 'guzheng' AND number > '" WORK_DAY_NUMBER "'"
         " AND number <= '" WORK_DAY_NUMBER "' || ? AND kind = 'operation.report'"
         " ORDER BY number DESC LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    char                                  day[DATE_TEXT_SIZE];
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, bytes_str(date_encode(until, day)));
-    TRY(statement_row(&q));
+    char day[DATE_TEXT_SIZE];
+    DB_FIRST_ROW(q, db, sql, date_encode(until, day));
     const struct bytes number = column_bytes(&q, 0);
     return date_decode(bytes_slice(number, strlen(WORK_DAY_NUMBER), number.n), out);
 }
@@ -91,14 +78,10 @@ enum gz_err work_last_drilled(struct db *db, const char *name, int64_t *ended_s)
     static const char sql[] =
         "SELECT coalesce(max(CAST(substr(number, length(number) - 11) AS BIGINT)), 0) FROM record"
         " WHERE source = 'guzheng' AND number BETWEEN ? AND ? AND kind = 'operation.report'";
-    DEFER(statement_end) struct statement q = {0};
     char first[WORK_DRILL_NUMBER_SIZE], last[WORK_DRILL_NUMBER_SIZE];
     work_drill_number(name, WORK_PASSED, 0, first);
     work_drill_number(name, WORK_PASSED, INT64_C(999999999999), last);
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, bytes_str(first));
-    bind_text(&q, bytes_str(last));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, first, last);
     *ended_s = column_i64(&q, 0);
     return GZ_OK;
 }

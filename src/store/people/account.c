@@ -2,6 +2,7 @@
 
 #include "host/alarm.h"
 #include "store/db/row_sum.h"
+#include "store/db/sql.h"
 #include "store/people/account_units.h"
 
 #define COLUMNS "id, name, person, branch, role, password, disabled, failures, failed_ms, row_sum"
@@ -77,35 +78,21 @@ enum gz_err account_add(struct db *db, struct account *a)
     static const char sql[] =
         "INSERT INTO account (name, person, branch, role, password, disabled, failures, failed_ms,"
         " row_sum) VALUES (?, ?, ?, ?, ?, ?, 0, 0, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    const struct hash                     sum = account_sum(a);
+    const struct hash sum = account_sum(a);
     if (!is_login_name(a->name)) return GZ_MALFORMED;
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(a->name));
-    bind_text(&q, bytes_str(a->person));
-    bind_text(&q, bytes_str(a->branch));
-    bind_i64(&q, a->role);
-    bind_text(&q, bytes_str(a->password));
-    bind_i64(&q, a->is_disabled);
-    bind_blob(&q, BYTES_OF(sum.b));
-    return statement_insert(&q, &a->id);
+    return DB_INSERT(&a->id, db, sql, a->name, a->person, a->branch, a->role, a->password,
+                     a->is_disabled, BLOB(BYTES_OF(sum.b)));
 }
 
 enum gz_err account_get(struct db *db, struct bytes name, struct account *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM account WHERE name = ?", &q));
-    bind_text(&q, name);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM account WHERE name = ?", name);
     return read_account(&q, out);
 }
 
 enum gz_err account_get_id(struct db *db, int64_t id, struct account *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM account WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM account WHERE id = ?", id);
     return read_account(&q, out);
 }
 
@@ -114,30 +101,18 @@ enum gz_err account_set(struct db *db, const struct account *a)
     static const char sql[] =
         "UPDATE account SET person = ?, branch = ?, role = ?, password = ?,"
         " disabled = ?, failures = ?, failed_ms = ?, row_sum = ? WHERE id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    const struct hash                     sum = account_sum(a);
-    uint64_t                              changed = 0;
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(a->person));
-    bind_text(&q, bytes_str(a->branch));
-    bind_i64(&q, a->role);
-    bind_text(&q, bytes_str(a->password));
-    bind_i64(&q, a->is_disabled);
-    bind_u64(&q, a->failures);
-    bind_i64(&q, a->failed_ms);
-    bind_blob(&q, BYTES_OF(sum.b));
-    bind_i64(&q, a->id);
-    TRY(statement_run(&q, &changed));
+    const struct hash sum = account_sum(a);
+    uint64_t          changed = 0;
+    TRY(DB_CHANGE(&changed, db, sql, a->person, a->branch, a->role, a->password, a->is_disabled,
+                  a->failures, a->failed_ms, BLOB(BYTES_OF(sum.b)), a->id));
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }
 
 static enum gz_err list_accounts(struct db *db, enum role left_out, account_visitor visit,
                                  void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM account WHERE role <> ? ORDER BY name", &q));
-    bind_i64(&q, left_out);
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT " COLUMNS " FROM account WHERE role <> ? ORDER BY name", left_out);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct account a;
         TRY(read_account(&q, &a));

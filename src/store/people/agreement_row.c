@@ -1,6 +1,6 @@
 #include "store/people/agreement_row.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define AGREEMENT_COLUMNS                                                                          \
     "agreement, from_day, version, scope, receivers, body, needed, free, written_by, written_s"
@@ -9,9 +9,8 @@ enum gz_err agreement_rows_read(struct db *db, struct pool *pool, struct agreeme
 {
     static const char sql[] = "SELECT " AGREEMENT_COLUMNS ", id, objection, published_by,"
                               " published_s FROM agreement_text WHERE id > 0 ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
+    enum gz_err       e;
+    DB_QUERY(q, db, sql);
     while ((e = statement_row(&q)) == GZ_OK) {
         if (column_u64(&q, 0) >= AGREEMENTS) return GZ_CORRUPT;
         const struct agreement_row r = {.agreement = (enum agreement)column_i64(&q, 0),
@@ -41,31 +40,20 @@ enum gz_err agreement_row_add(struct db *db, const struct agreement_row *r)
     DEFER(statement_end) struct statement q = {0};
     int64_t                               id;
     TRY(statement_write(db, sql, &q));
-    bind_i64(&q, r->agreement);
-    bind_i64(&q, date_to_days(r->from));
+    DB_BIND(&q, r->agreement, date_to_days(r->from));
     for (size_t i = 0; i < COUNT_OF(texts); i++) bind_text(&q, bytes_str(texts[i]));
-    bind_i64(&q, r->written_by);
-    bind_i64(&q, r->written_s);
+    DB_BIND(&q, r->written_by, r->written_s);
     return statement_insert(&q, &id);
 }
 
 enum gz_err agreement_row_remove_draft(struct db *db, int64_t id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM agreement_text WHERE id = ? AND published_by = 0", &q));
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM agreement_text WHERE id = ? AND published_by = 0", id);
 }
 
 enum gz_err agreement_row_set_review(struct db *db, const struct agreement_row *r)
 {
     static const char sql[] = "UPDATE agreement_text SET objection = ?, published_by = ?,"
                               " published_s = ? WHERE id = ? AND published_by = 0";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(r->objection));
-    bind_i64(&q, r->published_by);
-    bind_i64(&q, r->published_s);
-    bind_i64(&q, r->id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, r->objection, r->published_by, r->published_s, r->id);
 }

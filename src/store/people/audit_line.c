@@ -5,7 +5,7 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "store/db/schema.h"
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 /* A hash of the wrong length counts as zeros, so that a damaged line stops nobody's work. */
@@ -18,9 +18,8 @@ static struct hash stored_hash(struct bytes column)
 
 enum gz_err audit_line_last(struct db *db, struct audit_head *out)
 {
-    DEFER(statement_end) struct statement q = {0};
     *out = (struct audit_head){0};
-    TRY(statement_read(db, "SELECT id, hash FROM audit_line ORDER BY id DESC LIMIT 1", &q));
+    DB_QUERY(q, db, "SELECT id, hash FROM audit_line ORDER BY id DESC LIMIT 1");
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK) *out = (struct audit_head){column_i64(&q, 0), stored_hash(column_bytes(&q, 1))};
     return e == GZ_MISSING ? GZ_OK : e;
@@ -28,10 +27,7 @@ enum gz_err audit_line_last(struct db *db, struct audit_head *out)
 
 enum gz_err audit_line_hash(struct db *db, int64_t n, struct hash *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT hash FROM audit_line WHERE id = ?", &q));
-    bind_i64(&q, n);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT hash FROM audit_line WHERE id = ?", n);
     *out = stored_hash(column_bytes(&q, 0));
     return GZ_OK;
 }
@@ -56,20 +52,12 @@ enum gz_err audit_line_append(struct db *db, const json_t *line, struct audit_he
 {
     static const char sql[] = "INSERT INTO audit_line (id, hash, json, day, actor, act, subject)"
                               " VALUES (?, ?, ?, ?, ?, ?, ?)";
-    DEFER(buf_fini) struct buf            text = {0};
-    DEFER(statement_end) struct statement q = {0};
-    const struct search_columns           columns = search_columns_of(line);
+    DEFER(buf_fini) struct buf  text = {0};
+    const struct search_columns columns = search_columns_of(line);
     TRY(json_add_text(line, &text));
     *last = audit_head_after(*last, buf_bytes(&text));
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, last->count);
-    bind_blob(&q, BYTES_OF(last->hash.b));
-    bind_text(&q, buf_bytes(&text));
-    bind_i64(&q, columns.day);
-    bind_text(&q, columns.actor);
-    bind_text(&q, columns.act);
-    bind_text(&q, columns.subject);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, last->count, BLOB(BYTES_OF(last->hash.b)), buf_bytes(&text), columns.day,
+                  columns.actor, columns.act, columns.subject);
 }
 
 #define SELECT_LINES                                                                               \
@@ -100,10 +88,7 @@ static enum gz_err visit_audit_lines(struct statement *q, audit_line_visitor vis
 
 enum gz_err audit_lines_after(struct db *db, int64_t after, audit_line_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, SELECT_LINES "l.id > ? ORDER BY l.id LIMIT ?", &q));
-    bind_i64(&q, after);
-    bind_i64(&q, AUDIT_LINES_PER_READ);
+    DB_QUERY(q, db, SELECT_LINES "l.id > ? ORDER BY l.id LIMIT ?", after, AUDIT_LINES_PER_READ);
     return visit_audit_lines(&q, visit, ctx);
 }
 
@@ -141,10 +126,7 @@ static const char *search_sql(const struct audit_query *query)
 
 static enum gz_err read_line_day(struct db *db, int64_t n, int64_t *day)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT l.day FROM audit_line l WHERE l.id = ?", &q));
-    bind_i64(&q, n);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT l.day FROM audit_line l WHERE l.id = ?", n);
     *day = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -157,10 +139,8 @@ enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,
     int64_t                               last_day = query->last_day;
     if (query->before > 0) TRY(read_line_day(db, query->before, &last_day));
     TRY(statement_read(db, search_sql(query), &q));
-    bind_i64(&q, query->first_day);
-    bind_i64(&q, last_day);
-    bind_i64(&q, query->before > 0 ? query->before : INT64_MAX);
-    bind_i64(&q, query->limit);
+    DB_BIND(&q, query->first_day, last_day, query->before > 0 ? query->before : INT64_MAX,
+            query->limit);
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         if (texts[i].n > 0 || query->subject.n > 0) bind_text(&q, texts[i]);
     return visit_audit_lines(&q, visit, ctx);

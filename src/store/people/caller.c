@@ -1,6 +1,6 @@
 #include "store/people/caller.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 bool caller_owns_source(const struct caller_access *a, struct bytes source)
 {
@@ -45,23 +45,12 @@ static enum gz_err put_caller_terms(struct db *db, const struct caller *c, bool 
         " rights = excluded.rights, must_seal = excluded.must_seal,"
         " per_second = excluded.per_second, at_once = excluded.at_once,"
         " mib_per_day = excluded.mib_per_day, vkeys = excluded.vkeys";
-    const struct caller_terms            *t = is_proposal ? &c->proposal : &c->terms;
-    DEFER(buf_fini) struct buf            keys = {0};
-    DEFER(statement_end) struct statement q = {0};
+    const struct caller_terms *t = is_proposal ? &c->proposal : &c->terms;
+    DEFER(buf_fini) struct buf keys = {0};
     TRY(encode_caller_keys(t, &keys));
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(c->name));
-    bind_i64(&q, is_proposal);
-    bind_text(&q, bytes_str(t->purpose));
-    bind_text(&q, bytes_str(t->agreement));
-    bind_text(&q, bytes_str(t->access.sources));
-    bind_i64(&q, t->access.rights);
-    bind_i64(&q, t->access.must_seal);
-    bind_u64(&q, t->quota.per_second);
-    bind_u64(&q, t->quota.at_once);
-    bind_u64(&q, t->quota.mib_per_day);
-    bind_text(&q, buf_bytes(&keys));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, c->name, is_proposal, t->purpose, t->agreement, t->access.sources,
+                  t->access.rights, t->access.must_seal, t->quota.per_second, t->quota.at_once,
+                  t->quota.mib_per_day, buf_bytes(&keys));
 }
 
 enum gz_err caller_put(struct db *db, const struct caller *c)
@@ -71,14 +60,7 @@ enum gz_err caller_put(struct db *db, const struct caller *c)
         " VALUES (?, ?, ?, ?, ?) ON CONFLICT (name) DO UPDATE SET state = excluded.state,"
         " assessed_day = excluded.assessed_day, asked_by = excluded.asked_by,"
         " has_proposal = excluded.has_proposal";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(c->name));
-    bind_i64(&q, c->state);
-    bind_i64(&q, c->assessed_day);
-    bind_i64(&q, c->asked_by);
-    bind_i64(&q, c->has_proposal);
-    TRY(statement_run(&q, NULL));
+    TRY(DB_RUN(db, sql, c->name, c->state, c->assessed_day, c->asked_by, c->has_proposal));
     TRY(put_caller_terms(db, c, false));
     return put_caller_terms(db, c, true);
 }
@@ -101,9 +83,7 @@ enum gz_err caller_get(struct db *db, struct bytes name, struct caller *out)
         "SELECT purpose, agreement, sources, rights, must_seal, per_second, at_once, mib_per_day,"
         " vkeys, c.name, state, assessed_day, asked_by, has_proposal FROM caller c"
         " JOIN caller_terms t ON t.name = c.name WHERE c.name = ? ORDER BY is_proposal";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, name);
+    DB_QUERY(q, db, sql, name);
     TRY(read_caller_terms(&q, &out->terms));
     TRY(read_caller_terms(&q, &out->proposal));
     out->state = (enum caller_state)column_i64(&q, 10);
@@ -116,9 +96,8 @@ enum gz_err caller_get(struct db *db, struct bytes name, struct caller *out)
 
 enum gz_err caller_list(struct db *db, caller_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, "SELECT name FROM caller ORDER BY name", &q));
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT name FROM caller ORDER BY name");
     while ((e = statement_row(&q)) == GZ_OK) {
         struct caller c = {0};
         TRY(caller_get(db, column_bytes(&q, 0), &c));
@@ -131,14 +110,7 @@ enum gz_err caller_event_add(struct db *db, const char *name, const struct calle
 {
     static const char sql[] =
         "INSERT INTO caller_event (name, at_s, act, person, detail) VALUES (?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(name));
-    bind_i64(&q, e->at_s);
-    bind_text(&q, e->act);
-    bind_text(&q, e->person);
-    bind_text(&q, e->detail);
-    return statement_insert(&q, &(int64_t){0});
+    return DB_INSERT(&(int64_t){0}, db, sql, name, e->at_s, e->act, e->person, e->detail);
 }
 
 enum gz_err caller_event_list(struct db *db, const char *name, caller_event_visitor visit,
@@ -146,10 +118,8 @@ enum gz_err caller_event_list(struct db *db, const char *name, caller_event_visi
 {
     static const char sql[] =
         "SELECT at_s, act, person, detail FROM caller_event WHERE name = ? ORDER BY id DESC";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, bytes_str(name));
+    enum gz_err e;
+    DB_QUERY(q, db, sql, name);
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct caller_event event = {column_i64(&q, 0), column_bytes(&q, 1),
                                            column_bytes(&q, 2), column_bytes(&q, 3)};

@@ -1,6 +1,6 @@
 #include "store/people/consent_showing.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define ONE_SHOWING                                                                                \
     " FROM consent_showing WHERE matter_id = ? AND account_id = ? AND person = ?"                  \
@@ -8,11 +8,8 @@
 
 static void bind_showing_key(struct statement *q, const struct consent_showing *s)
 {
-    bind_i64(q, s->loan_id);
-    bind_i64(q, s->account);
-    bind_blob(q, (struct bytes){s->person, PERSON_HASH_SIZE});
-    bind_i64(q, s->agreement);
-    bind_i64(q, s->is_of_effects);
+    DB_BIND(q, s->loan_id, s->account, BLOB((struct bytes){s->person, PERSON_HASH_SIZE}),
+            s->agreement, s->is_of_effects);
 }
 
 enum gz_err consent_showing_get(struct db *db, struct consent_showing *s)
@@ -36,8 +33,7 @@ enum gz_err consent_showing_put(struct db *db, const struct consent_showing *s)
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_showing_key(&q, s);
-    bind_i64(&q, s->at_s);
-    bind_text(&q, bytes_str(s->version));
+    DB_BIND(&q, s->at_s, s->version);
     return statement_run(&q, NULL);
 }
 
@@ -53,8 +49,5 @@ enum gz_err consent_showing_use(struct db *db, const struct consent_showing *s)
 
 enum gz_err consent_showings_forget(struct db *db, int64_t loan_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM consent_showing WHERE matter_id = ?", &q));
-    bind_i64(&q, loan_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM consent_showing WHERE matter_id = ?", loan_id);
 }

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum { SENT_FOR_S = 7 * 86400, KEPT_FOR_S = 30 * 86400 };
 
@@ -25,11 +25,7 @@ static enum gz_err begin_insert(struct db *db, const char *sql, const struct cus
                                 struct statement *q)
 {
     TRY(statement_write(db, sql, q));
-    bind_i64(q, m->kind);
-    bind_text(q, bytes_str(m->link));
-    bind_text(q, bytes_str(m->once));
-    bind_i64(q, m->made_s);
-    bind_i64(q, m->until_s);
+    DB_BIND(q, m->kind, m->link, m->once, m->made_s, m->until_s);
     return GZ_OK;
 }
 
@@ -64,10 +60,7 @@ enum gz_err customer_message_next(struct db *db, struct time now, struct custome
     static const char sql[] =
         "SELECT id, kind, made_s, until_s, tries, person, link, once FROM customer_message"
         " WHERE next_s > 0 AND next_s <= ? ORDER BY next_s, id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, now.s);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, now.s);
     *out = (struct customer_message){.id = column_i64(&q, 0),
                                      .kind = (enum customer_message_kind)column_i64(&q, 1),
                                      .made_s = column_i64(&q, 2),
@@ -83,40 +76,26 @@ enum gz_err customer_message_next(struct db *db, struct time now, struct custome
 enum gz_err customer_message_find(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                   enum customer_message_kind kind)
 {
-    static const char sql[] =
-        "SELECT 1 FROM customer_message WHERE person = ? AND kind = ? LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
-    bind_i64(&q, kind);
+    DB_QUERY(q, db, "SELECT 1 FROM customer_message WHERE person = ? AND kind = ? LIMIT 1",
+             BLOB((struct bytes){person, PERSON_HASH_SIZE}), kind);
     return statement_row(&q);
 }
 
 enum gz_err customer_message_tried(struct db *db, int64_t id, int64_t again_s)
 {
-    static const char sql[] =
-        "UPDATE customer_message SET tries = tries + 1, next_s = ? WHERE id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, again_s);
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE customer_message SET tries = tries + 1, next_s = ? WHERE id = ?",
+                  again_s, id);
 }
 
 static enum gz_err find_older_message(struct db *db, int64_t before_s)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT 1 FROM customer_message WHERE made_s < ? LIMIT 1", &q));
-    bind_i64(&q, before_s);
+    DB_QUERY(q, db, "SELECT 1 FROM customer_message WHERE made_s < ? LIMIT 1", before_s);
     return statement_row(&q);
 }
 
 static enum gz_err delete_messages(struct db *db, const char *sql, int64_t parameter)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, parameter);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, parameter);
 }
 
 enum gz_err customer_messages_expire(struct db *db, struct time now)
@@ -141,10 +120,7 @@ enum gz_err customer_loan_next(struct db *db, int64_t *matter_id)
 {
     static const char sql[] =
         "SELECT matter_id FROM person_loan WHERE matter_id > ? ORDER BY matter_id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, *matter_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, *matter_id);
     *matter_id = column_i64(&q, 0);
     return GZ_OK;
 }

@@ -1,16 +1,13 @@
 #include "store/people/customer_ticket.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum { FIRM_SIZE = 8, VISIT_KEPT_S = 24 * 3600 };
 
 static enum gz_err remove_tickets(struct db *db, struct hash digest, int64_t now_ms)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM customer_ticket WHERE digest = ? OR until_ms < ?", &q));
-    bind_blob(&q, BYTES_OF(digest.b));
-    bind_i64(&q, now_ms);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM customer_ticket WHERE digest = ? OR until_ms < ?",
+                  BLOB(BYTES_OF(digest.b)), now_ms);
 }
 
 /* Binds the last three parameters and runs the statement. */
@@ -19,9 +16,8 @@ static enum gz_err insert_visit(struct statement *q, const struct customer_visit
     uint8_t firms[sizeof v->firms];
     for (size_t i = 0; i < v->firms_n; i++)
         write_be64(firms + i * FIRM_SIZE, (uint64_t)v->firms[i]);
-    bind_blob(q, BYTES_OF(v->person));
-    bind_i64(q, v->checked_s);
-    bind_blob(q, (struct bytes){firms, v->firms_n * FIRM_SIZE});
+    DB_BIND(q, BLOB(BYTES_OF(v->person)), v->checked_s,
+            BLOB((struct bytes){firms, v->firms_n * FIRM_SIZE}));
     return statement_run(q, NULL);
 }
 
@@ -46,8 +42,7 @@ enum gz_err customer_ticket_add(struct db *db, struct hash digest, const struct 
     DEFER(statement_end) struct statement q = {0};
     TRY(remove_tickets(db, digest, now_ms));
     TRY(statement_write(db, sql, &q));
-    bind_blob(&q, BYTES_OF(digest.b));
-    bind_i64(&q, until_ms);
+    DB_BIND(&q, BLOB(BYTES_OF(digest.b)), until_ms);
     return insert_visit(&q, v);
 }
 
@@ -56,10 +51,7 @@ enum gz_err customer_ticket_get(struct db *db, struct hash digest, int64_t now_m
 {
     static const char sql[] =
         "SELECT person, checked_s, firms FROM customer_ticket WHERE digest = ? AND until_ms >= ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, BYTES_OF(digest.b));
-    bind_i64(&q, now_ms);
+    DB_QUERY(q, db, sql, BLOB(BYTES_OF(digest.b)), now_ms);
     return read_visit(&q, out);
 }
 
@@ -72,11 +64,8 @@ enum gz_err customer_ticket_take(struct db *db, struct hash digest, int64_t now_
 
 static enum gz_err remove_visits_before(struct db *db, const struct customer_visit *v)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM customer_visit WHERE person = ? OR checked_s < ?", &q));
-    bind_blob(&q, BYTES_OF(v->person));
-    bind_i64(&q, v->checked_s - VISIT_KEPT_S);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM customer_visit WHERE person = ? OR checked_s < ?",
+                  BLOB(BYTES_OF(v->person)), v->checked_s - VISIT_KEPT_S);
 }
 
 enum gz_err customer_visit_put(struct db *db, const struct customer_visit *v)
@@ -92,13 +81,10 @@ enum gz_err customer_visit_put(struct db *db, const struct customer_visit *v)
 enum gz_err customer_visit_get(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                struct customer_visit *out)
 {
-    static const char sql[] =
-        "SELECT person, checked_s, firms FROM customer_visit WHERE person = ?";
-    DEFER(statement_end) struct statement q = {0};
     *out = (struct customer_visit){0};
     memcpy(out->person, person, sizeof out->person);
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
+    DB_QUERY(q, db, "SELECT person, checked_s, firms FROM customer_visit WHERE person = ?",
+             BLOB((struct bytes){person, PERSON_HASH_SIZE}));
     const enum gz_err e = read_visit(&q, out);
     return e == GZ_MISSING ? GZ_OK : e;
 }

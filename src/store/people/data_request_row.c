@@ -1,6 +1,6 @@
 #include "store/people/data_request_row.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define SELECT_REQUESTS                                                                            \
     "SELECT id, matter_id, person, what, outcome, asked_s, answered_s, sealed"                     \
@@ -18,10 +18,8 @@ enum gz_err data_request_rows_read(struct db *db, enum data_request_filter by, i
     static const char by_loan[] = SELECT_REQUESTS "matter_id = ? ORDER BY id DESC";
     static const char since[] = SELECT_REQUESTS "answered_s >= ? ORDER BY answered_s, id";
     const char *const queries[] = {by_id, by_loan, since};
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, queries[by], &q));
-    bind_i64(&q, value);
+    enum gz_err       e;
+    DB_QUERY(q, db, queries[by], value);
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct bytes person = column_bytes(&q, 2), sealed = column_bytes(&q, 7);
         if (person.n != PERSON_HASH_SIZE || column_u64(&q, 3) > WISH_EXPLAIN ||
@@ -45,29 +43,16 @@ enum gz_err data_request_row_add(struct db *db, struct data_request_row *r)
 {
     static const char sql[] = "INSERT INTO data_request (matter_id, person, what, asked_s,"
                               " answered_s, sealed, is_open) VALUES (?, ?, ?, ?, ?, ?, 1)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, r->loan_id);
-    bind_blob(&q, BYTES_OF(r->person));
-    bind_i64(&q, r->what);
-    bind_i64(&q, r->asked_s);
-    bind_i64(&q, DATA_REQUEST_OPEN);
-    bind_blob(&q, r->sealed);
-    return statement_insert(&q, &r->id);
+    return DB_INSERT(&r->id, db, sql, r->loan_id, BLOB(BYTES_OF(r->person)), r->what, r->asked_s,
+                     DATA_REQUEST_OPEN, BLOB(r->sealed));
 }
 
 enum gz_err data_request_row_answer(struct db *db, const struct data_request_row *r)
 {
     static const char sql[] = "UPDATE data_request SET outcome = ?, answered_s = ?, sealed = ?,"
                               " is_open = NULL WHERE id = ? AND is_open = 1";
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              changed = 0;
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, r->outcome);
-    bind_i64(&q, r->answered_s);
-    bind_blob(&q, r->sealed);
-    bind_i64(&q, r->id);
-    TRY(statement_run(&q, &changed));
+    uint64_t          changed = 0;
+    TRY(DB_CHANGE(&changed, db, sql, r->outcome, r->answered_s, BLOB(r->sealed), r->id));
     return changed == 0 ? GZ_CONFLICT : GZ_OK;
 }
 

@@ -1,6 +1,6 @@
 #include "store/people/exit_customer.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define CUSTOMERS_WITH_NOTICES                                                                     \
     " FROM (SELECT DISTINCT person FROM person_loan WHERE person BETWEEN ?1 AND ?2) p"             \
@@ -11,8 +11,8 @@ static void bind_person_range(struct statement *q, const uint8_t *person)
     static const uint8_t first[PERSON_HASH_SIZE] = {0};
     static const uint8_t last[] =
         "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff";
-    bind_blob(q, (struct bytes){person == NULL ? first : person, PERSON_HASH_SIZE});
-    bind_blob(q, (struct bytes){person == NULL ? last : person, PERSON_HASH_SIZE});
+    DB_BIND(q, BLOB((struct bytes){person == NULL ? first : person, PERSON_HASH_SIZE}),
+            BLOB((struct bytes){person == NULL ? last : person, PERSON_HASH_SIZE}));
 }
 
 enum gz_err exit_customers_count(struct db *db, const uint8_t *person, struct exit_roll *out)
@@ -52,16 +52,13 @@ enum gz_err exit_customers_set_told(struct db *db, const uint8_t *person, int64_
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_person_range(&q, person);
-    bind_i64(&q, day);
-    bind_i64(&q, sent_until);
+    DB_BIND(&q, day, sent_until);
     return statement_run(&q, NULL);
 }
 
 enum gz_err exit_customers_clear(struct db *db)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM exit_customer", &q));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM exit_customer");
 }
 
 enum gz_err exit_customers_forget(struct db *db, int64_t matter_id)
@@ -70,8 +67,5 @@ enum gz_err exit_customers_forget(struct db *db, int64_t matter_id)
         "DELETE FROM exit_customer WHERE person IN (SELECT p.person FROM person_loan p"
         " WHERE p.matter_id = ?1 AND NOT EXISTS (SELECT 1 FROM person_loan o"
         " WHERE o.person = p.person AND o.matter_id <> ?1))";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, matter_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, matter_id);
 }

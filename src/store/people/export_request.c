@@ -1,6 +1,6 @@
 #include "store/people/export_request.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define EXPORT_COLUMNS                                                                             \
     "id, kind, state, purpose, loans_n, rows_n, asked_by, asked_s,"                                \
@@ -16,8 +16,7 @@ enum gz_err export_request_add(struct db *db, struct export_request *x, struct b
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     for (size_t i = 0; i < COUNT_OF(numbers); i++) bind_i64(&q, numbers[i]);
-    bind_text(&q, bytes_str(x->unit));
-    bind_text(&q, selection);
+    DB_BIND(&q, x->unit, selection);
     return statement_insert(&q, &x->id);
 }
 
@@ -55,25 +54,18 @@ enum gz_err export_request_get(struct db *db, int64_t id, struct export_request 
 {
     static const char sql[] =
         "SELECT " EXPORT_COLUMNS ", selection FROM export_request WHERE id = ? AND kind < ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, id);
-    bind_i64(&q, EXPORT_KINDS);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, id, EXPORT_KINDS);
     TRY(read_export_request(&q, out));
     return selection == NULL ? GZ_OK : buf_add(selection, column_bytes(&q, 12));
 }
 
 enum gz_err export_requests_since(struct db *db, int64_t since_s, struct buf *out)
 {
-    static const char                     sql[] = "SELECT " EXPORT_COLUMNS " FROM export_request"
-                                                  " WHERE asked_s >= ? AND kind < ?"
-                                                  " ORDER BY asked_s DESC, id DESC";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, since_s);
-    bind_i64(&q, EXPORT_KINDS);
+    static const char sql[] = "SELECT " EXPORT_COLUMNS " FROM export_request"
+                              " WHERE asked_s >= ? AND kind < ?"
+                              " ORDER BY asked_s DESC, id DESC";
+    enum gz_err       e;
+    DB_QUERY(q, db, sql, since_s, EXPORT_KINDS);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct export_request x;
         TRY(read_export_request(&q, &x));

@@ -1,12 +1,10 @@
 #include "store/people/guarded_act.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static void bind_guarded_act(struct statement *q, const struct guarded_act *a)
 {
-    bind_text(q, bytes_str(permission_of(a->act)->name));
-    bind_text(q, bytes_str(a->thing));
-    bind_i64(q, a->at.s);
+    DB_BIND(q, permission_of(a->act)->name, a->thing, a->at.s);
 }
 
 enum gz_err guarded_act_add(struct db *db, const struct guarded_act *a)

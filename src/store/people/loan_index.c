@@ -1,16 +1,13 @@
 #include "store/people/loan_index.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 static_assert(LOAN_INDEX_PART == 256, "as the statements below have it");
 
 static enum gz_err run_with(struct db *db, const char *sql, int64_t value)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, value);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, value);
 }
 
 /* --- a loan ----------------------------------------------------------------------------------- */
@@ -18,10 +15,8 @@ static enum gz_err run_with(struct db *db, const char *sql, int64_t value)
 /* 0: it has no row. */
 static enum gz_err get_as_of(struct db *db, int64_t loan_id, int64_t *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT coalesce(max(as_of), 0) FROM loan_label WHERE loan_id = ?", &q));
-    bind_i64(&q, loan_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT coalesce(max(as_of), 0) FROM loan_label WHERE loan_id = ?",
+                 loan_id);
     *out = column_i64(&q, 0);
     return GZ_OK;
 }
@@ -35,9 +30,7 @@ static enum gz_err put_label(struct db *db, const struct indexed_loan *loan)
     const struct bytes texts[] = {l->lender, l->sub_branch, l->template_id, l->template_version};
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
-    bind_i64(&q, loan->id);
-    bind_i64(&q, loan->as_of);
-    bind_i64(&q, l->has_contract);
+    DB_BIND(&q, loan->id, loan->as_of, l->has_contract);
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         bind_text(&q, texts[i].n == 0 ? BYTES_LIT("") : texts[i]);
     return statement_run(&q, NULL);
@@ -47,11 +40,7 @@ static enum gz_err add_key(struct db *db, int64_t loan_id, int64_t key)
 {
     static const char sql[] = "INSERT INTO loan_key (part, key, loan_id) VALUES (?1 / 256, ?2, ?1)"
                               " ON CONFLICT DO NOTHING";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, loan_id);
-    bind_i64(&q, key);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, loan_id, key);
 }
 
 enum gz_err loan_index_put(struct db *db, const struct indexed_loan *loan)
@@ -82,11 +71,8 @@ enum gz_err loan_index_find(struct db *db, int64_t key, int64_t *ids, size_t max
         " UNION ALL SELECT n - 1 FROM p WHERE n > 0)"
         " SELECT k.loan_id FROM p CROSS JOIN loan_key k ON k.part = p.n AND k.key = ?"
         " ORDER BY k.loan_id DESC LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, key);
-    bind_u64(&q, max - *n);
+    enum gz_err e;
+    DB_QUERY(q, db, sql, key, max - *n);
     while ((e = statement_row(&q)) == GZ_OK) ids[(*n)++] = column_i64(&q, 0);
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -96,9 +82,8 @@ enum gz_err loan_index_labels(struct db *db, loan_label_visitor visit, void *ctx
     static const char sql[] = "SELECT lender, sub_branch, template_id, template_version, count(*)"
                               " FROM loan_label WHERE has_contract GROUP BY 1, 2, 3, 4"
                               " ORDER BY 1, 2, 3, 4";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
+    enum gz_err       e;
+    DB_QUERY(q, db, sql);
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct loan_label l = {true, column_bytes(&q, 0), column_bytes(&q, 1),
                                      column_bytes(&q, 2), column_bytes(&q, 3)};
@@ -113,9 +98,7 @@ static enum gz_err begin_lot(struct db *db, struct loan_index_lot *out)
 {
     static const char sql[] =
         "SELECT after_record, (SELECT coalesce(max(id), 0) FROM record) FROM label_feed";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *out = (struct loan_index_lot){.from = column_i64(&q, 0), .newest = column_i64(&q, 1)};
     out->to =
         out->newest - out->from > LOAN_INDEX_RECORDS ? out->from + LOAN_INDEX_RECORDS : out->newest;
@@ -131,12 +114,9 @@ enum gz_err loan_index_next(struct db *db, struct loan_index_lot *out)
         " AND NOT EXISTS (SELECT 1 FROM loan_label l WHERE l.loan_id = " LOAN_OF("r.matter_id")
         " AND l.as_of >= r.id) ORDER BY r.id";
     // clang-format on
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e = GZ_OK;
+    enum gz_err e = GZ_OK;
     TRY(begin_lot(db, out));
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, out->from);
-    bind_i64(&q, out->to);
+    DB_QUERY(q, db, sql, out->from, out->to);
     while (out->n < LOAN_INDEX_LOT && (e = statement_row(&q)) == GZ_OK) {
         size_t at = 0;
         while (at < out->n && out->loans[at] != column_i64(&q, 1)) at++;

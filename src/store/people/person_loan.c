@@ -2,38 +2,26 @@
 
 #include <string.h>
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 enum gz_err person_loan_add(struct db *db, const struct person_loan *p)
 {
     static const char sql[] =
         "INSERT INTO person_loan (person, matter_id, role) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_blob(&q, BYTES_OF(p->person));
-    bind_i64(&q, p->matter_id);
-    bind_i64(&q, p->role);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, BLOB(BYTES_OF(p->person)), p->matter_id, p->role);
 }
 
 enum gz_err person_loan_remove(struct db *db, int64_t matter_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM person_loan WHERE matter_id = ?", &q));
-    bind_i64(&q, matter_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM person_loan WHERE matter_id = ?", matter_id);
 }
 
 enum gz_err person_loan_move(struct db *db, int64_t from_id, int64_t to_id)
 {
     static const char sql[] = "INSERT OR IGNORE INTO person_loan (person, matter_id, role)"
                               " SELECT person, ?, role FROM person_loan WHERE matter_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, to_id);
-    bind_i64(&q, from_id);
-    TRY(statement_run(&q, NULL));
+    TRY(DB_RUN(db, sql, to_id, from_id));
     return from_id == to_id ? GZ_OK : person_loan_remove(db, from_id);
 }
 
@@ -42,11 +30,8 @@ enum gz_err person_loan_list(struct db *db, const uint8_t person[PERSON_HASH_SIZ
 {
     static const char sql[] = "SELECT matter_id, role FROM person_loan WHERE person = ?"
                               " ORDER BY matter_id DESC, role LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
-    bind_i64(&q, PERSON_LOANS_MAX);
+    enum gz_err       e;
+    DB_QUERY(q, db, sql, BLOB((struct bytes){person, PERSON_HASH_SIZE}), PERSON_LOANS_MAX);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct person_loan p = {.matter_id = column_i64(&q, 0),
                                 .role = (enum person_role)column_i64(&q, 1)};
@@ -61,10 +46,7 @@ enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SI
 {
     static const char sql[] =
         "SELECT 1 FROM person_loan WHERE person = ?1 AND matter_id = " LOAN_OF("?2");
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
-    bind_i64(&q, matter_id);
+    DB_QUERY(q, db, sql, BLOB((struct bytes){person, PERSON_HASH_SIZE}), matter_id);
     return statement_row(&q);
 }
 
@@ -74,9 +56,7 @@ enum gz_err person_feed_next(struct db *db, int64_t *record_id, int64_t *matter_
         "r.matter_id") " FROM record r"
                        " WHERE kind IN ('loan.party', 'evidence.correction')"
                        " AND id > (SELECT after_record FROM person_feed) ORDER BY id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *record_id = column_i64(&q, 0);
     *matter_id = column_i64(&q, 1);
     return GZ_OK;
@@ -84,8 +64,5 @@ enum gz_err person_feed_next(struct db *db, int64_t *record_id, int64_t *matter_
 
 enum gz_err person_feed_set(struct db *db, int64_t record_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE person_feed SET after_record = ?", &q));
-    bind_i64(&q, record_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE person_feed SET after_record = ?", record_id);
 }

@@ -1,6 +1,6 @@
 #include "store/people/procedure_row.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 #include "store/loan_matters.h"
 
 #define PROCEDURE_COLUMNS "number, kind, matter_id, person, state, ended_s, stopped_s, fund_fen"
@@ -11,17 +11,8 @@ enum gz_err procedure_row_put(struct db *db, const struct procedure_row *r)
         "INSERT INTO procedure_case (" PROCEDURE_COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?)"
         " ON CONFLICT (number) DO UPDATE SET state = excluded.state, ended_s = excluded.ended_s,"
         " stopped_s = excluded.stopped_s, fund_fen = excluded.fund_fen";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(r->number));
-    bind_i64(&q, r->kind);
-    bind_i64(&q, r->matter_id);
-    bind_text(&q, bytes_str(r->person));
-    bind_i64(&q, r->state);
-    bind_i64(&q, r->ended_s);
-    bind_i64(&q, r->stopped_s);
-    bind_i64(&q, r->fund_fen);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, r->number, r->kind, r->matter_id, r->person, r->state, r->ended_s,
+                  r->stopped_s, r->fund_fen);
 }
 
 static enum gz_err read_procedure_row(struct statement *q, struct procedure_row *out)
@@ -40,10 +31,7 @@ static enum gz_err read_procedure_row(struct statement *q, struct procedure_row 
 
 enum gz_err procedure_row_get(struct db *db, struct bytes number, struct procedure_row *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " PROCEDURE_COLUMNS " FROM procedure_case WHERE number = ?",
-                       &q));
-    bind_text(&q, number);
+    DB_QUERY(q, db, "SELECT " PROCEDURE_COLUMNS " FROM procedure_case WHERE number = ?", number);
     return read_procedure_row(&q, out);
 }
 
@@ -53,12 +41,9 @@ static enum gz_err collect_procedure_rows(struct db *db, enum procedure_kind kin
     static const char sql[] = "SELECT " PROCEDURE_COLUMNS " FROM procedure_case"
                               " WHERE kind = ? AND ended_s >= ? ORDER BY ended_s, number";
 
-    DEFER(statement_end) struct statement q = {0};
-    struct procedure_row                  row;
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, kind);
-    bind_i64(&q, since_s);
+    struct procedure_row row;
+    enum gz_err          e;
+    DB_QUERY(q, db, sql, kind, since_s);
     while ((e = read_procedure_row(&q, &row)) == GZ_OK)
         TRY(buf_add(out, (struct bytes){(const uint8_t *)&row, sizeof row}));
     return e == GZ_MISSING ? GZ_OK : e;
@@ -78,10 +63,7 @@ enum gz_err procedure_row_of_exit(struct db *db, struct procedure_row *out)
 {
     static const char sql[] =
         "SELECT " PROCEDURE_COLUMNS " FROM procedure_case WHERE kind = ? AND state <> ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, PROCEDURE_EXIT);
-    bind_i64(&q, EXIT_ABANDONED);
+    DB_QUERY(q, db, sql, PROCEDURE_EXIT, EXIT_ABANDONED);
     return read_procedure_row(&q, out);
 }
 
@@ -89,19 +71,13 @@ enum gz_err procedure_rows_forget(struct db *db, int64_t loan_id)
 {
     static const char sql[] = "UPDATE procedure_case SET person = '', ended_s = -1"
                               " WHERE matter_id IN " MATTERS_OF("?1");
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, loan_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, loan_id);
 }
 
 enum gz_err procedure_step_add(struct db *db, const char *number, int64_t record_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "INSERT INTO procedure_step (number, record_id) VALUES (?, ?)", &q));
-    bind_text(&q, bytes_str(number));
-    bind_i64(&q, record_id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO procedure_step (number, record_id) VALUES (?, ?)", number,
+                  record_id);
 }
 
 static enum gz_err read_procedure_figure(struct statement *q, int64_t *out)
@@ -116,10 +92,7 @@ enum gz_err procedure_step_next(struct db *db, const char *number, int64_t *reco
     static const char sql[] = "SELECT record_id FROM procedure_step"
                               " WHERE number = ? AND record_id > ? ORDER BY record_id LIMIT 1";
 
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, bytes_str(number));
-    bind_i64(&q, *record_id);
+    DB_QUERY(q, db, sql, number, *record_id);
     return read_procedure_figure(&q, record_id);
 }
 
@@ -129,11 +102,7 @@ enum gz_err procedure_totals_get(struct db *db, enum procedure_kind kind,
     static const char sql[] =
         "SELECT count(CASE WHEN state <> 0 THEN 1 END), count(CASE WHEN ended_s = ? THEN 1 END),"
         " coalesce(sum(fund_fen), 0), coalesce(max(ended_s), 0) FROM procedure_case WHERE kind = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, PROCEDURE_NOT_ENDED);
-    bind_i64(&q, kind);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, PROCEDURE_NOT_ENDED, kind);
     *out = (struct procedure_totals){column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2),
                                      column_i64(&q, 3)};
     return GZ_OK;
@@ -144,18 +113,12 @@ enum gz_err procedure_loan_ended(struct db *db, enum procedure_kind kind, int64_
 {
     static const char sql[] = "SELECT coalesce(max(ended_s), 0) FROM procedure_case"
                               " WHERE kind = ?1 AND matter_id IN " MATTERS_OF("?2");
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, kind);
-    bind_i64(&q, loan_id);
+    DB_QUERY(q, db, sql, kind, loan_id);
     return read_procedure_figure(&q, ended_s);
 }
 
 enum gz_err new_business_stopped_since(struct db *db, int64_t *since_s)
 {
-    static const char sql[] =
-        "SELECT coalesce(min(stopped_s), 0) FROM procedure_case WHERE stopped_s > 0";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
+    DB_QUERY(q, db, "SELECT coalesce(min(stopped_s), 0) FROM procedure_case WHERE stopped_s > 0");
     return read_procedure_figure(&q, since_s);
 }

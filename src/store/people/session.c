@@ -1,48 +1,31 @@
 #include "store/people/session.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static enum gz_err remove_expired(struct db *db, const char *sql, int64_t until_s)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, until_s);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, until_s);
 }
 
 static enum gz_err change_sessions(struct db *db, const char *sql, int64_t first, int64_t second)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, first);
-    bind_i64(&q, second);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, first, second);
 }
 
 enum gz_err session_add(struct db *db, struct session_row *s)
 {
     static const char sql[] = "INSERT INTO session (token, door, who, ends_s, seen_s, code_s,"
                               " is_replaced) VALUES (?, ?, ?, ?, ?, ?, 0)";
-    DEFER(statement_end) struct statement q = {0};
     TRY(remove_expired(db, "DELETE FROM session WHERE ends_s <= ?", s->seen_s));
-    TRY(statement_write(db, sql, &q));
-    bind_blob(&q, BYTES_OF(s->token.b));
-    bind_i64(&q, s->door);
-    bind_i64(&q, s->who);
-    bind_i64(&q, s->ends_s);
-    bind_i64(&q, s->seen_s);
-    bind_i64(&q, s->code_s);
-    return statement_insert(&q, &s->id);
+    return DB_INSERT(&s->id, db, sql, BLOB(BYTES_OF(s->token.b)), s->door, s->who, s->ends_s,
+                     s->seen_s, s->code_s);
 }
 
 enum gz_err session_get(struct db *db, const struct hash *token, struct session_row *out)
 {
     static const char sql[] =
         "SELECT id, door, who, ends_s, seen_s, code_s, is_replaced FROM session WHERE token = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, BYTES_OF(token->b));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, BLOB(BYTES_OF(token->b)));
     *out = (struct session_row){.id = column_i64(&q, 0),
                                 .token = *token,
                                 .door = column_i64(&q, 1),
@@ -79,10 +62,7 @@ enum gz_err session_mark_replaced(struct db *db, int64_t door, int64_t who)
 
 enum gz_err session_end(struct db *db, const struct hash *token)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM session WHERE token = ?", &q));
-    bind_blob(&q, BYTES_OF(token->b));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM session WHERE token = ?", BLOB(BYTES_OF(token->b)));
 }
 
 enum gz_err session_end_others(struct db *db, int64_t who, int64_t kept_id)

@@ -1,12 +1,10 @@
 #include "store/people/spending.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static void bind_spending_key(struct statement *q, const struct spending_key *key, int64_t day)
 {
-    bind_text(q, key->spender);
-    bind_text(q, bytes_str(budget_of(key->kind)->name));
-    bind_i64(q, day);
+    DB_BIND(q, key->spender, budget_of(key->kind)->name, day);
 }
 
 static enum gz_err sum_spending(struct db *db, const struct spending_key *key, int64_t days,
@@ -35,10 +33,7 @@ enum gz_err spending_get(struct db *db, const struct spending_key *key, struct s
 
 static enum gz_err remove_old_spending(struct db *db, int64_t today)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM spending WHERE spent_on <= ?", &q));
-    bind_i64(&q, today - BUDGET_YEAR_DAYS);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM spending WHERE spent_on <= ?", today - BUDGET_YEAR_DAYS);
 }
 
 enum gz_err spending_add(struct db *db, const struct spending_key *key, int64_t bytes)

@@ -1,6 +1,6 @@
 #include "store/people/staff.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static_assert((int)STAFF_LOGIN_MAX == (int)ACCOUNT_NAME_MAX, "one name in two structs");
 
@@ -33,12 +33,10 @@ static enum gz_err read_staff_columns(const struct statement *q, struct staff *s
 
 enum gz_err staff_read(struct db *db, struct staff *s)
 {
-    DEFER(statement_end) struct statement q = {0};
     *s = (struct staff){.account = s->account, .life.post.role = s->account.role};
     memcpy(s->life.name, s->account.name, sizeof s->life.name);
     memcpy(s->life.post.unit, s->account.branch, sizeof s->life.post.unit);
-    TRY(statement_read(db, "SELECT " STAFF_COLUMNS " FROM staff WHERE account_id = ?", &q));
-    bind_i64(&q, s->account.id);
+    DB_QUERY(q, db, "SELECT " STAFF_COLUMNS " FROM staff WHERE account_id = ?", s->account.id);
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK) return read_staff_columns(&q, s);
     return e == GZ_MISSING ? GZ_OK : e;
@@ -67,38 +65,20 @@ enum gz_err staff_list(struct db *db, struct buf *out)
 
 static enum gz_err write_staff_rows(struct db *db, const char *sql, int64_t value)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, value);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, value);
 }
 
 enum gz_err staff_put(struct db *db, const struct staff *s)
 {
     static const char sql[] = "INSERT INTO staff (account_id, " STAFF_COLUMNS ")"
                               " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
     TRY(write_staff_rows(db, "DELETE FROM staff WHERE account_id = ?", s->account.id));
     if (s->life.state == ACCOUNT_NONE) return GZ_OK;
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, s->account.id);
-    bind_text(&q, bytes_str(s->life.number));
-    bind_i64(&q, s->life.state);
-    bind_i64(&q, s->life.asked);
-    bind_text(&q, bytes_str(s->life.asked_by));
-    bind_i64(&q, s->life.asked_post.role);
-    bind_text(&q, bytes_str(s->life.asked_post.unit));
-    bind_i64(&q, s->asked_event);
-    bind_i64(&q, s->life.invited_until);
-    bind_i64(&q, s->life.used_on);
-    bind_i64(&q, s->life.trained_until);
-    bind_i64(&q, s->life.wrong);
-    bind_i64(&q, s->life.locked_until_s);
-    bind_blob(&q, BYTES_OF(s->invitation.b));
-    bind_blob(&q, BYTES_OF(s->seed.b));
-    bind_i64(&q, s->last_step);
-    bind_i64(&q, s->password_on);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, s->account.id, s->life.number, s->life.state, s->life.asked,
+                  s->life.asked_by, s->life.asked_post.role, s->life.asked_post.unit,
+                  s->asked_event, s->life.invited_until, s->life.used_on, s->life.trained_until,
+                  s->life.wrong, s->life.locked_until_s, BLOB(BYTES_OF(s->invitation.b)),
+                  BLOB(BYTES_OF(s->seed.b)), s->last_step, s->password_on);
 }
 
 enum gz_err staff_count(struct db *db, int64_t now_s, struct staff_counts *out)
@@ -106,11 +86,7 @@ enum gz_err staff_count(struct db *db, int64_t now_s, struct staff_counts *out)
     static const char sql[] =
         "SELECT count(CASE WHEN asked <> 0 THEN 1 END),"
         " count(CASE WHEN state = ? AND locked_until_s > ? THEN 1 END) FROM staff";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ACCOUNT_LOCKED);
-    bind_i64(&q, now_s);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, ACCOUNT_LOCKED, now_s);
     *out = (struct staff_counts){column_i64(&q, 0), column_i64(&q, 1)};
     return GZ_OK;
 }
@@ -119,14 +95,7 @@ enum gz_err staff_event_add(struct db *db, struct staff_event *e)
 {
     static const char sql[] =
         "INSERT INTO staff_event (account_id, at_s, kind, actor, detail) VALUES (?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, e->account);
-    bind_i64(&q, e->at_s);
-    bind_i64(&q, e->kind);
-    bind_text(&q, e->actor);
-    bind_text(&q, e->detail);
-    return statement_insert(&q, &e->id);
+    return DB_INSERT(&e->id, db, sql, e->account, e->at_s, e->kind, e->actor, e->detail);
 }
 
 static enum gz_err visit_staff_events(struct statement *q, staff_event_visitor visit, void *ctx)
@@ -148,9 +117,7 @@ enum gz_err staff_events_of(struct db *db, int64_t account, staff_event_visitor 
 {
     static const char sql[] = "SELECT id, account_id, at_s, kind, actor, detail FROM staff_event"
                               " WHERE account_id = ? ORDER BY id DESC LIMIT 20";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, account);
+    DB_QUERY(q, db, sql, account);
     return visit_staff_events(&q, visit, ctx);
 }
 
@@ -159,19 +126,13 @@ enum gz_err staff_rescues_since(struct db *db, int64_t since_s, staff_event_visi
 {
     static const char sql[] = "SELECT id, account_id, at_s, kind, actor, detail FROM staff_event"
                               " WHERE kind = ? AND at_s > ? ORDER BY at_s DESC, id DESC LIMIT 20";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ACCOUNT_RESCUE);
-    bind_i64(&q, since_s);
+    DB_QUERY(q, db, sql, ACCOUNT_RESCUE, since_s);
     return visit_staff_events(&q, visit, ctx);
 }
 
 static enum gz_err read_was_begun(struct db *db, bool *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT count(*) FROM staff_event WHERE kind = ?", &q));
-    bind_i64(&q, ACCOUNT_BEGIN);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT count(*) FROM staff_event WHERE kind = ?", ACCOUNT_BEGIN);
     *out = column_i64(&q, 0) > 0;
     return GZ_OK;
 }
@@ -184,13 +145,7 @@ enum gz_err people_mode_get(struct db *db, enum people_mode *out)
         " (SELECT count(DISTINCT a.role) FROM staff s JOIN account a ON a.id = s.account_id"
         " WHERE s.used_on <> 0 AND a.role IN (?, ?, ?)),"
         " (SELECT count(*) FROM staff WHERE state > ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ROLE_OPERATOR);
-    bind_i64(&q, ROLE_SECURITY);
-    bind_i64(&q, ROLE_AUDITOR);
-    bind_i64(&q, ACCOUNT_ASKED);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, ROLE_OPERATOR, ROLE_SECURITY, ROLE_AUDITOR, ACCOUNT_ASKED);
     const bool has_administrators = column_i64(&q, 1) == 3, has_factors = column_i64(&q, 2) > 0;
     bool       is_named = column_i64(&q, 0) > 0;
     if (!is_named && has_administrators) TRY(read_was_begun(db, &is_named));
@@ -201,9 +156,8 @@ enum gz_err people_mode_get(struct db *db, enum people_mode *out)
 
 enum gz_err staff_sweep_get(struct db *db, struct staff_sweep *out)
 {
-    DEFER(statement_end) struct statement q = {0};
     *out = (struct staff_sweep){0};
-    TRY(statement_read(db, "SELECT first_day, last_day FROM staff_sweep WHERE id = 1", &q));
+    DB_QUERY(q, db, "SELECT first_day, last_day FROM staff_sweep WHERE id = 1");
     const enum gz_err e = statement_row(&q);
     if (e == GZ_OK) *out = (struct staff_sweep){column_i64(&q, 0), column_i64(&q, 1)};
     return e == GZ_MISSING ? GZ_OK : e;
@@ -229,20 +183,15 @@ enum gz_err former_password_add(struct db *db, const struct account *a)
         "DELETE FROM former_password WHERE account_id = ?1 AND id NOT IN"
         " (SELECT id FROM former_password WHERE account_id = ?1 ORDER BY id DESC LIMIT 3)";
     static_assert(FORMER_PASSWORDS_MAX == 3 + 1, "the statement leaves room for one");
-    DEFER(statement_end) struct statement q = {0};
     TRY(write_staff_rows(db, forget, a->id));
-    TRY(statement_write(db, "INSERT INTO former_password (account_id, hash) VALUES (?, ?)", &q));
-    bind_i64(&q, a->id);
-    bind_text(&q, bytes_str(a->password));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO former_password (account_id, hash) VALUES (?, ?)", a->id,
+                  a->password);
 }
 
 enum gz_err former_passwords_get(struct db *db, int64_t account, struct former_passwords *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e = GZ_OK;
-    TRY(statement_read(db, "SELECT hash FROM former_password WHERE account_id = ?", &q));
-    bind_i64(&q, account);
+    enum gz_err e = GZ_OK;
+    DB_QUERY(q, db, "SELECT hash FROM former_password WHERE account_id = ?", account);
     for (out->n = 0; out->n < FORMER_PASSWORDS_MAX && (e = statement_row(&q)) == GZ_OK; out->n++)
         TRY(column_text(&q, 0, out->hash[out->n], PASSWORD_HASH_SIZE));
     return e == GZ_MISSING ? GZ_OK : e;

@@ -1,6 +1,6 @@
 #include "store/people/stand_in.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err stand_in_put(struct db *db, const struct stand_in *s)
 {
@@ -8,24 +8,16 @@ enum gz_err stand_in_put(struct db *db, const struct stand_in *s)
         "INSERT INTO stand_in (account_id, deputy_id, first_day, last_day) VALUES (?, ?, ?, ?)"
         " ON CONFLICT (account_id) DO UPDATE SET deputy_id = excluded.deputy_id,"
         " first_day = excluded.first_day, last_day = excluded.last_day";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, s->account);
-    bind_i64(&q, s->deputy);
-    bind_i64(&q, s->first_day);
-    bind_i64(&q, s->last_day);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, s->account, s->deputy, s->first_day, s->last_day);
 }
 
 enum gz_err stand_ins_read(struct db *db, int64_t today, struct stand_ins *out)
 {
     static const char sql[] =
         "SELECT account_id, deputy_id, first_day, last_day FROM stand_in WHERE last_day >= ?";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
+    enum gz_err e;
     out->today = today;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, today);
+    DB_QUERY(q, db, sql, today);
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct stand_in s = {column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2),
                                    column_i64(&q, 3)};

@@ -2,15 +2,13 @@
 
 #include <string.h>
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum { VISITS_KEPT_MS = 24 * 3600 * 1000 };
 
 enum gz_err robot_key_get(struct db *db, uint8_t wrapped[ROBOT_WRAPPED_MAX], size_t *n)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT wrapped_key FROM robot_key", &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT wrapped_key FROM robot_key");
     const struct bytes key = column_bytes(&q, 0);
     if (key.n > ROBOT_WRAPPED_MAX) return GZ_CORRUPT;
     memcpy(wrapped, key.p, key.n);
@@ -20,11 +18,8 @@ enum gz_err robot_key_get(struct db *db, uint8_t wrapped[ROBOT_WRAPPED_MAX], siz
 
 enum gz_err robot_key_put(struct db *db, struct bytes wrapped)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "INSERT OR REPLACE INTO robot_key (id, wrapped_key) VALUES (1, ?)",
-                        &q));
-    bind_blob(&q, wrapped);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT OR REPLACE INTO robot_key (id, wrapped_key) VALUES (1, ?)",
+                  BLOB(wrapped));
 }
 
 /* --- accounts --------------------------------------------------------------------------------- */
@@ -55,22 +50,14 @@ enum gz_err robot_account_put(struct db *db, const struct robot_account *a)
         "INSERT INTO robot_account (system, name, sealed, robot, until_ms, refused_ms)"
         " VALUES (?, ?, ?, '', 0, 0) ON CONFLICT (system, name) DO UPDATE SET"
         " sealed = excluded.sealed, robot = '', until_ms = 0, refused_ms = 0";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(a->system));
-    bind_text(&q, bytes_str(a->name));
-    bind_blob(&q, buf_bytes(&a->sealed));
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, a->system, a->name, BLOB(buf_bytes(&a->sealed)));
 }
 
 enum gz_err robot_account_remove(struct db *db, struct bytes system, struct bytes name)
 {
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              changed = 0;
-    TRY(statement_write(db, "DELETE FROM robot_account WHERE system = ? AND name = ?", &q));
-    bind_text(&q, system);
-    bind_text(&q, name);
-    TRY(statement_run(&q, &changed));
+    uint64_t changed = 0;
+    TRY(DB_CHANGE(&changed, db, "DELETE FROM robot_account WHERE system = ? AND name = ?", system,
+                  name));
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }
 
@@ -81,39 +68,23 @@ static enum gz_err find_free(struct db *db, const struct robot_account_wish *wis
         "SELECT " ACCOUNT_COLUMNS " FROM robot_account WHERE system = ? AND refused_ms = 0 AND"
         " (? = '' OR name = ?) AND (robot IN ('', ?) OR until_ms < ?)"
         " ORDER BY robot = ? DESC, until_ms LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, wish->system);
-    bind_text(&q, wish->name);
-    bind_text(&q, wish->name);
-    bind_text(&q, wish->robot);
-    bind_i64(&q, now_ms);
-    bind_text(&q, wish->robot);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, wish->system, wish->name, wish->name, wish->robot, now_ms,
+                 wish->robot);
     return read_account(&q, out);
 }
 
 enum gz_err robot_account_take(struct db *db, const struct robot_account_wish *wish, int64_t now_ms,
                                struct robot_account *out)
 {
-    DEFER(statement_end) struct statement q = {0};
     TRY(find_free(db, wish, now_ms, out));
-    TRY(statement_write(db, "UPDATE robot_account SET robot = ?, until_ms = ? WHERE id = ?", &q));
-    bind_text(&q, wish->robot);
-    bind_i64(&q, wish->until_ms);
-    bind_i64(&q, out->id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "UPDATE robot_account SET robot = ?, until_ms = ? WHERE id = ?", wish->robot,
+                  wish->until_ms, out->id);
 }
 
 static enum gz_err set_account_time(struct db *db, const char *sql, struct bytes system,
                                     struct bytes name, int64_t ms)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, ms);
-    bind_text(&q, system);
-    bind_text(&q, name);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, ms, system, name);
 }
 
 enum gz_err robot_account_hold(struct db *db, struct bytes system, struct bytes name,
@@ -137,11 +108,7 @@ enum gz_err robot_account_count(struct db *db, struct bytes system, struct bytes
     static const char sql[] =
         "SELECT count(*), count(*) FILTER (WHERE refused_ms = 0) FROM robot_account"
         " WHERE system = ?1 AND (?2 = '' OR name = ?2)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, system);
-    bind_text(&q, name);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, system, name);
     *all = column_u64(&q, 0);
     *work = column_u64(&q, 1);
     return GZ_OK;
@@ -151,19 +118,13 @@ enum gz_err robot_account_leave(struct db *db, struct bytes robot, struct bytes 
 {
     static const char sql[] = "UPDATE robot_account SET robot = '', until_ms = 0 WHERE robot = ?"
                               " AND system <> ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, robot);
-    bind_text(&q, but_system);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, robot, but_system);
 }
 
 enum gz_err robot_account_list(struct db *db, robot_account_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, "SELECT " ACCOUNT_COLUMNS " FROM robot_account ORDER BY system, name",
-                       &q));
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT " ACCOUNT_COLUMNS " FROM robot_account ORDER BY system, name");
     while ((e = statement_row(&q)) == GZ_OK) {
         DEFER(robot_account_fini) struct robot_account a = {0};
         TRY(read_account(&q, &a));
@@ -179,26 +140,14 @@ enum gz_err robot_permission_put(struct db *db, const struct robot_permission *p
     static const char sql[] = "INSERT OR REPLACE INTO robot_permission (system, document, opens,"
                               " closes, per_hour, by_whom, at_ms, every_day)"
                               " VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, bytes_str(p->system));
-    bind_text(&q, bytes_str(p->document));
-    bind_i64(&q, p->opens);
-    bind_i64(&q, p->closes);
-    bind_u64(&q, p->per_hour);
-    bind_text(&q, bytes_str(p->by));
-    bind_i64(&q, p->at_ms);
-    bind_i64(&q, p->is_every_day);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, p->system, p->document, p->opens, p->closes, p->per_hour, p->by,
+                  p->at_ms, p->is_every_day);
 }
 
 enum gz_err robot_permission_remove(struct db *db, struct bytes system)
 {
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              changed = 0;
-    TRY(statement_write(db, "DELETE FROM robot_permission WHERE system = ?", &q));
-    bind_text(&q, system);
-    TRY(statement_run(&q, &changed));
+    uint64_t changed = 0;
+    TRY(DB_CHANGE(&changed, db, "DELETE FROM robot_permission WHERE system = ?", system));
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }
 
@@ -206,10 +155,7 @@ enum gz_err robot_permission_get(struct db *db, struct bytes system, struct robo
 {
     static const char sql[] = "SELECT system, document, opens, closes, per_hour, by_whom, at_ms,"
                               " every_day FROM robot_permission WHERE system = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, system);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, system);
     *out = (struct robot_permission){.opens = (int)column_i64(&q, 2),
                                      .closes = (int)column_i64(&q, 3),
                                      .per_hour = column_u64(&q, 4),
@@ -224,23 +170,17 @@ enum gz_err robot_visit_add(struct db *db, struct bytes system, int64_t now_ms)
 {
     DEFER(statement_end) struct statement add = {0}, forget = {0};
     TRY(statement_write(db, "INSERT INTO robot_visit (system, at_ms) VALUES (?, ?)", &add));
-    bind_text(&add, system);
-    bind_i64(&add, now_ms);
+    DB_BIND(&add, system, now_ms);
     TRY(statement_run(&add, NULL));
     TRY(statement_write(db, "DELETE FROM robot_visit WHERE system = ? AND at_ms < ?", &forget));
-    bind_text(&forget, system);
-    bind_i64(&forget, now_ms - VISITS_KEPT_MS);
+    DB_BIND(&forget, system, now_ms - VISITS_KEPT_MS);
     return statement_run(&forget, NULL);
 }
 
 enum gz_err robot_visit_count(struct db *db, struct bytes system, int64_t since_ms, uint64_t *out)
 {
-    static const char sql[] = "SELECT count(*) FROM robot_visit WHERE system = ? AND at_ms >= ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_text(&q, system);
-    bind_i64(&q, since_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT count(*) FROM robot_visit WHERE system = ? AND at_ms >= ?", system,
+                 since_ms);
     *out = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -254,22 +194,15 @@ enum gz_err robot_seen_put(struct db *db, const struct robot_seen *r)
                               " browser = coalesce(nullif(excluded.browser, ''), robot.browser)"
                               " WHERE excluded.seen_ms >= robot.seen_ms + 10000"
                               " OR excluded.browser NOT IN ('', robot.browser)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_text(&q, r->name);
-    bind_i64(&q, r->seen_ms);
-    bind_text(&q, r->browser);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, r->name, r->seen_ms, r->browser);
 }
 
 enum gz_err robot_seen_list(struct db *db, int64_t since_ms, robot_seen_visitor visit, void *ctx)
 {
     static const char sql[] = "SELECT name, seen_ms, browser FROM robot WHERE seen_ms >= ?"
                               " ORDER BY name";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, since_ms);
+    enum gz_err       e;
+    DB_QUERY(q, db, sql, since_ms);
     while ((e = statement_row(&q)) == GZ_OK) {
         const struct robot_seen r = {.name = column_bytes(&q, 0),
                                      .seen_ms = column_i64(&q, 1),

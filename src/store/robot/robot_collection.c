@@ -1,6 +1,6 @@
 #include "store/robot/robot_collection.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define COLUMNS "c.matter_id, c.round, c.taken_ms, c.sealed"
 /* robot_task.h: waiting, running, stopping */
@@ -26,32 +26,20 @@ enum gz_err robot_collection_ask(struct db *db, int64_t matter_id, int64_t round
     static const char sql[] =
         "INSERT INTO robot_collection (matter_id, round, taken_ms, sealed) VALUES (?, ?, 0, x'')"
         " ON CONFLICT (matter_id) DO UPDATE SET round = excluded.round";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, matter_id);
-    bind_i64(&q, round);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, matter_id, round);
 }
 
 enum gz_err robot_collection_set(struct db *db, const struct robot_collection *c)
 {
     static const char sql[] =
         "UPDATE robot_collection SET taken_ms = ?, sealed = ? WHERE matter_id = ? AND round = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, c->taken_ms);
-    bind_blob(&q, buf_bytes(&c->sealed));
-    bind_i64(&q, c->matter_id);
-    bind_i64(&q, c->round);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, c->taken_ms, BLOB(buf_bytes(&c->sealed)), c->matter_id, c->round);
 }
 
 enum gz_err robot_collection_get(struct db *db, int64_t matter_id, struct robot_collection *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM robot_collection c WHERE c.matter_id = ?", &q));
-    bind_i64(&q, matter_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM robot_collection c WHERE c.matter_id = ?",
+                 matter_id);
     return read_collection(&q, out);
 }
 
@@ -62,20 +50,15 @@ enum gz_err robot_collection_next(struct db *db, struct robot_collection *out, i
         " (SELECT max(ended_ms) FROM robot_task t WHERE t.round = c.round) AS e"
         " FROM robot_collection c) c WHERE e > c.taken_ms AND NOT EXISTS"
         " (SELECT 1 FROM robot_task t WHERE t.round = c.round AND t." OPEN_TASK ") LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql);
     *ended_ms = column_i64(&q, 4);
     return read_collection(&q, out);
 }
 
 enum gz_err robot_collection_is_open(struct db *db, int64_t round, bool *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(
-        db, "SELECT EXISTS (SELECT 1 FROM robot_task WHERE round = ? AND " OPEN_TASK ")", &q));
-    bind_i64(&q, round);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(
+        q, db, "SELECT EXISTS (SELECT 1 FROM robot_task WHERE round = ? AND " OPEN_TASK ")", round);
     *out = column_i64(&q, 0) != 0;
     return GZ_OK;
 }

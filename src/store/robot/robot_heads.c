@@ -1,6 +1,6 @@
 #include "store/robot/robot_heads.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 static enum gz_err read_head(const struct statement *q, struct robot_head *out)
 {
@@ -41,12 +41,9 @@ enum gz_err robot_head_list(struct db *db, int64_t since_ms, robot_head_visitor 
 enum gz_err robot_picture_list(struct db *db, int64_t task_id, robot_picture_visitor visit,
                                void *ctx)
 {
-    static const char sql[] =
-        "SELECT id, at_ms FROM robot_file WHERE task_id = ? AND kind = 1 ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, task_id);
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT id, at_ms FROM robot_file WHERE task_id = ? AND kind = 1 ORDER BY id",
+             task_id);
     while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_i64(&q, 0), column_i64(&q, 1)));
     return e == GZ_MISSING ? GZ_OK : e;
 }

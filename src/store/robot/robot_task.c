@@ -1,6 +1,6 @@
 #include "store/robot/robot_task.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define COLUMNS                                                                                    \
     "id, matter_id, round, flow, state, tries, not_before_ms, created_ms, begun_ms, ended_ms,"     \
@@ -53,16 +53,8 @@ static enum gz_err read_task(const struct statement *q, struct robot_task *out)
 
 static void bind_changing(struct statement *q, const struct robot_task *t)
 {
-    bind_i64(q, t->state);
-    bind_u64(q, t->tries);
-    bind_i64(q, t->not_before_ms);
-    bind_i64(q, t->created_ms);
-    bind_i64(q, t->begun_ms);
-    bind_i64(q, t->ended_ms);
-    bind_i64(q, t->lease_ms);
-    bind_text(q, bytes_str(t->robot));
-    bind_text(q, bytes_str(t->login));
-    bind_blob(q, buf_bytes(&t->sealed));
+    DB_BIND(q, t->state, t->tries, t->not_before_ms, t->created_ms, t->begun_ms, t->ended_ms,
+            t->lease_ms, t->robot, t->login, BLOB(buf_bytes(&t->sealed)));
 }
 
 enum gz_err robot_task_add(struct db *db, struct robot_task *t)
@@ -75,8 +67,7 @@ enum gz_err robot_task_add(struct db *db, struct robot_task *t)
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_changing(&q, t);
-    bind_i64(&q, t->matter_id);
-    bind_text(&q, bytes_str(t->flow));
+    DB_BIND(&q, t->matter_id, t->flow);
     if (t->account_id == 0) bind_null(&q);
     else bind_i64(&q, t->account_id);
     if (t->round == 0) bind_null(&q);
@@ -104,20 +95,12 @@ enum gz_err robot_task_hasten(struct db *db, int64_t matter_id, int64_t not_befo
 {
     static const char sql[] = "UPDATE robot_task SET not_before_ms = ?1 WHERE matter_id = ?2"
                               " AND state = ?3 AND begun_ms = 0 AND not_before_ms > ?1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, not_before_ms);
-    bind_i64(&q, matter_id);
-    bind_i64(&q, ROBOT_WAITING);
-    return statement_run(&q, n);
+    return DB_CHANGE(n, db, sql, not_before_ms, matter_id, ROBOT_WAITING);
 }
 
 enum gz_err robot_task_get(struct db *db, int64_t id, struct robot_task *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM robot_task WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM robot_task WHERE id = ?", id);
     return read_task(&q, out);
 }
 
@@ -129,16 +112,8 @@ enum gz_err robot_task_next(struct db *db, const struct robot_task_wish *wish, i
         " AND (login = '' OR ? <> 0 OR EXISTS (SELECT 1 FROM robot_account a WHERE a.system = ?"
         " AND a.name = t.login AND a.refused_ms = 0 AND (a.robot IN ('', ?) OR a.until_ms < ?)))"
         " ORDER BY not_before_ms, id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ROBOT_WAITING);
-    bind_i64(&q, now_ms);
-    bind_text(&q, wish->flow);
-    bind_i64(&q, wish->takes_any);
-    bind_text(&q, wish->system);
-    bind_text(&q, wish->browser);
-    bind_i64(&q, now_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, ROBOT_WAITING, now_ms, wish->flow, wish->takes_any, wish->system,
+                 wish->browser, now_ms);
     return read_task(&q, out);
 }
 
@@ -147,26 +122,14 @@ enum gz_err robot_task_leave(struct db *db, struct bytes flow, struct bytes robo
 {
     static const char sql[] = "UPDATE robot_task SET lease_ms = 0 WHERE state IN (?, ?)"
                               " AND flow = ? AND robot = ? AND login = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, ROBOT_RUNNING);
-    bind_i64(&q, ROBOT_STOPPING);
-    bind_text(&q, flow);
-    bind_text(&q, robot);
-    bind_text(&q, login);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, ROBOT_RUNNING, ROBOT_STOPPING, flow, robot, login);
 }
 
 enum gz_err robot_task_lost(struct db *db, int64_t now_ms, struct robot_task *out)
 {
     static const char sql[] =
         "SELECT " COLUMNS " FROM robot_task WHERE state IN (?, ?) AND lease_ms < ? LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ROBOT_RUNNING);
-    bind_i64(&q, ROBOT_STOPPING);
-    bind_i64(&q, now_ms);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, ROBOT_RUNNING, ROBOT_STOPPING, now_ms);
     return read_task(&q, out);
 }
 
@@ -186,29 +149,21 @@ enum gz_err robot_task_list(struct db *db, int64_t since_ms, size_t max, robot_t
 {
     static const char sql[] = "SELECT " COLUMNS " FROM robot_task WHERE state IN (1, 2, 6) OR"
                               " ended_ms >= ? ORDER BY id DESC LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, since_ms);
-    bind_u64(&q, max);
+    DB_QUERY(q, db, sql, since_ms, max);
     return visit_tasks(&q, visit, ctx);
 }
 
 enum gz_err robot_task_list_round(struct db *db, int64_t round, robot_task_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM robot_task WHERE round = ? ORDER BY id", &q));
-    bind_i64(&q, round);
+    DB_QUERY(q, db, "SELECT " COLUMNS " FROM robot_task WHERE round = ? ORDER BY id", round);
     return visit_tasks(&q, visit, ctx);
 }
 
 enum gz_err robot_task_list_matter(struct db *db, int64_t matter_id, robot_task_visitor visit,
                                    void *ctx)
 {
-    static const char sql[] =
-        "SELECT " COLUMNS " FROM robot_task WHERE matter_id = ? ORDER BY id DESC";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
+    DB_QUERY(q, db, "SELECT " COLUMNS " FROM robot_task WHERE matter_id = ? ORDER BY id DESC",
+             matter_id);
     return visit_tasks(&q, visit, ctx);
 }
 
@@ -218,14 +173,7 @@ enum gz_err robot_task_demand(struct db *db, struct bytes flow, int64_t now_ms,
     static const char sql[] =
         "SELECT (SELECT count(*) FROM robot_task WHERE state = ? AND not_before_ms <= ?"
         " AND flow = ?), (SELECT count(*) FROM robot_task WHERE state = ? AND flow = ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ROBOT_WAITING);
-    bind_i64(&q, now_ms);
-    bind_text(&q, flow);
-    bind_i64(&q, ROBOT_RUNNING);
-    bind_text(&q, flow);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, ROBOT_WAITING, now_ms, flow, ROBOT_RUNNING, flow);
     *out = (struct robot_demand){column_u64(&q, 0), column_u64(&q, 1)};
     return GZ_OK;
 }
@@ -235,12 +183,7 @@ enum gz_err robot_task_count_ended(struct db *db, int64_t since_ms, struct robot
 {
     static const char sql[] = "SELECT count(*), count(CASE WHEN state = ?1 THEN 1 END)"
                               " FROM robot_task WHERE ended_ms >= ?2 AND +state IN (?1, ?3)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, ROBOT_STOPPED);
-    bind_i64(&q, since_ms);
-    bind_i64(&q, ROBOT_DONE);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, ROBOT_STOPPED, since_ms, ROBOT_DONE);
     *out = (struct robot_endings){column_u64(&q, 0), column_u64(&q, 1)};
     return GZ_OK;
 }

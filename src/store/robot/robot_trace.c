@@ -1,22 +1,17 @@
 #include "store/robot/robot_trace.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 enum gz_err robot_step_add(struct db *db, int64_t task_id, struct bytes sealed)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "INSERT INTO robot_step (task_id, sealed) VALUES (?, ?)", &q));
-    bind_i64(&q, task_id);
-    bind_blob(&q, sealed);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "INSERT INTO robot_step (task_id, sealed) VALUES (?, ?)", task_id,
+                  BLOB(sealed));
 }
 
 enum gz_err robot_step_list(struct db *db, int64_t task_id, robot_step_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, "SELECT sealed FROM robot_step WHERE task_id = ? ORDER BY id", &q));
-    bind_i64(&q, task_id);
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT sealed FROM robot_step WHERE task_id = ? ORDER BY id", task_id);
     while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_bytes(&q, 0)));
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -27,38 +22,24 @@ enum gz_err robot_file_add(struct db *db, struct robot_file *f)
 {
     static const char sql[] =
         "INSERT INTO robot_file (task_id, kind, at_ms, name, sealed) VALUES (?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, f->task_id);
-    bind_i64(&q, f->kind);
-    bind_i64(&q, f->at_ms);
-    bind_blob(&q, f->name);
-    bind_blob(&q, f->sealed);
-    return statement_insert(&q, &f->id);
+    return DB_INSERT(&f->id, db, sql, f->task_id, f->kind, f->at_ms, BLOB(f->name),
+                     BLOB(f->sealed));
 }
 
 enum gz_err robot_file_list(struct db *db, int64_t task_id, enum robot_file_kind kind,
                             robot_number_visitor visit, void *ctx)
 {
-    static const char sql[] =
-        "SELECT id FROM robot_file WHERE task_id = ? AND kind = ? ORDER BY id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, task_id);
-    bind_i64(&q, kind);
+    enum gz_err e;
+    DB_QUERY(q, db, "SELECT id FROM robot_file WHERE task_id = ? AND kind = ? ORDER BY id", task_id,
+             kind);
     while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_i64(&q, 0)));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
 enum gz_err robot_file_visit(struct db *db, int64_t id, robot_file_visitor visit, void *ctx)
 {
-    static const char sql[] =
-        "SELECT id, task_id, kind, at_ms, name, sealed FROM robot_file WHERE id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db,
+                 "SELECT id, task_id, kind, at_ms, name, sealed FROM robot_file WHERE id = ?", id);
     const struct robot_file f = {.id = column_i64(&q, 0),
                                  .task_id = column_i64(&q, 1),
                                  .kind = (enum robot_file_kind)column_i64(&q, 2),
@@ -70,23 +51,16 @@ enum gz_err robot_file_visit(struct db *db, int64_t id, robot_file_visitor visit
 
 enum gz_err robot_file_newest(struct db *db, int64_t task_id, int64_t *id)
 {
-    static const char sql[] =
-        "SELECT coalesce(max(id), 0) FROM robot_file WHERE task_id = ? AND kind = 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, task_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db,
+                 "SELECT coalesce(max(id), 0) FROM robot_file WHERE task_id = ? AND kind = 1",
+                 task_id);
     *id = column_i64(&q, 0);
     return GZ_OK;
 }
 
 enum gz_err robot_file_remove(struct db *db, int64_t task_id, enum robot_file_kind kind)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "DELETE FROM robot_file WHERE task_id = ? AND kind = ?", &q));
-    bind_i64(&q, task_id);
-    bind_i64(&q, kind);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, "DELETE FROM robot_file WHERE task_id = ? AND kind = ?", task_id, kind);
 }
 
 /* --- what is over ------------------------------------------------------------------------------
@@ -95,11 +69,7 @@ enum gz_err robot_file_remove(struct db *db, int64_t task_id, enum robot_file_ki
 static enum gz_err expire_rows(struct db *db, const char *sql, int64_t before_ms, size_t max,
                                uint64_t *removed)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, before_ms);
-    bind_i64(&q, (int64_t)max);
-    return statement_run(&q, removed);
+    return DB_CHANGE(removed, db, sql, before_ms, (int64_t)max);
 }
 
 enum gz_err robot_file_expire(struct db *db, int64_t before_ms, size_t max, uint64_t *removed)
@@ -142,13 +112,8 @@ enum gz_err robot_question_add(struct db *db, struct robot_question *question)
 {
     static const char sql[] = "INSERT INTO robot_question (task_id, at_ms, text, picture,"
                               " answered_ms) VALUES (?, ?, ?, ?, 0)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, question->task_id);
-    bind_i64(&q, question->at_ms);
-    bind_text(&q, question->text);
-    bind_blob(&q, question->picture);
-    return statement_insert(&q, &question->id);
+    return DB_INSERT(&question->id, db, sql, question->task_id, question->at_ms, question->text,
+                     BLOB(question->picture));
 }
 
 static enum gz_err visit_question(const struct statement *q, robot_question_visitor visit,
@@ -166,10 +131,7 @@ static enum gz_err visit_question(const struct statement *q, robot_question_visi
 
 enum gz_err robot_question_visit(struct db *db, int64_t id, robot_question_visitor visit, void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " QUESTION_COLUMNS " FROM robot_question q WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " QUESTION_COLUMNS " FROM robot_question q WHERE id = ?", id);
     return visit_question(&q, visit, ctx);
 }
 
@@ -177,9 +139,8 @@ enum gz_err robot_question_list(struct db *db, robot_question_visitor visit, voi
 {
     static const char sql[] =
         "SELECT " QUESTION_COLUMNS " FROM robot_question q WHERE " QUESTION_WAITS " ORDER BY q.id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
+    enum gz_err e;
+    DB_QUERY(q, db, sql);
     while ((e = statement_row(&q)) == GZ_OK) TRY(visit_question(&q, visit, ctx));
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -195,8 +156,7 @@ enum gz_err robot_question_answer(struct db *db, int64_t id, struct bytes answer
     bind_text(&q, answer);
     if (account_id == 0) bind_null(&q);
     else bind_i64(&q, account_id);
-    bind_i64(&q, now_ms);
-    bind_i64(&q, id);
+    DB_BIND(&q, now_ms, id);
     TRY(statement_run(&q, &changed));
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }

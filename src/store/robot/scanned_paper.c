@@ -1,6 +1,6 @@
 #include "store/robot/scanned_paper.h"
 
-#include "store/db/statement.h"
+#include "store/db/sql.h"
 
 #define COLUMNS "id, matter_id, state, percent, changed_ms, coalesce(account_id, 0), sealed"
 
@@ -38,15 +38,8 @@ enum gz_err scanned_paper_add(struct db *db, struct scanned_paper *p, struct byt
     static const char sql[] =
         "INSERT INTO scanned_paper (matter_id, state, percent, changed_ms, sealed, file)"
         " VALUES (?, ?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, p->matter_id);
-    bind_i64(&q, p->state);
-    bind_i64(&q, p->percent);
-    bind_i64(&q, p->changed_ms);
-    bind_blob(&q, buf_bytes(&p->sealed));
-    bind_blob(&q, file);
-    return statement_insert(&q, &p->id);
+    return DB_INSERT(&p->id, db, sql, p->matter_id, p->state, p->percent, p->changed_ms,
+                     BLOB(buf_bytes(&p->sealed)), BLOB(file));
 }
 
 enum gz_err scanned_paper_set(struct db *db, const struct scanned_paper *p)
@@ -54,32 +47,19 @@ enum gz_err scanned_paper_set(struct db *db, const struct scanned_paper *p)
     static const char sql[] = "UPDATE scanned_paper SET state = ?1, percent = ?2, changed_ms = ?3,"
                               " account_id = nullif(?4, 0), sealed = ?5,"
                               " file = CASE WHEN ?1 < 3 THEN file ELSE x'' END WHERE id = ?6";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, p->state);
-    bind_i64(&q, p->percent);
-    bind_i64(&q, p->changed_ms);
-    bind_i64(&q, p->account_id);
-    bind_blob(&q, buf_bytes(&p->sealed));
-    bind_i64(&q, p->id);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, p->state, p->percent, p->changed_ms, p->account_id,
+                  BLOB(buf_bytes(&p->sealed)), p->id);
 }
 
 enum gz_err scanned_paper_get(struct db *db, int64_t id, struct scanned_paper *out)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM scanned_paper WHERE id = ?", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM scanned_paper WHERE id = ?", id);
     return read_paper(&q, out);
 }
 
 enum gz_err scanned_paper_file(struct db *db, int64_t id, struct buf *sealed)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT file FROM scanned_paper WHERE id = ? AND length(file) > 0", &q));
-    bind_i64(&q, id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT file FROM scanned_paper WHERE id = ? AND length(file) > 0", id);
     return buf_add(sealed, column_bytes(&q, 0));
 }
 
@@ -88,11 +68,7 @@ enum gz_err scanned_paper_next(struct db *db, enum scanned_state state, int64_t 
 {
     static const char sql[] = "SELECT " COLUMNS " FROM scanned_paper WHERE state = ? AND id <> ?"
                               " ORDER BY percent, id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, state);
-    bind_i64(&q, behind);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, sql, state, behind);
     return read_paper(&q, out);
 }
 
@@ -112,23 +88,15 @@ enum gz_err scanned_paper_list(struct db *db, enum scanned_state state, size_t m
 {
     static const char sql[] =
         "SELECT " COLUMNS " FROM scanned_paper WHERE state = ? ORDER BY percent, id LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, state);
-    bind_i64(&q, (int64_t)max);
+    DB_QUERY(q, db, sql, state, (int64_t)max);
     return visit_papers(&q, visit, ctx);
 }
 
 enum gz_err scanned_paper_count(struct db *db, int64_t matter_id, enum scanned_state state,
                                 uint64_t *out)
 {
-    static const char sql[] =
-        "SELECT count(*) FROM scanned_paper WHERE state = ? AND matter_id = ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, state);
-    bind_i64(&q, matter_id);
-    TRY(statement_row(&q));
+    DB_FIRST_ROW(q, db, "SELECT count(*) FROM scanned_paper WHERE state = ? AND matter_id = ?",
+                 state, matter_id);
     *out = column_u64(&q, 0);
     return GZ_OK;
 }
@@ -136,10 +104,8 @@ enum gz_err scanned_paper_count(struct db *db, int64_t matter_id, enum scanned_s
 enum gz_err scanned_paper_list_matter(struct db *db, int64_t matter_id, scanned_paper_visitor visit,
                                       void *ctx)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM scanned_paper WHERE matter_id = ? ORDER BY id",
-                       &q));
-    bind_i64(&q, matter_id);
+    DB_QUERY(q, db, "SELECT " COLUMNS " FROM scanned_paper WHERE matter_id = ? ORDER BY id",
+             matter_id);
     return visit_papers(&q, visit, ctx);
 }
 
@@ -149,9 +115,6 @@ enum gz_err scanned_paper_list_done(struct db *db, int64_t since_ms, size_t max,
     static const char sql[] =
         "SELECT " COLUMNS " FROM scanned_paper WHERE changed_ms >= ? AND state > 2"
         " ORDER BY changed_ms DESC, id DESC LIMIT ?";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, since_ms);
-    bind_i64(&q, (int64_t)max);
+    DB_QUERY(q, db, sql, since_ms, (int64_t)max);
     return visit_papers(&q, visit, ctx);
 }

@@ -1,0 +1,71 @@
+/* One call for each SQL statement. The arguments after the SQL fill its parameters in order, and
+ * their C types choose the binding:
+ *
+ *   any integer, bool or enum      INTEGER; a uint64_t over INT64_MAX gives GZ_LIMIT
+ *   struct bytes, const char *     TEXT
+ *   BLOB(bytes)                    BLOB
+ *
+ * The SQL must be a literal, because prepared statements are cached by its address. Bytes are
+ * borrowed until the statement ends. A wrong number of arguments fails an assertion. Parameters
+ * that are bound under a condition use statement.h. */
+#pragma once
+#include "base/each_argument.h"
+#include "store/db/statement.h"
+
+/* These run a statement inside a transaction, and return what statement_run returns. DB_CHANGE also
+ * gives the number of changed rows, and DB_INSERT the new row's id (0 if none was added). */
+#define DB_RUN(db, sql, ...)             sql_run((db), (sql), SQL_VALUES(__VA_ARGS__), NULL)
+#define DB_CHANGE(changed, db, sql, ...) sql_run((db), (sql), SQL_VALUES(__VA_ARGS__), (changed))
+#define DB_INSERT(id, db, sql, ...)      sql_insert((db), (sql), SQL_VALUES(__VA_ARGS__), (id))
+
+/* Declares the statement q, which ends with its block. It returns on an error, as TRY does. */
+#define DB_QUERY(q, db, sql, ...)                                                                  \
+    DEFER(statement_end) struct statement q = {0};                                                 \
+    TRY(statement_read((db), (sql), &(q)));                                                        \
+    DB_BIND(&(q), __VA_ARGS__)
+/* The same, with q standing on its first row. It returns GZ_MISSING if there is none. */
+#define DB_FIRST_ROW(q, db, sql, ...)                                                              \
+    DB_QUERY(q, db, sql, __VA_ARGS__);                                                             \
+    TRY(statement_row(&(q)))
+/* Loops over the remaining rows of q, and returns on an error. */
+#define DB_EACH_ROW(q)                                                                             \
+    for (enum gz_err q##_err; (q##_err = statement_row(&(q))) != GZ_MISSING;)                      \
+        if (q##_err != GZ_OK) return q##_err;                                                      \
+        else /* NOLINT(readability-else-after-return) */
+
+/* Binds the next parameters of an open statement. */
+#define DB_BIND(statement, ...) sql_bind((statement), SQL_VALUES(__VA_ARGS__))
+#define BLOB(...)               ((struct sql_blob){__VA_ARGS__})
+
+/* --- The rest serves the macros above. -------------------------------------------------------- */
+
+struct sql_blob {
+    struct bytes content;
+};
+struct sql_value {
+    enum { SQL_END, SQL_I64, SQL_U64, SQL_TEXT, SQL_BLOB } type;
+    union {
+        int64_t      i64;
+        uint64_t     u64;
+        struct bytes bytes;
+    };
+};
+
+struct sql_value sql_of_i64(int64_t v);
+struct sql_value sql_of_u64(uint64_t v);
+struct sql_value sql_of_text(struct bytes v);
+struct sql_value sql_of_str(const char *v);
+struct sql_value sql_of_blob(struct sql_blob v);
+
+/* clang-format off */
+#define SQL_VALUE(v) _Generic((v),                                                                 \
+    struct sql_blob: sql_of_blob, struct bytes: sql_of_text,                                       \
+    const char *: sql_of_str, char *: sql_of_str,                                                  \
+    uint64_t: sql_of_u64, default: sql_of_i64)(v)
+#define SQL_VALUES(...) ((const struct sql_value[]){EACH_ARGUMENT(SQL_VALUE, __VA_ARGS__) {0}})
+/* clang-format on */
+
+void        sql_bind(struct statement *q, const struct sql_value *values);
+enum gz_err sql_run(struct db *db, const char *sql, const struct sql_value *values,
+                    uint64_t *changed);
+enum gz_err sql_insert(struct db *db, const char *sql, const struct sql_value *values, int64_t *id);
