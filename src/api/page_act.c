@@ -1,5 +1,7 @@
 #include "api/page_act.h"
 
+#include "host/json_object_of.h"
+
 static json_t *true_or_none(bool is)
 {
     return is ? json_true() : NULL;
@@ -20,10 +22,11 @@ json_t *page_act_json(const struct page_act *a)
     json_t *fields = a->fields_n == 0 ? NULL : json_array();
     for (size_t i = 0; i < a->fields_n; i++)
         json_array_append_new(fields, act_field_json(&a->fields[i]));
-    return json_pack("{s:s, s:s*, s:o*, s:s, s:s*, s:s*, s:s*, s:s*, s:o*, s:o*}", "key", a->key,
-                     "event", a->event, "with", a->with, "name", a->name, "says", a->says, "done",
-                     a->done, "to", a->to, "not", a->not_yet, "main", true_or_none(a->is_main),
-                     "fields", fields);
+    return JSON_OBJECT_OF(
+        PUT("key", a->key), PUT_IF_ANY("event", a->event), PUT_IF_ANY("with", a->with),
+        PUT("name", a->name), PUT_IF_ANY("says", a->says), PUT_IF_ANY("done", a->done),
+        PUT_IF_ANY("to", a->to), PUT_IF_ANY("not", a->not_yet),
+        PUT_IF_ANY("main", true_or_none(a->is_main)), PUT_IF_ANY("fields", fields));
 }
 
 void act_field_ask_when(json_t *field, const char *key, const char *const *values)

@@ -24,7 +24,7 @@
 #include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
-#include "host/json_member.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "litigation/working_day.h"
@@ -122,11 +122,11 @@ static json_t *session_json(const struct page_site *s, const struct account *who
                             const struct page_session *session, struct time now)
 {
     const struct bytes house = s->house.name(s->house.ctx, bytes_str(who->branch));
-    char               day[DATE_TEXT_SIZE];
-    return json_pack("{s:s, s:s, s:s, s:s, s:s%, s:s, s:s, s:s, s:o}", "user", who->name, "person",
-                     who->person, "role", role_name(who->role), "role_label", role_label(who->role),
-                     "house", house.p, house.n, "place", who->branch, "csrf", session->csrf,
-                     "today", date_encode(date_in_beijing(now), day), "may", may_json(s, who));
+    return JSON_OBJECT_OF(PUT("user", who->name), PUT("person", who->person),
+                          PUT("role", role_name(who->role)),
+                          PUT("role_label", role_label(who->role)), PUT("house", house),
+                          PUT("place", who->branch), PUT("csrf", session->csrf),
+                          PUT("today", date_in_beijing(now)), PUT("may", may_json(s, who)));
 }
 
 static bool is_staff_site(const struct page_site *s)

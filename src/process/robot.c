@@ -11,8 +11,8 @@
 #include "core/base64.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "process/commands.h"
 #include "process/process.h"
 #include "process/process_config.h"
@@ -170,11 +170,12 @@ static enum gz_err tell_end(struct lane *l, enum gz_err e, const struct flow_res
     json_t *result = json_pack("{s:O, s:O, s:O, s:O*, s:O?, s:s}", "values", r->values, "readings",
                                r->readings, "unknown", r->unknown, "lacking", r->lacking, "once",
                                r->once, "browser", browser_name(l->browser));
-    json_t *end =
-        json_pack("{s:I, s:s, s:s%, s:i, s:i, s:O?, s:O, s:o}", "task", (json_int_t)l->host.task,
-                  "outcome", outcome_of(e, r), "why", why->n == 0 ? "" : (const char *)why->p,
-                  why->n, "line", (int)r->line, "minutes", (int)r->minutes, "saved", r->saved,
-                  "steps", l->host.steps, "result", result);
+    json_t *end = JSON_OBJECT_OF(
+        PUT("task", l->host.task), PUT("outcome", outcome_of(e, r)),
+        PUT("why", json_stringn(why->n == 0 ? "" : (const char *)why->p, why->n)),
+        PUT("line", json_integer((int)r->line)), PUT("minutes", json_integer((int)r->minutes)),
+        PUT_OR_NULL("saved", json_incref(r->saved)), PUT("steps", json_incref(l->host.steps)),
+        PUT("result", result));
     return end == NULL ? GZ_MALFORMED : robot_link_call(l->link, "end", end, NULL);
 }
 

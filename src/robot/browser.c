@@ -10,8 +10,8 @@
 #include "core/base64.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "robot/browser_files.h"
 #include "robot/browser_launch.h"
 #include "robot/loopback.h"
@@ -103,13 +103,18 @@ static json_t *capabilities_of(const struct browser *b, const char *profile)
     if (!b->o.is_visible) json_array_append_new(arguments, json_string("--headless"));
     /* Chromium refuses its own sandbox to root. */
     if (browser_is_root()) json_array_append_new(arguments, json_string("--no-sandbox"));
-    return json_pack("{s:s, s:s, s:s, s:{s:i, s:i}, s:{s:s, s:o, s:{s:s, s:b, s:b, s:b}}}",
-                     "browserName", is_shell ? "chrome-headless-shell" : "chrome",
-                     "unhandledPromptBehavior", "ignore", "pageLoadStrategy", "none", "timeouts",
-                     "pageLoad", PAGE_MS_MAX, "script", PAGE_LOADING_LOOK_MS, "goog:chromeOptions",
-                     "binary", is_shell ? shell : b->o.program, "args", arguments, "prefs",
-                     "download.default_directory", b->downloads, "download.prompt_for_download", 0,
-                     "plugins.always_open_pdf_externally", 1, "credentials_enable_service", 0);
+    return JSON_OBJECT_OF(
+        PUT("browserName", is_shell ? "chrome-headless-shell" : "chrome"),
+        PUT("unhandledPromptBehavior", "ignore"), PUT("pageLoadStrategy", "none"),
+        PUT("timeouts", JSON_OBJECT_OF(PUT("pageLoad", json_integer(PAGE_MS_MAX)),
+                                       PUT("script", json_integer(PAGE_LOADING_LOOK_MS)))),
+        PUT("goog:chromeOptions",
+            JSON_OBJECT_OF(
+                PUT("binary", is_shell ? shell : b->o.program), PUT("args", arguments),
+                PUT("prefs", JSON_OBJECT_OF(PUT("download.default_directory", b->downloads),
+                                            PUT("download.prompt_for_download", json_false()),
+                                            PUT("plugins.always_open_pdf_externally", json_true()),
+                                            PUT("credentials_enable_service", json_false()))))));
 }
 
 static enum gz_err read_front(struct browser *b)

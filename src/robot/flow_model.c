@@ -2,8 +2,8 @@
 
 #include <string.h>
 
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "robot/built_in_flows.h"
 
 bool flow_names_have(const json_t *names, const char *name)
@@ -59,12 +59,13 @@ static json_t *list_texts(const struct yaml_node *list)
 static enum gz_err add_reading_step(struct reading_walk *w, const struct yaml_node *step)
 {
     const char *as = (const char *)yaml_get(step, "存为")->text.p;
-    json_t     *reading =
-        json_pack("{s:s, s:s, s:i, s:s, s:o, s:o, s:o, s:s, s:b, s:s, s:s}", "flow", w->f->name.p,
-                  "verb", step->first->key.p, "line", (int)step->line, "as", as, "names",
-                  list_texts(step->first), "must", list_texts(yaml_get(step, "必有")), "optional",
-                  list_texts(yaml_get(step, "可缺")), "via", w->clicked, "isLogin", w->is_login,
-                  "result", flow_names_have(w->results, as) ? as : "", "part", "");
+    json_t     *reading = JSON_OBJECT_OF(
+            PUT("flow", w->f->name), PUT("verb", step->first->key), PUT("line", step->line),
+            PUT("as", as), PUT("names", list_texts(step->first)),
+            PUT("must", list_texts(yaml_get(step, "必有"))),
+            PUT("optional", list_texts(yaml_get(step, "可缺"))), PUT("via", w->clicked),
+            PUT("isLogin", w->is_login), PUT("result", flow_names_have(w->results, as) ? as : ""),
+            PUT("part", ""));
     return json_array_append_new(w->readings, reading) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -1,7 +1,7 @@
 #include "robot/flow_survey.h"
 
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "robot/flow_value.h"
 
 /* What a step looks for, as messages call it. */
@@ -85,11 +85,13 @@ static json_t *survey_options(const struct player *p, const struct flow_act *a,
     /* A button that hands the suit in must not be taken for one that only goes on. */
     const bool may_not_submit =
         p->play->flow->purpose != FLOW_COLLECT && !p->has_begun_once && !p->is_signing_in;
-    json_t *options = json_pack(
-        "{s:s, s:o, s:O, s:O*, s:O*, s:b, s:b, s:b}", "sort", sorts[a->verb], "names",
-        surveyed_names(p, a), "people", p->names, "codes", json_is_array(codes) ? codes : NULL,
-        "home", json_object_get(p->play->account, "地址"), "isPatient", when == SURVEY_BEFORE,
-        "hasFailed", when == SURVEY_FAILED, "mayNotSubmit", may_not_submit);
+    json_t *options = JSON_OBJECT_OF(
+        PUT("sort", sorts[a->verb]), PUT("names", surveyed_names(p, a)),
+        PUT("people", json_incref(p->names)),
+        PUT_IF_ANY("codes", json_incref(json_is_array(codes) ? codes : NULL)),
+        PUT_IF_ANY("home", json_member_shared(p->play->account, "地址")),
+        PUT("isPatient", (bool)(when == SURVEY_BEFORE)),
+        PUT("hasFailed", (bool)(when == SURVEY_FAILED)), PUT("mayNotSubmit", may_not_submit));
     if (near != NULL)
         json_object_set_new(options, "near",
                             json_is_array(near) ? json_incref(near) : json_pack("[O]", near));

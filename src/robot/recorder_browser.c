@@ -6,8 +6,8 @@
 #include <time.h>
 
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "robot/browser.h"
 #include "robot/browser_files.h"
 #include "robot/browser_launch.h"
@@ -53,13 +53,18 @@ static json_t *wanted_of(const struct recorder_browser *b, const char *profile)
     json_array_append_new(arguments,
                           json_string(b->o.port != 0 ? "--headless" : "--remote-debugging-pipe"));
     if (browser_is_root()) json_array_append_new(arguments, json_string("--no-sandbox"));
-    return json_pack("{s:s, s:{s:i}, s:{s:s, s:s}, s:{s:s, s:o, s:{s:b, s:b}, s:{s:s, s:b, s:b}}}",
-                     "unhandledPromptBehavior", "ignore", "timeouts", "pageLoad", LOAD_MS_MAX,
-                     "goog:loggingPrefs", "browser", "ALL", "performance", "ALL",
-                     "goog:chromeOptions", "binary", b->o.program, "args", arguments,
-                     "perfLoggingPrefs", "enableNetwork", 0, "enablePage", 1, "prefs",
-                     "download.default_directory", b->downloads, "download.prompt_for_download", 0,
-                     "credentials_enable_service", 0);
+    return JSON_OBJECT_OF(
+        PUT("unhandledPromptBehavior", "ignore"),
+        PUT("timeouts", JSON_OBJECT_OF(PUT("pageLoad", json_integer(LOAD_MS_MAX)))),
+        PUT("goog:loggingPrefs", JSON_OBJECT_OF(PUT("browser", "ALL"), PUT("performance", "ALL"))),
+        PUT("goog:chromeOptions",
+            JSON_OBJECT_OF(
+                PUT("binary", b->o.program), PUT("args", arguments),
+                PUT("perfLoggingPrefs", JSON_OBJECT_OF(PUT("enableNetwork", json_false()),
+                                                       PUT("enablePage", json_true()))),
+                PUT("prefs", JSON_OBJECT_OF(PUT("download.default_directory", b->downloads),
+                                            PUT("download.prompt_for_download", json_false()),
+                                            PUT("credentials_enable_service", json_false()))))));
 }
 
 static enum gz_err read_windows(struct recorder_browser *b, json_t **handles)

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "document/paper_head.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "log/comeback.h"
 #include "store/evidence/record.h"
@@ -228,15 +229,15 @@ static enum gz_err get_chain(struct open_pages *p, const struct http_request *r,
     if (p->bank->members != NULL) member_watch_get(p->bank->members, &members);
     const uint64_t size = status.published_size;
     DEFER(json_unref)
-    json_t *j =
-        json_pack("{s:s%, s:s, s:b, s:I, s:I, s:I, s:o, s:b, s:I, s:o, s:o, s:o, s:o}", "origin",
-                  p->bank->origin.p, p->bank->origin.n, "state", state_word(status.state, held),
-                  "is_held", (int)held, "size", (json_int_t)size, "waiting",
-                  (json_int_t)(status.size > size ? status.size - size : 0), "time",
-                  (json_int_t)status.quorum_time, "needed", needed_json(policy), "has_quorum",
-                  (int)members.has_quorum, "waiting_since", (json_int_t)members.waits_since,
-                  "average_ms", average_json(&times, now_s), "members", members_json(&members),
-                  "latest", latest_json(store, policy), "hours", hours_json(store, &times, now_s));
+    json_t *j = JSON_OBJECT_OF(
+        PUT("origin", p->bank->origin), PUT("state", state_word(status.state, held)),
+        PUT("is_held", (bool)((int)held)), PUT("size", size),
+        PUT("waiting", (json_int_t)(status.size > size ? status.size - size : 0)),
+        PUT("time", status.quorum_time), PUT("needed", needed_json(policy)),
+        PUT("has_quorum", (bool)((int)members.has_quorum)),
+        PUT("waiting_since", members.waits_since), PUT("average_ms", average_json(&times, now_s)),
+        PUT("members", members_json(&members)), PUT("latest", latest_json(store, policy)),
+        PUT("hours", hours_json(store, &times, now_s)));
     return write_json(reply, j);
 }
 

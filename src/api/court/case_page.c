@@ -8,8 +8,8 @@
 #include "app/court/desk/shown_requests.h"
 #include "app/court/filer_key.h"
 #include "base/refusal.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 /* A new reference; NULL where there is no such entry. */
 static json_t *entry_day_json(const struct docket_entry *entry)
@@ -31,16 +31,19 @@ static json_t *party_json(const struct open_case *c, int place)
                           place);
     struct date until;
     const bool  may_appeal = case_course_appeal_day(&c->course, place, &until);
-    return json_pack(
-        "{s:i, s:i, s:s, s:s, s:O*, s:o*, s:O*, s:o*, s:o*, s:o*, s:o*}", "place", place,
-        "appeal_days", case_course_appeal_days(&c->course, place), "name",
-        json_member_str(one, "name"), "role", json_member_str(one, "role"), "address",
-        json_object_get(one, "address"), "served_on", entry_day_json(served), "how",
-        json_object_get(docket_stored(c->status, served), "text"), "failed_on",
-        docket_is(last, DOCKET_BIT(SERVICE_FAILED)) ? entry_day_json(last) : NULL, "appeal_until",
-        may_appeal ? json_of_date(until) : NULL, "appealed_on",
-        entry_day_json(case_course_since(&c->course, DOCKET_BIT(APPEAL), place)), "final_on",
-        entry_day_json(case_course_since(&c->course, DOCKET_BIT(FINAL_SERVED), place)));
+    return JSON_OBJECT_OF(
+        PUT("place", json_integer(place)),
+        PUT("appeal_days", json_integer(case_course_appeal_days(&c->course, place))),
+        PUT("name", json_member_str(one, "name")), PUT("role", json_member_str(one, "role")),
+        PUT_IF_ANY("address", json_member_shared(one, "address")),
+        PUT_IF_ANY("served_on", entry_day_json(served)),
+        PUT_IF_ANY("how", json_member_shared(docket_stored(c->status, served), "text")),
+        PUT_IF(docket_is(last, DOCKET_BIT(SERVICE_FAILED)), "failed_on", entry_day_json(last)),
+        PUT_IF(may_appeal, "appeal_until", until),
+        PUT_IF_ANY("appealed_on",
+                   entry_day_json(case_course_since(&c->course, DOCKET_BIT(APPEAL), place))),
+        PUT_IF_ANY("final_on",
+                   entry_day_json(case_course_since(&c->course, DOCKET_BIT(FINAL_SERVED), place))));
 }
 
 static json_t *parties_json(const struct open_case *c)
@@ -68,19 +71,21 @@ static json_t *decision_json(const struct open_case *c)
     const bool               has_day = f->stage >= FORCE_COMPUTED;
     const bool               awards = docket_is(c->course.decision, DOCKET_BIT(DECISION));
     if (c->course.decision == NULL) return NULL;
-    return json_pack(
-        "{s:s, s:b, s:i, s:o, s:O*, s:b, s:b, s:s, s:o*, s:o*, s:b, s:b}", "word",
-        open_case_decision_word(c), "is_enforceable", awards, "appeal_days",
-        case_course_appeal_days(&c->course, 0), "on", entry_day_json(c->course.decision), "days",
-        json_object_get(docket_stored(c->status, c->course.decision), "days"), "is_final",
-        case_course_is_final(&c->course), "has_second",
-        case_course_since(&c->course, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED), 0) !=
-            NULL,
-        "stage", stages[f->stage], "force_on", has_day ? json_of_date(f->on) : NULL, "pay_until",
-        has_day && awards ? json_of_date(f->until) : NULL, "is_provisional", f->is_provisional,
-        "can_confirm",
-        is_force_due(c) && c->course.state <= COURT_CONCLUDED &&
-            account_may(&c->desk->who, ACT_DESK_RULE));
+    return JSON_OBJECT_OF(
+        PUT("word", open_case_decision_word(c)), PUT("is_enforceable", awards),
+        PUT("appeal_days", json_integer(case_course_appeal_days(&c->course, 0))),
+        PUT("on", entry_day_json(c->course.decision)),
+        PUT_IF_ANY("days",
+                   json_member_shared(docket_stored(c->status, c->course.decision), "days")),
+        PUT("is_final", case_course_is_final(&c->course)),
+        PUT("has_second",
+            (bool)(case_course_since(&c->course,
+                                     DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED),
+                                     0) != NULL)),
+        PUT("stage", stages[f->stage]), PUT_IF(has_day, "force_on", f->on),
+        PUT_IF(has_day && awards, "pay_until", f->until), PUT("is_provisional", f->is_provisional),
+        PUT("can_confirm", (bool)(is_force_due(c) && c->course.state <= COURT_CONCLUDED &&
+                                  account_may(&c->desk->who, ACT_DESK_RULE))));
 }
 
 /* After a decision: whether it is in force, and if not, why. Before: what comes next. */
@@ -137,11 +142,12 @@ static enum gz_err write_page(const struct open_case *c, json_t **out)
     TRY(case_next_rows(c, &next));
     TRY(shown_requests_json(c, policy, &requests));
     TRY(add_docket(c, policy, page));
-    json_t *members = json_pack(
-        "{s:I, s:s, s:o, s:O, s:o, s:o*, s:o, s:o}", "version", (json_int_t)c->suit->version,
-        "state_label", court_state_label(c->course.state), "heading", heading_json(c, next),
-        "requests", requests, "parties", parties_json(c), "decision", decision_json(c), "forms",
-        docket_forms_json(&entered, barred), "progress", suit_stage_json(c->standing.stage));
+    json_t *members = JSON_OBJECT_OF(
+        PUT("version", c->suit->version), PUT("state_label", court_state_label(c->course.state)),
+        PUT("heading", heading_json(c, next)), PUT("requests", json_incref(requests)),
+        PUT("parties", parties_json(c)), PUT_IF_ANY("decision", decision_json(c)),
+        PUT("forms", docket_forms_json(&entered, barred)),
+        PUT("progress", suit_stage_json(c->standing.stage)));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     *out = json_incref(page);
     return GZ_OK;

@@ -4,8 +4,8 @@
 #include "app/court/desk/findings.h"
 #include "app/court/plaintiff_response.h"
 #include "app/verify/report_fixing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 static const char *const stances[] = {
     [DEFENCE_SILENT] = "silent", [DEFENCE_AGREES] = "agrees", [DEFENCE_OBJECTS] = "objects"};
@@ -161,11 +161,13 @@ static json_t *issue_json(const struct contest *c, const struct contest_evidence
     for (size_t i = 0; i < c->of.defendants_n; i++)
         if (contest_has_defendant(c, &c->of.defendants[i]))
             (void)json_array_append_new(opinions, opinion_json(c, issue, &c->of.defendants[i]));
-    return json_pack(
-        "{s:s, s:s, s:s, s:o, s:o, s:o, s:o, s:s*, s:O*}", "key", issue->key, "title", issue->title,
-        "stance", stances[contest_joint_stance(c, issue)], "claims", claims_json(c, issue),
-        "opinions", opinions, "evidence", exhibits_json(c, e, issue), "verification",
-        contest_evidence_limits(c, e, issue), "adjusts", adjustment_of(issue), "finding", finding);
+    return JSON_OBJECT_OF(PUT("key", issue->key), PUT("title", issue->title),
+                          PUT("stance", stances[contest_joint_stance(c, issue)]),
+                          PUT("claims", claims_json(c, issue)), PUT("opinions", opinions),
+                          PUT("evidence", exhibits_json(c, e, issue)),
+                          PUT("verification", contest_evidence_limits(c, e, issue)),
+                          PUT_IF_ANY("adjusts", adjustment_of(issue)),
+                          PUT_IF_ANY("finding", json_incref(finding)));
 }
 
 /* An item of evidence is listed as an issue only if it is disputed or has a finding. */

@@ -1,9 +1,9 @@
 #include "api/court/contest_sum.h"
 
 #include "app/court/comparison/comparison.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
 #include "litigation/input_value.h"
 
 static json_t *fen_json(fen amount)
@@ -42,14 +42,15 @@ static json_t *sum_json(const json_t *line, const struct found_claim *recorded,
                          json_sprintf("认定的还款早于欠息起算日（%d年%d月%d日），可能改变逾期日期。"
                                       "请责令原告计入该笔还款后重新提交利息计算表。",
                                       found->first.year, found->first.month, found->first.day));
-    return json_pack("{s:{s:o, s:o, s:o, s:o, s:o*, s:o*, s:o*, s:o*, s:b}}", "result", "from",
-                     json_of_date(found->first), "until", json_of_date(found->last), "recorded",
-                     parts_json(recorded), "found", parts_json(found), "below_claim",
-                     positive_fen_json(claimed - found->total), "above_claim",
-                     positive_fen_json(found->total - claimed), "repaid_later",
-                     positive_fen_json(found->repaid_later), "overpaid",
-                     positive_fen_json(found->overpaid), "is_penalty_assumed",
-                     found->is_penalty_assumed);
+    return JSON_OBJECT_OF(
+        PUT("result",
+            JSON_OBJECT_OF(PUT("from", found->first), PUT("until", found->last),
+                           PUT("recorded", parts_json(recorded)), PUT("found", parts_json(found)),
+                           PUT_IF_ANY("below_claim", positive_fen_json(claimed - found->total)),
+                           PUT_IF_ANY("above_claim", positive_fen_json(found->total - claimed)),
+                           PUT_IF_ANY("repaid_later", positive_fen_json(found->repaid_later)),
+                           PUT_IF_ANY("overpaid", positive_fen_json(found->overpaid)),
+                           PUT("is_penalty_assumed", found->is_penalty_assumed))));
 }
 
 enum gz_err contest_sum(const struct contest *c, const struct contest_evidence *evidence,

@@ -5,8 +5,8 @@
 #include "app/court/party/party_agent.h"
 #include "app/court/party/shared_papers.h"
 #include "app/court/plaintiff_response.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 /* --- one case --------------------------------------------------------------------------------- */
 
@@ -23,15 +23,15 @@ static json_t *paper_json(const struct party_case *c, const struct submitted_pap
     static const char *const rulings[] = {
         [PARTY_UNRULED] = "open", [PARTY_GRANTED] = "granted", [PARTY_REFUSED] = "refused"};
     const struct party_paper *step = &p->step;
-    return json_pack(
-        "{s:I, s:s, s:o, s:s, s:s, s:o, s:b, s:b, s:b, s:o*, s:s*, s:s*, s:o, s:o*}", "number",
-        (json_int_t)step->number, "kind", party_paper_kind_name(step->kind), "title",
-        submitted_paper_title(p), "text", p->content.text, "by", p->by, "came_on",
-        json_of_date(step->came_on), "is_on_paper", p->is_on_paper, "is_late", step->is_late,
-        "is_after_answer", step->is_after_answer, "forward_by",
-        party_paper_waits(step) ? json_of_date(submitted_paper_forward_by(p)) : NULL, "ruling",
-        step->kind == PARTY_PAPER_REQUEST ? rulings[step->ruling] : NULL, "reason", p->reason,
-        "label", submitted_paper_label(p), "sharing", c->defendants_n > 1 ? sharing_json(p) : NULL);
+    return JSON_OBJECT_OF(
+        PUT("number", step->number), PUT("kind", party_paper_kind_name(step->kind)),
+        PUT("title", submitted_paper_title(p)), PUT("text", p->content.text), PUT("by", p->by),
+        PUT("came_on", step->came_on), PUT("is_on_paper", p->is_on_paper),
+        PUT("is_late", step->is_late), PUT("is_after_answer", step->is_after_answer),
+        PUT_IF(party_paper_waits(step), "forward_by", submitted_paper_forward_by(p)),
+        PUT_IF(step->kind == PARTY_PAPER_REQUEST, "ruling", rulings[step->ruling]),
+        PUT_IF_ANY("reason", p->reason), PUT("label", submitted_paper_label(p)),
+        PUT_IF(c->defendants_n > 1, "sharing", sharing_json(p)));
 }
 
 static json_t *agent_json(const struct party_case *c, const struct party_agent *a)
@@ -78,12 +78,13 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
             ways, json_pack("{s:s, s:s, s:s, s:b}", "step", online_step_name(s), "label",
                             online_step_label(s), "way", online_way_name(d->step.ways[s]),
                             "has_begun", d->step.has_begun[s]));
-    json_t *party = json_pack(
-        "{s:i, s:s, s:s, s:b, s:o*, s:o*, s:o*, s:o, s:o, s:o, s:o}", "place", d->place, "name",
-        d->name, "number", d->number, "is_closed", d->step.state == DEFENDANT_CLOSED, "served_on",
-        d->is_served ? json_of_date_if_any(d->standing.served_on) : NULL, "answer_by",
-        json_of_date_if_any(d->step.answer_by), "proof_by", json_of_date_if_any(d->step.proof_by),
-        "papers", papers, "agents", agents, "ways", ways, "service", service_json(c, d));
+    json_t *party = JSON_OBJECT_OF(
+        PUT("place", json_integer(d->place)), PUT("name", d->name), PUT("number", d->number),
+        PUT("is_closed", (bool)(d->step.state == DEFENDANT_CLOSED)),
+        PUT_IF(d->is_served, "served_on", json_of_date_if_any(d->standing.served_on)),
+        PUT_IF_ANY("answer_by", json_of_date_if_any(d->step.answer_by)),
+        PUT_IF_ANY("proof_by", json_of_date_if_any(d->step.proof_by)), PUT("papers", papers),
+        PUT("agents", agents), PUT("ways", ways), PUT("service", service_json(c, d)));
     return domicile_add_members(&c->open, d->place, party);
 }
 

@@ -23,8 +23,8 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "document/paper_head.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 /* A filing that is being looked at. */
@@ -88,13 +88,16 @@ static json_t *evidence_json(const struct looking *l)
         char          key[TEXT_U64_SIZE];
         (void)json_array_append_new(
             list,
-            json_pack("{s:O, s:O*, s:O*, s:O*, s:O*, s:s, s:s, s:O*, s:O*}", "number", number,
-                      "name", json_object_get(item, "name"), "source",
-                      json_object_get(item, "source"), "proves", json_object_get(item, "proves"),
-                      "sm3", json_object_get(item, "sm3"), "result", result, "result_label",
-                      review_label(l->policy, result), "id", json_object_get(found, "id"), "report",
-                      json_object_get(l->reports.sections,
-                                      text_of_u64((uint64_t)json_integer_value(number), key))));
+            JSON_OBJECT_OF(
+                PUT("number", number), PUT_IF_ANY("name", json_member_shared(item, "name")),
+                PUT_IF_ANY("source", json_member_shared(item, "source")),
+                PUT_IF_ANY("proves", json_member_shared(item, "proves")),
+                PUT_IF_ANY("sm3", json_member_shared(item, "sm3")), PUT("result", result),
+                PUT("result_label", review_label(l->policy, result)),
+                PUT_IF_ANY("id", json_member_shared(found, "id")),
+                PUT_IF_ANY("report", json_member_shared(
+                                         l->reports.sections,
+                                         text_of_u64((uint64_t)json_integer_value(number), key)))));
         add_fixing(json_array_get(l->evidence, i), json_array_get(list, i));
     }
     return list;
@@ -339,18 +342,20 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
     (void)!desk_watch_note_reader(d, &l.f); /* a review opens even if the disk is full */
     const struct review_input in = input_of(&l);
     TRY(review_points(&in, &points));
-    *out = json_pack("{s:s, s:s, s:I, s:s, s:s, s:s, s:s, s:O*, s:O*, s:O, s:O*, s:O*, s:O*, s:O*}",
-                     "organisation", l.filer.name, "reference", l.f.reference, "version",
-                     (json_int_t)l.f.version, "view", desk_view_name(l.view), "view_label",
-                     l.view == VIEW_CLOSED || l.view == VIEW_ACCEPTED ? court_state_label(l.f.state)
-                                                                      : desk_view_word(l.view),
-                     "kind", l.f.kind, "kind_label", review_label(l.policy, l.f.kind), "cause",
-                     json_object_get(l.line, "cause"), "amount", json_object_get(l.line, "amount"),
-                     "received_at", json_object_get(l.status, "received_at"), "due",
-                     json_object_get(l.status, "accept_by"), "supplement",
-                     json_object_get(l.status, "supplement"), "case_number",
-                     json_object_get(l.status, "case_number"), "fee",
-                     json_object_get(l.status, "fee"));
+    *out =
+        JSON_OBJECT_OF(PUT("organisation", l.filer.name), PUT("reference", l.f.reference),
+                       PUT("version", l.f.version), PUT("view", desk_view_name(l.view)),
+                       PUT("view_label", l.view == VIEW_CLOSED || l.view == VIEW_ACCEPTED
+                                             ? court_state_label(l.f.state)
+                                             : desk_view_word(l.view)),
+                       PUT("kind", l.f.kind), PUT("kind_label", review_label(l.policy, l.f.kind)),
+                       PUT_IF_ANY("cause", json_member_shared(l.line, "cause")),
+                       PUT_IF_ANY("amount", json_member_shared(l.line, "amount")),
+                       PUT("received_at", json_member_shared(l.status, "received_at")),
+                       PUT_IF_ANY("due", json_member_shared(l.status, "accept_by")),
+                       PUT_IF_ANY("supplement", json_member_shared(l.status, "supplement")),
+                       PUT_IF_ANY("case_number", json_member_shared(l.status, "case_number")),
+                       PUT_IF_ANY("fee", json_member_shared(l.status, "fee")));
     return *out == NULL ? GZ_MEMORY : add_members(&l, *out, points);
 }
 

@@ -7,8 +7,8 @@
 #include "app/court/party/served_papers.h"
 #include "app/court/party/shared_papers.h"
 #include "app/loan/loan_claim.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/input_value.h"
 
 static json_t *load_rules(const struct court *c, struct date today)
@@ -93,13 +93,14 @@ static json_t *plaintiff_evidence_json(const struct party_case *c, const struct 
         const json_int_t number = json_member_int(item, "number");
         enum gate_result result = GATE_PENDING;
         (void)!gate_result_of(filed_text(checked, "result"), &result);
-        json_t *row = json_pack(
-            "{s:I, s:s, s:s, s:s, s:s, s:s, s:O*, s:b, s:b, s:b}", "number", number, "name",
-            filed_text(item, "name"), "source", filed_text(item, "source"), "proves",
-            filed_text(item, "proves"), "result", gate_result_name(result), "result_label",
-            gate_result_word(result), "fixing", json_object_get(checked, "fixing"),
-            "has_certificate", json_object_get(item, "certificate") != NULL, "is_private",
-            served_evidence_is_private(c, d, item), "is_disputed", has_disputed(d, number));
+        json_t *row = JSON_OBJECT_OF(
+            PUT("number", number), PUT("name", filed_text(item, "name")),
+            PUT("source", filed_text(item, "source")), PUT("proves", filed_text(item, "proves")),
+            PUT("result", gate_result_name(result)), PUT("result_label", gate_result_word(result)),
+            PUT_IF_ANY("fixing", json_member_shared(checked, "fixing")),
+            PUT("has_certificate", (bool)(json_object_get(item, "certificate") != NULL)),
+            PUT("is_private", served_evidence_is_private(c, d, item)),
+            PUT("is_disputed", has_disputed(d, number)));
         (void)json_array_append_new(list, row);
     }
     return list;
@@ -161,13 +162,13 @@ static enum gz_err add_shared_paper(const struct party_case *c, const struct sub
     const bool           is_evidence = p->step.kind == PARTY_PAPER_EVIDENCE;
     struct exhibit_check check = {0};
     if (is_evidence) TRY(party_exhibit_check(&c->desk, p, &check));
-    json_t *paper = json_pack(
-        "{s:I, s:s, s:o, s:s, s:o, s:b, s:s*, s:s*, s:o*}", "number", (json_int_t)p->step.number,
-        "kind", party_paper_kind_name(p->step.kind), "label", submitted_paper_label(p), "text",
-        p->content.text, "came_on", json_of_date(p->step.came_on), "is_late", p->step.is_late,
-        "result", is_evidence ? gate_result_name(check.result) : NULL, "result_label",
-        is_evidence ? gate_result_word(check.result) : NULL, "fixed",
-        json_of_date_if_any(check.fixed_on));
+    json_t *paper = JSON_OBJECT_OF(
+        PUT("number", p->step.number), PUT("kind", party_paper_kind_name(p->step.kind)),
+        PUT("label", submitted_paper_label(p)), PUT("text", p->content.text),
+        PUT("came_on", p->step.came_on), PUT("is_late", p->step.is_late),
+        PUT_IF(is_evidence, "result", gate_result_name(check.result)),
+        PUT_IF(is_evidence, "result_label", gate_result_word(check.result)),
+        PUT_IF_ANY("fixed", json_of_date_if_any(check.fixed_on)));
     return json_array_append_new(list, paper) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -202,20 +203,22 @@ static enum gz_err served_suit_json(const struct party_case *c, const struct cas
         (void)json_array_append_new(defendants, place_json(&c->defendants[i]));
     for (size_t i = 0; i < d->agents_n; i++)
         (void)json_array_append_new(agents, party_agent_json(&d->agents[i], c->open.today));
-    *out = json_pack(
-        "{s:s, s:O*, s:s, s:O, s:o, s:o, s:o, s:o*, s:s, s:o*, s:o*, s:o, s:o, s:I, s:b, s:O, s:i,"
-        " s:o}",
-        "plaintiff", filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name"), "borrower",
-        json_object_get(json_object_get(c->open.line, "elements"), "borrower"), "role",
-        filed_suit_role(&filed), "defendants", defendants, "claim", filed_claim_json(c->open.line),
-        "served_on", json_of_date(d->standing.served_on), "answer_by",
-        json_of_date(d->step.answer_by), "proof_by", json_of_date_if_any(d->step.proof_by), "stage",
-        party_stage_name(d->standing.stage), "hearing", his_hearing_json(&d->standing), "judgment",
-        his_judgment_json(c, d), "documents",
-        documents_json(c, d, json_object_get(rules, "labels")), "evidence",
-        plaintiff_evidence_json(c, d), "papers", (json_int_t)d->papers_n, "has_draft",
-        json_object_size(draft) > 0, "agents", agents, "file_bytes", PARTY_FILE_MAX, "contact",
-        filed_suit_contact_json(&filed));
+    *out = JSON_OBJECT_OF(
+        PUT("plaintiff", filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name")),
+        PUT_IF_ANY("borrower",
+                   json_member_shared(json_object_get(c->open.line, "elements"), "borrower")),
+        PUT("role", filed_suit_role(&filed)), PUT("defendants", json_incref(defendants)),
+        PUT("claim", filed_claim_json(c->open.line)), PUT("served_on", d->standing.served_on),
+        PUT("answer_by", d->step.answer_by),
+        PUT_IF_ANY("proof_by", json_of_date_if_any(d->step.proof_by)),
+        PUT("stage", party_stage_name(d->standing.stage)),
+        PUT_IF_ANY("hearing", his_hearing_json(&d->standing)),
+        PUT_IF_ANY("judgment", his_judgment_json(c, d)),
+        PUT("documents", documents_json(c, d, json_object_get(rules, "labels"))),
+        PUT("evidence", plaintiff_evidence_json(c, d)), PUT("papers", d->papers_n),
+        PUT("has_draft", (bool)(json_object_size(draft) > 0)), PUT("agents", json_incref(agents)),
+        PUT("file_bytes", json_integer(PARTY_FILE_MAX)),
+        PUT("contact", filed_suit_contact_json(&filed)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -236,12 +239,14 @@ enum gz_err party_suit_json(const struct party_visit *v, const struct party_seat
             ways, json_pack("{s:s, s:s, s:s, s:b}", "step", online_step_name(s), "label",
                             online_step_label(s), "way", online_way_name(d->step.ways[s]),
                             "has_begun", d->step.has_begun[s]));
-    *out =
-        json_pack("{s:i, s:s, s:b, s:O, s:o*, s:o, s:s, s:o, s:s, s:O, s:O*}", "place", d->place,
-                  "name", d->name, "is_own", party_seat_is_own(seat), "seats", seats, "agent",
-                  seat->agent == NULL ? NULL : party_agent_json(seat->agent, c->open.today),
-                  "court", court_contact_json(c->suit.court, c->court_name, court), "case_number",
-                  filed_text(c->open.status, "case_number"), "today", json_of_date(c->open.today),
-                  "state", states[d->step.state], "ways", ways, "served", served);
+    *out = JSON_OBJECT_OF(
+        PUT("place", json_integer(d->place)), PUT("name", d->name),
+        PUT("is_own", party_seat_is_own(seat)), PUT("seats", json_incref(seats)),
+        PUT_IF_ANY("agent",
+                   seat->agent == NULL ? NULL : party_agent_json(seat->agent, c->open.today)),
+        PUT("court", court_contact_json(c->suit.court, c->court_name, court)),
+        PUT("case_number", filed_text(c->open.status, "case_number")), PUT("today", c->open.today),
+        PUT("state", states[d->step.state]), PUT("ways", json_incref(ways)),
+        PUT_IF_ANY("served", json_incref(served)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -9,8 +9,8 @@
 #include "app/evidence/recognise_names.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "host/turn.h"
 
 void intake_page_init(struct intake_page *p)
@@ -56,15 +56,15 @@ static json_t *kind_json(const struct mapping *m)
 static json_t *delivery_json(const struct intake_view *p, const struct delivery *d)
 {
     const struct batch *b = &d->batch;
-    return json_pack("{s:I, s:s, s:o, s:s, s:s, s:s, s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:s,"
-                     " s:I}",
-                     "id", (json_int_t)d->id, "name", d->name, "kind", kind_json(mapping_of(p, d)),
-                     "door", delivery_door_name(d->door), "person", d->person, "state",
-                     delivery_state_name(d->state), "given_at", json_of_ms_or_null(d->given_ms),
-                     "ended_at", json_of_ms_or_null(d->ended_ms), "lines", (json_int_t)d->lines,
-                     "rows", (json_int_t)b->rows, "accepted", (json_int_t)b->accepted, "repeated",
-                     (json_int_t)b->repeated, "conflicts", (json_int_t)b->conflicts, "refused",
-                     (json_int_t)b->refused, "reason", d->reason, "mends", (json_int_t)d->mends);
+    return JSON_OBJECT_OF(
+        PUT("id", d->id), PUT("name", d->name), PUT("kind", kind_json(mapping_of(p, d))),
+        PUT("door", delivery_door_name(d->door)), PUT("person", d->person),
+        PUT("state", delivery_state_name(d->state)),
+        PUT("given_at", json_of_ms_or_null(d->given_ms)),
+        PUT("ended_at", json_of_ms_or_null(d->ended_ms)), PUT("lines", d->lines),
+        PUT("rows", b->rows), PUT("accepted", b->accepted), PUT("repeated", b->repeated),
+        PUT("conflicts", b->conflicts), PUT("refused", b->refused), PUT("reason", d->reason),
+        PUT("mends", d->mends));
 }
 
 struct listing {

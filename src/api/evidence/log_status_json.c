@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "host/json_object_of.h"
+
 void log_seen_take(const struct bank *bank, struct log_seen *out)
 {
     out->courts.n = 0;
@@ -50,12 +52,13 @@ json_t *log_seen_json(const struct bank *bank, const struct log_seen *seen)
         (void)json_array_append_new(
             witnesses,
             witness_json(&s->witnesses[i], find_court(&seen->courts, s->witnesses[i].name)));
-    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:b}", "state",
-                     log_state_name(s->state), "size", (json_int_t)s->size, "published_size",
-                     (json_int_t)s->published_size, "quorum_time", (json_int_t)s->quorum_time,
-                     "conflicts", (json_int_t)s->conflicts, "witnesses", witnesses, "has_quorum",
-                     seen->courts.n == 0 ? json_null() : json_boolean(seen->courts.has_quorum),
-                     "needed", needed == 0 ? json_null() : json_integer((json_int_t)needed),
-                     "waiting_since", second_json(seen->courts.waits_since), "is_chain",
-                     (int)(policy_count_logs(log_service_policy(bank->log)) > 1));
+    return JSON_OBJECT_OF(
+        PUT("state", log_state_name(s->state)), PUT("size", s->size),
+        PUT("published_size", s->published_size), PUT("quorum_time", s->quorum_time),
+        PUT("conflicts", s->conflicts), PUT("witnesses", witnesses),
+        PUT("has_quorum",
+            seen->courts.n == 0 ? json_null() : json_boolean(seen->courts.has_quorum)),
+        PUT("needed", needed == 0 ? json_null() : json_integer((json_int_t)needed)),
+        PUT("waiting_since", second_json(seen->courts.waits_since)),
+        PUT("is_chain", (bool)((int)(policy_count_logs(log_service_policy(bank->log)) > 1))));
 }

@@ -7,8 +7,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/evidence/delivery.h"
 
 enum {
@@ -29,17 +29,16 @@ static enum gz_err add_stray(const struct bank *bank, struct db *db, const struc
     const struct stray_words                      *words = stray_words_of(s->reason);
     const struct kind *kind = catalog_kind(bank->catalog, bytes_str(s->kind));
     const struct bytes label = kind == NULL ? bytes_str(s->kind) : kind->label;
-    char               at[TIME_TEXT_SIZE];
     const enum gz_err  e = stray_numbers_read(bank, db, who, s, &n);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    json_t *row =
-        json_pack("{s:s, s:s%, s:s, s:s, s:s, s:s, s:b, s:s, s:s, s:s, s:o, s:o, s:o}", "id",
-                  s->uuid, "kind", label.p, label.n, "source", s->origin.source, "event_number",
-                  s->origin.number, "file", s->origin.batch, "received_at",
-                  time_encode((struct time){.s = s->received_ms / 1000}, BEIJING_MINUTES, at),
-                  "is_due", s->received_ms < told_ms, "code", words->code, "says", words->says,
-                  "remedy", words->remedy, "contract_no", number_json(&n.contract_no), "note_no",
-                  number_json(&n.note_no), "likely", number_json(&n.likely));
+    json_t *row = JSON_OBJECT_OF(
+        PUT("id", s->uuid), PUT("kind", label), PUT("source", s->origin.source),
+        PUT("event_number", s->origin.number), PUT("file", s->origin.batch),
+        PUT("received_at", (struct time){.s = s->received_ms / 1000}),
+        PUT("is_due", (bool)(s->received_ms < told_ms)), PUT("code", words->code),
+        PUT("says", words->says), PUT("remedy", words->remedy),
+        PUT("contract_no", number_json(&n.contract_no)), PUT("note_no", number_json(&n.note_no)),
+        PUT("likely", number_json(&n.likely)));
     return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -21,6 +21,7 @@
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 
@@ -34,12 +35,12 @@ static json_t *person_json(const struct litigation *l, int64_t id)
 
 static json_t *status_json(const struct litigation *l, const struct suit *s)
 {
-    return json_pack("{s:s, s:s, s:s, s:I, s:o, s:I, s:o, s:I, s:s}", "reference", s->reference,
-                     "state", suit_state_name(s->state), "label", suit_state_label(s->state),
-                     "version", (json_int_t)s->version, "drafted_by", person_json(l, s->drafted_by),
-                     "drafted_ms", (json_int_t)s->drafted_ms, "approved_by",
-                     person_json(l, s->approved_by), "approved_ms", (json_int_t)s->approved_ms,
-                     "note", s->note);
+    return JSON_OBJECT_OF(PUT("reference", s->reference), PUT("state", suit_state_name(s->state)),
+                          PUT("label", suit_state_label(s->state)), PUT("version", s->version),
+                          PUT("drafted_by", person_json(l, s->drafted_by)),
+                          PUT("drafted_ms", s->drafted_ms),
+                          PUT("approved_by", person_json(l, s->approved_by)),
+                          PUT("approved_ms", s->approved_ms), PUT("note", s->note));
 }
 
 static enum gz_err open_suit_json(const struct litigation *l, const struct suit *s, json_t **out)

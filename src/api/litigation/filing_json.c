@@ -6,7 +6,7 @@
 #include "app/litigation/filing/site_news.h"
 #include "core/base64.h"
 #include "host/host.h"
-#include "host/json_member.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/court_state.h"
 #include "store/litigation/filing.h"
@@ -43,11 +43,11 @@ static enum gz_err add_filing(void *ctx, const struct filing *f)
     const char                  *label;
     TRY(filing_label(x->db, f, &label));
     TRY(filing_todo_list(x->db, f->id, add_task, tasks));
-    json_t *row =
-        json_pack("{s:s, s:s, s:s, s:s, s:I, s:I, s:O, s:o}", "reference", f->reference, "kind",
-                  f->kind, "state", filing_state_name(f->context.state), "label", label, "sent_s",
-                  (json_int_t)f->context.sent_s, "due_s", (json_int_t)f->due_s, "tasks", tasks,
-                  "status", json_of_text(buf_bytes(&f->status)));
+    json_t *row = JSON_OBJECT_OF(PUT("reference", f->reference), PUT("kind", f->kind),
+                                 PUT("state", filing_state_name(f->context.state)),
+                                 PUT("label", label), PUT("sent_s", f->context.sent_s),
+                                 PUT("due_s", f->due_s), PUT("tasks", json_incref(tasks)),
+                                 PUT("status", json_of_text(buf_bytes(&f->status))));
     return json_array_append_new(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -9,8 +9,8 @@
 #include "base/beijing.h"
 #include "compliance/alarm_turn.h"
 #include "host/alarm_file.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { MINUTE_TEXT = 16 /* of "2026-03-05T09:30" */ };
 
@@ -125,13 +125,15 @@ static json_t *alarm_item_json(const struct alarms_view *v, const struct alarm *
     const struct alarm_row *row = alarm_row_of(a->code);
     const json_t           *indicator = indicator_row_of(v->indicators, a);
     const int64_t           stands_s = v->call->now.s - a->since.s;
-    return json_pack("{s:o, s:s, s:s, s:s, s:s, s:o, s:s, s:o, s:s, s:s, s:o, s:o, s:o}", "key",
-                     json_sprintf("%s %s", row->code, a->subject), "code", row->code, "subject",
-                     a->subject, "level", alarm_level_name(a->level), "title", row->sentence,
-                     "state", state_words(a, indicator), "tone", levels[a->level].tone, "when",
-                     indicator_duration_words(stands_s < 0 ? 0 : stands_s), "who",
-                     role_label(alarm_first_role(a->code)), "next", row->remedy, "facts",
-                     facts_json(a, indicator), "acts", acts_json(v, a), "story", story_json(v, a));
+    return JSON_OBJECT_OF(PUT("key", json_sprintf("%s %s", row->code, a->subject)),
+                          PUT("code", row->code), PUT("subject", a->subject),
+                          PUT("level", alarm_level_name(a->level)), PUT("title", row->sentence),
+                          PUT("state", state_words(a, indicator)),
+                          PUT("tone", levels[a->level].tone),
+                          PUT("when", indicator_duration_words(stands_s < 0 ? 0 : stands_s)),
+                          PUT("who", role_label(alarm_first_role(a->code))),
+                          PUT("next", row->remedy), PUT("facts", facts_json(a, indicator)),
+                          PUT("acts", acts_json(v, a)), PUT("story", story_json(v, a)));
 }
 
 /* --- the page --------------------------------------------------------------------------------- */

@@ -4,21 +4,20 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/path_text.h"
 
 json_t *backup_encode(const char *file, const struct backup_label *label,
                       const struct backup_sums *sums)
 {
-    char made[TIME_TEXT_SIZE], sum[2 * HASH_SIZE + 1], shown[BACKUP_PATH_SIZE];
-    text_to_hex(BYTES_OF(sums->list.b), sum);
-    return json_pack("{s:s, s:s, s:s, s:s, s:s, s:I, s:I, s:I, s:s, s:o*}", "file",
-                     path_text(file, shown, sizeof shown), "role", backup_role_word(label->role),
-                     "organisation", label->organisation, "genesis", label->genesis, "made_at",
-                     time_encode(backup_made_at(label), BEIJING_MINUTES, made), "generation",
-                     (json_int_t)label->generation, "files", (json_int_t)sums->files, "bytes",
-                     (json_int_t)sums->bytes, "sum", sum, "needs_object_store",
-                     sums->needs_store ? json_true() : NULL);
+    char shown[BACKUP_PATH_SIZE];
+    return JSON_OBJECT_OF(
+        PUT("file", path_text(file, shown, sizeof shown)),
+        PUT("role", backup_role_word(label->role)), PUT("organisation", label->organisation),
+        PUT("genesis", label->genesis), PUT("made_at", backup_made_at(label)),
+        PUT("generation", label->generation), PUT("files", sums->files), PUT("bytes", sums->bytes),
+        PUT("sum", sums->list), PUT_IF(sums->needs_store, "needs_object_store", json_true()));
 }
 
 static enum gz_err take_path(const json_t *request, const char *name, const char **out)

@@ -5,8 +5,8 @@
 #include "api/page_act.h"
 #include "app/people/caller_act.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { GROUP_WAITING, GROUP_CALLING, GROUP_IDLE, CALLER_GROUPS };
 
@@ -172,12 +172,13 @@ static enum gz_err add_caller_item(void *ctx, const struct caller *c)
     TRY(caller_event_list(v->db, c->name, add_caller_event, story));
     v->total.calls += usage.calls;
     v->total.refusals += usage.refusals;
-    json_t *item =
-        json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:o*, s:o, s:o, s:O}", "key", c->name,
-                  "title", c->name, "number", c->proposal.agreement, "says", c->proposal.purpose,
-                  "state", caption.state, "tone", caption.tone, "next", caption.next, "due",
-                  note_caller_deadline(v, c), "facts", list_caller_facts(c, usage), "acts",
-                  offer_caller_actions(v->call, c, json_array_size(story)), "story", story);
+    json_t *item = JSON_OBJECT_OF(
+        PUT("key", c->name), PUT("title", c->name), PUT("number", c->proposal.agreement),
+        PUT("says", c->proposal.purpose), PUT("state", caption.state), PUT("tone", caption.tone),
+        PUT("next", caption.next), PUT_IF_ANY("due", note_caller_deadline(v, c)),
+        PUT("facts", list_caller_facts(c, usage)),
+        PUT("acts", offer_caller_actions(v->call, c, json_array_size(story))),
+        PUT("story", json_incref(story)));
     return json_array_append_new(v->groups[caption.group], item) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

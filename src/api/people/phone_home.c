@@ -7,9 +7,9 @@
 #include "app/people/customer_loans.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 #include "store/people/customer_message.h"
@@ -52,12 +52,12 @@ static json_t *suit_json(const struct phone_suit *p)
     const json_t *plaintiff = json_object_get(json_object_get(s->suit, "plaintiff"), "name");
     const json_t *total = json_object_get(s->news, "total");
     json_t       *debtor = debtor_json(&p->facts, &p->me);
-    return json_pack("{s:s, s:O, s:s, s:o, s:O, s:o, s:b, s:b, s:o, s:o}", "reference",
-                     s->reference, "plaintiff", plaintiff, "role", phone_role_name(p->me.role),
-                     "debtor", debtor, "total", total, "answer_by",
-                     json_of_date(s->standing.answer_by.date), "has_one_day",
-                     s->standing.has_one_day, "is_open", phone_suit_is_open(s), "standing",
-                     phone_standing_json(p), "guarantee", phone_guarantee_json(p));
+    return JSON_OBJECT_OF(
+        PUT("reference", s->reference), PUT("plaintiff", plaintiff),
+        PUT("role", phone_role_name(p->me.role)), PUT("debtor", debtor), PUT("total", total),
+        PUT("answer_by", s->standing.answer_by.date), PUT("has_one_day", s->standing.has_one_day),
+        PUT("is_open", phone_suit_is_open(s)), PUT("standing", phone_standing_json(p)),
+        PUT("guarantee", phone_guarantee_json(p)));
 }
 
 /* The one about this loan, where there is one; f moves into p. */
@@ -76,11 +76,10 @@ static json_t *loan_json(const struct home *h, const struct my_loan *l, const ch
 {
     const int64_t late =
         l->overdue_since.year == 0 ? 0 : date_to_days(h->today) - date_to_days(l->overdue_since);
-    return json_pack("{s:o, s:b, s:s, s:o, s:o, s:I, s:o, s:b}", "borrowed_on",
-                     json_of_date(l->borrowed_on), "is_drawn", l->is_drawn, "role", role, "debtor",
-                     debtor, "left", json_of_money(l->left), "overdue_days", (json_int_t)late,
-                     "next_due", json_of_date_or_null(l->next_due), "reaches_today",
-                     l->reaches_today);
+    return JSON_OBJECT_OF(
+        PUT("borrowed_on", l->borrowed_on), PUT("is_drawn", l->is_drawn), PUT("role", role),
+        PUT("debtor", debtor), PUT("left", l->left), PUT("overdue_days", late),
+        PUT("next_due", json_of_date_or_null(l->next_due)), PUT("reaches_today", l->reaches_today));
 }
 
 static bool is_judged_on_merits(const struct party_standing *at)

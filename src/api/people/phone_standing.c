@@ -2,8 +2,8 @@
 #include "api/people/phone_operations.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 /* The court may write the time in any zone; pages get Beijing time. */
 static json_t *hearing_time_json(const struct docket_entry *e)
@@ -67,16 +67,17 @@ json_t *phone_standing_json(const struct phone_suit *p)
     const struct docket_entry    since = at->entry != NULL ? *at->entry : docket_entry_decode(NULL);
     const char *judgment = at->has_decision && at->judgment != NULL ? at->judgment->text : "";
     DEFER(json_unref)
-    json_t *all =
-        json_pack("{s:o, s:s, s:o, s:o, s:b, s:o, s:o, s:o, s:o, s:o, s:b, s:b, s:o}", "last_days",
-                  last_days_json(p), "stage", party_stage_name(at->stage), "since",
-                  json_of_date_or_null(since.on), "served_on",
-                  at->has_one_day ? json_of_date(at->served_on) : json_null(), "may_answer",
-                  at->may_answer, "hearing", hearing_json(at), "appeal_by",
-                  json_of_date_or_null(at->appeal_by), "until", json_of_date_or_null(since.until),
-                  "result", json_of_bytes_or_null(bytes_str(since.result_name)), "judgment",
-                  json_of_bytes_or_null(bytes_str(judgment)), "is_decided", at->is_decided,
-                  "has_decision", at->has_decision, "earlier", earlier_json(s));
+    json_t *all = JSON_OBJECT_OF(
+        PUT("last_days", last_days_json(p)), PUT("stage", party_stage_name(at->stage)),
+        PUT("since", json_of_date_or_null(since.on)),
+        PUT("served_on", at->has_one_day ? json_of_date(at->served_on) : json_null()),
+        PUT("may_answer", at->may_answer), PUT("hearing", hearing_json(at)),
+        PUT("appeal_by", json_of_date_or_null(at->appeal_by)),
+        PUT("until", json_of_date_or_null(since.until)),
+        PUT("result", json_of_bytes_or_null(bytes_str(since.result_name))),
+        PUT("judgment", json_of_bytes_or_null(bytes_str(judgment))),
+        PUT("is_decided", at->is_decided), PUT("has_decision", at->has_decision),
+        PUT("earlier", earlier_json(s)));
     if (json_object_update(all, s->news) != 0 || json_object_update(all, p->debt) != 0) return NULL;
     json_object_set_new(all, "served_ahead", served_ahead_json(s));
     json_object_set_new(all, "answer_days", json_integer(at->answer_days));

@@ -8,8 +8,8 @@
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/litigation/court_feed.h"
 
 void phone_suit_fini(struct phone_suit *s)
@@ -261,14 +261,16 @@ static json_t *evidence_json(const struct phone_view *s, const struct phone_suit
         const bool is_contract = bytes_eq(json_member_bytes(item, "kind"), BYTES_LIT("contract"));
         json_array_append_new(
             list,
-            json_pack("{s:I, s:O, s:o, s:o, s:O, s:O, s:b, s:O*, s:O*, s:o*}", "number",
-                      (json_int_t)i + 1, "kind", json_object_get(item, "kind"), "title",
-                      is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null(), "about",
-                      json_of_bytes_or_null(json_member_bytes(item, "about")), "on",
-                      json_object_get(item, "on"), "pages", json_object_get(item, "pages"),
-                      "is_private", phone_is_of_another(p, item), "is_copy",
-                      json_object_get(item, "is_copy"), "annex", json_object_get(item, "annex"),
-                      "fixing", phone_evidence_fixing(s, p, item)));
+            JSON_OBJECT_OF(
+                PUT("number", (json_int_t)i + 1), PUT("kind", json_member_shared(item, "kind")),
+                PUT("title", is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null()),
+                PUT("about", json_of_bytes_or_null(json_member_bytes(item, "about"))),
+                PUT("on", json_member_shared(item, "on")),
+                PUT("pages", json_member_shared(item, "pages")),
+                PUT("is_private", phone_is_of_another(p, item)),
+                PUT_IF_ANY("is_copy", json_member_shared(item, "is_copy")),
+                PUT_IF_ANY("annex", json_member_shared(item, "annex")),
+                PUT_IF_ANY("fixing", phone_evidence_fixing(s, p, item))));
     }
     return list;
 }
@@ -297,17 +299,18 @@ enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit 
     DEFER(json_unref) json_t *court = NULL;
     TRY(claim_json(v->suit, &claim));
     TRY(court_json(s, p, &court));
-    *answer = json_pack(
-        "{s:s, s:O, s:o, s:s, s:o, s:O, s:o, s:o, s:o, s:b, s:b, s:O, s:O, s:o, s:o, s:o, s:o}",
-        "reference", v->reference, "plaintiff", json_object_get(plaintiff, "name"),
-        "plaintiff_phone", json_of_bytes_or_null(json_member_bytes(service, "phone")), "role",
-        phone_role_name(p->me.role), "defendants", defendants_json(p), "court", court,
-        "case_number", json_of_bytes_or_null(json_member_bytes(v->status, "case_number")),
-        "served_on", json_of_date(v->standing.served_on), "answer_by",
-        json_of_date(v->standing.answer_by.date), "has_one_day", v->standing.has_one_day, "is_open",
-        phone_suit_is_open(v), "news", json_object_get(v->news, "steps"), "claim", claim,
-        "evidence", evidence_json(s, p), "standing", phone_standing_json(p), "court_news",
-        phone_court_news_json(&p->news), "guarantee", phone_guarantee_json(p));
+    *answer = JSON_OBJECT_OF(
+        PUT("reference", v->reference), PUT("plaintiff", json_member_shared(plaintiff, "name")),
+        PUT("plaintiff_phone", json_of_bytes_or_null(json_member_bytes(service, "phone"))),
+        PUT("role", phone_role_name(p->me.role)), PUT("defendants", defendants_json(p)),
+        PUT("court", json_incref(court)),
+        PUT("case_number", json_of_bytes_or_null(json_member_bytes(v->status, "case_number"))),
+        PUT("served_on", v->standing.served_on), PUT("answer_by", v->standing.answer_by.date),
+        PUT("has_one_day", v->standing.has_one_day), PUT("is_open", phone_suit_is_open(v)),
+        PUT("news", json_member_shared(v->news, "steps")), PUT("claim", json_incref(claim)),
+        PUT("evidence", evidence_json(s, p)), PUT("standing", phone_standing_json(p)),
+        PUT("court_news", phone_court_news_json(&p->news)),
+        PUT("guarantee", phone_guarantee_json(p)));
     json_object_set_new(*answer, "has_decision_paper", json_boolean(served_decision_has_paper(v)));
     json_object_update(*answer, settlement);
     return *answer == NULL ? GZ_CORRUPT : GZ_OK;

@@ -5,6 +5,7 @@
 #include "app/robot/robot_traces.h"
 #include "document/pdf_join.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 
 static const char *const motion_flows[] = {"court-application", "court-application-status"};
@@ -55,11 +56,15 @@ static json_t *motion_parameters(const struct site_order *order)
     const struct site_parcel *p = order->parcel;
     json_t                   *names = json_array();
     for (size_t i = 0; i < p->n; i++) json_array_append_new(names, json_string(p->papers[i].name));
-    return json_pack(
-        "{s:s, s:{s:s, s:o, s:o, s:O*, s:{s:o}}}", "收件编号", order->receipt, "申请", "事项",
-        motion_entry(order->f->kind), "标记", json_sprintf("本行编号%s。", order->f->reference),
-        "申请说明", json_sprintf("本行编号%s。请求和理由见附件。", order->f->reference), "申请金额",
-        json_object_get(p->application, "金额"), "材料", "申请材料", names);
+    return JSON_OBJECT_OF(
+        PUT("收件编号", order->receipt),
+        PUT("申请",
+            JSON_OBJECT_OF(PUT("事项", motion_entry(order->f->kind)),
+                           PUT("标记", json_sprintf("本行编号%s。", order->f->reference)),
+                           PUT("申请说明",
+                               json_sprintf("本行编号%s。请求和理由见附件。", order->f->reference)),
+                           PUT_IF_ANY("申请金额", json_member_shared(p->application, "金额")),
+                           PUT("材料", JSON_OBJECT_OF(PUT("申请材料", names))))));
 }
 
 enum gz_err motion_order_add(void *office, struct db *db, const struct site_order *order,

@@ -4,8 +4,8 @@
 #include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { TASKS_MAX = 2000, DAY_MS = 24 * 3600 * 1000 };
 
@@ -34,17 +34,18 @@ enum gz_err robot_task_json(const struct robot_office *o, const struct robot_tas
     const enum gz_err         e = robot_task_open(o, t, &text);
     if (e != GZ_OK && e != GZ_ERASED) return e;
     DEFER(json_unref) json_t *waits = waits_for_json(o, f, t, text);
-    *out =
-        json_pack("{s:I, s:I, s:s, s:o, s:o, s:O?, s:s, s:s, s:s, s:I, s:o, s:o, s:o, s:O?, s:O?}",
-                  "id", (json_int_t)t->id, "round", (json_int_t)t->round, "flow", t->flow, "name",
-                  f == NULL ? json_string(t->flow) : json_of_bytes(f->name), "system",
-                  f == NULL ? json_string("") : json_of_bytes(f->system), "contract_no",
-                  json_object_get(text, "contract_no"), "state", robot_state_name(t->state),
-                  "label", robot_state_label(t->state), "robot", t->robot, "tries",
-                  (json_int_t)t->tries, "created", json_of_ms_or_null(t->created_ms), "begun",
-                  json_of_ms_or_null(t->begun_ms), "ended", json_of_ms_or_null(t->ended_ms), "why",
-                  waits != NULL ? waits : json_object_get(text, "why"), "line",
-                  json_object_get(text, "line"));
+    *out = JSON_OBJECT_OF(
+        PUT("id", t->id), PUT("round", t->round), PUT("flow", t->flow),
+        PUT("name", f == NULL ? json_string(t->flow) : json_of_bytes(f->name)),
+        PUT("system", f == NULL ? json_string("") : json_of_bytes(f->system)),
+        PUT_OR_NULL("contract_no", json_member_shared(text, "contract_no")),
+        PUT("state", robot_state_name(t->state)), PUT("label", robot_state_label(t->state)),
+        PUT("robot", t->robot), PUT("tries", t->tries),
+        PUT("created", json_of_ms_or_null(t->created_ms)),
+        PUT("begun", json_of_ms_or_null(t->begun_ms)),
+        PUT("ended", json_of_ms_or_null(t->ended_ms)),
+        PUT_OR_NULL("why", json_incref(waits != NULL ? waits : json_object_get(text, "why"))),
+        PUT_OR_NULL("line", json_member_shared(text, "line")));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

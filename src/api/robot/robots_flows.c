@@ -4,8 +4,8 @@
 
 #include "api/robot/robot_json.h"
 #include "app/robot/robot_accounts.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { WEEK_MS = 7 * 24 * 3600 * 1000 };
 
@@ -115,13 +115,13 @@ static enum gz_err flow_json(struct robots_view *v, const char *id, const struct
     TRY(robot_account_list(o->db, list_account, &listing));
     TRY(permission_json(o, f, &permission));
     DEFER(json_unref)
-    json_t *flow = json_pack(
-        "{s:s, s:s%, s:s%, s:s%, s:s, s:b, s:i, s:s, s:O, s:o, s:s%}", "id", id, "name", f->name.p,
-        f->name.n, "about", f->about.n == 0 ? "" : (const char *)f->about.p, f->about.n, "system",
-        f->system.p, f->system.n, "purpose", flow_purpose_name(f->purpose), "needs_permission",
-        f->purpose != FLOW_COLLECT, "minutes", (int)f->minutes, "file", file_of(f), "accounts",
-        accounts, "permission", permission, "held", held.n == 0 ? "" : (const char *)held.p,
-        held.n);
+    json_t *flow =
+        JSON_OBJECT_OF(PUT("id", id), PUT("name", f->name), PUT("about", f->about),
+                       PUT("system", f->system), PUT("purpose", flow_purpose_name(f->purpose)),
+                       PUT("needs_permission", (bool)(f->purpose != FLOW_COLLECT)),
+                       PUT("minutes", json_integer((int)f->minutes)), PUT("file", file_of(f)),
+                       PUT("accounts", json_incref(accounts)), PUT("permission", permission),
+                       PUT("held", buf_bytes(&held)));
     if (flow == NULL) return GZ_MEMORY;
     TRY(add_record(v, id, flow));
     *out = json_incref(flow);

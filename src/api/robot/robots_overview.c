@@ -7,8 +7,8 @@
 #include "app/litigation/board/listed_name.h"
 #include "app/robot/robot_accounts.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/robot/robot_access.h"
 
 enum {
@@ -137,9 +137,10 @@ static json_t *robot_of(struct overview *x, const char *name)
 {
     json_t *robot = json_object_get(x->robots, name);
     if (robot != NULL) return robot;
-    robot = json_pack("{s:s, s:s, s:n, s:b, s:i, s:i, s:i, s:i, s:[]}", "name", name, "version", "",
-                      "seen", "is_there", 0, "done", 0, "stopped", 0, "minutes", 0, "elsewhere", 0,
-                      "tasks");
+    robot = JSON_OBJECT_OF(PUT("name", name), PUT("version", ""), PUT("seen", json_null()),
+                           PUT("is_there", json_false()), PUT("done", json_integer(0)),
+                           PUT("stopped", json_integer(0)), PUT("minutes", json_integer(0)),
+                           PUT("elsewhere", json_integer(0)), PUT("tasks", json_array()));
     json_object_set_new(x->robots, name, robot);
     return robot;
 }
@@ -293,12 +294,13 @@ enum gz_err robots_overview_json(struct robots_view *v, json_t **out)
     JSON_EACH(id, x.running) TRY(add_running(&x, json_integer_value(id)));
     JSON_EACH(id, x.stopped) TRY(add_stopped(&x, stopped, json_integer_value(id)));
     TRY(list_held(&x, held));
-    *out = json_pack("{s:o, s:O, s:O, s:I, s:I, s:O, s:o, s:o, s:{s:I, s:I, s:I}}", "now",
-                     json_of_ms_or_null(x.now_ms), "questions", x.questions, "stopped", stopped,
-                     "stopped_n", (json_int_t)x.stopped_n, "open", (json_int_t)x.open_n, "held",
-                     held, "robots", robots_json(&x), "counts", counts_json(&x), "today", "done",
-                     (json_int_t)x.done, "minutes", (json_int_t)x.minutes, "robot_ms",
-                     (json_int_t)x.robot_ms);
+    *out = JSON_OBJECT_OF(
+        PUT("now", json_of_ms_or_null(x.now_ms)), PUT("questions", json_incref(x.questions)),
+        PUT("stopped", json_incref(stopped)), PUT("stopped_n", x.stopped_n), PUT("open", x.open_n),
+        PUT("held", json_incref(held)), PUT("robots", robots_json(&x)),
+        PUT("counts", counts_json(&x)),
+        PUT("today", JSON_OBJECT_OF(PUT("done", x.done), PUT("minutes", x.minutes),
+                                    PUT("robot_ms", x.robot_ms))));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

@@ -4,8 +4,8 @@
 
 #include "api/robot/robot_json.h"
 #include "app/robot/robot_desk.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 /* --- steps ------------------------------------------------------------------------------------ */
 
@@ -201,10 +201,11 @@ enum gz_err robots_run_json(struct robots_view *v, int64_t task, json_t **out)
     TRY(parts_json(o, t.round, &parts));
     const struct flow *f = flow_shelf_find(o->flows, t.flow);
     const json_t      *result = json_object_get(text, "result");
-    *out =
-        json_pack("{s:O, s:O, s:o, s:O, s:o, s:o, s:o, s:i}", "task", head, "steps", steps, "place",
-                  place_json(f, json_object_get(text, "line")), "parts", parts, "readings",
-                  readings_json(result), "unknown", remarks_json(result, "unknown"), "lacking",
-                  remarks_json(result, "lacking"), "minutes", f == NULL ? 0 : (int)f->minutes);
+    *out = JSON_OBJECT_OF(PUT("task", json_incref(head)), PUT("steps", json_incref(steps)),
+                          PUT("place", place_json(f, json_object_get(text, "line"))),
+                          PUT("parts", json_incref(parts)), PUT("readings", readings_json(result)),
+                          PUT("unknown", remarks_json(result, "unknown")),
+                          PUT("lacking", remarks_json(result, "lacking")),
+                          PUT("minutes", json_integer(f == NULL ? 0 : (int)f->minutes)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -5,8 +5,8 @@
 
 #include "base/beijing.h"
 #include "base/text.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/court/desk_step.h"
 
 static json_t *digest_json(const struct hash *h)
@@ -23,13 +23,12 @@ json_t *filing_document(const char *slot, const char *name, const struct hash *s
 
 json_t *filing_status_new(const struct filing_row *f, struct bytes receipt, json_t *evidence)
 {
-    char              at[TIME_TEXT_SIZE];
     const struct time received = {f->received_ms / 1000,
                                   (int32_t)(f->received_ms % 1000) * 1000000};
-    return json_pack("{s:s, s:s, s:s, s:o, s:s, s:s%, s:o, s:[]}", "reference", f->reference,
-                     "kind", f->kind, "court", f->court, "sm3", digest_json(&f->sm3), "received_at",
-                     time_encode(received, BEIJING_MINUTES, at), "receipt", (const char *)receipt.p,
-                     receipt.n, "evidence", evidence, "docket");
+    return JSON_OBJECT_OF(PUT("reference", f->reference), PUT("kind", f->kind),
+                          PUT("court", f->court), PUT("sm3", digest_json(&f->sm3)),
+                          PUT("received_at", received), PUT("receipt", receipt),
+                          PUT("evidence", evidence), PUT("docket", json_array()));
 }
 
 json_t *filing_status_load(const struct filing_row *f)

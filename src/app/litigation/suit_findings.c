@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_value.h"
+#include "host/json_object_of.h"
 
 void suit_findings_fini(struct suit_findings *f)
 {
@@ -48,13 +48,13 @@ bool finding_is(const json_t *row, enum finding id)
 static json_t *row_json(const struct finding_row *r, struct bytes reason, const char *remedy,
                         struct bytes words)
 {
-    return json_pack("{s:s, s:s, s:s, s:o, s:s, s:s, s:s, s:b, s:o, s:o, s:s, s:s}", "level",
-                     finding_level_label(r->level), "code", r->code, "place", r->place, "words",
-                     json_of_bytes(words), "source", finding_source_name(r->source), "grade",
-                     finding_level_name(r->level), "who", finding_who_name(r->who), "can_decide",
-                     r->who == FINDING_BY_PERSON, "title",
-                     json_of_bytes(r->title[0] != 0 ? bytes_str(r->title) : reason), "reason",
-                     json_of_bytes(reason), "effect", r->effect, "remedy", remedy);
+    return JSON_OBJECT_OF(
+        PUT("level", finding_level_label(r->level)), PUT("code", r->code), PUT("place", r->place),
+        PUT("words", words), PUT("source", finding_source_name(r->source)),
+        PUT("grade", finding_level_name(r->level)), PUT("who", finding_who_name(r->who)),
+        PUT("can_decide", (bool)(r->who == FINDING_BY_PERSON)),
+        PUT("title", r->title[0] != 0 ? bytes_str(r->title) : reason), PUT("reason", reason),
+        PUT("effect", r->effect), PUT("remedy", remedy));
 }
 
 /* --- adding ----------------------------------------------------------------------------------- */

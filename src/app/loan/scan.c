@@ -9,6 +9,7 @@
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
 #include "document/recognition/image_header.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 
 #define ABOUT      BYTES_LIT("scan")
@@ -51,13 +52,10 @@ enum gz_err scan_hand_over(const struct bank *bank, struct db *db, const struct 
         .matter_id = o->matter_id, .state = SCANNED_WAITING, .changed_ms = time_to_ms(now)};
     DEFER(buf_fini) struct buf sealed = {0};
     const struct hash          h = hash_of(SUITE_GM, file);
-    char                       at[TIME_TEXT_SIZE], sm3[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(h.b), sm3);
     DEFER(json_unref)
-    json_t *about = json_pack(
-        "{s:s%, s:s%, s:s%, s:s, s:s, s:s, s:s, s:s}", "contract_no", o->contract_no.p,
-        o->contract_no.n, "source", o->source.p, o->source.n, "name", o->name.p, o->name.n, "sm3",
-        sm3, "at", time_encode(now, BEIJING_MINUTES, at), "as", "", "why", "", "record", "");
+    json_t *about = JSON_OBJECT_OF(PUT("contract_no", o->contract_no), PUT("source", o->source),
+                                   PUT("name", o->name), PUT("sm3", h), PUT("at", now),
+                                   PUT("as", ""), PUT("why", ""), PUT("record", ""));
     if (about == NULL) return GZ_MEMORY;
     if (o->read != NULL && json_object_set(about, "brought", o->read) != 0) return GZ_MEMORY;
     TRY(scan_seal(bank, db, about, &p));

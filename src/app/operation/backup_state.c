@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "host/file.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 #define STATE_FILE "backup-state.json"
 enum { STATE_MAX = 4096, FILE_MODE = 0600 };
@@ -45,14 +45,13 @@ enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
     char path[BACKUP_PATH_SIZE];
     TRY(path_join(folder, STATE_FILE, path, sizeof path));
     DEFER(json_unref)
-    json_t *j = json_pack("{s:I, s:I, s:I, s:s, s:s, s:I, s:I, s:I, s:I, s:s, s:s, s:b}", "first",
-                          (json_int_t)s->first_s, "made", (json_int_t)s->made_s, "generation",
-                          (json_int_t)s->generation, "name", s->name, "sum", s->sum, "shelved",
-                          (json_int_t)s->shelved_s, "shelved_generation",
-                          (json_int_t)s->shelved_generation, "tested", (json_int_t)s->tested_s,
-                          "proved_ms", (json_int_t)s->proved_ms, "settings", s->settings, "shelf",
-                          s->shelf, "shelf_is_gone", (int)s->is_shelf_gone);
-    char   *text = json_dumps(j, JSON_INDENT(1));
+    json_t *j = JSON_OBJECT_OF(
+        PUT("first", s->first_s), PUT("made", s->made_s), PUT("generation", s->generation),
+        PUT("name", s->name), PUT("sum", s->sum), PUT("shelved", s->shelved_s),
+        PUT("shelved_generation", s->shelved_generation), PUT("tested", s->tested_s),
+        PUT("proved_ms", s->proved_ms), PUT("settings", s->settings), PUT("shelf", s->shelf),
+        PUT("shelf_is_gone", (bool)((int)s->is_shelf_gone)));
+    char *text = json_dumps(j, JSON_INDENT(1));
     if (text == NULL) return GZ_MEMORY;
     const enum gz_err e = file_replace(path, bytes_str(text), FILE_MODE);
     free(text);

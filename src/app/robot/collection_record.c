@@ -7,8 +7,8 @@
 #include "app/record/make_record.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "intake/json_item.h"
 #include "store/evidence/search.h"
 #include "witness/witness_clock.h"
@@ -70,20 +70,21 @@ static char *item_text(const char *source, struct bytes contract_no, const json_
     char          event[96], at[TIME_TEXT_SIZE];
     (void)snprintf(event, sizeof event, "collection-%lld-%lld",
                    (long long)json_member_int(collected, "round"), (long long)time_to_ms(now));
-    json_t *fields =
-        json_pack("{s:s%, s:o, s:o, s:o, s:o, s:o, s:s, s:s, s:s}", "contract_no", contract_no.p,
-                  contract_no.n, "systems", systems_of(collected), "values_n",
-                  count_json(count_values(json_object_get(collected, "cards"))), "unknown_n",
-                  count_json(json_array_size(json_object_get(collected, "unknown"))), "files_n",
-                  count_json(json_array_size(files) - known), "files_known_n", count_json(known),
-                  "gen_mechanism", "机器人", "collected_at", time_encode(now, BEIJING_MINUTES, at),
-                  "occurred_at", at);
+    json_t *fields = JSON_OBJECT_OF(
+        PUT("contract_no", contract_no), PUT("systems", systems_of(collected)),
+        PUT("values_n", count_json(count_values(json_object_get(collected, "cards")))),
+        PUT("unknown_n", count_json(json_array_size(json_object_get(collected, "unknown")))),
+        PUT("files_n", count_json(json_array_size(files) - known)),
+        PUT("files_known_n", count_json(known)), PUT("gen_mechanism", "机器人"),
+        PUT("collected_at", now), PUT("occurred_at", at));
     DEFER(json_unref)
-    json_t *item =
-        json_pack("{s:s, s:s, s:s, s:s%, s:o, s:[{s:s, s:s, s:s, s:s}]}", "event_number", event,
-                  "source", source, "kind", "case.collection", "matter", contract_no.p,
-                  contract_no.n, "fields", fields, "files", "field", "file/1", "name",
-                  "起诉信息采集表.pdf", "media_type", "application/pdf", "part", "pdf");
+    json_t *item = JSON_OBJECT_OF(
+        PUT("event_number", event), PUT("source", source), PUT("kind", "case.collection"),
+        PUT("matter", contract_no), PUT("fields", fields),
+        PUT("files",
+            json_pack("[o]",
+                      JSON_OBJECT_OF(PUT("field", "file/1"), PUT("name", "起诉信息采集表.pdf"),
+                                     PUT("media_type", "application/pdf"), PUT("part", "pdf")))));
     return item == NULL ? NULL : json_dumps(item, JSON_COMPACT);
 }
 

@@ -9,8 +9,8 @@
 #include "app/robot/robot_desk.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 void gathered_files_fini(struct gathered_files *f)
@@ -115,11 +115,11 @@ static enum gz_err take_file(const struct gathering *g, const struct gathered_ro
     text_to_hex(BYTES_OF(h.b), sm3);
     lookup_hash_file(g->office.bank, h, digest);
     TRY(search_by_file(g->office.db, digest, 0, note_record, &x));
-    json_t *row = json_pack("{s:s%, s:s, s:I, s:s, s:b, s:O, s:s%, s:O, s:i}", "name", name.p,
-                            name.n, "sm3", sm3, "size", (json_int_t)content.n, "known", x.own,
-                            "elsewhere", x.own[0] == 0 && x.other != 0 && !x.is_common, "system",
-                            json_object_get(run, "system"), "page", name.p, name.n, "at",
-                            json_object_get(collected, "at"), "picture", 0);
+    json_t *row = JSON_OBJECT_OF(
+        PUT("name", buf_bytes(&name)), PUT("sm3", sm3), PUT("size", content.n), PUT("known", x.own),
+        PUT("elsewhere", (bool)(x.own[0] == 0 && x.other != 0 && !x.is_common)),
+        PUT("system", json_member_shared(run, "system")), PUT("page", buf_bytes(&name)),
+        PUT("at", json_member_shared(collected, "at")), PUT("picture", json_integer(0)));
     if (json_array_append_new(json_object_get(collected, "files"), row) != 0) return GZ_MEMORY;
     TRY(read_file(g, r, row, buf_bytes(&content), out->readings));
     return x.own[0] != 0 ? GZ_OK : keep_file(out, 0, &name, &content);

@@ -9,8 +9,8 @@
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { AGAIN_MS = 30 * 1000, MINUTE_MS = 60 * 1000 };
 
@@ -92,10 +92,11 @@ static enum gz_err lease_of(const struct robot_office *o, const char *id, const 
     (void)snprintf(t.robot, sizeof t.robot, "%.*s", (int)robot.n, (const char *)robot.p);
     TRY(robot_task_set(o->db, &t));
     TRY(robot_file_list(o->db, t.id, ROBOT_PAPER, add_paper, papers));
-    *answer = json_pack("{s:{s:I, s:I, s:s, s:O, s:O?}, s:O, s:O}", "task", "id", (json_int_t)t.id,
-                        "lease", (json_int_t)t.begun_ms, "flow", t.flow, "parameters",
-                        json_object_get(text, "parameters"), "saved",
-                        json_object_get(text, "saved"), "account", account, "papers", papers);
+    *answer = JSON_OBJECT_OF(
+        PUT("task", JSON_OBJECT_OF(PUT("id", t.id), PUT("lease", t.begun_ms), PUT("flow", t.flow),
+                                   PUT("parameters", json_member_shared(text, "parameters")),
+                                   PUT_OR_NULL("saved", json_member_shared(text, "saved")))),
+        PUT("account", json_incref(account)), PUT("papers", json_incref(papers)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

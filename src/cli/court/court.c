@@ -14,8 +14,8 @@
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, DAYS_MAX = 90, PAYING_DAYS_MAX = 1200 };
 
@@ -158,12 +158,13 @@ static enum gz_err add_paper(const char *path, json_t *request)
 static json_t *desk_request(const struct desk_options *o, struct bytes password)
 {
     const char *member = strcmp(o->verb, "list") == 0 ? "state" : "reference";
-    return json_pack("{s:s, s:s*, s:s%, s:s*, s:s*, s:s*, s:s*, s:O, s:I, s:I, s:I, s:O, s:b, s:b}",
-                     "act", o->verb, "user", o->user, "password", password.p, password.n, member,
-                     o->name, "text", o->text, "court", o->court, "case", o->case_number, "reasons",
-                     o->reasons, "days", (json_int_t)o->days, "entry", (json_int_t)o->entry,
-                     "version", (json_int_t)o->version, "changes", o->changes, "judge",
-                     o->is_for_judge, "same_person", o->is_same_person);
+    return JSON_OBJECT_OF(
+        PUT("act", o->verb), PUT_IF_ANY("user", o->user), PUT("password", password),
+        PUT_IF_ANY(member, o->name), PUT_IF_ANY("text", o->text), PUT_IF_ANY("court", o->court),
+        PUT_IF_ANY("case", o->case_number), PUT("reasons", json_incref(o->reasons)),
+        PUT("days", o->days), PUT("entry", o->entry), PUT("version", o->version),
+        PUT("changes", json_incref(o->changes)), PUT("judge", o->is_for_judge),
+        PUT("same_person", o->is_same_person));
 }
 
 /* What an entry says stands apart from the request, whose `days` and `judge` mean other things. */

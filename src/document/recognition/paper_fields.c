@@ -10,7 +10,7 @@
 #include "document/recognition/text_search.h"
 #include "document/recognition/value_doubt.h"
 #include "document/recognition/variant_character.h"
-#include "host/json_member.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 
 enum { VALUES_MAX = 64, TAIL_MAX = 360 }; /* bytes behind a word in which its value stands */
@@ -594,10 +594,11 @@ enum gz_err paper_fields_json(struct paper *p, const struct paper_rules *rules,
     }
     for (unsigned i = 0; i < d.paper.pages_n; i++) page_draft_pass_use(&d.paper.pages[i]);
     TRY(text_write(p, &text));
-    *out = json_pack("{s:s, s:s, s:O, s:o, s:i, s:s%, s:O, s:O}", "kind",
-                     recognition_kind_word(file.kind), "label", recognition_kind_label(file.kind),
-                     "fields", fields, "pages", pages_json(&d), "more", (int)p->more, "text",
-                     text.n == 0 ? "" : (const char *)text.p, text.n, "papers", papers, "remarks",
-                     d.remarks);
+    *out =
+        JSON_OBJECT_OF(PUT("kind", recognition_kind_word(file.kind)),
+                       PUT("label", recognition_kind_label(file.kind)),
+                       PUT("fields", json_incref(fields)), PUT("pages", pages_json(&d)),
+                       PUT("more", json_integer((int)p->more)), PUT("text", buf_bytes(&text)),
+                       PUT("papers", json_incref(papers)), PUT("remarks", json_incref(d.remarks)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -20,8 +20,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "litigation/court_state.h"
 #include "store/litigation/filing_todo.h"
@@ -303,11 +303,12 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     const struct case_row row = {c->suit->reference, &c->standing, c->brief, c->total,
                                  c->changes.rows != NULL};
     DEFER(json_unref)
-    json_t *detail = json_pack("{s:o, s:O, s:O, s:O, s:o, s:o, s:s, s:O?, s:O?}", "case",
-                               case_row_json(rules, &row), "defects", defects, "tasks", tasks,
-                               "papers", papers, "docket", docket_json(rules, status, held), "acts",
-                               acts_json(rules, c, who), "guide", guide_of(c, who), "payment", fee,
-                               "case_number", json_object_get(status, "case_number"));
+    json_t *detail = JSON_OBJECT_OF(
+        PUT("case", case_row_json(rules, &row)), PUT("defects", json_incref(defects)),
+        PUT("tasks", json_incref(tasks)), PUT("papers", json_incref(papers)),
+        PUT("docket", docket_json(rules, status, held)), PUT("acts", acts_json(rules, c, who)),
+        PUT("guide", guide_of(c, who)), PUT_OR_NULL("payment", json_incref(fee)),
+        PUT_OR_NULL("case_number", json_member_shared(status, "case_number")));
     if (detail == NULL) return GZ_MEMORY;
     if (is_withdrawn_by_hand(&c->standing, who))
         json_object_set_new(detail, "can_enter_withdrawal", json_true());

@@ -8,8 +8,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 static const struct {
     const char *name, *title;
@@ -156,12 +156,12 @@ static enum gz_err append_row(const struct duty_row *r, json_t *rows)
     const struct duty       *d = r->first;
     char                     key[DUTY_KEY_SIZE];
     (r->n == 1 ? duty_own_key : duty_row_key)(d, key);
-    json_t *row =
-        json_pack("{s:s, s:s, s:s, s:o, s:s?, s:I, s:b, s:b, s:b, s:b}", "key", key, "group",
-                  groups[d->group].name, "code", d->code, "on", json_of_date_or_null(d->on),
-                  "level", levels[d->urgency], "n", (json_int_t)r->n, "is_change",
-                  d->group == DUTIES_CHANGE, "is_court", d->group == DUTIES_COURT, "is_waiting",
-                  d->is_waiting, "is_shared", d->is_shared);
+    json_t *row = JSON_OBJECT_OF(PUT("key", key), PUT("group", groups[d->group].name),
+                                 PUT("code", d->code), PUT("on", json_of_date_or_null(d->on)),
+                                 PUT_OR_NULL("level", levels[d->urgency]), PUT("n", r->n),
+                                 PUT("is_change", (bool)(d->group == DUTIES_CHANGE)),
+                                 PUT("is_court", (bool)(d->group == DUTIES_COURT)),
+                                 PUT("is_waiting", d->is_waiting), PUT("is_shared", d->is_shared));
     if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
     set_figures(r, row);
     set_owner(r, row);

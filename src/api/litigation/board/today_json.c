@@ -5,8 +5,8 @@
 #include "api/litigation/board/today_calendar.h"
 #include "app/litigation/board/board_value.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/day_task.h"
 
 enum { DAY_S = 24 * 3600 };
@@ -76,12 +76,12 @@ static json_t *task_link(const struct day_task *t)
 static json_t *task_json(const struct day_task *t)
 {
     json_t *amount = money_fen(t->amount) == 0 ? json_null() : json_of_money(t->amount);
-    return json_pack("{s:s, s:I, s:o, s:o, s:o, s:s, s:o, s:s, s:o}", "kind",
-                     day_task_name(t->kind), "n", (json_int_t)t->n, "due",
-                     json_of_date_or_null(t->due), "since", json_of_date_or_null(t->since), "title",
-                     json_sprintf("%zu %s", t->n, day_task_title(t->kind)), "consequence",
-                     day_task_consequence(t->kind), "amount", amount, "act", day_task_act(t->kind),
-                     "link", task_link(t));
+    return JSON_OBJECT_OF(PUT("kind", day_task_name(t->kind)), PUT("n", t->n),
+                          PUT("due", json_of_date_or_null(t->due)),
+                          PUT("since", json_of_date_or_null(t->since)),
+                          PUT("title", json_sprintf("%zu %s", t->n, day_task_title(t->kind))),
+                          PUT("consequence", day_task_consequence(t->kind)), PUT("amount", amount),
+                          PUT("act", day_task_act(t->kind)), PUT("link", task_link(t)));
 }
 
 static json_t *groups_json(const struct day_list *l)

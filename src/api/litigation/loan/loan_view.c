@@ -14,8 +14,8 @@
 #include "app/loan/my_loan.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "intake/masked_text.h"
 #include "store/litigation/suit.h"
 
@@ -234,12 +234,14 @@ json_t *loan_page_json(const struct litigation *l, const struct loan_facts *f,
     json_t *records = json_array();
     for (size_t i = 0; i < f->rows.records_n; i++)
         json_array_append_new(records, record_line_json(l, f, &f->rows.records[i]));
-    return json_pack(
-        "{s:o, s:o, s:s*, s:o, s:o*, s:o, s:o*, s:o}", "loan", loan_row_json(l, f, true, today),
-        "ends_on", json_of_bytes(loan_fact(f, loan_fact_record(f, "loan.contract", 0), "term.end")),
-        "suit", has_suit ? s.reference : NULL, "records", records, "repaid", repaid_json(f),
-        "people", people_json(f), "awaits_review", awaited_statuses_json(l->db, f), "additions",
-        account_may(who, ACT_SUIT_MEND) ? addition_acts_json(l, f, today) : json_array());
+    return JSON_OBJECT_OF(
+        PUT("loan", loan_row_json(l, f, true, today)),
+        PUT("ends_on", loan_fact(f, loan_fact_record(f, "loan.contract", 0), "term.end")),
+        PUT_IF(has_suit, "suit", s.reference), PUT("records", records),
+        PUT_IF_ANY("repaid", repaid_json(f)), PUT("people", people_json(f)),
+        PUT_IF_ANY("awaits_review", awaited_statuses_json(l->db, f)),
+        PUT("additions",
+            account_may(who, ACT_SUIT_MEND) ? addition_acts_json(l, f, today) : json_array()));
 }
 
 /* --- a record that is opened ------------------------------------------------------------------ */

@@ -15,8 +15,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 enum { DAY_MS = 24 * 3600 * 1000 };
@@ -60,14 +60,15 @@ static json_t *scan_json(const struct scanned_paper *p, const json_t *about)
                                         : json_member_str(result, "kind");
     const char   *label = result == NULL ? recognition_kind_label(RECOGNITION_UNKNOWN)
                                          : json_member_str(result, "label");
-    return json_pack("{s:I, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:i, s:i, s:s, s:s, s:s}", "id",
-                     (json_int_t)p->id, "contract_no", json_member_str(about, "contract_no"),
-                     "name", json_member_str(about, "name"), "kind", kind, "label", label, "source",
-                     json_member_str(about, "source"), "at", json_member_str(about, "at"), "state",
-                     scanned_state_word(p->state), "confidence", (int)p->percent, "doubts",
-                     (int)count_doubts(json_object_get(result, "fields")), "why",
-                     json_member_str(about, "why"), "record", json_member_str(about, "record"),
-                     "person", json_member_str(about, "person"));
+    return JSON_OBJECT_OF(
+        PUT("id", p->id), PUT("contract_no", json_member_str(about, "contract_no")),
+        PUT("name", json_member_str(about, "name")), PUT("kind", kind), PUT("label", label),
+        PUT("source", json_member_str(about, "source")), PUT("at", json_member_str(about, "at")),
+        PUT("state", scanned_state_word(p->state)),
+        PUT("confidence", json_integer((int)p->percent)),
+        PUT("doubts", json_integer((int)count_doubts(json_object_get(result, "fields")))),
+        PUT("why", json_member_str(about, "why")), PUT("record", json_member_str(about, "record")),
+        PUT("person", json_member_str(about, "person")));
 }
 
 static enum gz_err list_paper(void *ctx, const struct scanned_paper *p)

@@ -5,8 +5,8 @@
 #include "app/litigation/settlement/settlement_plan.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { ENDED_LISTED_DAYS = 30 };
 enum settlement_group { GROUP_MINE, GROUP_OTHERS, GROUP_RUNNING, GROUP_ENDED, GROUPS_N };
@@ -121,11 +121,13 @@ json_t *settlement_panel_json(const struct checked_settlement *c, const struct a
     const struct settlement_words words = describe_settlement(&c->s);
     json_t                       *acts = settlement_acts_json(&c->s, who);
     if (account_may(who, ACT_SETTLEMENT_PROPOSE)) offer_proposal(c, acts);
-    return json_pack(
-        "{s:o, s:s, s:s, s:s, s:o*, s:b, s:o, s:o}", "terms", settlement_terms_json(&c->s), "state",
-        words.state, "tone", words.tone, "next", words.next, "owed",
-        c->debt.basis == DEBT_UNKNOWN ? NULL : json_of_money(money_of_fen(c->debt.sums.total)),
-        "is_doubtful", c->debt.is_doubtful, "acts", acts, "story", settlement_story_json(&c->s));
+    return JSON_OBJECT_OF(PUT("terms", settlement_terms_json(&c->s)), PUT("state", words.state),
+                          PUT("tone", words.tone), PUT("next", words.next),
+                          PUT_IF_ANY("owed", c->debt.basis == DEBT_UNKNOWN
+                                                 ? NULL
+                                                 : json_of_money(money_of_fen(c->debt.sums.total))),
+                          PUT("is_doubtful", c->debt.is_doubtful), PUT("acts", acts),
+                          PUT("story", settlement_story_json(&c->s)));
 }
 
 /* --- the worklist ----------------------------------------------------------------------------- */
@@ -206,11 +208,11 @@ static enum gz_err list_settlement(void *ctx, const struct loan_settlement *s,
     offer_settlement_link(
         "open", "查看详情",
         json_sprintf("/suits/%s?view=settlement", s->suit[0] != 0 ? s->suit : s->handle), acts);
-    json_t *item =
-        json_pack("{s:s, s:s, s:s, s:s, s:s, s:o*, s:o*, s:s, s:o, s:o, s:o}", "key", s->handle,
-                  "number", s->contract_no, "title", s->borrower, "state", words.state, "tone",
-                  words.tone, "due", due, "says", says, "next", words.next, "facts",
-                  settlement_facts_json(s), "acts", acts, "story", settlement_story_json(s));
+    json_t *item = JSON_OBJECT_OF(
+        PUT("key", s->handle), PUT("number", s->contract_no), PUT("title", s->borrower),
+        PUT("state", words.state), PUT("tone", words.tone), PUT_IF_ANY("due", due),
+        PUT_IF_ANY("says", says), PUT("next", words.next), PUT("facts", settlement_facts_json(s)),
+        PUT("acts", acts), PUT("story", settlement_story_json(s)));
     json_t *items = group_items(x->groups, group_settlement(s, x->who));
     size_t  at = json_array_size(items);
     while (at > 0 && strcmp(json_member_str(json_array_get(items, at - 1), "due"),

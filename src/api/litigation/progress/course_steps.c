@@ -85,12 +85,11 @@ static json_t *entry_papers(const struct course_source *s, const struct docket_e
         if (json_member_is(file, "slot", PARTY_CONTENT_SLOT)) continue;
         const json_int_t number = json_member_int(s->papers, json_member_str(file, "sm3"));
         const char      *name = json_member_str(file, "name");
-        json_t          *href = number == 0 ? NULL
-                                            : json_sprintf("/api/filings/papers/%s/%lld", s->reference,
-                                                           (long long)number);
-        json_t          *pdf = json_member_is(file, "slot", "report")
-                                   ? json_sprintf("/api/filings/papers/%s/report.pdf", s->reference)
-                                   : NULL;
+        json_t          *href =
+            number == 0 ? NULL : json_sprintf("/api/filings/papers/%s/%lld", s->reference, number);
+        json_t *pdf = json_member_is(file, "slot", "report")
+                          ? json_sprintf("/api/filings/papers/%s/report.pdf", s->reference)
+                          : NULL;
         json_array_append_new(list,
                               json_pack("{s:s, s:o*, s:o*}", "name", name[0] == 0 ? "文书" : name,
                                         "href", href, "report_pdf", pdf));

@@ -11,8 +11,8 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/deadline/deadline_code.h"
 #include "store/litigation/motion_row.h"
 
@@ -139,17 +139,18 @@ static json_t *entry_json(struct db *db, const struct deadline_offer *o, const j
     const json_t                    *answer = json_object_get(entry, "answer");
     if (deadline_say_members(o->loan->history, entry, &says) != GZ_OK) return NULL;
     const bool fits = entered_read_stored(o->loan->history, entry, &read, &misfit) == GZ_OK;
-    return json_pack("{s:O, s:s, s:o, s:s%, s:O, s:O*, s:o, s:O*, s:o*, s:o*, s:o}", "record",
-                     json_object_get(entry, "record"), "on", json_member_str(entry, "on"), "title",
-                     deadline_entry_title(entry), "says", says.n == 0 ? "" : (const char *)says.p,
-                     says.n, "state", json_object_get(entry, "state"), "reason",
-                     json_object_get(entry, "reason"), "by", person_json(db, entry), "scan",
-                     json_object_get(entry, "scan"), "misfit",
-                     fits ? NULL : json_stringn((const char *)misfit.p, misfit.n), "answer",
-                     answer == NULL ? NULL
-                                    : json_pack("{s:o, s:s}", "by", person_json(db, answer),
-                                                "reason", json_member_str(answer, "reason")),
-                     "acts", deadline_acts_of_entry(o, entry));
+    return JSON_OBJECT_OF(
+        PUT("record", json_member_shared(entry, "record")), PUT("on", json_member_str(entry, "on")),
+        PUT("title", deadline_entry_title(entry)), PUT("says", buf_bytes(&says)),
+        PUT("state", json_member_shared(entry, "state")),
+        PUT_IF_ANY("reason", json_member_shared(entry, "reason")),
+        PUT("by", person_json(db, entry)), PUT_IF_ANY("scan", json_member_shared(entry, "scan")),
+        PUT_IF_ANY("misfit", fits ? NULL : json_stringn((const char *)misfit.p, misfit.n)),
+        PUT_IF_ANY("answer", answer == NULL
+                                 ? NULL
+                                 : json_pack("{s:o, s:s}", "by", person_json(db, answer), "reason",
+                                             json_member_str(answer, "reason"))),
+        PUT("acts", deadline_acts_of_entry(o, entry)));
 }
 
 json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o, const json_t *entry)

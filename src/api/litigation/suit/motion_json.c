@@ -8,8 +8,8 @@
 #include "app/litigation/motion/kinds/court_file.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/litigation/court_paper.h"
 #include "store/litigation/filing_todo.h"
 
@@ -262,15 +262,17 @@ enum gz_err motion_json(const struct motion_work *w, struct motion_basis *basis,
                          of_seals));
     TRY(offer_acts(&v, of_seals));
     DEFER(json_unref)
-    json_t *shown = json_pack(
-        "{s:s, s:s, s:s, s:s, s:s, s:s, s:I, s:s, s:O, s:s, s:O*, s:O, s:O, s:O, s:i, s:O}",
-        "reference", m->row.reference, "suit", w->suit->reference, "kind", m->row.kind, "title",
-        motion_kind_title(m->kind), "state", motion_state_name(m->state), "label",
-        motion_state_label(m->state), "version", (json_int_t)m->row.version, "drafted_by",
-        drafter.person, "borrower", json_object_get(m->drafted, "borrower"), "says",
-        json_member_str(m->text, "says"), "amount", json_object_get(m->text, "amount"), "figures",
-        json_object_get(m->text, "figures"), "notices", json_object_get(m->text, "notices"),
-        "papers", papers, "unsealed", (int)v.seals.open_n, "acts", v.acts);
+    json_t *shown = JSON_OBJECT_OF(
+        PUT("reference", m->row.reference), PUT("suit", w->suit->reference),
+        PUT("kind", m->row.kind), PUT("title", motion_kind_title(m->kind)),
+        PUT("state", motion_state_name(m->state)), PUT("label", motion_state_label(m->state)),
+        PUT("version", m->row.version), PUT("drafted_by", drafter.person),
+        PUT("borrower", json_member_shared(m->drafted, "borrower")),
+        PUT("says", json_member_str(m->text, "says")),
+        PUT_IF_ANY("amount", json_member_shared(m->text, "amount")),
+        PUT("figures", json_member_shared(m->text, "figures")),
+        PUT("notices", json_member_shared(m->text, "notices")), PUT("papers", json_incref(papers)),
+        PUT("unsealed", json_integer((int)v.seals.open_n)), PUT("acts", json_incref(v.acts)));
     if (shown == NULL) return GZ_MEMORY;
     json_member_set(shown, "outdated", buf_bytes(&v.outdated));
     if (motion_state_allows(m->state, MOTION_ACT_DRAFT) && v.way == MOTION_AT_COUNTER)

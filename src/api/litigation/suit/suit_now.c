@@ -16,9 +16,9 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "host/json_object_of.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { REASON_MAX = 1500 }; /* bytes; of one about a finding DECISION_MAX */
 
@@ -197,11 +197,12 @@ static void add_asked(struct now *n, const json_t *asked)
     if (json_object_get(answer, "by") != NULL && !is_closed) add_undo(key, acts);
     n->open_n += answer == NULL;
     json_array_append_new(n->list,
-                          json_pack("{s:s, s:s, s:O, s:O, s:O, s:s, s:o, s:o*}", "key", key, "from",
-                                    from, "code", json_object_get(asked, "code"), "words",
-                                    json_object_get(asked, "words"), "says",
-                                    json_object_get(asked, "says"), "grade", "stop", "acts",
-                                    acts_for_him(n, acts), "answer", answer_json(answer)));
+                          JSON_OBJECT_OF(PUT("key", key), PUT("from", from),
+                                         PUT("code", json_member_shared(asked, "code")),
+                                         PUT("words", json_member_shared(asked, "words")),
+                                         PUT("says", json_member_shared(asked, "says")),
+                                         PUT("grade", "stop"), PUT("acts", acts_for_him(n, acts)),
+                                         PUT_IF_ANY("answer", answer_json(answer))));
 }
 
 /* "请补填：被告类型" says nothing of whom. */
@@ -299,13 +300,14 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
     if (!json_equal(json_object_get(given, "why"), decision)) given = bare;
     n->open_n += is_stop && is_todays;
     json_array_append_new(
-        n->list,
-        json_pack("{s:O, s:s, s:O, s:o, s:o, s:s, s:o, s:o*}", "key", key, "from", "screening",
-                  "code", json_object_get(f, "code"), "words",
-                  has_reason ? finding_demand_words(findings, f) : words_of_finding(suit, f),
-                  "says", call.says != NULL ? call.says : says_of_finding(f), "grade",
-                  is_stop || decision != NULL ? "stop" : "notice", "acts", acts_for_him(n, acts),
-                  "answer", answer_json(given)));
+        n->list, JSON_OBJECT_OF(PUT("key", json_incref(key)), PUT("from", "screening"),
+                                PUT("code", json_member_shared(f, "code")),
+                                PUT("words", has_reason ? finding_demand_words(findings, f)
+                                                        : words_of_finding(suit, f)),
+                                PUT("says", call.says != NULL ? call.says : says_of_finding(f)),
+                                PUT("grade", is_stop || decision != NULL ? "stop" : "notice"),
+                                PUT("acts", acts_for_him(n, acts)),
+                                PUT_IF_ANY("answer", answer_json(given))));
 }
 
 static bool is_of_evidence(const json_t *finding)

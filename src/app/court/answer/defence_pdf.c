@@ -6,8 +6,8 @@
 #include "app/court/answer/filed_complaint.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
 enum { CHINA_MINUTES = 8 * 60, FORM_ROWS_MAX = 64 };
@@ -115,12 +115,13 @@ enum gz_err defence_pdf(const struct filed_suit *s, const struct defence *d, con
     static const char *const stances[] = {
         [DEFENCE_SILENT] = "silent", [DEFENCE_AGREES] = "agrees", [DEFENCE_OBJECTS] = "objects"};
     DEFER(json_unref)
-    json_t *words = json_pack("{s:s, s:s?, s:s?, s:s?, s:s?, s:s, s:s, s:s?, s:o}", "paper",
-                              "answer", "grounds", d->grounds, "remarks", d->remarks, "exhibits",
-                              exhibits, "mediation", defence_mediation_code(d->mediation), "term",
-                              stances[d->rows[defence_row_find("D4")].stance], "notice",
-                              stances[d->notice.stance], "notice_text", d->notice.text,
-                              "notice_day", filed_suit_notice_day_json(s));
+    json_t *words = JSON_OBJECT_OF(
+        PUT("paper", "answer"), PUT_OR_NULL("grounds", d->grounds),
+        PUT_OR_NULL("remarks", d->remarks), PUT_OR_NULL("exhibits", exhibits),
+        PUT_OR_NULL("mediation", defence_mediation_code(d->mediation)),
+        PUT("term", stances[d->rows[defence_row_find("D4")].stance]),
+        PUT("notice", stances[d->notice.stance]), PUT_OR_NULL("notice_text", d->notice.text),
+        PUT("notice_day", filed_suit_notice_day_json(s)));
     const struct filed_form form = {.name = "forms/defence",
                                     .words = words,
                                     .use = s->line == NULL ? draw_form : draw_with_quotations,

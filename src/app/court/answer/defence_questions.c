@@ -4,6 +4,7 @@
 
 #include "app/court/answer/filed_complaint.h"
 #include "base/text.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 
 enum { NUMBER_OF_OTHER = 8, NUMBER_OF_MEDIATION = 9, NUMBER_OF_NOTICE = 11, NUMBER_MAX = 99 };
@@ -94,11 +95,13 @@ static json_t *question_json(const struct defence_questions *all, const struct d
     static const char *const subjects[] = {"fact", "claim", "notice", "other", "mediation"};
     json_t                  *rows = json_array();
     for (size_t i = 0; i < q->rows_n; i++) append_item(&rows, asked_row_json(all, q->rows[i]));
-    return json_pack("{s:i, s:s, s:s, s:s, s:s, s:s, s:o*, s:o}", "number", q->number, "kind",
-                     q->subject < QUESTION_OTHER ? "rows" : subjects[q->subject], "subject",
-                     subjects[q->subject], "asks", q->asks, "bank", q->bank, "claim", q->claim,
-                     "topic", q->rows_n > 0 ? json_integer(defence_rows[q->rows[0]].topic) : NULL,
-                     "rows", rows);
+    return JSON_OBJECT_OF(
+        PUT("number", json_integer(q->number)),
+        PUT("kind", q->subject < QUESTION_OTHER ? "rows" : subjects[q->subject]),
+        PUT("subject", subjects[q->subject]), PUT("asks", q->asks), PUT("bank", q->bank),
+        PUT("claim", q->claim),
+        PUT_IF(q->rows_n > 0, "topic", json_integer(defence_rows[q->rows[0]].topic)),
+        PUT("rows", rows));
 }
 
 json_t *defence_questions_json(const struct defence_questions *q)

@@ -4,8 +4,8 @@
 
 #include "app/court/filed_value.h"
 #include "base/folded_number.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 enum { WITH_SIZE = 256 };
@@ -37,12 +37,14 @@ enum gz_err comparison_add(const struct comparing *c, const struct comparison *r
     assert(!matches || with[0] != 0);
     json_t *number =
         row->record == NULL ? NULL : json_integer(proved_origin_of(c->proved, row->record)->number);
-    json_t *check = json_pack(
-        "{s:s, s:s, s:s, s:s, s:s, s:o*, s:o*, s:o*, s:o*, s:s*}", "what", row->what, "result",
-        word[0], "tone", word[1], "says", row->says ? row->says : word[2], "at", row->at, "with",
-        json_of_bytes_if_any(bytes_str(with)), "filed", json_of_bytes_if_any(row->filed), "proved",
-        matches ? NULL : json_of_bytes_if_any(row->proved), "evidence", number, "reason",
-        row->result == COMPARISON_DIFFERS ? row->reason : NULL);
+    json_t *check =
+        JSON_OBJECT_OF(PUT("what", row->what), PUT("result", word[0]), PUT("tone", word[1]),
+                       PUT("says", row->says ? row->says : word[2]), PUT("at", row->at),
+                       PUT_IF_ANY("with", json_of_bytes_if_any(bytes_str(with))),
+                       PUT_IF_ANY("filed", json_of_bytes_if_any(row->filed)),
+                       PUT_IF_ANY("proved", matches ? NULL : json_of_bytes_if_any(row->proved)),
+                       PUT_IF_ANY("evidence", number),
+                       PUT_IF(row->result == COMPARISON_DIFFERS, "reason", row->reason));
     return json_array_append_new(c->checks, check) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

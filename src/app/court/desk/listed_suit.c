@@ -19,9 +19,9 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "store/court/compared_suit.h"
 
@@ -161,20 +161,24 @@ static json_t *entry_of(const struct suit_lister *l, const struct unsealed_suit 
     const char              *kind =
         f->state == COURT_RECEIVED && was_supplemented(status) ? "supplement" : f->kind;
     const json_t *evidence = json_object_get(status, "evidence");
-    return json_pack(
-        "{s:s, s:s, s:I, s:s, s:s, s:o, s:o, s:O*, s:O, s:O*, s:O*, s:O*,"
-        " s:I, s:I, s:I, s:o, s:s}",
-        "organisation", l->filer.name, "reference", f->reference, "version", (json_int_t)f->version,
-        "kind", kind, "kind_label", review_label(l->policy, kind), "plaintiffs",
-        names_of(line, "plaintiff"), "defendants", names_of(line, "defendant"), "amount",
-        json_object_get(line, "amount"), "received_at", json_object_get(status, "received_at"),
-        "due", json_object_get(status, "accept_by"), "supplement_due",
-        json_object_get(json_object_get(status, "supplement"), "due_by"), "case_number",
-        json_object_get(status, "case_number"), "verified", (json_int_t)count_matching(evidence),
-        "evidence", (json_int_t)json_array_size(evidence), "untimely",
-        (json_int_t)count_untimely(evidence), "hints", hints_of(points), "state_label",
-        registration_referral(f) == REFERRAL_DISMISSED ? DISMISSED_WORDS
-                                                       : court_state_label(f->state));
+    return JSON_OBJECT_OF(
+        PUT("organisation", l->filer.name), PUT("reference", f->reference),
+        PUT("version", f->version), PUT("kind", kind),
+        PUT("kind_label", review_label(l->policy, kind)),
+        PUT("plaintiffs", names_of(line, "plaintiff")),
+        PUT("defendants", names_of(line, "defendant")),
+        PUT_IF_ANY("amount", json_member_shared(line, "amount")),
+        PUT("received_at", json_member_shared(status, "received_at")),
+        PUT_IF_ANY("due", json_member_shared(status, "accept_by")),
+        PUT_IF_ANY("supplement_due",
+                   json_member_shared(json_object_get(status, "supplement"), "due_by")),
+        PUT_IF_ANY("case_number", json_member_shared(status, "case_number")),
+        PUT("verified", (json_int_t)count_matching(evidence)),
+        PUT("evidence", (json_int_t)json_array_size(evidence)),
+        PUT("untimely", (json_int_t)count_untimely(evidence)), PUT("hints", hints_of(points)),
+        PUT("state_label", registration_referral(f) == REFERRAL_DISMISSED
+                               ? DISMISSED_WORDS
+                               : court_state_label(f->state)));
 }
 
 /* Only a person can tell whether a supplement is what was asked for. */

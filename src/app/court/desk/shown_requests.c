@@ -11,8 +11,8 @@
 #include "app/docket.h"
 #include "app/docket_roll.h"
 #include "app/response.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
 /* --- who may ---------------------------------------------------------------------------------- */
@@ -193,14 +193,16 @@ static enum gz_err show_request(void *ctx, const struct filing_row *f)
     TRY(desk_read_line(c->desk, f, &line));
     json_t *late =
         waits || strcmp(f->kind, "evidence") == 0 ? request_lateness(&c->course, f, line) : NULL;
-    json_t *one = json_pack(
-        "{s:s, s:I, s:s, s:s, s:s, s:s, s:s, s:O*, s:o*, s:o, s:o, s:o, s:[], s:[], s:[]}",
-        "reference", f->reference, "version", (json_int_t)f->version, "kind", f->kind, "kind_label",
-        review_label(s->policy, f->kind), "state", court_state_name(f->state), "state_label",
-        state_words(f), "received_at", filed_text(status, "received_at"), "amount",
-        json_object_get(line, "amount"), "late", late, "papers", papers_json(status, line),
-        "evidence", evidence_json(s->policy, status, line), "things", things_json(c, status, line),
-        "changes", "checks", "acts");
+    json_t *one =
+        JSON_OBJECT_OF(PUT("reference", f->reference), PUT("version", f->version),
+                       PUT("kind", f->kind), PUT("kind_label", review_label(s->policy, f->kind)),
+                       PUT("state", court_state_name(f->state)), PUT("state_label", state_words(f)),
+                       PUT("received_at", filed_text(status, "received_at")),
+                       PUT_IF_ANY("amount", json_member_shared(line, "amount")),
+                       PUT_IF_ANY("late", late), PUT("papers", papers_json(status, line)),
+                       PUT("evidence", evidence_json(s->policy, status, line)),
+                       PUT("things", things_json(c, status, line)), PUT("changes", json_array()),
+                       PUT("checks", json_array()), PUT("acts", json_array()));
     if (json_array_insert_new(s->list, 0, one) != 0) return GZ_MEMORY;
     if (waits && strcmp(f->kind, "amendment") == 0) TRY(add_amendment(s, f, line, one));
     return waits ? add_acts(c, f, json_object_get(one, "acts")) : GZ_OK;

@@ -8,7 +8,7 @@
 #include "app/court/unfiled_cases.h"
 #include "base/identity_document.h"
 #include "base/money.h"
-#include "host/json_value.h"
+#include "host/json_object_of.h"
 
 enum { TEXT_SIZE = 1024 };
 
@@ -39,9 +39,10 @@ static json_t *check_json(const struct point *p, const char *tone)
 
 static json_t *point_json(const struct point *p, const char *tone)
 {
-    return json_pack("{s:s, s:s, s:s*, s:s, s:s, s:s*, s:s, s:s*}", "group", p->group, "label",
-                     p->label, "role", p->role, "value", p->value == NULL ? "" : p->value, "tone",
-                     tone, "says", p->says, "at", p->at, "reason", p->reason);
+    return JSON_OBJECT_OF(
+        PUT("group", p->group), PUT("label", p->label), PUT_IF_ANY("role", p->role),
+        PUT("value", p->value == NULL ? "" : p->value), PUT("tone", tone),
+        PUT_IF_ANY("says", p->says), PUT("at", p->at), PUT_IF_ANY("reason", p->reason));
 }
 
 static enum gz_err add_point(const struct reviewing *r, const struct point *p)

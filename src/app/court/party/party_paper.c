@@ -4,8 +4,8 @@
 #include "app/court/filing/open_case.h"
 #include "base/refusal.h"
 #include "base/text.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/case/domicile.h"
 
 enum { NAME_MAX_CHARACTERS = 60, ITEM_MAX = 9999, MONTHS_MAX = 360 };
@@ -218,19 +218,16 @@ json_t *submitted_paper_json(const struct submitted_paper *p)
 {
     static const char *const rulings[] = {[PARTY_GRANTED] = "granted", [PARTY_REFUSED] = "refused"};
     const struct party_paper *s = &p->step;
-    char received[TIME_TEXT_SIZE], sent[TIME_TEXT_SIZE], sm3[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(s->sm3.b), sm3);
-    return json_pack(
-        "{s:I, s:s, s:o, s:O, s:s, s:b, s:o, s:s, s:b, s:b, s:s*, s:o*, s:s*, s:s*, s:s, s:s, s:I,"
-        " s:s, s:s, s:o, s:b}",
-        "number", (json_int_t)s->number, "kind", party_paper_kind_name(s->kind), "title",
-        submitted_paper_title(p), "content", p->content.json, "by", p->by, "is_on_paper",
-        p->is_on_paper, "came_on", json_of_date(s->came_on), "received_at",
-        time_encode(p->received_at, BEIJING_MINUTES, received), "is_late", s->is_late,
-        "is_after_answer", s->is_after_answer, "sent_at",
-        s->is_sent ? time_encode(p->sent_at, BEIJING_MINUTES, sent) : NULL, "forward_by",
-        party_paper_waits(s) ? json_of_date(submitted_paper_forward_by(p)) : NULL, "ruling",
-        rulings[s->ruling], "reason", p->reason[0] == 0 ? NULL : p->reason, "sm3", sm3,
-        "media_type", p->file.media_type, "size", (json_int_t)p->file.size, "receipt", p->receipt,
-        "receipt_id", p->receipt_id, "label", submitted_paper_label(p), "is_shared", p->is_shared);
+    return JSON_OBJECT_OF(
+        PUT("number", s->number), PUT("kind", party_paper_kind_name(s->kind)),
+        PUT("title", submitted_paper_title(p)), PUT("content", p->content.json), PUT("by", p->by),
+        PUT("is_on_paper", p->is_on_paper), PUT("came_on", s->came_on),
+        PUT("received_at", p->received_at), PUT("is_late", s->is_late),
+        PUT("is_after_answer", s->is_after_answer), PUT_IF(s->is_sent, "sent_at", p->sent_at),
+        PUT_IF(party_paper_waits(s), "forward_by", submitted_paper_forward_by(p)),
+        PUT_IF_ANY("ruling", rulings[s->ruling]),
+        PUT_IF_ANY("reason", p->reason[0] == 0 ? NULL : p->reason), PUT("sm3", s->sm3),
+        PUT("media_type", p->file.media_type), PUT("size", p->file.size),
+        PUT("receipt", p->receipt), PUT("receipt_id", p->receipt_id),
+        PUT("label", submitted_paper_label(p)), PUT("is_shared", p->is_shared));
 }

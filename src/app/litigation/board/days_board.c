@@ -13,9 +13,9 @@
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/kept_life.h"
 #include "store/litigation/loan_change.h"
@@ -181,15 +181,15 @@ static bool is_calendar_row(const json_t *row)
 /* Any day may be the last of a loan whose days cannot be counted. */
 static json_t *row_of_failure(struct date day)
 {
-    return json_pack(
-        "{s:s, s:s, s:n, s:n, s:n, s:n, s:o, s:o, s:n, s:s, s:i, s:s, s:n, s:b, s:s, s:s, s:s, s:s,"
-        " s:n, s:n, s:s}",
-        "code", DAYS_UNKNOWN_CODE, "who", "bank", "note", "party", "suit", "thing", "from",
-        json_of_date(day), "last", json_of_date(day), "latest", "state", "doubtful", "at_stake", 0,
-        "level", "red", "time", "provisional", false, "kind", "无法计算期限", "todo",
-        "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对", "loss",
-        "可能错过诉讼时效和保证期间", "law", "", "party_name", "thing_name", "says",
-        "该笔贷款的记录无法读取，期限计算不完整");
+    return JSON_OBJECT_OF(
+        PUT("code", DAYS_UNKNOWN_CODE), PUT("who", "bank"), PUT("note", json_null()),
+        PUT("party", json_null()), PUT("suit", json_null()), PUT("thing", json_null()),
+        PUT("from", day), PUT("last", day), PUT("latest", json_null()), PUT("state", "doubtful"),
+        PUT("at_stake", json_integer(0)), PUT("level", "red"), PUT("time", json_null()),
+        PUT("provisional", json_false()), PUT("kind", "无法计算期限"),
+        PUT("todo", "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对"),
+        PUT("loss", "可能错过诉讼时效和保证期间"), PUT("law", ""), PUT("party_name", json_null()),
+        PUT("thing_name", json_null()), PUT("says", "该笔贷款的记录无法读取，期限计算不完整"));
 }
 
 /* *all: a new reference to all deadlines, listed or not; NULL if they cannot be counted. */

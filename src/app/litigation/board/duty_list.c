@@ -10,8 +10,8 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum {
     WEEK_DAYS = 7,
@@ -365,11 +365,12 @@ static enum gz_err add_instalment(struct duty_list *l, const struct listed_days 
         owed_instalment_left(&part->terms, place, part->recoveries.all, part->recoveries.n);
     if (days < 0 || days > INSTALMENT_NOTICE_DAYS || left == 0) return GZ_OK;
     DEFER(json_unref)
-    json_t *row = json_pack(
-        "{s:s, s:s, s:o, s:o, s:s, s:s, s:s, s:s}", "code", "instalment", "suit", suit->reference,
-        "last", json_of_date(date_of_days(due)), "latest", json_of_date(date_of_days(due)), "level",
-        "yellow", "kind", "调解书分期付款", "todo", "提醒对方按期付款，并核对到账", "loss",
-        part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行");
+    json_t *row = JSON_OBJECT_OF(
+        PUT("code", "instalment"), PUT("suit", suit->reference), PUT("last", date_of_days(due)),
+        PUT("latest", date_of_days(due)), PUT("level", "yellow"), PUT("kind", "调解书分期付款"),
+        PUT("todo", "提醒对方按期付款，并核对到账"),
+        PUT("loss",
+            part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行"));
     if (row == NULL) return GZ_MEMORY;
     struct day_row r = {.loan = loan, .row = row};
     r.duty = dated_duty(l, &r);

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "app/record/collected.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 enum { POINTER_MAX = 128, FROM_MAX = 3 };
 #define SECURITIES "/collateral"
@@ -275,13 +275,16 @@ enum gz_err collected_add_sources(const json_t *collected, const json_t *suit, j
         if (!json_member_flag(fact, "is_used") ||
             json_equal(before, json_object_get(fact, "value")))
             continue;
-        json_t *row = json_pack(
-            "{s:O, s:O, s:s, s:O, s:O, s:O?, s:O, s:O}", "label", json_object_get(fact, "label"),
-            "value", json_object_get(fact, "value"), "record",
-            scan == NULL ? "起诉信息采集" : "图像识别", "system", json_object_get(source, "system"),
-            "at", json_object_get(source, "at"), "id",
-            scan == NULL ? json_object_get(collected, "record") : scan, "page",
-            json_object_get(source, "page"), "picture", json_object_get(source, "picture"));
+        json_t *row = JSON_OBJECT_OF(
+            PUT("label", json_member_shared(fact, "label")),
+            PUT("value", json_member_shared(fact, "value")),
+            PUT("record", scan == NULL ? "起诉信息采集" : "图像识别"),
+            PUT("system", json_member_shared(source, "system")),
+            PUT("at", json_member_shared(source, "at")),
+            PUT_OR_NULL("id",
+                        json_incref(scan == NULL ? json_object_get(collected, "record") : scan)),
+            PUT("page", json_member_shared(source, "page")),
+            PUT("picture", json_member_shared(source, "picture")));
         if (json_object_set_new(sources, at, row) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

@@ -12,8 +12,8 @@
 #include "base/wiped_buf.h"
 #include "document/read_fields.h"
 #include "document/recognition/recognition.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "intake/json_item.h"
 #include "intake/masked_text.h"
 #include "witness/witness_clock.h"
@@ -101,25 +101,26 @@ static json_t *fields_of(const struct scan_item *x, const struct kind *kind, str
     const struct scan_subject       *s = x->subject;
     const json_t                    *result = json_object_get(x->about, "result");
     DEFER(wiped_buf_fini) struct buf all = {0}, as_is = {0};
-    char                             at[TIME_TEXT_SIZE], sure[16];
+    char                             sure[16];
     const struct kind_field         *room = kind_field_named(kind, BYTES_LIT(READ_FIELDS));
     if (read_fields_encode(json_object_get(result, "fields"), room == NULL ? 0 : room->max,
                            CATALOG_TEXT_MAX, &all) != GZ_OK ||
         write_as_is(x->about, &as_is) != GZ_OK)
         return NULL;
     (void)snprintf(sure, sizeof sure, "%lld%%", (long long)json_member_int(x->about, "percent"));
-    json_t *fields = json_pack(
-        "{s:s, s:s, s:s%, s:s%, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s}",
-        "contract_no", json_string_value(json_object_get(x->about, "contract_no")), "image_kind",
-        json_string_value(json_object_get(result, "label")), "subject.name", s->name.p, s->name.n,
-        "subject.id_number", s->id_number.p, s->id_number.n, "read.name",
-        first_value(x->about, names, COUNT_OF(names)), "read.id_number",
-        read_value(x->about, "证件号码"), "read.credit_code", read_value(x->about, "信用代码"),
-        "read.address", read_value(x->about, "地址"), "read.valid_until",
-        read_value(x->about, "有效期止"), "confidence", sure, "result", s->result, "algorithm",
-        SCAN_ALGORITHM, "algorithm_version", "v6", "gen_mechanism", "图像识别", "source_system",
-        json_string_value(json_object_get(x->about, "source")), "occurred_at",
-        time_encode(now, BEIJING_MINUTES, at));
+    json_t *fields = JSON_OBJECT_OF(
+        PUT("contract_no", json_string_value(json_object_get(x->about, "contract_no"))),
+        PUT("image_kind", json_string_value(json_object_get(result, "label"))),
+        PUT("subject.name", s->name), PUT("subject.id_number", s->id_number),
+        PUT("read.name", first_value(x->about, names, COUNT_OF(names))),
+        PUT("read.id_number", read_value(x->about, "证件号码")),
+        PUT("read.credit_code", read_value(x->about, "信用代码")),
+        PUT("read.address", read_value(x->about, "地址")),
+        PUT("read.valid_until", read_value(x->about, "有效期止")), PUT("confidence", sure),
+        PUT("result", s->result), PUT("algorithm", SCAN_ALGORITHM), PUT("algorithm_version", "v6"),
+        PUT("gen_mechanism", "图像识别"),
+        PUT("source_system", json_string_value(json_object_get(x->about, "source"))),
+        PUT("occurred_at", now));
     if (fields == NULL) return NULL;
     if (all.n > 0) json_object_set_new(fields, READ_FIELDS, json_stringn((char *)all.p, all.n));
     if (as_is.n > 0)
@@ -146,11 +147,12 @@ static char *item_text_of(const struct scan_item *x, const struct kind *kind, st
     (void)snprintf(name, sizeof name, "%s.%s", json_string_value(json_object_get(result, "label")),
                    type->suffix);
     DEFER(json_unref)
-    json_t *item =
-        json_pack("{s:s, s:s%, s:s%, s:s, s:o, s:[{s:s, s:s, s:s, s:s}]}", "event_number", event,
-                  "source", x->source.p, x->source.n, "kind", kind->name.p, kind->name.n, "matter",
-                  number, "fields", fields_of(x, kind, now), "files", "field", "file/1", "name",
-                  name, "media_type", type->media_type, "part", "file");
+    json_t *item = JSON_OBJECT_OF(
+        PUT("event_number", event), PUT("source", x->source), PUT("kind", kind->name),
+        PUT("matter", number), PUT("fields", fields_of(x, kind, now)),
+        PUT("files", json_pack("[o]", JSON_OBJECT_OF(PUT("field", "file/1"), PUT("name", name),
+                                                     PUT("media_type", type->media_type),
+                                                     PUT("part", "file")))));
     return item == NULL ? NULL : json_dumps(item, JSON_COMPACT);
 }
 

@@ -6,7 +6,7 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 
 void correction_act_fini(struct correction_act *x)
@@ -58,9 +58,10 @@ json_t *correction_typed_members(const struct correction_act *x, const char *con
 enum gz_err correction_tell(struct correction_act *x, struct correction_told t)
 {
     char reason[CORRECTION_REASON_SIZE];
-    x->correction = json_pack("{s:s, s:s, s:o, s:o, s:o, s:o*, s:s, s:O}", "topic", t.topic, "row",
-                              t.row, "name", t.name, "before", t.before, "after", t.after, "slot",
-                              t.slot, "why", correction_reason(x, reason), "steps", x->steps);
+    x->correction = JSON_OBJECT_OF(
+        PUT("topic", t.topic), PUT("row", t.row), PUT("name", t.name), PUT("before", t.before),
+        PUT("after", t.after), PUT_IF_ANY("slot", t.slot), PUT("why", correction_reason(x, reason)),
+        PUT("steps", json_incref(x->steps)));
     return x->correction == NULL ? GZ_MEMORY : GZ_OK;
 }
 

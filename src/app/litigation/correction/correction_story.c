@@ -7,9 +7,9 @@
 #include "app/loan/party_kind.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
 #include "store/evidence/record.h"
 #include "store/people/account.h"
 
@@ -73,17 +73,16 @@ static enum gz_err tell_correction(struct db *db, const struct loan_facts *f,
     const struct bytes               label = label_of_corrected(c);
     if (!is_shown_in_suit(target)) return GZ_OK;
     TRY(record_get(db, c->id, &whole));
-    json_t *told = json_pack(
-        "{s:o, s:s, s:s, s:o, s:o, s:o, s:o, s:I, s:o}", "slot",
-        json_sprintf("%.*s %.*s", (int)target->id.n, (const char *)target->id.p, (int)label.n,
-                     (const char *)label.p),
-        "topic", "record", "row", "", "name",
-        json_sprintf("%.*s记录的%.*s", (int)target->kind_label.n,
-                     (const char *)target->kind_label.p, (int)label.n, (const char *)label.p),
-        "before", json_of_bytes(value_before(f, c, target)), "after",
-        json_of_bytes(voucher_recorded(c, BYTES_LIT("value"))), "by", corrector_of(db, c), "at_ms",
-        (json_int_t)whole.received_ms, "why",
-        json_of_bytes(voucher_recorded(c, BYTES_LIT("reason"))));
+    json_t *told = JSON_OBJECT_OF(
+        PUT("slot", json_sprintf("%.*s %.*s", (int)target->id.n, (const char *)target->id.p,
+                                 (int)label.n, (const char *)label.p)),
+        PUT("topic", "record"), PUT("row", ""),
+        PUT("name",
+            json_sprintf("%.*s记录的%.*s", (int)target->kind_label.n,
+                         (const char *)target->kind_label.p, (int)label.n, (const char *)label.p)),
+        PUT("before", value_before(f, c, target)),
+        PUT("after", voucher_recorded(c, BYTES_LIT("value"))), PUT("by", corrector_of(db, c)),
+        PUT("at_ms", whole.received_ms), PUT("why", voucher_recorded(c, BYTES_LIT("reason"))));
     DEFER(json_unref) json_t *place = place_at_party(f, c, target);
     if (place != NULL) (void)json_object_update(told, place);
     return json_array_append_new(list, told) == 0 ? GZ_OK : GZ_MEMORY;
@@ -137,12 +136,12 @@ static enum gz_err tell_files(const json_t *corrections, json_t *correction, jso
         json_t *shown =
             evidence_shown(json_member_str(file, "kind"), json_member_str(file, "about"));
         if (shown == NULL) return GZ_MEMORY;
-        json_t *told = json_pack(
-            "{s:O, s:s, s:s, s:o, s:s, s:s, s:O*, s:O*, s:O*}", "slot", json_object_get(file, "id"),
-            "topic", "evidence", "row", "", "name",
-            json_sprintf("证据：%s", json_string_value(shown)), "before", "", "after",
-            "补充一个文件", "by", json_object_get(correction, "by"), "why",
-            json_object_get(correction, "why"), "at_ms", json_object_get(correction, "at_ms"));
+        json_t *told = JSON_OBJECT_OF(
+            PUT("slot", json_member_shared(file, "id")), PUT("topic", "evidence"), PUT("row", ""),
+            PUT("name", json_sprintf("证据：%s", json_string_value(shown))), PUT("before", ""),
+            PUT("after", "补充一个文件"), PUT_IF_ANY("by", json_member_shared(correction, "by")),
+            PUT_IF_ANY("why", json_member_shared(correction, "why")),
+            PUT_IF_ANY("at_ms", json_member_shared(correction, "at_ms")));
         if (json_array_append_new(list, told) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

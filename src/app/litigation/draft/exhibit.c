@@ -9,8 +9,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "intake/json_item.h"
 #include "store/evidence/record.h"
 #include "witness/witness_clock.h"
@@ -51,11 +51,12 @@ static char *item_text_of(const struct loan_facts *f, const char *reference, siz
                   count, "occurred_at", time_encode(now, BEIJING_MINUTES, at));
     if (e->terms.n > 0) json_object_set_new(fields, "terms", json_of_bytes(buf_bytes(&e->terms)));
     DEFER(json_unref)
-    json_t *item =
-        json_pack("{s:s, s:o, s:s, s:o, s:O, s:[{s:s, s:s, s:s, s:s}]}", "event_number", event,
-                  "source", json_of_bytes(f->source), "kind", "case.exhibit", "matter",
-                  json_of_bytes(no), "fields", fields, "files", "field", "file/1", "name", name,
-                  "media_type", "application/pdf", "part", "pdf");
+    json_t *item = JSON_OBJECT_OF(
+        PUT("event_number", event), PUT("source", f->source), PUT("kind", "case.exhibit"),
+        PUT("matter", no), PUT("fields", json_incref(fields)),
+        PUT("files", json_pack("[o]", JSON_OBJECT_OF(PUT("field", "file/1"), PUT("name", name),
+                                                     PUT("media_type", "application/pdf"),
+                                                     PUT("part", "pdf")))));
     return json_dumps(item, JSON_COMPACT);
 }
 

@@ -7,8 +7,8 @@
 #include "app/litigation/correction/suit_changes.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 static unsigned reasons_named(const json_t *names)
 {
@@ -56,12 +56,11 @@ enum gz_err change_task_get(struct db *db, int64_t filing_id, struct change_task
 enum gz_err change_task_put(struct db *db, const struct change_task *t)
 {
     DEFER(json_unref)
-    json_t *detail = json_pack(
-        "{s:I, s:I, s:o, s:o, s:I, s:I, s:I, s:s}", "from", (json_int_t)t->from, "until",
-        (json_int_t)t->until, "since", suit_change_names(t->reasons), "due", json_of_date(t->due),
-        "amendment", (json_int_t)t->amendment, "amended", (json_int_t)t->amended, "reason_by",
-        (json_int_t)t->reason_by, "reason", t->reason);
-    char *text = json_dumps(detail, JSON_COMPACT);
+    json_t *detail = JSON_OBJECT_OF(PUT("from", t->from), PUT("until", t->until),
+                                    PUT("since", suit_change_names(t->reasons)), PUT("due", t->due),
+                                    PUT("amendment", t->amendment), PUT("amended", t->amended),
+                                    PUT("reason_by", t->reason_by), PUT("reason", t->reason));
+    char   *text = json_dumps(detail, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     const struct filing_todo task = {t->filing_id, FILING_TASK_CHANGED, t->told_ms,
                                      bytes_str(text)};

@@ -9,9 +9,9 @@
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 static struct date date_after(struct date day)
 {
@@ -136,13 +136,19 @@ enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_
     const bool is_freed = json_member_is(his, "part", "none");
     json_t    *asked =
         json_path_get(now, "asked/is_unsure") ? NULL : json_path_get(now, "asked/total");
-    json_t *members = json_pack(
-        "{s:{s:O, s:O?, s:O*, s:O, s:O?, s:O?, s:O?, s:O*}, s:o}", "judged", "part",
-        json_object_get(his, "part"), "limit", json_object_get(his, "max"), "limit_left",
-        json_object_get(his, "max_left"), "total", json_path_get(now, "given/total"), "asked",
-        asked, "fee", json_path_get(now, "given/fee"), "pay_by", json_object_get(now, "pay_by"),
-        "remitted", is_freed ? NULL : json_object_get(now, "remitted"), "payments",
-        is_freed ? json_array() : payments_that_came_in(now));
+    json_t *members = JSON_OBJECT_OF(
+        PUT("judged",
+            JSON_OBJECT_OF(
+                PUT("part", json_member_shared(his, "part")),
+                PUT_OR_NULL("limit", json_member_shared(his, "max")),
+                PUT_IF_ANY("limit_left", json_member_shared(his, "max_left")),
+                PUT("total", json_incref(json_path_get(now, "given/total"))),
+                PUT_OR_NULL("asked", json_incref(asked)),
+                PUT_OR_NULL("fee", json_incref(json_path_get(now, "given/fee"))),
+                PUT_OR_NULL("pay_by", json_member_shared(now, "pay_by")),
+                PUT_IF_ANY("remitted",
+                           json_incref(is_freed ? NULL : json_object_get(now, "remitted"))))),
+        PUT("payments", is_freed ? json_array() : payments_that_came_in(now)));
     if (json_object_update_new(debt, members) != 0) return GZ_CORRUPT;
     if (is_freed || is_enforced_in_full(at) || is_whole_debt_not_his(now, his) ||
         json_object_get(now, "owed") == NULL)

@@ -2,7 +2,7 @@
 
 #include "app/litigation/filing/filing_news.h"
 #include "base/beijing.h"
-#include "host/json_value.h"
+#include "host/json_object_of.h"
 
 enum gz_err site_status_add(json_t *status, const char *by, const char *code, const char *text,
                             struct time now)
@@ -15,9 +15,10 @@ enum gz_err site_status_add(json_t *status, const char *by, const char *code, co
 json_t *site_status_of(const struct filing *f, const struct site_filing *s, struct time now)
 {
     if (f->status.n > 0) return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    return json_pack("{s:s, s:s, s:s, s:o, s:[], s:[], s:{s:s, s:s}}", "reference", f->reference,
-                     "kind", f->kind, "state", "received", "received_at", json_of_time(now),
-                     "evidence", "docket", "site", "name", s->system, "receipt", s->receipt);
+    return JSON_OBJECT_OF(
+        PUT("reference", f->reference), PUT("kind", f->kind), PUT("state", "received"),
+        PUT("received_at", now), PUT("evidence", json_array()), PUT("docket", json_array()),
+        PUT("site", JSON_OBJECT_OF(PUT("name", s->system), PUT("receipt", s->receipt))));
 }
 
 enum gz_err site_status_take(struct db *db, struct filing *f, json_t *status)

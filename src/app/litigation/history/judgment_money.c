@@ -6,8 +6,8 @@
 #include "app/litigation/history/judgment_entries.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/loan/loan_claim.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/judged/same_money.h"
 
 /* Takes the row over, and puts it behind all of its day. */
@@ -87,13 +87,15 @@ static enum gz_err list_transfers(const json_t *entries, json_t *rows)
     JSON_EACH(e, entries) {
         if (!judgment_entry_counts(e, "transfer")) continue;
         TRY(insert_by_day(
-            rows,
-            json_pack("{s:s, s:s, s:s, s:O*, s:O*, s:O*, s:O*, s:s, s:[]}", "on",
-                      json_member_str(e, "day"), "amount", json_member_str(e, "amount"), "way",
-                      json_member_str(e, "way"), "by", json_object_get(e, "party.name"), "number",
-                      json_object_get(e, "voucher_no"), "scan", json_object_get(e, "scan"),
-                      "seized_on", json_object_get(e, "seized_on"), "record",
-                      json_member_str(e, "record"), "booked")));
+            rows, JSON_OBJECT_OF(PUT("on", json_member_str(e, "day")),
+                                 PUT("amount", json_member_str(e, "amount")),
+                                 PUT("way", json_member_str(e, "way")),
+                                 PUT_IF_ANY("by", json_member_shared(e, "party.name")),
+                                 PUT_IF_ANY("number", json_member_shared(e, "voucher_no")),
+                                 PUT_IF_ANY("scan", json_member_shared(e, "scan")),
+                                 PUT_IF_ANY("seized_on", json_member_shared(e, "seized_on")),
+                                 PUT("record", json_member_str(e, "record")),
+                                 PUT("booked", json_array()))));
     }
     return GZ_OK;
 }

@@ -5,8 +5,8 @@
 #include "app/litigation/judged/asked_claim.h"
 #include "app/litigation/judged/judged_orders.h"
 #include "app/loan/loan_claim.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 static const char *const judged_sums[] = {"principal", "interest", "penalty",
                                           "compound",  "damages",  "costs"};
@@ -123,15 +123,17 @@ static enum gz_err note_own_debts(const struct loan_history *history, const char
 static json_t *owed_members(const struct owed_debt *d)
 {
     const int64_t damages = d->left[OWED_DAMAGES] + d->left[OWED_LATE];
-    return json_pack("{s:{s:o*, s:o, s:o, s:o, s:o, s:o, s:o}, s:o, s:o*}", "owed", "damages",
-                     damages == 0 ? NULL : json_of_fen(damages), "principal",
-                     json_of_fen(d->left[OWED_PRINCIPAL]), "interest",
-                     json_of_fen(d->left[OWED_INTEREST] + d->left[OWED_PENALTY]), "delay",
-                     json_of_fen(d->left[OWED_DELAY]), "costs",
-                     json_of_fen(d->left[OWED_COSTS] + d->left[OWED_FEE]), "total",
-                     json_of_fen(d->total), "daily", json_of_fen(d->daily), "due",
-                     json_of_fen(d->due), "overpaid",
-                     d->overpaid == 0 ? NULL : json_of_fen(d->overpaid));
+    return JSON_OBJECT_OF(
+        PUT("owed",
+            JSON_OBJECT_OF(
+                PUT_IF_ANY("damages", damages == 0 ? NULL : json_of_fen(damages)),
+                PUT("principal", json_of_fen(d->left[OWED_PRINCIPAL])),
+                PUT("interest", json_of_fen(d->left[OWED_INTEREST] + d->left[OWED_PENALTY])),
+                PUT("delay", json_of_fen(d->left[OWED_DELAY])),
+                PUT("costs", json_of_fen(d->left[OWED_COSTS] + d->left[OWED_FEE])),
+                PUT("total", json_of_fen(d->total)), PUT("daily", json_of_fen(d->daily)))),
+        PUT("due", json_of_fen(d->due)),
+        PUT_IF_ANY("overpaid", d->overpaid == 0 ? NULL : json_of_fen(d->overpaid)));
 }
 
 static json_t *days_members(const struct loan_debt *s)

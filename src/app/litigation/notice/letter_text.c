@@ -13,9 +13,9 @@
 #include "app/loan/loan_stranger.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
+#include "host/json_object_of.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 static struct bytes text_at_path(const json_t *root, const char *path)
@@ -345,16 +345,16 @@ enum gz_err letter_compose(const struct letter_loan *loan, const struct letter_o
         TRY(facts.paper.n > 0 ? set_judged_figures(&debt, &words, &facts)
                               : set_contract_figures(&loan->claim, &debt, &words, &facts));
     TRY(write_letter_rows(order->kind, &facts, rows));
-    *out = json_pack(
-        "{s:s, s:s, s:o, s:s, s:o, s:o, s:o, s:s, s:b, s:s, s:s, s:o, s:s*, s:I, s:I, s:O}",
-        "number", order->number, "kind", notice_kind_name(order->kind), "on",
-        json_of_date(facts.on), "loan", f->matter, "contract_no", json_of_bytes(facts.contract_no),
-        "borrower", json_of_bytes(facts.borrower), "to", json_of_bytes(facts.name), "party",
-        defendant_key(order->party), "is_borrower", is_contracts_borrower(loan, order->party),
-        "address", order->address, "phone", json_member_str(order->party, "phone"), "amount",
-        json_of_money(doubt == NULL ? facts.total : facts.amount), "doubt", doubt, "records",
-        (json_int_t)f->rows.records_n, "suit", (json_int_t)letter_suit_mark(loan->history), "rows",
-        rows);
+    *out = JSON_OBJECT_OF(
+        PUT("number", order->number), PUT("kind", notice_kind_name(order->kind)),
+        PUT("on", facts.on), PUT("loan", f->matter), PUT("contract_no", facts.contract_no),
+        PUT("borrower", facts.borrower), PUT("to", facts.name),
+        PUT("party", defendant_key(order->party)),
+        PUT("is_borrower", is_contracts_borrower(loan, order->party)),
+        PUT("address", order->address), PUT("phone", json_member_str(order->party, "phone")),
+        PUT("amount", doubt == NULL ? facts.total : facts.amount), PUT_IF_ANY("doubt", doubt),
+        PUT("records", f->rows.records_n), PUT("suit", (json_int_t)letter_suit_mark(loan->history)),
+        PUT("rows", json_incref(rows)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

@@ -5,9 +5,9 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
 
 enum { MOVES_KEPT = 200 }; /* The audit log has the older ones. */
 static const char sealed_as[] = "settlement";
@@ -60,11 +60,12 @@ static json_t *encode_offer(const struct settlement_offer *o, struct money paid_
                                 "amount", (json_int_t)money_fen(o->plan[i].amount));
         if (json_array_append_new(plan, one) != 0) return NULL;
     }
-    return json_pack(
-        "{s:I, s:O, s:I, s:I, s:I, s:I, s:b, s:b}", "number", (json_int_t)o->number, "plan", plan,
-        "sum", (json_int_t)money_fen(o->sum), "owed", (json_int_t)money_fen(o->owed), "paid_before",
-        (json_int_t)money_fen(paid_before), "made_on", (json_int_t)date_to_days(o->made_on),
-        "customer", o->has_customer_agreed, "bank", o->has_bank_agreed);
+    return JSON_OBJECT_OF(PUT("number", o->number), PUT("plan", json_incref(plan)),
+                          PUT("sum", (json_int_t)money_fen(o->sum)),
+                          PUT("owed", (json_int_t)money_fen(o->owed)),
+                          PUT("paid_before", (json_int_t)money_fen(paid_before)),
+                          PUT("made_on", (json_int_t)date_to_days(o->made_on)),
+                          PUT("customer", o->has_customer_agreed), PUT("bank", o->has_bank_agreed));
 }
 
 static struct settlement_offer decode_offer(const json_t *stored, struct pool *pool,
@@ -120,17 +121,17 @@ static void decode_moves(const json_t *list, struct loan_settlement *s)
 
 static json_t *encode_settlement(const struct loan_settlement *s)
 {
-    return json_pack(
-        "{s:i, s:o, s:o, s:I, s:I, s:I, s:s, s:b, s:b, s:o, s:s, s:s, s:s, s:s, s:I, s:b, s:b}",
-        "state", (int)s->machine.state, "newest",
-        encode_offer(&s->machine.newest, s->newest_paid_before), "agreed",
-        encode_offer(&s->agreed, s->agreed_paid_before), "agreed_on",
-        (json_int_t)date_to_days(s->agreed_on), "officer", (json_int_t)s->officer, "approver",
-        (json_int_t)s->approver, "customer", s->customer, "was_mediated", s->was_mediated,
-        "has_news", s->has_news, "moves", encode_moves(s), "handle", s->handle, "borrower",
-        s->borrower, "contract_no", s->contract_no, "suit", s->suit, "paid",
-        (json_int_t)money_fen(s->paid), "needs_request", s->needs_request, "is_mediated",
-        s->is_mediated);
+    return JSON_OBJECT_OF(
+        PUT("state", json_integer((int)s->machine.state)),
+        PUT("newest", encode_offer(&s->machine.newest, s->newest_paid_before)),
+        PUT("agreed", encode_offer(&s->agreed, s->agreed_paid_before)),
+        PUT("agreed_on", (json_int_t)date_to_days(s->agreed_on)), PUT("officer", s->officer),
+        PUT("approver", s->approver), PUT("customer", s->customer),
+        PUT("was_mediated", s->was_mediated), PUT("has_news", s->has_news),
+        PUT("moves", encode_moves(s)), PUT("handle", s->handle), PUT("borrower", s->borrower),
+        PUT("contract_no", s->contract_no), PUT("suit", s->suit),
+        PUT("paid", (json_int_t)money_fen(s->paid)), PUT("needs_request", s->needs_request),
+        PUT("is_mediated", s->is_mediated));
 }
 
 static enum gz_err decode_settlement(const json_t *stored, struct loan_settlement *s)

@@ -6,9 +6,9 @@
 #include "app/litigation/suit/suit_origin.h"
 #include "app/loan/party_kind.h"
 #include "app/record/collected_correction.h"
+#include "host/json_object_of.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 static bool has_number(const json_t *defendant, const char *member, struct bytes number)
@@ -139,11 +139,11 @@ static enum gz_err add_source(const struct loan_facts *f, const struct voucher_r
     for (size_t i = 0; i < json_array_size(defendants); i++) {
         if (!is_subject(f, json_array_get(defendants, i), read.of)) continue;
         (void)snprintf(at, sizeof at, "/defendants/%zu/%s", i, read.member);
-        json_t *source = json_pack(
-            "{s:s, s:o, s:O, s:I, s:o, s:o, s:o, s:o}", "label", read.label, "value",
-            json_of_bytes(text), "member", read.value, "seq", (json_int_t)c->seq, "record",
-            json_of_bytes(c->kind_label), "system", json_of_bytes(loan_fact(f, c, "source_system")),
-            "at", json_of_bytes(loan_fact(f, c, "occurred_at")), "id", json_of_bytes(c->id));
+        json_t *source = JSON_OBJECT_OF(
+            PUT("label", read.label), PUT("value", text), PUT("member", json_incref(read.value)),
+            PUT("seq", c->seq), PUT("record", c->kind_label),
+            PUT("system", loan_fact(f, c, "source_system")),
+            PUT("at", loan_fact(f, c, "occurred_at")), PUT("id", c->id));
         return json_object_set_new(sources, at, source) == 0 ? GZ_OK : GZ_MEMORY;
     }
     return GZ_OK;

@@ -1,0 +1,61 @@
+/* Builds a JSON object with each name beside its value:
+ *
+ *     JSON_OBJECT_OF(PUT("number", s->number), PUT_IF(s->is_sent, "sent_at", s->sent_at))
+ *
+ * The value's C type chooses the conversion, as in json_value.h. A `json_t *` is taken over, so
+ * wrap a borrowed one in json_incref. A `const json_t *` is shared, as is json_member_shared's
+ * result. A plain `int` does not compile, because a comparison has that type too: write `(bool)(a
+ * == b)` or `json_integer(n)`.
+ *
+ * The result is a new reference. It is NULL if memory ran out or a required value is NULL, and all
+ * values are then released. */
+#pragma once
+#include "host/json_value.h"
+
+#define JSON_OBJECT_OF(...) json_object_of((const struct json_entry[]){__VA_ARGS__, {0}})
+
+/* Another object's member, as a value for PUT. NULL: it has none of that name. */
+static inline const json_t *json_member_shared(const json_t *object, const char *name)
+{
+    return json_object_get(object, name);
+}
+
+/* clang-format off */
+#define PUT(name, value) {(name), JSON_OF(value), ABSENT_FAILS}
+/* A NULL pointer leaves the member out. */
+#define PUT_IF_ANY(name, value) {(name), JSON_OF(value), ABSENT_IS_LEFT_OUT}
+/* A NULL pointer becomes `null`. */
+#define PUT_OR_NULL(name, value) {(name), JSON_OF(value), ABSENT_IS_NULL}
+/* The value is evaluated, and the member added, only if the condition holds. */
+#define PUT_IF(condition, name, value)                                                             \
+    {(name), (condition) ? JSON_OF(value) : NULL, ABSENT_IS_LEFT_OUT}
+
+/* --- The rest serves the macros above. -------------------------------------------------------- */
+
+#define JSON_OF(value) _Generic((value),                                                           \
+    json_t *: json_taken, const json_t *: json_shared,                                             \
+    char *: json_string, const char *: json_string, struct bytes: json_of_bytes,                   \
+    bool: json_of_flag, unsigned: json_integer, long: json_integer, unsigned long: json_integer,   \
+    long long: json_integer, struct date: json_of_date, struct time: json_of_time,                 \
+    struct money: json_of_money, struct hash: json_of_hash)(value)
+/* clang-format on */
+
+struct json_entry {
+    const char *name; /* NULL ends the list */
+    json_t     *value;
+    enum { ABSENT_FAILS, ABSENT_IS_LEFT_OUT, ABSENT_IS_NULL } absent;
+};
+json_t *json_object_of(const struct json_entry *entries);
+
+static inline json_t *json_taken(json_t *value)
+{
+    return value;
+}
+static inline json_t *json_shared(const json_t *value)
+{
+    return json_incref((json_t *)(uintptr_t)value);
+}
+static inline json_t *json_of_flag(bool value)
+{
+    return json_boolean(value);
+}

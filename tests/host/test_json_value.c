@@ -1,0 +1,90 @@
+/* The conversions of json_value.h, and the objects that json_object_of.h builds from them. */
+#include "host/json_object_of.h"
+#include "host/json_ref.h"
+
+#include "check.h"
+
+static void assert_json(json_t *taken, const char *expected)
+{
+    char *text = json_dumps(taken, JSON_COMPACT);
+    assert_non_null(text);
+    assert_string_equal(text, expected);
+    free(text);
+    json_decref(taken);
+}
+
+static void members_of_another_form_read_as_nothing(void **state)
+{
+    (void)state;
+    DEFER(json_unref)
+    json_t *o =
+        json_loads("{\"n\":7,\"is\":true,\"on\":\"2026-03-05\",\"sum\":\"12.50\"}", 0, NULL);
+    assert_int_equal(json_member_int(o, "n"), 7);
+    assert_true(json_member_flag(o, "is"));
+    assert_int_equal(json_member_date(o, "on").day, 5);
+    assert_int_equal(money_fen(json_member_money(o, "sum")), 1250);
+    assert_int_equal(json_member_int(o, "sum"), 0);
+    assert_false(json_member_flag(o, "n"));
+    assert_int_equal(json_member_date(o, "sum").year, 0);
+    assert_int_equal(money_fen(json_member_money(NULL, "sum")), 0);
+}
+
+static void a_loop_can_skip_and_stop(void **state)
+{
+    (void)state;
+    DEFER(json_unref) json_t *list = json_pack("[i, i, i, i, i]", 1, 2, 3, 4, 5);
+    json_int_t                sum = 0;
+    JSON_EACH(item, list) {
+        if (json_integer_value(item) == 2) continue;
+        if (json_integer_value(item) == 4) break;
+        sum += json_integer_value(item);
+    }
+    JSON_EACH(item, NULL) sum += 100;
+    assert_int_equal(sum, 1 + 3);
+}
+
+static void values_are_converted_by_their_types(void **state)
+{
+    (void)state;
+    const struct date day = {2026, 3, 5};
+    const struct time moment = {0, 5000000};
+    assert_json(JSON_OBJECT_OF(PUT("a", "甲"), PUT("b", (struct bytes){0}), PUT("c", day),
+                               PUT("d", money_of_fen(1250)), PUT("e", moment),
+                               PUT("f", (bool)(day.day > 1)), PUT("g", sizeof(uint16_t))),
+                "{\"a\":\"甲\",\"b\":\"\",\"c\":\"2026-03-05\",\"d\":\"12.50\","
+                "\"e\":\"1970-01-01T08:00:00.005+08:00\",\"f\":true,\"g\":2}");
+}
+
+static void absent_values_are_left_out_or_null(void **state)
+{
+    (void)state;
+    const struct date no_day = {0};
+    const char       *no_text = NULL;
+    assert_json(JSON_OBJECT_OF(PUT_IF_ANY("a", no_text), PUT_OR_NULL("b", no_text),
+                               PUT_IF(no_day.year != 0, "c", no_day),
+                               PUT("d", json_of_date_or_null(no_day)),
+                               PUT_IF_ANY("e", json_of_date_if_any(no_day))),
+                "{\"b\":null,\"d\":null}");
+}
+
+static void a_missing_value_releases_all_others(void **state)
+{
+    (void)state;
+    DEFER(json_unref) json_t *held = json_array();
+    const json_t             *shared = held;
+    assert_null(JSON_OBJECT_OF(PUT("a", shared), PUT("b", (const char *)NULL),
+                               PUT("c", json_incref(held))));
+    assert_int_equal(held->refcount, 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(members_of_another_form_read_as_nothing),
+        cmocka_unit_test(a_loop_can_skip_and_stop),
+        cmocka_unit_test(values_are_converted_by_their_types),
+        cmocka_unit_test(absent_values_are_left_out_or_null),
+        cmocka_unit_test(a_missing_value_releases_all_others),
+    };
+    RUN_TESTS(tests);
+}
