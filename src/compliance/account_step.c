@@ -161,34 +161,34 @@ static enum step_refusal check_account_event(const struct account_house *house,
 /* --- changes ---------------------------------------------------------------------------------- */
 
 static void ask_approver(struct account_life *a, enum account_request request,
-                         const struct account_event *e, struct step_acts *acts)
+                         const struct account_event *e, struct account_effects *effects)
 {
     assert(e->by.account.n < sizeof a->asked_by);
     a->asked = request;
     a->asked_post = e->post;
     memcpy(a->asked_by, e->by.account.p, e->by.account.n);
     a->asked_by[e->by.account.n] = 0;
-    step_acts_add(acts, DO_TELL_ALLOWER_ASKED);
+    EFFECT_ADD(effects, DO_TELL_ALLOWER_ASKED);
 }
 
-static void issue_invitation(struct account_life *a, int64_t today, struct step_acts *acts)
+static void issue_invitation(struct account_life *a, int64_t today, struct account_effects *effects)
 {
-    if (a->state != ACCOUNT_ASKED) step_acts_add(acts, DO_END_SESSIONS);
-    step_acts_add(acts, DO_HAND_CODE);
+    if (a->state != ACCOUNT_ASKED) EFFECT_ADD(effects, DO_END_SESSIONS);
+    EFFECT_ADD(effects, DO_HAND_CODE);
     a->state = ACCOUNT_INVITED;
     a->asked = REQUESTED_NOTHING;
     a->invited_until = today + INVITATION_DAYS;
 }
 
-static void vacate_post(struct account_life *a, struct step_acts *acts)
+static void vacate_post(struct account_life *a, struct account_effects *effects)
 {
     a->asked = REQUESTED_NOTHING;
-    step_acts_add(acts, DO_END_SESSIONS);
-    step_acts_add(acts, DO_HAND_BACK_TASKS);
+    EFFECT_ADD(effects, DO_END_SESSIONS);
+    EFFECT_ADD(effects, DO_HAND_BACK_TASKS);
 }
 
 static void apply_account_event(struct account_life *a, const struct account_event *e,
-                                struct step_acts *acts)
+                                struct account_effects *effects)
 {
     const int64_t today = step_today(&e->by);
     switch (e->kind) {
@@ -201,19 +201,19 @@ static void apply_account_event(struct account_life *a, const struct account_eve
         break;
     case ACCOUNT_INVITE:
         a->state = ACCOUNT_ASKED;
-        ask_approver(a, REQUESTED_INVITE, e, acts);
+        ask_approver(a, REQUESTED_INVITE, e, effects);
         break;
-    case ACCOUNT_MOVE: ask_approver(a, REQUESTED_MOVE, e, acts); break;
-    case ACCOUNT_RESET: ask_approver(a, REQUESTED_RESET, e, acts); break;
+    case ACCOUNT_MOVE: ask_approver(a, REQUESTED_MOVE, e, effects); break;
+    case ACCOUNT_RESET: ask_approver(a, REQUESTED_RESET, e, effects); break;
     case ACCOUNT_RESCUE:
-        issue_invitation(a, today, acts);
-        step_acts_add(acts, DO_TELL_HOUSE_RESCUED);
+        issue_invitation(a, today, effects);
+        EFFECT_ADD(effects, DO_TELL_HOUSE_RESCUED);
         break;
     case ACCOUNT_ALLOW:
         if (a->asked == REQUESTED_MOVE) {
             a->post = a->asked_post;
-            vacate_post(a, acts);
-        } else issue_invitation(a, today, acts);
+            vacate_post(a, effects);
+        } else issue_invitation(a, today, effects);
         break;
     case ACCOUNT_DENY:
         a->asked = REQUESTED_NOTHING;
@@ -223,22 +223,22 @@ static void apply_account_event(struct account_life *a, const struct account_eve
         if (++a->wrong < LOCK_AFTER_WRONG) break;
         a->state = ACCOUNT_LOCKED;
         a->locked_until_s = e->by.at.s + LOCK_S;
-        step_acts_add(acts, DO_TELL_SECURITY_LOCKED);
+        EFFECT_ADD(effects, DO_TELL_SECURITY_LOCKED);
         break;
     case ACCOUNT_TRAIN: a->trained_until = e->until; break;
     case ACCOUNT_SLEEP:
         a->state = ACCOUNT_ASLEEP;
-        step_acts_add(acts, DO_END_SESSIONS);
+        EFFECT_ADD(effects, DO_END_SESSIONS);
         break;
     case ACCOUNT_LEAVE:
         a->state = ACCOUNT_LEFT;
-        vacate_post(a, acts);
+        vacate_post(a, effects);
         break;
     }
 }
 
 enum step_refusal account_step(struct account_house *house, struct account_life *a,
-                               const struct account_event *e, struct step_acts *acts)
+                               const struct account_event *e, struct account_effects *effects)
 {
     enum step_refusal no = step_admit(&account_rows[e->kind], a->state, house->last, &e->by);
     if (no == STEP_ACCEPTED) no = check_account_event(house, a, e);
@@ -247,7 +247,7 @@ enum step_refusal account_step(struct account_house *house, struct account_life 
         memcpy(a->number, e->number, sizeof a->number);
         a->post = e->post;
     }
-    apply_account_event(a, e, acts);
+    apply_account_event(a, e, effects);
     house->last = e->by.at;
     house->had_roles |= STEP_BIT(a->post.role);
     return STEP_ACCEPTED;

@@ -74,7 +74,7 @@ struct account_event {
 };
 /* A new account has only its name. The account may or may not be one of house->all. */
 enum step_refusal account_step(struct account_house *house, struct account_life *a,
-                               const struct account_event *e, struct step_acts *acts);
+                               const struct account_event *e, struct account_effects *effects);
 
 /* True if the account is active or locked. */
 bool account_is_in_use(const struct account_life *a);

@@ -60,13 +60,13 @@ struct date wish_due(const struct wish_standing *w)
     return due;
 }
 
-void consent_add_effects(const struct consents *c, enum agreement a, struct step_acts *acts)
+void consent_add_stops(const struct consents *c, enum agreement a, struct consent_effects *effects)
 {
-    if (a == AGREEMENT_ENTERPRISE_CREDIT) step_acts_add(acts, DO_STOP_ENTERPRISE_INQUIRY);
-    if (a == AGREEMENT_PERSONAL_CREDIT) step_acts_add(acts, DO_STOP_PERSONAL_INQUIRY);
+    if (a == AGREEMENT_ENTERPRISE_CREDIT) EFFECT_ADD(effects, DO_STOP_ENTERPRISE_INQUIRY);
+    if (a == AGREEMENT_PERSONAL_CREDIT) EFFECT_ADD(effects, DO_STOP_PERSONAL_INQUIRY);
     if (a != AGREEMENT_SENSITIVE_INFO) return;
-    step_acts_add(acts, DO_STOP_RECOGNITION);
-    if (!c->contract_runs) step_acts_add(acts, DO_STOP_IDENTITY_CHECK);
+    EFFECT_ADD(effects, DO_STOP_RECOGNITION);
+    if (!c->contract_runs) EFFECT_ADD(effects, DO_STOP_IDENTITY_CHECK);
 }
 
 static bool was_just_shown(struct time shown, struct time now)
@@ -88,7 +88,8 @@ static bool items_fit(const struct agreement_terms *text, struct consent_items i
 }
 
 static enum step_refusal give_consent(struct grant_standing *g, const struct agreement_terms *text,
-                                      const struct consent_event *e, struct step_acts *acts)
+                                      const struct consent_event *e,
+                                      struct consent_effects     *effects)
 {
     if (e->agreement == AGREEMENT_CONTRACT) return STEP_CONTRACT;
     if (text == NULL || !was_just_shown(g->shown_at, e->by.at) ||
@@ -98,12 +99,12 @@ static enum step_refusal give_consent(struct grant_standing *g, const struct agr
     if (e->until.year != 0 && date_to_days(e->until) < step_today(&e->by)) return STEP_PAST;
     g->state = GRANT_LIVE;
     g->until = e->until;
-    step_acts_add(acts, DO_RECORD_GRANT);
+    EFFECT_ADD(effects, DO_RECORD_GRANT);
     return STEP_ACCEPTED;
 }
 
 static enum step_refusal apply_consent_event(struct consents *c, const struct consent_event *e,
-                                             struct step_acts *acts)
+                                             struct consent_effects *effects)
 {
     const struct date             today = date_in_beijing(e->by.at);
     const struct agreement_terms *text = agreement_in_force(c->texts, e->agreement, today);
@@ -115,13 +116,13 @@ static enum step_refusal apply_consent_event(struct consents *c, const struct co
         g->shown_version = text->version;
         g->shown_at = e->by.at;
         break;
-    case CONSENT_GIVE: return give_consent(g, text, e, acts);
+    case CONSENT_GIVE: return give_consent(g, text, e, effects);
     case CONSENT_FORESEE: g->foreseen_at = e->by.at; break;
     case CONSENT_WITHDRAW:
         if (!was_just_shown(g->foreseen_at, e->by.at)) return STEP_NOT_SHOWN;
         g->state = GRANT_WITHDRAWN;
-        step_acts_add(acts, DO_RECORD_WITHDRAWAL);
-        consent_add_effects(c, e->agreement, acts);
+        EFFECT_ADD(effects, DO_RECORD_WITHDRAWAL);
+        consent_add_stops(c, e->agreement, effects);
         break;
     case CONSENT_EXPIRE:
         if (g->until.year == 0 || date_to_days(today) <= date_to_days(g->until)) return STEP_EARLY;
@@ -129,26 +130,26 @@ static enum step_refusal apply_consent_event(struct consents *c, const struct co
         break;
     case CONSENT_ASK:
         c->request = (struct wish_standing){WISH_OPEN, e->what, today};
-        step_acts_add(acts, DO_TELL_PROTECTION_ASKED);
-        if (e->what == WISH_CREDIT) step_acts_add(acts, DO_MARK_CREDIT);
+        EFFECT_ADD(effects, DO_TELL_PROTECTION_ASKED);
+        if (e->what == WISH_CREDIT) EFFECT_ADD(effects, DO_MARK_CREDIT);
         break;
     case CONSENT_ANSWER:
         if (e->outcome != WISH_DONE && !e->has_ground) return STEP_GROUND;
         c->request.state = WISH_CLOSED;
-        step_acts_add(acts, DO_TELL_CUSTOMER_ANSWERED);
-        if (c->request.what == WISH_CREDIT) step_acts_add(acts, DO_UNMARK_CREDIT);
+        EFFECT_ADD(effects, DO_TELL_CUSTOMER_ANSWERED);
+        if (c->request.what == WISH_CREDIT) EFFECT_ADD(effects, DO_UNMARK_CREDIT);
         break;
     }
     return STEP_ACCEPTED;
 }
 
 enum step_refusal consent_step(struct consents *c, const struct consent_event *e,
-                               struct step_acts *acts)
+                               struct consent_effects *effects)
 {
     const unsigned state =
         e->kind >= CONSENT_ASK ? (unsigned)c->request.state : (unsigned)c->of[e->agreement].state;
     enum step_refusal refusal = step_admit(&consent_rows[e->kind], state, c->last, &e->by);
-    if (refusal == STEP_ACCEPTED) refusal = apply_consent_event(c, e, acts);
+    if (refusal == STEP_ACCEPTED) refusal = apply_consent_event(c, e, effects);
     if (refusal == STEP_ACCEPTED) c->last = e->by.at;
     return refusal;
 }

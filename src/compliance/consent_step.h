@@ -85,6 +85,6 @@ struct consent_event {
     bool                    has_ground;
 };
 enum step_refusal consent_step(struct consents *c, const struct consent_event *e,
-                               struct step_acts *acts);
+                               struct consent_effects *effects);
 /* Appends what a withdrawal of this agreement would stop. */
-void consent_add_effects(const struct consents *c, enum agreement a, struct step_acts *acts);
+void consent_add_stops(const struct consents *c, enum agreement a, struct consent_effects *effects);

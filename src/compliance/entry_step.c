@@ -77,7 +77,7 @@ static enum step_refusal change_ticket(const struct entry_house *h, struct entry
         return STEP_ACCEPTED;
     case ENTRY_HAND_OUT:
         *t = (struct entry_ticket){e->ticket, e->number, TICKET_HANDED, .about = e->about};
-        step_acts_add(&out->acts, DO_HAND_CODE);
+        EFFECT_ADD(&out->effects, DO_HAND_ACCESS_CODE);
         return STEP_ACCEPTED;
     case ENTRY_WRONG:
         if (++t->wrong_codes == TICKET_WRONG_CODES_MAX) t->state = ENTRY_STATE_ENDED;
@@ -137,7 +137,7 @@ static enum step_refusal step_agent(struct entry_house *h, const struct entry_ev
         return STEP_ACCEPTED;
     default:
         out->state = a->state = ENTRY_STATE_ENDED;
-        step_acts_add(&out->acts, DO_END_SESSIONS);
+        EFFECT_ADD(&out->effects, DO_END_AGENT_SESSIONS);
         return STEP_ACCEPTED;
     }
 }

@@ -80,10 +80,10 @@ struct entry_sight {
 };
 /* The caller lends `sees`, with room for every party and agent. ENTRY_OPEN fills it. */
 struct entry_answer {
-    enum entry_state    state; /* of the event's ticket or agent */
-    struct entry_sight *sees;
-    size_t              sees_n;
-    struct step_acts    acts;
+    enum entry_state     state; /* of the event's ticket or agent */
+    struct entry_sight  *sees;
+    size_t               sees_n;
+    struct entry_effects effects;
 };
 enum step_refusal entry_step(struct entry_house *h, const struct entry_event *e,
                              struct entry_answer *out);

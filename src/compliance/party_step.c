@@ -44,29 +44,29 @@ static bool is_after(struct date day, struct date deadline)
 
 /* Service by public notice takes effect on a day that still lies ahead. */
 static enum step_refusal serve_defendant(struct defendant *d, const struct party_event *e,
-                                         struct step_acts *acts)
+                                         struct party_effects *effects)
 {
     if (date_to_days(e->day) > step_today(&e->by) + PARTY_NOTICE_DAYS) return STEP_DATE;
     d->state = DEFENDANT_SERVED;
     d->answer_by = deadline_day_after(LAST_DAY_ANSWER, e->day).date;
-    step_acts_add(acts, DO_TELL_PARTY_SERVED);
+    EFFECT_ADD(effects, DO_TELL_PARTY_SERVED);
     return STEP_ACCEPTED;
 }
 
 static enum step_refusal extend_deadline(struct defendant *d, const struct party_event *e,
-                                         struct step_acts *acts)
+                                         struct party_effects *effects)
 {
     struct date *deadline = e->is_of_proof ? &d->proof_by : &d->answer_by;
     if (date_to_days(e->day) < step_today(&e->by)) return STEP_EARLY;
     if (is_set(*deadline) && is_after(*deadline, e->day)) return STEP_EARLY;
     *deadline = e->day;
-    step_acts_add(acts, DO_TELL_PARTY_DAY);
+    EFFECT_ADD(effects, DO_TELL_PARTY_DAY);
     return STEP_ACCEPTED;
 }
 
 /* Silence is no consent, and a consent that he withdraws goes to the judge. */
 static enum step_refusal choose_way(struct defendant *d, const struct party_event *e,
-                                    struct step_acts *acts)
+                                    struct party_effects *effects)
 {
     enum online_way *way = &d->ways[e->step];
     const bool       has_consented = *way == ONLINE_ON || *way == ONLINE_ASKED;
@@ -76,11 +76,11 @@ static enum step_refusal choose_way(struct defendant *d, const struct party_even
     switch (e->kind) {
     case PARTY_AGREE:
         *way = ONLINE_ON;
-        if (!is_served) step_acts_add(acts, DO_TELL_CLERK_SERVICE);
+        if (!is_served) EFFECT_ADD(effects, DO_TELL_CLERK_SERVICE);
         return STEP_ACCEPTED;
     case PARTY_DECLINE:
         *way = has_consented ? ONLINE_ASKED : ONLINE_OFF;
-        if (has_consented) step_acts_add(acts, DO_TELL_JUDGE_WAY);
+        if (has_consented) EFFECT_ADD(effects, DO_TELL_JUDGE_WAY);
         return STEP_ACCEPTED;
     case PARTY_WAY:
         if (e->way == ONLINE_ON && !has_consented) return STEP_NO_CONSENT;
@@ -89,7 +89,7 @@ static enum step_refusal choose_way(struct defendant *d, const struct party_even
     default:
         if (*way == ONLINE_ASKED) return STEP_UNDECIDED;
         d->has_begun[e->step] = true;
-        step_acts_add(acts, *way == ONLINE_ON ? DO_INVITE_PARTY : DO_SUMMON_PARTY);
+        EFFECT_ADD(effects, *way == ONLINE_ON ? DO_INVITE_PARTY : DO_SUMMON_PARTY);
         return STEP_ACCEPTED;
     }
 }
@@ -145,14 +145,14 @@ static void replace_unsent(struct defendant *d, const struct party_event *e,
 }
 
 static enum step_refusal add_paper(struct defendant *d, const struct party_event *e,
-                                   enum party_paper_kind kind, struct step_acts *acts)
+                                   enum party_paper_kind kind, struct party_effects *effects)
 {
     const enum step_refusal refusal = check_paper(d, e);
     if (refusal != STEP_ACCEPTED) return refusal;
     const struct party_paper *answer = first_paper(d, PARTY_PAPER_ANSWER, NULL);
     const struct date         day = is_set(e->day) ? e->day : date_in_beijing(e->by.at);
     struct party_paper        paper = {++d->last_number, kind, e->sm3, .came_on = day};
-    step_acts_add(acts, DO_RECEIPT_PARTY);
+    EFFECT_ADD(effects, DO_RECEIPT_PARTY);
     switch (kind) {
     case PARTY_PAPER_ANSWER:
         paper.is_late = is_after(day, d->answer_by);
@@ -162,18 +162,18 @@ static enum step_refusal add_paper(struct defendant *d, const struct party_event
     case PARTY_PAPER_CHALLENGE: /* LAW 民事诉讼法#130 */
         paper.is_late = is_after(day, d->answer_by);
         paper.is_after_answer = answer != NULL && !is_after(answer->came_on, day);
-        step_acts_add(acts, DO_TELL_JUDGE_JURISDICTION);
+        EFFECT_ADD(effects, DO_TELL_JUDGE_JURISDICTION);
         break;
     case PARTY_PAPER_DISPUTE: paper.is_late = is_after(day, d->proof_by); break;
     case PARTY_PAPER_EVIDENCE:
         paper.is_late = is_after(day, d->proof_by);
-        step_acts_add(acts, DO_FIX_PARTY_EXHIBIT);
+        EFFECT_ADD(effects, DO_FIX_PARTY_EXHIBIT);
         break;
     case PARTY_PAPER_OFFER:
         replace_unsent(d, e, kind);
-        step_acts_add(acts, DO_TELL_JUDGE_MEDIATION);
+        EFFECT_ADD(effects, DO_TELL_JUDGE_MEDIATION);
         break;
-    case PARTY_PAPER_REQUEST: step_acts_add(acts, DO_TELL_JUDGE_REQUEST); break;
+    case PARTY_PAPER_REQUEST: EFFECT_ADD(effects, DO_TELL_JUDGE_REQUEST); break;
     case PARTY_PAPER_ADDRESS: break;
     }
     d->papers[d->papers_n++] = paper;
@@ -181,9 +181,9 @@ static enum step_refusal add_paper(struct defendant *d, const struct party_event
 }
 
 static enum step_refusal handle_paper(struct defendant *d, const struct party_event *e,
-                                      struct step_acts *acts)
+                                      struct party_effects *effects)
 {
-    static const enum step_act sendings[] = {
+    static const enum party_effect sendings[] = {
         [PARTY_PAPER_ANSWER] = DO_SEND_PLAINTIFF_ANSWER,
         [PARTY_PAPER_CHALLENGE] = DO_SEND_PLAINTIFF_CHALLENGE,
         [PARTY_PAPER_DISPUTE] = DO_SEND_PLAINTIFF_DISPUTE,
@@ -198,13 +198,13 @@ static enum step_refusal handle_paper(struct defendant *d, const struct party_ev
     if (e->kind == PARTY_DECIDE) {
         if (paper->kind != PARTY_PAPER_REQUEST) return STEP_UNKNOWN;
         paper->ruling = e->is_granted ? PARTY_GRANTED : PARTY_REFUSED;
-        step_acts_add(acts, DO_TELL_PARTY_DECIDED);
+        EFFECT_ADD(effects, DO_TELL_PARTY_DECIDED);
         return STEP_ACCEPTED;
     }
     if (!party_paper_waits(paper)) return paper->is_sent ? STEP_SENT : STEP_STATE;
     if (e->kind == PARTY_FORWARD) {
         paper->is_sent = true;
-        step_acts_add(acts, sendings[paper->kind]);
+        EFFECT_ADD(effects, sendings[paper->kind]);
         return STEP_ACCEPTED;
     }
     remove_paper(d, index);
@@ -213,35 +213,35 @@ static enum step_refusal handle_paper(struct defendant *d, const struct party_ev
 }
 
 static enum step_refusal apply_party_event(struct defendant *d, const struct party_event *e,
-                                           struct step_acts *acts)
+                                           struct party_effects *effects)
 {
     switch (e->kind) {
-    case PARTY_SERVE: return serve_defendant(d, e, acts);
-    case PARTY_EXTEND: return extend_deadline(d, e, acts);
+    case PARTY_SERVE: return serve_defendant(d, e, effects);
+    case PARTY_EXTEND: return extend_deadline(d, e, effects);
     case PARTY_AGREE:
     case PARTY_DECLINE:
     case PARTY_WAY:
-    case PARTY_BEGIN: return choose_way(d, e, acts);
-    case PARTY_ANSWER: return add_paper(d, e, PARTY_PAPER_ANSWER, acts);
-    case PARTY_CHALLENGE: return add_paper(d, e, PARTY_PAPER_CHALLENGE, acts);
-    case PARTY_DISPUTE: return add_paper(d, e, PARTY_PAPER_DISPUTE, acts);
-    case PARTY_HAND_IN: return add_paper(d, e, PARTY_PAPER_EVIDENCE, acts);
-    case PARTY_PROPOSE: return add_paper(d, e, PARTY_PAPER_OFFER, acts);
-    case PARTY_REQUEST: return add_paper(d, e, PARTY_PAPER_REQUEST, acts);
-    case PARTY_ADDRESS: return add_paper(d, e, PARTY_PAPER_ADDRESS, acts);
+    case PARTY_BEGIN: return choose_way(d, e, effects);
+    case PARTY_ANSWER: return add_paper(d, e, PARTY_PAPER_ANSWER, effects);
+    case PARTY_CHALLENGE: return add_paper(d, e, PARTY_PAPER_CHALLENGE, effects);
+    case PARTY_DISPUTE: return add_paper(d, e, PARTY_PAPER_DISPUTE, effects);
+    case PARTY_HAND_IN: return add_paper(d, e, PARTY_PAPER_EVIDENCE, effects);
+    case PARTY_PROPOSE: return add_paper(d, e, PARTY_PAPER_OFFER, effects);
+    case PARTY_REQUEST: return add_paper(d, e, PARTY_PAPER_REQUEST, effects);
+    case PARTY_ADDRESS: return add_paper(d, e, PARTY_PAPER_ADDRESS, effects);
     case PARTY_DECIDE:
     case PARTY_TAKE_BACK:
-    case PARTY_FORWARD: return handle_paper(d, e, acts);
+    case PARTY_FORWARD: return handle_paper(d, e, effects);
     case PARTY_CLOSE: d->state = DEFENDANT_CLOSED; break;
     }
     return STEP_ACCEPTED;
 }
 
 enum step_refusal party_step(struct defendant *d, const struct party_event *e,
-                             struct step_acts *acts)
+                             struct party_effects *effects)
 {
     enum step_refusal refusal = step_admit(&party_rows[e->kind], d->state, d->last, &e->by);
-    if (refusal == STEP_ACCEPTED) refusal = apply_party_event(d, e, acts);
+    if (refusal == STEP_ACCEPTED) refusal = apply_party_event(d, e, effects);
     if (refusal == STEP_ACCEPTED) d->last = e->by.at;
     return refusal;
 }

@@ -98,7 +98,7 @@ struct party_event {
 };
 
 enum step_refusal party_step(struct defendant *d, const struct party_event *e,
-                             struct step_acts *acts);
+                             struct party_effects *effects);
 /* Whether the clerk has yet to forward the paper. */
 bool              party_paper_waits(const struct party_paper *p);
 /* The last day on which the clerk may forward the oldest paper that waits. */

@@ -29,7 +29,7 @@ static bool is_by_customer(const struct settlement_event *e)
 }
 
 static enum step_refusal propose_plan(struct settlement *s, const struct settlement_event *e,
-                                      struct step_acts *acts)
+                                      struct settlement_effects *effects)
 {
     struct money sum = money_of_fen(0);
     int64_t      earliest = step_today(&e->by);
@@ -47,12 +47,12 @@ static enum step_refusal propose_plan(struct settlement *s, const struct settlem
                                           .made_on = date_in_beijing(e->by.at),
                                           .has_customer_agreed = is_by_customer(e)};
     s->state = s->holding.number != 0 ? SETTLEMENT_CHANGING : SETTLEMENT_OFFERED;
-    step_acts_add(acts, is_by_customer(e) ? DO_TELL_REVIEWER_OFFER : DO_TELL_CUSTOMER_OFFER);
+    EFFECT_ADD(effects, is_by_customer(e) ? DO_TELL_REVIEWER_OFFER : DO_TELL_CUSTOMER_OFFER);
     return STEP_ACCEPTED;
 }
 
 static enum step_refusal agree_to_offer(struct settlement *s, const struct settlement_event *e,
-                                        struct step_acts *acts)
+                                        struct settlement_effects *effects)
 {
     struct settlement_offer *offer = &s->newest;
     bool      *own_side = is_by_customer(e) ? &offer->has_customer_agreed : &offer->has_bank_agreed;
@@ -65,25 +65,25 @@ static enum step_refusal agree_to_offer(struct settlement *s, const struct settl
     if (!is_second) return STEP_ACCEPTED;
     s->state = SETTLEMENT_AGREED;
     s->holding = *offer;
-    step_acts_add(acts, DO_RECORD_SETTLEMENT);
-    step_acts_add(acts, DO_CLOSE_LOAN);
-    if (e->suit == SETTLED_DRAFT) step_acts_add(acts, DO_DROP_SUIT);
-    if (e->suit == SETTLED_FILED) step_acts_add(acts, DO_ASK_COURT);
+    EFFECT_ADD(effects, DO_RECORD_SETTLEMENT);
+    EFFECT_ADD(effects, DO_CLOSE_LOAN);
+    if (e->suit == SETTLED_DRAFT) EFFECT_ADD(effects, DO_DROP_SUIT);
+    if (e->suit == SETTLED_FILED) EFFECT_ADD(effects, DO_ASK_COURT);
     return STEP_ACCEPTED;
 }
 
 static enum step_refusal end_offer(struct settlement *s, const struct settlement_event *e,
-                                   struct step_acts *acts)
+                                   struct settlement_effects *effects)
 {
     if (e->kind == SETTLEMENT_REFUSE) {
         if (e->number != s->newest.number) return STEP_CHANGED;
-        step_acts_add(acts, is_by_customer(e) ? DO_TELL_OFFICER_REFUSED : DO_TELL_CUSTOMER_REFUSED);
+        EFFECT_ADD(effects, is_by_customer(e) ? DO_TELL_OFFICER_REFUSED : DO_TELL_CUSTOMER_REFUSED);
     } else {
         if (!e->is_overtaken &&
             step_today(&e->by) <= date_to_days(s->newest.made_on) + SETTLEMENT_OFFER_DAYS)
             return STEP_EARLY;
-        step_acts_add(acts, DO_TELL_CUSTOMER_LAPSED);
-        step_acts_add(acts, DO_TELL_OFFICER_LAPSED);
+        EFFECT_ADD(effects, DO_TELL_CUSTOMER_LAPSED);
+        EFFECT_ADD(effects, DO_TELL_OFFICER_LAPSED);
     }
     s->state = s->holding.number != 0 ? SETTLEMENT_AGREED : SETTLEMENT_REFUSED;
     return STEP_ACCEPTED;
@@ -100,34 +100,34 @@ static bool is_in_arrears(const struct settlement_offer *offer, struct money pai
 }
 
 static enum step_refusal end_plan(struct settlement *s, const struct settlement_event *e,
-                                  struct step_acts *acts)
+                                  struct settlement_effects *effects)
 {
     if (e->kind == SETTLEMENT_KEEP) {
         if (money_cmp(e->paid, s->holding.sum) < 0) return STEP_EARLY;
         s->state = SETTLEMENT_KEPT;
-        step_acts_add(acts, DO_TELL_CUSTOMER_KEPT);
+        EFFECT_ADD(effects, DO_TELL_CUSTOMER_KEPT);
     } else {
         if (!is_in_arrears(&s->holding, e->paid, step_today(&e->by))) return STEP_EARLY;
         s->state = s->state == SETTLEMENT_CHANGING ? SETTLEMENT_OFFERED : SETTLEMENT_BROKEN;
-        step_acts_add(acts, DO_TELL_OFFICER_BROKEN);
-        step_acts_add(acts, DO_OPEN_LOAN);
+        EFFECT_ADD(effects, DO_TELL_OFFICER_BROKEN);
+        EFFECT_ADD(effects, DO_OPEN_LOAN);
     }
     s->holding = (struct settlement_offer){0};
     return STEP_ACCEPTED;
 }
 
 enum step_refusal settlement_step(struct settlement *s, const struct settlement_event *e,
-                                  struct step_acts *acts)
+                                  struct settlement_effects *effects)
 {
     enum step_refusal refusal = step_admit(&settlement_rows[e->kind], s->state, s->last, &e->by);
     if (refusal != STEP_ACCEPTED) return refusal;
     switch (e->kind) {
-    case SETTLEMENT_PROPOSE: refusal = propose_plan(s, e, acts); break;
-    case SETTLEMENT_AGREE: refusal = agree_to_offer(s, e, acts); break;
+    case SETTLEMENT_PROPOSE: refusal = propose_plan(s, e, effects); break;
+    case SETTLEMENT_AGREE: refusal = agree_to_offer(s, e, effects); break;
     case SETTLEMENT_REFUSE:
-    case SETTLEMENT_LAPSE: refusal = end_offer(s, e, acts); break;
+    case SETTLEMENT_LAPSE: refusal = end_offer(s, e, effects); break;
     case SETTLEMENT_KEEP:
-    case SETTLEMENT_FAIL: refusal = end_plan(s, e, acts); break;
+    case SETTLEMENT_FAIL: refusal = end_plan(s, e, effects); break;
     }
     if (refusal == STEP_ACCEPTED) s->last = e->by.at;
     return refusal;

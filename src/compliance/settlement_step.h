@@ -67,4 +67,4 @@ struct settlement_event {
 };
 
 enum step_refusal settlement_step(struct settlement *s, const struct settlement_event *e,
-                                  struct step_acts *acts);
+                                  struct settlement_effects *effects);

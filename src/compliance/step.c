@@ -21,20 +21,3 @@ enum step_refusal step_admit(const struct step_row *row, unsigned state, struct 
     if ((row->from & STEP_BIT(state)) == 0) return STEP_STATE;
     return (row->roles & STEP_BIT(by->role)) == 0 ? STEP_ROLE : STEP_ACCEPTED;
 }
-
-const char *step_act_code(enum step_act act)
-{
-    static const char *const codes[] = {
-#define STEP_ACT(name, code) (code),
-#include "compliance/step_acts.tbl"
-#undef STEP_ACT
-    };
-    assert(act < COUNT_OF(codes));
-    return codes[act];
-}
-
-void step_acts_add(struct step_acts *acts, enum step_act act)
-{
-    assert(acts->n < STEP_ACTS_MAX);
-    acts->of[acts->n++] = act;
-}

@@ -3,6 +3,7 @@
 #pragma once
 #include "base/beijing.h"
 #include "compliance/role.h"
+#include "compliance/step_effects.h"
 
 /* A machine answers with the first refusal that fits: the four general ones in this order, then
  * those of the event, which its header lists. */
@@ -84,18 +85,3 @@ struct step_row {
 /* Checks the time against the last accepted event, then the state, then the role. */
 enum step_refusal step_admit(const struct step_row *row, unsigned state, struct time last,
                              const struct step_actor *by);
-
-enum step_act {
-#define STEP_ACT(name, code) DO_##name,
-#include "compliance/step_acts.tbl"
-#undef STEP_ACT
-};
-const char *step_act_code(enum step_act act);
-
-/* The caller carries these out in order, in the transaction that stores the new state. */
-enum { STEP_ACTS_MAX = 3 };
-struct step_acts {
-    size_t        n;
-    enum step_act of[STEP_ACTS_MAX];
-};
-void step_acts_add(struct step_acts *acts, enum step_act act);

@@ -41,7 +41,7 @@ bool accounts_offer(const struct staff_office *o, const struct staff *s,
     struct account_life        life = s->life;
     const struct account_event trial = {
         .kind = kind, .by = {o->now, bytes_str(o->by->name), o->by->role}, .until = INT64_MAX};
-    return account_step(&house, &life, &trial, &(struct step_acts){0}) == STEP_ACCEPTED;
+    return account_step(&house, &life, &trial, &(struct account_effects){0}) == STEP_ACCEPTED;
 }
 
 bool accounts_offer_together(const struct staff_office *o, const struct staff *s,

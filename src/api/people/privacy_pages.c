@@ -134,7 +134,7 @@ static enum gz_err post_consent_event(void *ctx, struct page_call *call, json_t 
 {
     PRIVACY_CALL(x);
     DEFER(opened_subject_fini) struct opened_subject o = {0};
-    struct step_acts                                 effects = {0};
+    struct consent_effects                           effects = {0};
     TRY(open_subject(&x, call, &o));
     if (json_member_is(x.body, "act", "ask")) return data_request_ask(&x, &o.subject);
     TRY(consent_act(&x, &o.subject, &effects));

@@ -137,8 +137,8 @@ enum gz_err subject_consents_json(const struct privacy_call *x, const struct dat
     return subject_add_requests(x, s, *out);
 }
 
-enum gz_err withdrawal_effects_json(const struct privacy_call *x, const struct step_acts *effects,
-                                    json_t **out)
+enum gz_err withdrawal_effects_json(const struct privacy_call    *x,
+                                    const struct consent_effects *effects, json_t **out)
 {
     static const char *const stops[] = {
         [DO_STOP_ENTERPRISE_INQUIRY] = "银行不能再为这笔贷款查询企业的征信。",

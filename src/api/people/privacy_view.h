@@ -10,8 +10,8 @@ enum gz_err subject_consents_json(const struct privacy_call *x, const struct dat
 /* Sets the member `requests`. */
 enum gz_err subject_add_requests(const struct privacy_call *x, const struct data_subject *s,
                                  json_t *answer);
-enum gz_err withdrawal_effects_json(const struct privacy_call *x, const struct step_acts *effects,
-                                    json_t **out);
+enum gz_err withdrawal_effects_json(const struct privacy_call    *x,
+                                    const struct consent_effects *effects, json_t **out);
 /* A new string. Only the customer, and staff who answer requests, get it unmasked. */
 json_t     *privacy_text_json(const struct privacy_call *x, enum mask mask, struct bytes text);
 

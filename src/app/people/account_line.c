@@ -6,6 +6,8 @@
 #include "host/json_value.h"
 #include "host/totp.h"
 
+static const char *const effect_codes[] = {ACCOUNT_EFFECTS(EFFECT_CODE)};
+
 enum { TO_THE_SECOND = 19 };
 
 enum gz_err totp_line_answer(const json_t *line, json_t **out)
@@ -78,7 +80,8 @@ static json_t *account_until_json(const struct account_life *a)
                         time_encode((struct time){a->locked_until_s, 0}, BEIJING_MINUTES, at));
 }
 
-static json_t *account_life_json(const struct account_life *a, const struct step_acts *acts)
+static json_t *account_life_json(const struct account_life    *a,
+                                 const struct account_effects *effects)
 {
     static const char *const states[] = {NULL,     "asked",  "invited", "active",
                                          "locked", "asleep", "left"};
@@ -87,7 +90,8 @@ static json_t *account_life_json(const struct account_life *a, const struct step
         a->trained_until == 0 ? json_null() : json_of_date_or_null(date_of_days(a->trained_until));
     return json_pack("{ss ss ss so ss? so so}", "state", states[a->state], "role",
                      role_name(a->post.role), "unit", a->post.unit, "until", account_until_json(a),
-                     "asked", requests[a->asked], "trained", trained, "acts", step_acts_json(acts));
+                     "asked", requests[a->asked], "trained", trained, "acts",
+                     step_effects_json(effect_codes, effects->of, effects->n));
 }
 
 enum gz_err account_line_answer(const json_t *line, struct arena *arena, json_t *steps)
@@ -99,7 +103,7 @@ enum gz_err account_line_answer(const json_t *line, struct arena *arena, json_t 
     if (whole.is_wrong) return GZ_MALFORMED;
     for (size_t i = 0; i < json_array_size(events); i++) {
         struct step_reader         r = {json_array_get(events, i), .arena = arena};
-        struct step_acts           acts = {0};
+        struct account_effects     effects = {0};
         const struct account_event e = read_account_event(&r, house.name);
         struct account_life       *fresh = &all[house.n], *a = all;
         *fresh = (struct account_life){0};
@@ -107,9 +111,10 @@ enum gz_err account_line_answer(const json_t *line, struct arena *arena, json_t 
         r.is_wrong |= !account_is_login_name(bytes_str(fresh->name));
         while (strcmp(a->name, fresh->name) != 0) a++;
         const enum step_refusal no =
-            step_reader_is_good(&r) ? account_step(&house, a, &e, &acts) : STEP_FORM;
+            step_reader_is_good(&r) ? account_step(&house, a, &e, &effects) : STEP_FORM;
         if (fresh->state != ACCOUNT_NONE) house.n++;
-        json_t *answer = no == STEP_ACCEPTED ? account_life_json(a, &acts) : step_refusal_json(no);
+        json_t *answer =
+            no == STEP_ACCEPTED ? account_life_json(a, &effects) : step_refusal_json(no);
         if (json_array_append_new(steps, answer) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

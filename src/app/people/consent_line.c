@@ -4,6 +4,8 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 
+static const char *const effect_codes[] = {CONSENT_EFFECTS(EFFECT_CODE)};
+
 static struct consent_items take_consent_items(struct step_reader *r, const char *name)
 {
     const json_t        *list = NULL;
@@ -65,15 +67,15 @@ struct consent_line {
 static json_t *answer_consent_event(struct consent_line *l, struct step_reader *r)
 {
     struct consents           *c = &l->machine;
-    struct step_acts           acts = {0}, effects = {0};
+    struct consent_effects     effects = {0}, stops = {0};
     const struct consent_event e = read_consent_event(r);
     int64_t                    number = e.kind == CONSENT_ANSWER ? step_take_whole(r, "number") : 0;
     if (!step_reader_is_good(r)) return step_refusal_json(STEP_FORM);
     c->request = l->requests[number <= l->requests_n ? number : 0];
-    const enum step_refusal refusal = consent_step(c, &e, &acts);
+    const enum step_refusal refusal = consent_step(c, &e, &effects);
     if (refusal != STEP_ACCEPTED) return step_refusal_json(refusal);
     const char *state = grant_state_keys[c->of[e.agreement].state];
-    if (e.kind == CONSENT_FORESEE) consent_add_effects(c, e.agreement, &effects);
+    if (e.kind == CONSENT_FORESEE) consent_add_stops(c, e.agreement, &stops);
     if (e.kind == CONSENT_ASK) number = ++l->requests_n;
     if (number != 0) {
         l->requests[number] = c->request;
@@ -82,7 +84,8 @@ static json_t *answer_consent_event(struct consent_line *l, struct step_reader *
     json_t *due = e.kind == CONSENT_ASK ? json_of_date_or_null(wish_due(&c->request)) : json_null();
     return json_pack("{ss so so so so}", "state", state, "number",
                      number == 0 ? json_null() : json_integer(number), "due", due, "effects",
-                     step_acts_json(&effects), "acts", step_acts_json(&acts));
+                     step_effects_json(effect_codes, stops.of, stops.n), "acts",
+                     step_effects_json(effect_codes, effects.of, effects.n));
 }
 
 enum gz_err consent_line_answer(const json_t *line, struct arena *arena, json_t *steps)

@@ -2,6 +2,7 @@
 #include "app/people/step_line.h"
 #include "compliance/entry_step.h"
 
+static const char *const effect_codes[] = {ENTRY_EFFECTS(EFFECT_CODE)};
 static const char *const powers[] = {"general", "special", NULL};
 
 static void read_issue(struct step_reader *r, struct entry_event *e)
@@ -68,7 +69,7 @@ static json_t *entry_json(const struct entry_answer *a)
     json_t                  *sees = json_array();
     for (size_t i = 0; i < a->sees_n; i++) json_array_append_new(sees, sight_json(a->sees[i]));
     return json_pack("{ss so so}", "state", states[a->state], "sees", sees, "acts",
-                     step_acts_json(&a->acts));
+                     step_effects_json(effect_codes, a->effects.of, a->effects.n));
 }
 
 enum gz_err entry_line_answer(const json_t *line, struct arena *arena, json_t *steps)

@@ -4,6 +4,7 @@
 #include "compliance/party_step.h"
 #include "host/json_value.h"
 
+static const char *const effect_codes[] = {PARTY_EFFECTS(EFFECT_CODE)};
 static const char *const steps_online[] = {"service", "mediation", "exchange",
                                            "inquiry", "hearing",   NULL};
 static const char *const ways[] = {"on", "off", "asked"}; /* from ONLINE_ON on */
@@ -66,7 +67,7 @@ static json_t *paper_json(const struct party_paper *p)
                         p->is_sent ? " sent" : "", rulings[p->ruling]);
 }
 
-static json_t *defendant_json(const struct defendant *d, const struct step_acts *acts)
+static json_t *defendant_json(const struct defendant *d, const struct party_effects *effects)
 {
     static const char *const states[] = {NULL, "served", "answered", "closed"};
     json_t                  *chosen = json_array(), *papers = json_array();
@@ -80,7 +81,7 @@ static json_t *defendant_json(const struct defendant *d, const struct step_acts 
                      json_of_date_or_null(d->answer_by), "proof_by",
                      json_of_date_or_null(d->proof_by), "ways", chosen, "papers", papers,
                      "forward_by", json_of_date_or_null(party_forward_by(d)), "acts",
-                     step_acts_json(acts));
+                     step_effects_json(effect_codes, effects->of, effects->n));
 }
 
 enum gz_err party_line_answer(const json_t *line, struct arena *arena, json_t *steps)
@@ -90,10 +91,11 @@ enum gz_err party_line_answer(const json_t *line, struct arena *arena, json_t *s
     if (d == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < json_array_size(events); i++) {
         struct step_reader       r = {json_array_get(events, i), .arena = arena};
-        struct step_acts         acts = {0};
+        struct party_effects     effects = {0};
         const struct party_event e = read_party_event(&r);
-        const enum step_refusal no = step_reader_is_good(&r) ? party_step(d, &e, &acts) : STEP_FORM;
-        json_t *answer = no == STEP_ACCEPTED ? defendant_json(d, &acts) : step_refusal_json(no);
+        const enum step_refusal  no =
+            step_reader_is_good(&r) ? party_step(d, &e, &effects) : STEP_FORM;
+        json_t *answer = no == STEP_ACCEPTED ? defendant_json(d, &effects) : step_refusal_json(no);
         if (json_array_append_new(steps, answer) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

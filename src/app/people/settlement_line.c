@@ -2,6 +2,8 @@
 #include "app/people/step_line.h"
 #include "compliance/settlement_step.h"
 
+static const char *const effect_codes[] = {SETTLEMENT_EFFECTS(EFFECT_CODE)};
+
 static void read_plan(struct step_reader *r, struct settlement_event *e)
 {
     const json_t                 *list = NULL;
@@ -32,13 +34,14 @@ static struct settlement_event read_settlement_event(struct step_reader *r)
     return e;
 }
 
-static json_t *settlement_json(const struct settlement *s, const struct step_acts *acts)
+static json_t *settlement_json(const struct settlement *s, const struct settlement_effects *effects)
 {
     static const char *const states[] = {NULL,       "offered", "refused", "agreed",
                                          "changing", "kept",    "broken"};
     json_t *holds = s->holding.number == 0 ? json_null() : json_integer(s->holding.number);
     return json_pack("{ss sI so so}", "state", states[s->state], "number",
-                     (json_int_t)s->newest.number, "holds", holds, "acts", step_acts_json(acts));
+                     (json_int_t)s->newest.number, "holds", holds, "acts",
+                     step_effects_json(effect_codes, effects->of, effects->n));
 }
 
 enum gz_err settlement_line_answer(const json_t *line, struct arena *arena, json_t *steps)
@@ -47,11 +50,12 @@ enum gz_err settlement_line_answer(const json_t *line, struct arena *arena, json
     struct settlement s = {0};
     for (size_t i = 0; i < json_array_size(events); i++) {
         struct step_reader            r = {json_array_get(events, i), .arena = arena};
-        struct step_acts              acts = {0};
+        struct settlement_effects     effects = {0};
         const struct settlement_event e = read_settlement_event(&r);
         const enum step_refusal       no =
-            step_reader_is_good(&r) ? settlement_step(&s, &e, &acts) : STEP_FORM;
-        json_t *answer = no == STEP_ACCEPTED ? settlement_json(&s, &acts) : step_refusal_json(no);
+            step_reader_is_good(&r) ? settlement_step(&s, &e, &effects) : STEP_FORM;
+        json_t *answer =
+            no == STEP_ACCEPTED ? settlement_json(&s, &effects) : step_refusal_json(no);
         if (json_array_append_new(steps, answer) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

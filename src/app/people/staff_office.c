@@ -150,26 +150,37 @@ static enum gz_err add_to_history(const struct staff_office *o, struct staff *s,
     return GZ_OK;
 }
 
-/* The other acts need no work here: duty_holder.h takes duties from whoever has lost access, and
- * staff_notices.h reads what people are told from the stored state. */
+static enum gz_err carry_out_account_effect(struct staff_office *o, struct staff *s,
+                                            enum account_effect effect)
+{
+    switch (effect) {
+    case DO_HAND_CODE: return hand_activation_code(o, s);
+    case DO_END_SESSIONS: return session_end_all(o->db, s->account.id);
+    /* A duty belongs to an account only while duty_suits_account accepts its present post. */
+    case DO_HAND_BACK_TASKS:
+    /* staff_notices_add reads these three from the accounts and their history. */
+    case DO_TELL_ALLOWER_ASKED:
+    case DO_TELL_HOUSE_RESCUED:
+    case DO_TELL_SECURITY_LOCKED: break;
+    }
+    return GZ_OK;
+}
+
 enum gz_err staff_apply(struct staff_office *o, struct staff *s, struct account_event e,
                         struct buf *why)
 {
     const struct account_life before = s->life;
-    struct step_acts          acts = {0};
+    struct account_effects    effects = {0};
     e.by = o->by == NULL ? (struct step_actor){o->now, BYTES_LIT(""), ROLE_TIMER}
                          : (struct step_actor){o->now, bytes_str(o->by->name), o->by->role};
-    const enum step_refusal no = account_step(&o->house, &s->life, &e, &acts);
+    const enum step_refusal no = account_step(&o->house, &s->life, &e, &effects);
     if (no != STEP_ACCEPTED) return refuse(why, GZ_CONFLICT, account_refusal_text(no));
     if (o->by != NULL) audit_note_thing(bytes_str(s->life.name));
     TRY(remember_life(o, &s->life));
     /* A rejected invitation frees its name, so that a corrected one can follow. */
     if (e.kind == ACCOUNT_DENY && before.state == ACCOUNT_ASKED) s->life.state = ACCOUNT_NONE;
     else TRY(follow_life(o->db, s, &before));
-    for (size_t i = 0; i < acts.n; i++) {
-        if (acts.of[i] == DO_END_SESSIONS) TRY(session_end_all(o->db, s->account.id));
-        if (acts.of[i] == DO_HAND_CODE) TRY(hand_activation_code(o, s));
-    }
+    for (size_t i = 0; i < effects.n; i++) TRY(carry_out_account_effect(o, s, effects.of[i]));
     TRY(add_to_history(o, s, &e));
     return staff_put(o->db, s);
 }

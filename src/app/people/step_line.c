@@ -144,10 +144,9 @@ json_t *step_refusal_json(enum step_refusal refusal)
     return json_pack("{ss}", "refused", step_refusal_code(refusal));
 }
 
-json_t *step_acts_json(const struct step_acts *acts)
+json_t *step_effects_json(const char *const *codes, const unsigned *effects, size_t n)
 {
-    json_t *codes = json_array();
-    for (size_t i = 0; i < acts->n; i++)
-        json_array_append_new(codes, json_string(step_act_code(acts->of[i])));
-    return codes;
+    json_t *list = json_array();
+    for (size_t i = 0; i < n; i++) json_array_append_new(list, json_string(codes[effects[i]]));
+    return list;
 }

@@ -39,7 +39,7 @@ unsigned step_take_head(struct step_reader *r, const struct step_row *rows, stru
 
 /* Each returns a new reference, or NULL without memory. */
 json_t *step_refusal_json(enum step_refusal refusal);
-json_t *step_acts_json(const struct step_acts *acts);
+json_t *step_effects_json(const char *const *codes, const unsigned *effects, size_t n);
 
 /* GZ_MALFORMED: a member is wrong. */
 enum gz_err totp_line_answer(const json_t *line, json_t **out);

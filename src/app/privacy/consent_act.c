@@ -193,14 +193,32 @@ static enum gz_err use_showing(void *work, const char *id)
     return e == GZ_MISSING ? refuse(w->x->why, GZ_CONFLICT, "刚才已经办好，请返回查看。") : e;
 }
 
-static enum gz_err record_consent(struct consent_work *w)
+static enum gz_err carry_out_consent_effect(struct consent_work *w, enum consent_effect effect)
+{
+    switch (effect) {
+    case DO_RECORD_GRANT: TRY(add_withdrawals(w)); return add_grant(w);
+    case DO_RECORD_WITHDRAWAL: return add_withdrawals(w);
+    /* Intake finds the withdrawal's record, and refuses these kinds (check_consent.h). */
+    case DO_STOP_ENTERPRISE_INQUIRY:
+    case DO_STOP_PERSONAL_INQUIRY:
+    case DO_STOP_RECOGNITION:
+    case DO_STOP_IDENTITY_CHECK:
+    /* Only a request has these, and data_request.c handles it. */
+    case DO_TELL_PROTECTION_ASKED:
+    case DO_TELL_CUSTOMER_ANSWERED:
+    case DO_MARK_CREDIT:
+    case DO_UNMARK_CREDIT: break;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err record_consent(struct consent_work *w, const struct consent_effects *effects)
 {
     const struct privacy_call   *x = w->x;
     const struct record_entering entering = {x->bank, x->db, x->who, NULL, x->now};
     char                         id[ENTRY_ID_SIZE + 1];
     w->fields = json_array();
-    TRY(add_withdrawals(w));
-    if (w->event.kind == CONSENT_GIVE) TRY(add_grant(w));
+    for (size_t i = 0; i < effects->n; i++) TRY(carry_out_consent_effect(w, effects->of[i]));
     assert(w->records != NULL);
     w->records->files[0] = x->is_on_phone ? buf_bytes(&w->paper) : x->scan;
     w->records->along = use_showing;
@@ -247,18 +265,18 @@ static bool is_unchanged_renewal(const struct consent_work *w)
 }
 
 enum gz_err consent_act(const struct privacy_call *x, const struct data_subject *s,
-                        struct step_acts *effects)
+                        struct consent_effects *stops)
 {
     DEFER(consent_work_fini) struct consent_work w = {x, s, .form.body = x->body};
     struct consents                              machine = {0};
-    struct step_acts                             acts = {0};
+    struct consent_effects                       effects = {0};
     TRY(read_consent_body(&w));
     TRY(read_consent_machine(&w, &machine));
-    const enum step_refusal refusal = consent_step(&machine, &w.event, &acts);
+    const enum step_refusal refusal = consent_step(&machine, &w.event, &effects);
     if (refusal != STEP_ACCEPTED) return explain_consent_refusal(&w, refusal);
     if (is_unchanged_renewal(&w)) return GZ_OK;
-    if (acts.n > 0) return record_consent(&w);
-    if (w.showing.is_of_effects) consent_add_effects(&machine, w.event.agreement, effects);
+    if (effects.n > 0) return record_consent(&w, &effects);
+    if (w.showing.is_of_effects) consent_add_stops(&machine, w.event.agreement, stops);
     else
         (void)snprintf(w.showing.version, sizeof w.showing.version, "%s",
                        json_member_str(x->body, "version"));

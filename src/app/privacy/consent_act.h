@@ -2,7 +2,7 @@
 #pragma once
 #include "app/privacy/data_subject.h"
 
-/* Carries out the body's `act`: show, give, foresee or withdraw. After foresee, *effects has what a
+/* Carries out the body's `act`: show, give, foresee or withdraw. After foresee, *stops has what a
  * withdrawal would stop. The caller has new records published. */
 enum gz_err consent_act(const struct privacy_call *x, const struct data_subject *s,
-                        struct step_acts *effects);
+                        struct consent_effects *stops);

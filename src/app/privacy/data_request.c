@@ -82,28 +82,67 @@ enum gz_err data_requests_each(const struct privacy_call *x, enum data_request_f
     return GZ_OK;
 }
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- storing ---------------------------------------------------------------------------------- */
+
+static enum gz_err add_request_duty(const struct privacy_call *x, const struct data_request *r)
+{
+    char                  key[TEXT_U64_SIZE];
+    const struct work_due due = {.list = BYTES_LIT(DATA_REQUEST_LIST),
+                                 .key = bytes_str(text_of_u64((uint64_t)r->row.id, key)),
+                                 .what = BYTES_LIT("答复个人信息请求"),
+                                 .loan_id = r->row.loan_id,
+                                 .roles = permission_of(ACT_CONSENT_ANSWER)->roles,
+                                 .at = beijing_midnight(wish_due(&r->standing))};
+    return work_due_put(x->db, &due);
+}
+
+static enum gz_err announce_answer(const struct privacy_call *x, const struct data_request *r)
+{
+    char key[TEXT_U64_SIZE], link[CUSTOMER_MESSAGE_TEXT_SIZE];
+    TRY(work_due_remove(x->db, BYTES_LIT(DATA_REQUEST_LIST),
+                        bytes_str(text_of_u64((uint64_t)r->row.id, key))));
+    (void)snprintf(link, sizeof link, "/phone/data/%s", r->loan);
+    return customer_message_add(x->db, r->row.person, MESSAGE_REQUEST_ANSWERED, link, r->number,
+                                x->now);
+}
+
+static enum gz_err carry_out_request_effect(const struct privacy_call *x,
+                                            const struct data_request *r,
+                                            enum consent_effect        effect)
+{
+    switch (effect) {
+    case DO_TELL_PROTECTION_ASKED: return add_request_duty(x, r);
+    case DO_TELL_CUSTOMER_ANSWERED: return announce_answer(x, r);
+    /* Staff do both by hand in the credit bureau's system, as add_open_request tells them. */
+    case DO_MARK_CREDIT:
+    case DO_UNMARK_CREDIT:
+    /* Only a consent has these, and consent_act.c handles it. */
+    case DO_RECORD_GRANT:
+    case DO_RECORD_WITHDRAWAL:
+    case DO_STOP_ENTERPRISE_INQUIRY:
+    case DO_STOP_PERSONAL_INQUIRY:
+    case DO_STOP_RECOGNITION:
+    case DO_STOP_IDENTITY_CHECK: break;
+    }
+    return GZ_OK;
+}
 
 /* Inside the key gate and a transaction. */
-static enum gz_err store_data_request(const struct privacy_call *x, struct data_request_row row,
-                                      const json_t *texts)
+static enum gz_err store_data_request(const struct privacy_call *x, struct data_request r,
+                                      const struct consent_effects *effects)
 {
     DEFER(wiped_buf_fini) struct buf text = {0}, sealed = {0};
-    TRY(json_add_text(texts, &text));
-    TRY(loan_text_seal(x->bank, x->db, row.loan_id, REQUEST_SEALED_AS, buf_bytes(&text), &sealed));
-    row.sealed = buf_bytes(&sealed);
-    const bool is_new = row.id == 0;
-    TRY(is_new ? data_request_row_add(x->db, &row) : data_request_row_answer(x->db, &row));
-    char                       key[TEXT_U64_SIZE];
-    const struct wish_standing asked = {WISH_OPEN, row.what, date_in_beijing(x->now)};
-    const struct work_due      due = {.list = BYTES_LIT(DATA_REQUEST_LIST),
-                                      .key = bytes_str(text_of_u64((uint64_t)row.id, key)),
-                                      .what = BYTES_LIT("答复个人信息请求"),
-                                      .loan_id = row.loan_id,
-                                      .roles = permission_of(ACT_CONSENT_ANSWER)->roles,
-                                      .at = beijing_midnight(wish_due(&asked))};
-    return is_new ? work_due_put(x->db, &due) : work_due_remove(x->db, due.list, due.key);
+    TRY(json_add_text(r.texts, &text));
+    TRY(loan_text_seal(x->bank, x->db, r.row.loan_id, REQUEST_SEALED_AS, buf_bytes(&text),
+                       &sealed));
+    r.row.sealed = buf_bytes(&sealed);
+    TRY(r.row.id == 0 ? data_request_row_add(x->db, &r.row)
+                      : data_request_row_answer(x->db, &r.row));
+    for (size_t i = 0; i < effects->n; i++) TRY(carry_out_request_effect(x, &r, effects->of[i]));
+    return GZ_OK;
 }
+
+/* --- asking ----------------------------------------------------------------------------------- */
 
 enum gz_err data_request_ask(const struct privacy_call *x, const struct data_subject *s)
 {
@@ -119,6 +158,11 @@ enum gz_err data_request_ask(const struct privacy_call *x, const struct data_sub
                                    .what = chosen_index(&form, "what", data_wish_choices),
                                    .asked_s = x->now.s};
     memcpy(row.person, s->person, PERSON_HASH_SIZE);
+    const struct consent_event ask = {CONSENT_ASK, privacy_actor(x), .what = row.what};
+    struct consents            machine = {0};
+    struct consent_effects     effects = {0};
+    if (consent_step(&machine, &ask, &effects) != STEP_ACCEPTED)
+        return refuse(x->why, GZ_DENIED, PERMISSION_REFUSAL);
     DEFER(json_unref)
     json_t *texts = json_pack("{ss ss ss}", "loan", s->loan->matter, "text",
                               json_member_str(form.values, "text"), "entered_by",
@@ -127,7 +171,8 @@ enum gz_err data_request_ask(const struct privacy_call *x, const struct data_sub
     json_member_set(texts, "contract_no", data_subject_contract_no(s));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
     DB_BEGIN(x->db);
-    const enum gz_err e = store_data_request(x, row, texts);
+    const struct data_request r = {.row = row, .texts = texts, .standing = machine.request};
+    const enum gz_err         e = store_data_request(x, r, &effects);
     if (e == GZ_CONFLICT) return refuse(x->why, e, "同一类请求正在办理，请等答复以后再提。");
     TRY(e);
     return db_commit(x->db);
@@ -156,20 +201,16 @@ void data_request_ask_answer(struct form *form, enum data_wish what)
 struct request_answering {
     const struct privacy_call *x;
     struct data_request        request; /* Its texts are borrowed. */
+    struct consent_effects     effects;
 };
 
 static enum gz_err store_request_answer(void *answering, const char *record)
 {
     const struct request_answering *a = answering;
     const struct data_request      *r = &a->request;
-    char                            link[CUSTOMER_MESSAGE_TEXT_SIZE];
     json_member_set(r->texts, "record", bytes_str(record));
-    const enum gz_err e = store_data_request(a->x, r->row, r->texts);
-    if (e == GZ_CONFLICT) return refuse(a->x->why, e, "该请求已答复：请刷新页面");
-    TRY(e);
-    (void)snprintf(link, sizeof link, "/phone/data/%s", r->loan);
-    return customer_message_add(a->x->db, r->row.person, MESSAGE_REQUEST_ANSWERED, link, r->number,
-                                a->x->now);
+    const enum gz_err e = store_data_request(a->x, *r, &a->effects);
+    return e == GZ_CONFLICT ? refuse(a->x->why, e, "该请求已答复：请刷新页面") : e;
 }
 
 static enum gz_err answer_with_correction(struct request_answering *a, const json_t *values)
@@ -228,8 +269,7 @@ static enum gz_err answer_data_request(void *answering, const struct data_reques
     const struct consent_event e = {CONSENT_ANSWER, privacy_actor(x),
                                     .outcome = chosen_index(&form, "outcome", wish_outcome_choices),
                                     .has_ground = true};
-    if (consent_step(&(struct consents){.request = r->standing}, &e, &(struct step_acts){0}) !=
-        STEP_ACCEPTED)
+    if (consent_step(&(struct consents){.request = r->standing}, &e, &a->effects) != STEP_ACCEPTED)
         return refuse(x->why, GZ_CONFLICT, "该请求已答复：请刷新页面");
     a->request.row.outcome = e.outcome;
     a->request.row.answered_s = x->now.s;

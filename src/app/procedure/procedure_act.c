@@ -55,8 +55,8 @@ struct procedure_turn {
     struct intake_value         *attachment; /* NULL: there is none */
     struct procedure_file        file;
     struct procedure_event       e;
-    struct procedure_acts        acts;
-    size_t                       own_cases; /* open ones of the customer who begins another */
+    bool   opens_compensation, closes_intake; /* procedure_act does both after the turn. */
+    size_t own_cases;                         /* open ones of the customer who begins another */
 };
 
 static void procedure_turn_fini(struct procedure_turn *t)
@@ -155,35 +155,46 @@ static enum gz_err check_turn(struct procedure_turn *t)
                           : refuse(t->why, GZ_BUSY, NEW_BUSINESS_STOPPED "：恢复后才能转出");
 }
 
-static bool turn_asks_for(const struct procedure_turn *t, enum procedure_verb verb)
-{
-    for (size_t i = 0; i < t->acts.n; i++)
-        if (t->acts.of[i].verb == verb) return true;
-    return false;
-}
-
-/* Staff are told by the case's deadline on the to-do page. */
-static enum gz_err tell_customers_of_turn(const struct procedure_turn *t)
+/* Sends a message about the case to one customer, or to all if person is NULL. */
+static enum gz_err tell_of_turn(const struct procedure_turn *t, const uint8_t *person,
+                                const char *page)
 {
     static const enum customer_message_kind kinds[] = {MESSAGE_GRIEVANCE, MESSAGE_COMPENSATION,
                                                        MESSAGE_INCIDENT, MESSAGE_SERVICE_ENDS};
     const struct procedure_row             *row = &t->file.row;
-    uint8_t                                 person[PERSON_HASH_SIZE];
     char link[CUSTOMER_MESSAGE_TEXT_SIZE], once[CUSTOMER_MESSAGE_TEXT_SIZE];
-    (void)snprintf(link, sizeof link, "/phone/%s", procedure_tables[row->kind].list);
+    (void)snprintf(link, sizeof link, "/phone/%s", page);
     (void)snprintf(once, sizeof once, "%s/%zu", row->number, json_array_size(t->file.events));
-    if (turn_asks_for(t, THEN_TELL_CUSTOMERS))
+    if (person == NULL)
         return customer_message_add_for_all(t->u->db, kinds[row->kind], link, once, t->e.by.at);
-    if (row->kind == PROCEDURE_INCIDENT && t->e.kind == INCIDENT_WARN) {
-        if (person_of_hex(json_member_str(t->event, "person"), person) == NULL)
-            return customer_message_add_for_all(t->u->db, MESSAGE_INCIDENT, "/phone/exit", once,
-                                                t->e.by.at);
-        return customer_message_add(t->u->db, person, MESSAGE_INCIDENT, "/phone/exit", once,
-                                    t->e.by.at);
-    }
-    if (!turn_asks_for(t, THEN_TELL_CUSTOMER) || person_of_hex(row->person, person) == NULL)
-        return GZ_OK;
     return customer_message_add(t->u->db, person, kinds[row->kind], link, once, t->e.by.at);
+}
+
+static enum gz_err carry_out_procedure_act(struct procedure_turn *t, struct procedure_act act)
+{
+    const char *page = procedure_tables[t->file.row.kind].list;
+    uint8_t     person[PERSON_HASH_SIZE];
+    switch (act.verb) {
+    case THEN_TELL_CUSTOMER: /* A case that staff have entered may name no customer. */
+        if (person_of_hex(t->file.row.person, person) == NULL) break;
+        return tell_of_turn(t, person, page);
+    case THEN_TELL_CUSTOMERS: return tell_of_turn(t, NULL, page);
+    case THEN_OPEN_COMPENSATION: t->opens_compensation = true; break;
+    case THEN_CLOSE_INTAKE: t->closes_intake = true; break;
+    /* procedure_file_put_due has put the case on the to-do page of the role that acts next. */
+    case THEN_TELL:
+    /* People do these, and the case's page tells them to (procedure_facts.c). */
+    case THEN_TELL_AFFECTED:
+    case THEN_REPORT:
+    case THEN_CALL:
+    case THEN_CLOSE_LOG:
+    /* The case's row has stopped_s, which new_business_stopped_since reads. */
+    case THEN_STOP:
+    case THEN_RESUME:
+    case THEN_COUNT:                 /* procedure_figures.c counts from the stored steps. */
+    case THEN_PUBLISH_REPORT: break; /* The step's record is published like any other. */
+    }
+    return GZ_OK;
 }
 
 /* A phone that has lost the response sends the same addition again. */
@@ -233,11 +244,14 @@ static enum gz_err take_turn(struct procedure_turn *t)
     TRY(admit_turn(t));
     TRY(find_repeated_addition(t, &is_repeat));
     if (is_repeat) return GZ_OK;
-    const int64_t fund_before = f->machine.compensation.fund_fen;
-    t->acts = procedure_apply(&f->machine, &t->e);
+    const int64_t               fund_before = f->machine.compensation.fund_fen;
+    const struct procedure_acts acts = procedure_apply(&f->machine, &t->e);
     f->row.fund_fen += f->machine.compensation.fund_fen - fund_before;
     TRY(procedure_file_append(t->u->bank, t->u->db, f, t->event, t->attachment));
-    return tell_customers_of_turn(t);
+    for (size_t i = 0; i < acts.n; i++) TRY(carry_out_procedure_act(t, acts.of[i]));
+    if (f->row.kind != PROCEDURE_INCIDENT || t->e.kind != INCIDENT_WARN) return GZ_OK;
+    uint8_t person[PERSON_HASH_SIZE];
+    return tell_of_turn(t, person_of_hex(json_member_str(t->event, "person"), person), "exit");
 }
 
 static enum gz_err open_compensation_for(const struct procedure_turn *g)
@@ -314,9 +328,9 @@ enum gz_err procedure_act(const struct procedure_user *u, struct procedure_reque
     DB_BEGIN(u->db);
     TRY(take_turn(&t));
     audit_note_thing(bytes_str(t.file.row.number));
-    if (turn_asks_for(&t, THEN_OPEN_COMPENSATION)) TRY(open_compensation_for(&t));
+    if (t.opens_compensation) TRY(open_compensation_for(&t));
     TRY(staged_files_commit(&staged, u->db));
-    if (turn_asks_for(&t, THEN_CLOSE_INTAKE)) intake_close_for_good();
+    if (t.closes_intake) intake_close_for_good();
     r->row = t.file.row;
     return GZ_OK;
 }

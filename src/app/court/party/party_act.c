@@ -38,6 +38,7 @@ struct party_action {
     const struct party_agent *agent;
     struct court_filer        parties;
     struct staged_files       staged;
+    struct party_effects      effects;
     struct new_paper          fresh;
     struct forwarded_files    forwarded;
     int64_t                   number;    /* of the new paper */
@@ -138,7 +139,7 @@ static enum gz_err try_event(struct party_action *a)
     if (!a->is_repeat && a->typed.content != NULL) TRY(check_new_paper(a));
     const struct party_event *e = &a->typed.event;
     const enum online_way    *way = &a->defendant->step.ways[e->step], way_before = *way;
-    if (!a->is_repeat) TRY(party_event_apply(&a->defendant->step, e, a->why));
+    if (!a->is_repeat) TRY(party_event_apply(&a->defendant->step, e, &a->effects, a->why));
     if (e->kind == PARTY_AGREE || e->kind == PARTY_DECLINE) a->is_repeat = *way == way_before;
     if (a->typed.content != NULL) a->number = a->defendant->step.last_number;
     return GZ_OK;
@@ -226,18 +227,6 @@ static enum gz_err prepare_forwarding(struct party_action *a)
                                &a->staged, &a->forwarded);
 }
 
-/* Queues the records of the receipt and of an exhibit for the chain. */
-static enum gz_err record_new_paper(const struct party_action *a)
-{
-    const struct court_desk *d = a->desk;
-    const struct new_paper  *n = &a->fresh;
-    TRY(court_receipt_record(d->court, d->db, &a->of.suit, n->paper.receipt_id, n->receipt));
-    if (a->typed.event.kind != PARTY_HAND_IN) return GZ_OK;
-    return party_exhibit_record(
-        d->court, d->db, &a->of.suit,
-        &(struct party_exhibit){n->paper.exhibit_id, n->exhibit, n->paper.received_at});
-}
-
 static enum gz_err add_new_paper(const struct party_action *a)
 {
     const struct court_desk *d = a->desk;
@@ -248,7 +237,7 @@ static enum gz_err add_new_paper(const struct party_action *a)
     p.by = p.is_on_paper ? d->who.person : a->agent != NULL ? a->agent->name : a->defendant->name;
     TRY(court_file_give(d->court, d->db, &a->parties, &a->fresh.file, &p.file));
     TRY(upload_keep(d->db, p.file.id, a->of.suit.id));
-    TRY(record_new_paper(a));
+    TRY(court_receipt_record(d->court, d->db, &a->of.suit, p.receipt_id, a->fresh.receipt));
     DEFER(json_unref)
     json_t *stored = json_pack(
         "{s:O, s:b, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
@@ -260,23 +249,48 @@ static enum gz_err add_new_paper(const struct party_action *a)
     return party_case_put_paper(&a->of, a->order->place, &p, 0);
 }
 
-/* Stores what the event has done to an earlier paper: removed, forwarded or decided it. */
-static enum gz_err update_paper(struct party_action *a, struct submitted_paper *p)
+static enum gz_err record_exhibit(const struct party_action *a)
+{
+    const struct new_paper *n = &a->fresh;
+    return party_exhibit_record(
+        a->desk->court, a->desk->db, &a->of.suit,
+        &(struct party_exhibit){n->paper.exhibit_id, n->exhibit, n->paper.received_at});
+}
+
+/* Marks the paper as removed if the event has taken it back or replaced it. */
+static enum gz_err store_removal(const struct party_action *a, const struct submitted_paper *p)
 {
     const struct defendant *step = &a->defendant->step;
-    size_t                  i = 0;
-    while (i < step->papers_n && step->papers[i].number != p->step.number) i++;
-    if (i == step->papers_n)
-        return party_case_put_paper(&a->of, a->order->place, p, time_to_ms(a->desk->now));
-    if (p->step.number != a->typed.event.paper) return GZ_OK;
-    p->step = step->papers[i];
-    if (a->typed.event.kind == PARTY_FORWARD) {
-        p->sent_at = a->desk->now;
-        TRY(shared_paper_mark(&a->of, p, json_object_get(a->order->body, "is_shared"), a->why));
-        TRY(party_forward(&a->of, a->order->place, p, &a->forwarded));
-    } else if (json_object_set(p->stored, "reason",
-                               a->typed.reason != NULL ? a->typed.reason : json_null()) != 0)
-        return GZ_MEMORY;
+    for (size_t i = 0; i < step->papers_n; i++)
+        if (step->papers[i].number == p->step.number) return GZ_OK;
+    return party_case_put_paper(&a->of, a->order->place, p, time_to_ms(a->desk->now));
+}
+
+/* Returns the paper that the event has forwarded or decided, with its new marks. Such an event
+ * removes no paper, so both lists have the same order. */
+static struct submitted_paper *update_named_paper(struct party_action *a)
+{
+    struct case_defendant *d = a->defendant;
+    size_t                 i = 0;
+    while (d->papers[i].step.number != a->typed.event.paper) i++;
+    d->papers[i].step = d->step.papers[i];
+    return &d->papers[i];
+}
+
+static enum gz_err send_to_plaintiff(struct party_action *a)
+{
+    struct submitted_paper *p = update_named_paper(a);
+    p->sent_at = a->desk->now;
+    TRY(shared_paper_mark(&a->of, p, json_object_get(a->order->body, "is_shared"), a->why));
+    TRY(party_forward(&a->of, a->order->place, p, &a->forwarded));
+    return party_case_put_paper(&a->of, a->order->place, p, 0);
+}
+
+static enum gz_err store_ruling(struct party_action *a)
+{
+    struct submitted_paper *p = update_named_paper(a);
+    json_t                 *reason = a->typed.reason != NULL ? a->typed.reason : json_null();
+    if (json_object_set(p->stored, "reason", reason) != 0) return GZ_MEMORY;
     return party_case_put_paper(&a->of, a->order->place, p, 0);
 }
 
@@ -286,6 +300,35 @@ static enum gz_err store_extension(struct party_action *a)
     const struct party_key    key = {a->of.suit.id, a->order->place};
     return e->is_of_proof ? party_state_extend_proof(a->desk->db, key, e->day)
                           : party_enter_extension(&a->of, key.place, e->day);
+}
+
+/* The court tells a defendant through his page (party_suit.c), which shows what is stored here. */
+static enum gz_err carry_out_party_effect(struct party_action *a, enum party_effect effect)
+{
+    switch (effect) {
+    case DO_RECEIPT_PARTY: return add_new_paper(a);
+    case DO_FIX_PARTY_EXHIBIT: return record_exhibit(a);
+    case DO_SEND_PLAINTIFF_ANSWER:
+    case DO_SEND_PLAINTIFF_CHALLENGE:
+    case DO_SEND_PLAINTIFF_DISPUTE:
+    case DO_SEND_PLAINTIFF_EVIDENCE:
+    case DO_SEND_PLAINTIFF_OFFER:
+    case DO_SEND_PLAINTIFF_REQUEST: return send_to_plaintiff(a);
+    case DO_TELL_PARTY_DAY: return store_extension(a);
+    case DO_TELL_PARTY_DECIDED: return store_ruling(a);
+    /* Service is a docket entry and never comes here. His page shows the suit from that day. */
+    case DO_TELL_PARTY_SERVED:
+    /* His page shows each step that has begun, with its way. */
+    case DO_INVITE_PARTY:
+    case DO_SUMMON_PARTY:
+    /* party_work.c finds these in the stored state, and listed_work.c lists them for staff. */
+    case DO_TELL_CLERK_SERVICE:
+    case DO_TELL_JUDGE_WAY:
+    case DO_TELL_JUDGE_JURISDICTION:
+    case DO_TELL_JUDGE_MEDIATION:
+    case DO_TELL_JUDGE_REQUEST: break;
+    }
+    return GZ_OK;
 }
 
 static enum gz_err commit_event(struct party_action *a)
@@ -300,10 +343,9 @@ static enum gz_err commit_event(struct party_action *a)
     (void)snprintf(act, sizeof act, "%s%s%s", party_rows[e->kind].name, has_step ? " " : "",
                    has_step ? online_step_name(e->step) : "");
     TRY(party_case_note(&a->of, a->defendant, act));
-    if (e->kind == PARTY_EXTEND) TRY(store_extension(a));
     for (size_t i = 0; i < a->defendant->papers_n; i++)
-        TRY(update_paper(a, &a->defendant->papers[i]));
-    if (a->typed.content != NULL) TRY(add_new_paper(a));
+        TRY(store_removal(a, &a->defendant->papers[i]));
+    for (size_t i = 0; i < a->effects.n; i++) TRY(carry_out_party_effect(a, a->effects.of[i]));
     /* The suit's new place tells the lists (desk_row.h) to ask about his domicile. */
     if (submitted_paper_is_from_outside(&a->typed.paper)) TRY(filing_row_set(db, &a->of.suit));
     return staged_files_commit(&a->staged, db);

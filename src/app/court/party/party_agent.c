@@ -51,9 +51,20 @@ struct entry_agent party_agent_entry(const struct party_agent *a)
                                 .appointed_by = bytes_str(a->appointed_by)};
 }
 
+static enum gz_err carry_out_agent_effects(const struct entry_effects *effects)
+{
+    for (size_t i = 0; i < effects->n; i++) {
+        switch (effects->of[i]) {
+        case DO_END_AGENT_SESSIONS: /* party_visit_open gives him no seat at his next request. */
+        case DO_HAND_ACCESS_CODE: break; /* That is party_code_hand_out, and no agent's event. */
+        }
+    }
+    return GZ_OK;
+}
+
 /* Each defendant is a matter of his own here, so that one lawyer can act for several. */
-static enum gz_err check_agent_event(const struct party_case *c, const struct case_defendant *d,
-                                     struct entry_event e, struct buf *why)
+static enum gz_err run_agent_event(const struct party_case *c, const struct case_defendant *d,
+                                   struct entry_event e, struct buf *why)
 {
     const struct entry_party principal = {.number = bytes_str(d->number)};
     struct entry_agent       agents[PARTY_AGENTS_MAX + 1];
@@ -64,7 +75,7 @@ static enum gz_err check_agent_event(const struct party_case *c, const struct ca
     e.by = party_actor_of(&c->desk);
     e.principal = principal.number;
     switch (entry_step(&house, &e, &answer)) {
-    case STEP_ACCEPTED: return GZ_OK;
+    case STEP_ACCEPTED: return carry_out_agent_effects(&answer.effects);
     case STEP_PAST: return refuse(why, GZ_MALFORMED, "“委托期限”早于今日：请核对");
     case STEP_SAME_PERSON: return refuse(why, GZ_DENIED, "该委托由您登记，须由另一名立案人员审核");
     case STEP_STATE:
@@ -102,7 +113,7 @@ static enum gz_err appoint_party_agent(const struct party_case *c, const struct 
     TRY(form_read(&form, fields, why));
     struct entry_event e = {ENTRY_APPOINT, .number = json_member_bytes(form.values, "number")};
     TRY(date_decode(json_member_bytes(form.values, "until"), &e.until));
-    TRY(check_agent_event(c, d, e, why));
+    TRY(run_agent_event(c, d, e, why));
     if (c->suit.state != COURT_ACCEPTED)
         return refuse(why, GZ_CONFLICT, "本案已终结，不能再委托代理人");
     if (strcasecmp(json_member_str(form.values, "number"), d->number) == 0)
@@ -117,7 +128,6 @@ static enum gz_err appoint_party_agent(const struct party_case *c, const struct 
                            buf_bytes(&sealed));
 }
 
-/* A revoked agent loses his seat with his next request (party_visit_open). */
 static enum gz_err allow_or_revoke(const struct party_case *c, const struct case_defendant *d,
                                    const json_t *body, struct buf *why)
 {
@@ -128,7 +138,7 @@ static enum gz_err allow_or_revoke(const struct party_case *c, const struct case
     if (a == NULL) return refuse(why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
     const struct entry_event e = {allows ? ENTRY_ALLOW : ENTRY_REVOKE,
                                   .number = bytes_str(a->number)};
-    TRY(check_agent_event(c, d, e, why));
+    TRY(run_agent_event(c, d, e, why));
     return (allows ? party_agent_allow : party_agent_revoke)(c->desk.db, a->id,
                                                              time_to_ms(c->desk.now));
 }

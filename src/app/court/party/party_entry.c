@@ -125,6 +125,7 @@ static enum step_refusal take_seat(struct party_visit *v, const struct case_defe
                                       .agents_n = d->agents_n};
     for (size_t i = 0; i < d->agents_n; i++) agents[i] = party_agent_entry(&d->agents[i]);
     const enum step_refusal refusal = entry_step(&house, &e, &answer);
+    assert(answer.effects.n == 0);
     if (refusal == STEP_ACCEPTED)
         v->seats[v->seats_n++] = (struct party_seat){
             d, sees[0].agent == NULL ? NULL : &d->agents[sees[0].agent - agents]};

@@ -130,10 +130,11 @@ static const char *refusal_sentence(enum step_refusal refusal, const struct defe
     }
 }
 
-enum gz_err party_event_apply(struct defendant *d, const struct party_event *e, struct buf *why)
+enum gz_err party_event_apply(struct defendant *d, const struct party_event *e,
+                              struct party_effects *effects, struct buf *why)
 {
-    struct step_acts        acts = {0};
-    const enum step_refusal refusal = party_step(d, e, &acts);
+    *effects = (struct party_effects){0};
+    const enum step_refusal refusal = party_step(d, e, effects);
     if (refusal == STEP_ACCEPTED) return GZ_OK;
     return refuse(why, refusal == STEP_UNKNOWN ? GZ_MISSING : GZ_CONFLICT,
                   refusal_sentence(refusal, d, e));

@@ -15,4 +15,5 @@ enum gz_err party_event_read(const struct court_desk *d, const json_t *body,
 void        typed_party_event_fini(struct typed_party_event *t); /* for DEFER */
 
 /* Runs party_step. A refusal has its sentence in *why. */
-enum gz_err party_event_apply(struct defendant *d, const struct party_event *e, struct buf *why);
+enum gz_err party_event_apply(struct defendant *d, const struct party_event *e,
+                              struct party_effects *effects, struct buf *why);

@@ -40,7 +40,7 @@ enum step_refusal settlement_try(const struct loan_settlement *s, const struct a
     struct settlement             copy = s->machine;
     const struct settlement_event e = {kind, settlement_actor(who, copy.last),
                                        .number = copy.newest.number};
-    return settlement_step(&copy, &e, &(struct step_acts){0});
+    return settlement_step(&copy, &e, &(struct settlement_effects){0});
 }
 
 /* --- the sealed text: sums are fen, days count from 1970, and times are seconds ----------------

@@ -21,7 +21,6 @@ struct settling {
     const struct settlement_request *request;
     struct checked_settlement       *checked;
     bool                             is_customer;
-    struct step_acts                 acts;
     struct account                   approver;
     struct buf                      *why;
 };
@@ -63,7 +62,7 @@ static enum gz_err make_move(struct settling *x, struct settlement_event e, stru
     e.number = c->s.machine.newest.number;
     e.suit = c->suit;
     if (x->is_customer) c->s.customer = move.by;
-    return explain_refusal(x, settlement_apply(c, &e, move, &x->acts));
+    return explain_refusal(x, settlement_apply(c, &e, move));
 }
 
 /* A borrower's account is named by a hash of the identity number, which the log must not keep. */
@@ -135,19 +134,12 @@ static enum gz_err note_settlement(struct settling *x)
 
 /* --- agreeing --------------------------------------------------------------------------------- */
 
-static bool is_called_for(const struct settling *x, enum step_act act)
-{
-    for (size_t i = 0; i < x->acts.n; i++)
-        if (x->acts.of[i] == act) return true;
-    return false;
-}
-
 static enum gz_err store_agreement(void *ctx, const char *record)
 {
     struct settling           *x = ctx;
     struct checked_settlement *c = x->checked;
     (void)record;
-    if (is_called_for(x, DO_DROP_SUIT)) {
+    if (c->must_drop_suit) {
         const enum gz_err e = suit_drop_unsent(c->l, &x->approver, c->s.suit, "双方已达成和解");
         TRY(e == GZ_CONFLICT ? explain_refusal(x, STEP_IN_FLIGHT) : e);
     }
@@ -198,17 +190,10 @@ static enum gz_err record_agreement(struct settling *x)
 static enum gz_err agree_settlement(struct settling *x)
 {
     struct checked_settlement *c = x->checked;
-    struct loan_settlement    *s = &c->s;
     TRY(make_move(x, (struct settlement_event){.kind = SETTLEMENT_AGREE}, BYTES_LIT("")));
     if (c->debt.is_sold) return refuse(x->why, GZ_CONFLICT, settlement_obstacle(c, x->is_customer));
-    if (!x->is_customer) s->approver = x->request->who->id;
-    if (!is_called_for(x, DO_RECORD_SETTLEMENT)) return settlement_store(c, audited_name(x));
-    s->agreed = s->machine.holding;
-    s->agreed_on = c->today;
-    s->agreed_paid_before = s->newest_paid_before;
-    s->paid = money_of_fen(0);
-    s->was_mediated = c->debt.basis == DEBT_SETTLEMENT;
-    return record_agreement(x);
+    if (!x->is_customer) c->s.approver = x->request->who->id;
+    return c->must_record ? record_agreement(x) : settlement_store(c, audited_name(x));
 }
 
 /* Every act names the offer that the person has seen, so that none replaces an unread one. */

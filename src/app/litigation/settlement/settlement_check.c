@@ -95,23 +95,55 @@ static enum gz_err find_settled_suit(struct checked_settlement *c, const struct 
 
 /* --- events ----------------------------------------------------------------------------------- */
 
-enum step_refusal settlement_apply(struct checked_settlement *c, const struct settlement_event *e,
-                                   struct settlement_move move, struct step_acts *acts)
+static void begin_agreed_plan(struct checked_settlement *c)
 {
     struct loan_settlement *s = &c->s;
-    const enum step_refusal refusal = settlement_step(&s->machine, e, acts);
+    s->agreed = s->machine.holding;
+    s->agreed_on = c->today;
+    s->agreed_paid_before = s->newest_paid_before;
+    s->paid = money_of_fen(0);
+    s->was_mediated = c->debt.basis == DEBT_SETTLEMENT;
+    s->has_news = false;
+    c->must_record = true;
+}
+
+/* settlement_duties.c lists has_news for the officer, until he notes it or makes a new offer. */
+static void carry_out_settlement_effect(struct checked_settlement *c, enum settlement_effect effect)
+{
+    switch (effect) {
+    case DO_RECORD_SETTLEMENT: begin_agreed_plan(c); break;
+    case DO_DROP_SUIT: c->must_drop_suit = true; break;
+    case DO_TELL_OFFICER_REFUSED:
+    case DO_TELL_OFFICER_LAPSED:
+    case DO_TELL_OFFICER_BROKEN: c->s.has_news = true; break;
+    /* remind_customers.c sends the borrower a message about the stored offer. */
+    case DO_TELL_CUSTOMER_OFFER: c->s.has_news = false; break;
+    /* phone_get_settlement shows the borrower these three. */
+    case DO_TELL_CUSTOMER_KEPT: c->s.has_news = true; break;
+    case DO_TELL_CUSTOMER_REFUSED:
+    case DO_TELL_CUSTOMER_LAPSED:
+    /* settlement_duties.c lists the waiting offer, and what find_missing_request finds. */
+    case DO_TELL_REVIEWER_OFFER:
+    case DO_ASK_COURT:
+    /* screen_loan.c and review_suit.c admit no suit while the stored state holds a plan. */
+    case DO_CLOSE_LOAN:
+    case DO_OPEN_LOAN: break;
+    }
+}
+
+enum step_refusal settlement_apply(struct checked_settlement *c, const struct settlement_event *e,
+                                   struct settlement_move move)
+{
+    struct loan_settlement   *s = &c->s;
+    struct settlement_effects effects = {0};
+    const enum step_refusal   refusal = settlement_step(&s->machine, e, &effects);
     if (refusal != STEP_ACCEPTED) return refusal;
     const bool ends_plan = e->kind == SETTLEMENT_KEEP || e->kind == SETTLEMENT_FAIL;
     move.kind = e->kind;
     move.at = e->by.at;
     move.number = ends_plan ? s->agreed.number : s->machine.newest.number;
     POOL_APPEND(&s->pool, s->moves, &move);
-    for (size_t i = 0; i < acts->n; i++) {
-        const enum step_act act = acts->of[i];
-        if (act == DO_TELL_CUSTOMER_OFFER || act == DO_RECORD_SETTLEMENT) s->has_news = false;
-        s->has_news |= act == DO_TELL_OFFICER_REFUSED || act == DO_TELL_OFFICER_LAPSED ||
-                       act == DO_TELL_OFFICER_BROKEN || act == DO_TELL_CUSTOMER_KEPT;
-    }
+    for (size_t i = 0; i < effects.n; i++) carry_out_settlement_effect(c, effects.of[i]);
     return STEP_ACCEPTED;
 }
 
@@ -121,8 +153,7 @@ static void apply_if_due(struct checked_settlement *c, enum settlement_event_kin
     const struct settlement_offer *o = &c->s.machine.newest;
     struct settlement_event        e = {kind, settlement_actor(NULL, c->now), .paid = c->s.paid};
     e.is_overtaken = o->plan_n > 0 && date_to_days(o->plan[0].on) < date_to_days(c->today);
-    (void)settlement_apply(c, &e, (struct settlement_move){.by = "", .says = ""},
-                           &(struct step_acts){0});
+    (void)settlement_apply(c, &e, (struct settlement_move){.by = "", .says = ""});
 }
 
 enum gz_err settlement_check(const struct litigation *l, int64_t loan_id,

@@ -17,6 +17,7 @@ struct checked_settlement {
     enum settled_suit        suit;
     int64_t                  version;      /* of the loan before it was read */
     size_t                   stored_moves; /* Later moves are not in the audit log yet. */
+    bool must_record, must_drop_suit; /* settlement_act does both when it stores an agreement. */
 };
 void checked_settlement_fini(struct checked_settlement *c); /* for DEFER */
 
@@ -26,7 +27,7 @@ enum gz_err       settlement_check(const struct litigation *l, int64_t loan_id,
 /* Runs an event through the rules and, if they accept it, appends the move. The caller sets the
  * move's is_by_customer, by and says. */
 enum step_refusal settlement_apply(struct checked_settlement *c, const struct settlement_event *e,
-                                   struct settlement_move move, struct step_acts *acts);
+                                   struct settlement_move move);
 /* Both store it, and audit a person's new move under this account name. The first runs inside the
  * caller's key gate and transaction. */
 enum gz_err       settlement_put(const struct checked_settlement *c, const char *account);
