@@ -68,9 +68,7 @@ static enum gz_err sign_in_command(void *ctx, const struct http_request *r,
 static enum gz_err refuse_command(struct http_reply *reply, int status, const char *code,
                                   const char *detail)
 {
-    DEFER(json_unref)
-    json_t *problem = json_pack("{si ss ss}", "status", status, "code", code, "detail", detail);
-    TRY(page_write_json(reply, status, problem));
+    TRY(page_write_problem(reply, status, code, bytes_str(detail), NULL));
     return GZ_DENIED;
 }
 

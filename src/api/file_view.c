@@ -113,7 +113,7 @@ enum gz_err file_view_apply(const struct file_view *v, struct page_call *call)
                                  .bytes = PDF_QUICK_MEMORY_MAX};
     TRY(page_budget_admit(&budget));
     const enum gz_err e = write_view(v, call);
-    return e == GZ_OK ? e : page_write_error(reply, e, &call->why);
+    return e == GZ_OK ? e : page_write_error(reply, e, buf_bytes(&call->why));
 }
 
 enum gz_err file_view_spell_refusal(struct http_reply *reply)

@@ -6,7 +6,6 @@
 #include "host/client_network.h"
 #include "host/host.h"
 #include "host/http_public.h"
-#include "host/json_ref.h"
 #include "litigation/working_day.h"
 #include "store/people/spending.h"
 
@@ -33,12 +32,8 @@ static enum gz_err refuse_budget(const struct page_budget *b, const char *code, 
                                  struct buf *why)
 {
     TRY(buf_add_str(why, other_way(b)));
-    DEFER(json_unref)
-    json_t *problem =
-        json_pack("{si ss ss%}", "status", 429, "code", code, "detail", why->p, why->n);
-    if (problem == NULL) return GZ_MEMORY;
     b->call->reply->retry_after_s = (unsigned)wait_s;
-    TRY(page_write_json(b->call->reply, 429, problem));
+    TRY(page_write_problem(b->call->reply, 429, code, buf_bytes(why), NULL));
     return GZ_DENIED;
 }
 
@@ -124,7 +119,7 @@ static enum gz_err check_body(const struct page_budget *b)
                                   : count_json_values(body) <= BODY_VALUES_MAX)
         return GZ_OK;
     TRY(buf_add_all(&why, "填写的内容过多，本次没有办理。", other_way(b)));
-    TRY(page_write_error(b->call->reply, GZ_LIMIT, &why));
+    TRY(page_write_error(b->call->reply, GZ_LIMIT, buf_bytes(&why)));
     return GZ_DENIED;
 }
 

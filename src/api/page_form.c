@@ -23,20 +23,14 @@ static void release_form_body(struct form *f)
     budget_meter_leave(&f->pass);
 }
 
-static enum gz_err refuse_form(struct http_reply *reply, enum gz_err e, const char *words)
-{
-    DEFER(buf_fini) struct buf why = {0};
-    TRY(buf_add_str(&why, words));
-    return page_write_error(reply, e, &why);
-}
-
 enum gz_err page_form_open(struct page_site *s, const struct http_request *r,
                            struct http_reply *reply, void **state)
 {
     struct page_call  call = {.request = r, .now = clock_now(), .reply = reply};
     const enum gz_err e = page_site_know_caller(s, &call);
     if (e != GZ_OK) return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
-    if (r->declared > s->form_max) return refuse_form(reply, GZ_LIMIT, s->form_too_large);
+    if (r->declared > s->form_max)
+        return page_write_error(reply, GZ_LIMIT, bytes_str(s->form_too_large));
     const size_t size = r->declared > 0 ? r->declared : s->form_max;
     const bool   is_public = s->door == AT_PHONE || s->door == AT_PARTY_PAGES;
     DEFER(page_budget_fini)
@@ -58,7 +52,7 @@ enum gz_err page_form_take(void *state, struct bytes piece, struct http_reply *r
 {
     struct form *f = state;
     if (piece.n > f->site->form_max - f->body.n)
-        return refuse_form(reply, GZ_LIMIT, f->site->form_too_large);
+        return page_write_error(reply, GZ_LIMIT, bytes_str(f->site->form_too_large));
     return buf_add(&f->body, piece);
 }
 
@@ -87,8 +81,10 @@ static enum gz_err run_form(struct page_site *s, const struct http_request *r,
     struct http_request        operation = *r;
     DEFER(buf_fini) struct buf path = {0};
     const enum gz_err          e = read_parts(r, f, &operation.body);
-    if (e == GZ_LIMIT) return refuse_form(reply, e, "单次至多上传 255 个文件：请分批上传");
-    if (e != GZ_OK) return refuse_form(reply, e, "上传的内容不完整：请刷新页面后重新上传");
+    if (e == GZ_LIMIT)
+        return page_write_error(reply, e, BYTES_LIT("单次至多上传 255 个文件：请分批上传"));
+    if (e != GZ_OK)
+        return page_write_error(reply, e, BYTES_LIT("上传的内容不完整：请刷新页面后重新上传"));
     TRY(buf_add_str(&path, s->prefix));
     TRY(buf_add(&path, bytes_slice(r->path, path.n + strlen("with-files/"), r->path.n)));
     operation.path = buf_bytes(&path);

@@ -41,19 +41,14 @@ enum gz_err page_write_json(struct http_reply *reply, int status, const json_t *
     return GZ_OK;
 }
 
-static enum gz_err write_problem(struct http_reply *reply, int status, const char *code,
-                                 struct bytes detail)
+enum gz_err page_write_problem(struct http_reply *reply, int status, const char *code,
+                               struct bytes detail, json_t *more)
 {
     DEFER(json_unref)
     json_t *j =
         json_pack("{s:i, s:s, s:s%}", "status", status, "code", code, "detail", detail.p, detail.n);
-    return j == NULL ? GZ_MEMORY : page_write_json(reply, status, j);
-}
-
-static enum gz_err refuse_call(struct http_reply *reply, int status, const char *code,
-                               const char *why)
-{
-    return write_problem(reply, status, code, bytes_str(why));
+    if (j == NULL || (more != NULL && json_object_update(j, more) != 0)) return GZ_MEMORY;
+    return page_write_json(reply, status, j);
 }
 
 /* Only for a call that has changed nothing: pages repeat it by the code "database_outage". A
@@ -63,20 +58,21 @@ static enum gz_err refuse_in_outage(struct http_reply *reply)
     const char *sentence = outage_sentence();
     const bool  passes = outage_health().state != DB_SERVER_SET_BACK;
     reply->retry_after_s = OUTAGE_RETRY_S;
-    return refuse_call(reply, 503, passes ? "database_outage" : err_name(GZ_BUSY),
-                       sentence != NULL ? sentence : error_text(GZ_BUSY));
+    return page_write_problem(reply, 503, passes ? "database_outage" : err_name(GZ_BUSY),
+                              bytes_str(sentence != NULL ? sentence : error_text(GZ_BUSY)), NULL);
 }
 
-enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, const struct buf *why)
+enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, struct bytes why)
 {
     if (outage_explains(e)) {
         reply->retry_after_s = OUTAGE_RETRY_S;
-        return refuse_call(
+        return page_write_problem(
             reply, 503, err_name(GZ_BUSY),
-            "数据库在办理过程中断开。恢复后请先确认是否已办理成功，未成功的请重新办理。");
+            BYTES_LIT("数据库在办理过程中断开。恢复后请先确认是否已办理成功，未成功的请重新办理。"),
+            NULL);
     }
-    const struct bytes detail = why->n > 0 ? buf_bytes(why) : bytes_str(error_text(e));
-    return write_problem(reply, err_status(e), err_name(e), detail);
+    const struct bytes detail = why.n > 0 ? why : bytes_str(error_text(e));
+    return page_write_problem(reply, err_status(e), err_name(e), detail, NULL);
 }
 
 /* --- sessions --------------------------------------------------------------------------------- */
@@ -165,7 +161,7 @@ static bool is_from_elsewhere(const struct http_request *r)
 
 static enum gz_err refuse_elsewhere(struct http_reply *reply)
 {
-    return refuse_call(reply, 403, "origin", "不接受其他网页发来的请求");
+    return page_write_problem(reply, 403, "origin", BYTES_LIT("不接受其他网页发来的请求"), NULL);
 }
 
 /* Counts against the budget of the route: the person's, or the address's if `who` is NULL.
@@ -220,7 +216,7 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     const bool is_answered = reply->status != 0;
     if (!is_answered && outage_explains(e)) return refuse_in_outage(reply);
     if (e == GZ_DENIED || e == GZ_BUSY) page_traffic_count_refused_sign_in(s->door);
-    if (e != GZ_OK) return is_answered ? GZ_OK : page_write_error(reply, e, &why);
+    if (e != GZ_OK) return is_answered ? GZ_OK : page_write_error(reply, e, buf_bytes(&why));
     audit_note_account(&who);
     TRY(set_cookie(s, cookie, reply));
     explicit_bzero(cookie, sizeof cookie);
@@ -268,13 +264,13 @@ static enum gz_err ask_to_sign_in(const struct page_site *s, bool is_replaced,
                                   struct http_reply *reply)
 {
     if (is_staff_site(s)) people_refresh();
+    const char *detail = is_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录";
     DEFER(json_unref)
-    json_t *problem = json_pack(
-        "{si ss ss so* so*}", "status", 401, "code", is_replaced ? "replaced" : "signed_out",
-        "detail", is_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录", "asks_code",
-        is_staff_site(s) && people_use_codes() ? json_true() : NULL, "takes_only_tickets",
-        s->takes_only_tickets ? json_true() : NULL);
-    return page_write_json(reply, 401, problem);
+    json_t *more = json_pack("{so* so*}", "asks_code",
+                             is_staff_site(s) && people_use_codes() ? json_true() : NULL,
+                             "takes_only_tickets", s->takes_only_tickets ? json_true() : NULL);
+    return page_write_problem(reply, 401, is_replaced ? "replaced" : "signed_out",
+                              bytes_str(detail), more);
 }
 
 /* GZ_DENIED: the refusal is written. */
@@ -292,7 +288,8 @@ static enum gz_err admit_caller(const struct page_site *s, struct page_call *cal
     audit_note_account(&call->who);
     if (reads) return GZ_OK;
     if (token != NULL && strcmp(token, session->csrf) == 0) return GZ_OK;
-    TRY(refuse_call(reply, 403, "csrf", "该操作不是由本页面发出的：请刷新页面后重试"));
+    TRY(page_write_problem(reply, 403, "csrf",
+                           BYTES_LIT("该操作不是由本页面发出的：请刷新页面后重试"), NULL));
     return GZ_DENIED;
 }
 
@@ -314,9 +311,11 @@ static enum gz_err admit_token_holder(const struct page_site *s, struct page_cal
 {
     const enum gz_err e = identify_token_holder(s, call, session);
     if (e != GZ_OK) {
-        TRY(e == GZ_BUSY ? refuse_in_outage(call->reply)
-                         : refuse_call(call->reply, 403, "token",
-                                       "这个下载地址已经失效。请回到原来的页面，再保存一次。"));
+        TRY(e == GZ_BUSY
+                ? refuse_in_outage(call->reply)
+                : page_write_problem(
+                      call->reply, 403, "token",
+                      BYTES_LIT("这个下载地址已经失效。请回到原来的页面，再保存一次。"), NULL));
         return GZ_DENIED;
     }
     audit_note_account(&call->who);
@@ -332,8 +331,9 @@ static enum gz_err admit_role(const struct page_site *s, const struct route *rou
     if (route_admits(route, call->who.role))
         return safeguard_gate_pass(s->pool, call, &call->assurance);
     TRY(route->asks == ASKS_ROLE_WORDS
-            ? refuse_call(call->reply, 403, err_name(GZ_DENIED), permission_refusal(route->act))
-            : refuse_call(call->reply, 403, "role", PERMISSION_REFUSAL));
+            ? page_write_problem(call->reply, 403, err_name(GZ_DENIED),
+                                 bytes_str(permission_refusal(route->act)), NULL)
+            : page_write_problem(call->reply, 403, "role", bytes_str(PERMISSION_REFUSAL), NULL));
     return GZ_DENIED;
 }
 
@@ -379,12 +379,13 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
     const struct page_route  *bound = page_site_handler(s, route, &ctx);
     if (bound == NULL) return GZ_MISSING; /* an upload, which does not come this way */
     if (call->request->body.n > 0 && !json_is_object(call->body))
-        return refuse_call(call->reply, 400, "json", "请求体须是一个 JSON 对象");
+        return page_write_problem(call->reply, 400, "json", BYTES_LIT("请求体须是一个 JSON 对象"),
+                                  NULL);
     audit_note_admitted();
     const enum gz_err e = bound->handler(ctx, call, &answer);
     if (strcmp(call->request->method, "GET") == 0 && outage_explains(e))
         return refuse_in_outage(call->reply);
-    if (e != GZ_OK) return page_write_error(call->reply, e, &call->why);
+    if (e != GZ_OK) return page_write_error(call->reply, e, buf_bytes(&call->why));
     return call->reply->status != 0 ? GZ_OK : page_write_json(call->reply, 200, answer);
 }
 
@@ -429,7 +430,7 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     if (route_find(s->door, r, body, found) != GZ_OK ||
         (files != NULL && found->route->act == ACT_SESSION))
-        return refuse_call(reply, 404, "missing", "该地址不存在");
+        return page_write_problem(reply, 404, "missing", BYTES_LIT("该地址不存在"), NULL);
     call.body = body;
     TRY(admit_role(s, found->route, &call));
     if (!is_open && found->route->act == ACT_SESSION)

@@ -87,7 +87,11 @@ enum gz_err page_site_admit(struct page_site *s, struct page_call *call);
 /* NULL: none of its parts has one for this route. */
 const struct page_route *page_site_handler(const struct page_site *s, const struct route *route,
                                            void **ctx);
-/* For doors beside it. The answer is {} where it is NULL; an error is told as *why, or where that
+/* For doors beside it. The answer is {} where it is NULL; an error is told as why, or where that
  * is empty by its own sentence. */
 enum gz_err page_write_json(struct http_reply *reply, int status, const json_t *answer);
-enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, const struct buf *why);
+enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, struct bytes why);
+/* Writes a refusal as {"status", "code", "detail"}, followed by the members of `more`, which may be
+ * NULL. */
+enum gz_err page_write_problem(struct http_reply *reply, int status, const char *code,
+                               struct bytes detail, json_t *more);

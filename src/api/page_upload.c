@@ -16,7 +16,7 @@ struct receiving {
 /* What goes wrong is told in words, and ends the request. */
 static enum gz_err answer_error(struct http_reply *reply, enum gz_err e, struct buf *why)
 {
-    if (e != GZ_OK) e = page_write_error(reply, e, why);
+    if (e != GZ_OK) e = page_write_error(reply, e, buf_bytes(why));
     buf_fini(why);
     return e;
 }

@@ -8,10 +8,10 @@ enum gz_err safeguard_gate_refuse(struct page_call *call, enum verdict verdict, 
 {
     const int status = verdict == VERDICT_REASON ? 422 : verdict == VERDICT_LIMIT ? 429 : 403;
     DEFER(json_unref)
-    json_t *problem =
-        json_pack("{si ss ss ss}", "status", status, "code", permit_verdict_name(verdict), "detail",
-                  detail, "action", permission_of(call->permit.act)->what);
-    return problem == NULL ? GZ_MEMORY : page_write_json(call->reply, status, problem);
+    json_t *more = json_pack("{ss}", "action", permission_of(call->permit.act)->what);
+    if (more == NULL) return GZ_MEMORY;
+    return page_write_problem(call->reply, status, permit_verdict_name(verdict), bytes_str(detail),
+                              more);
 }
 
 static enum gz_err spend_code(struct db_pool *pool, struct page_call *call,

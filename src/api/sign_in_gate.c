@@ -7,7 +7,6 @@
 #include "app/people/sign_in_failures.h"
 #include "host/client_network.h"
 #include "host/host.h"
-#include "host/json_ref.h"
 #include "host/turn.h"
 
 enum {
@@ -68,24 +67,20 @@ struct sign_in_pass sign_in_pass_of(enum route_door door, const struct http_requ
 
 /* --- refusals --------------------------------------------------------------------------------- */
 
-/* Takes detail over. */
 static enum gz_err refuse_sign_in(struct http_reply *reply, int status, int64_t wait_s,
-                                  json_t *detail)
+                                  const struct buf *why)
 {
-    DEFER(json_unref)
-    json_t *problem = json_pack("{si ss so}", "status", status, "code",
-                                status == 429 ? "limit" : err_name(GZ_BUSY), "detail", detail);
-    if (problem == NULL) return GZ_MEMORY;
-    TRY(page_write_json(reply, status, problem));
+    const char *code = status == 429 ? "limit" : err_name(GZ_BUSY);
+    TRY(page_write_problem(reply, status, code, buf_bytes(why), NULL));
     reply->retry_after_s = (unsigned)wait_s;
     return GZ_BUSY;
 }
 
 static enum gz_err refuse_crowded(const struct sign_in_pass *pass, struct http_reply *reply)
 {
-    return refuse_sign_in(
-        reply, 429, CROWDED_RETRY_S,
-        json_sprintf("正在登录的人较多，请过几秒再试。%s", way_rules[pass->way].other_way));
+    DEFER(buf_fini) struct buf why = {0};
+    TRY(buf_add_all(&why, "正在登录的人较多，请过几秒再试。", way_rules[pass->way].other_way));
+    return refuse_sign_in(reply, 429, CROWDED_RETRY_S, &why);
 }
 
 /* Named staff get 503, which is the released status of this refusal. */
@@ -94,10 +89,10 @@ static enum gz_err check_network(const struct sign_in_pass *pass, struct http_re
     const int64_t wait_s =
         sign_in_failures_wait_s(&way_states[pass->way].failures, pass->network, pass->now.s);
     if (wait_s == 0) return GZ_OK;
-    return refuse_sign_in(reply, pass->way == WAY_NAMED_STAFF ? 503 : 429, wait_s,
-                          json_sprintf("当前网络登录失败次数过多，请 %d 分钟后再试。%s",
-                                       (int)((wait_s + MINUTE_S - 1) / MINUTE_S),
-                                       way_rules[pass->way].other_way));
+    DEFER(buf_fini) struct buf why = {0};
+    TRY(buf_addf(&why, "当前网络登录失败次数过多，请 %d 分钟后再试。%s",
+                 (int)((wait_s + MINUTE_S - 1) / MINUTE_S), way_rules[pass->way].other_way));
+    return refuse_sign_in(reply, pass->way == WAY_NAMED_STAFF ? 503 : 429, wait_s, &why);
 }
 
 /* --- entering and leaving --------------------------------------------------------------------- */
