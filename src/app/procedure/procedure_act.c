@@ -181,7 +181,8 @@ static enum gz_err carry_out_procedure_act(struct procedure_turn *t, struct proc
     case THEN_TELL_CUSTOMERS: return tell_of_turn(t, NULL, page);
     case THEN_OPEN_COMPENSATION: t->opens_compensation = true; break;
     case THEN_CLOSE_INTAKE: t->closes_intake = true; break;
-    /* procedure_file_put_due has put the case on the to-do page of the role that acts next. */
+    /* procedure_file_put_due has put the case on the to-do page of the role that acts next.
+     * For a fund that is short, procedures_measure raises the alarm fund_low. */
     case THEN_TELL:
     /* People do these, and the case's page tells them to (procedure_facts.c). */
     case THEN_TELL_AFFECTED:

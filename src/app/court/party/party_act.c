@@ -318,7 +318,7 @@ static enum gz_err carry_out_party_effect(struct party_action *a, enum party_eff
     case DO_TELL_PARTY_DECIDED: return store_ruling(a);
     /* Service is a docket entry and never comes here. His page shows the suit from that day. */
     case DO_TELL_PARTY_SERVED:
-    /* His page shows each step that has begun, with its way. */
+    /* His page shows that the step has begun. The court sends the summons or link separately. */
     case DO_INVITE_PARTY:
     case DO_SUMMON_PARTY:
     /* party_work.c finds these in the stored state, and listed_work.c lists them for staff. */
