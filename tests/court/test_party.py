@@ -371,6 +371,10 @@ def check_agents(case, keeper):
                          code=case.act("clerk", 3, "hand_out", agent=agent + 1)[1]["code"])
     check("with special powers he settles",
           "S/3" in lawyer.submit("propose", text="分期")[1]["receipt"])
+    case.act("clerk", 3, "revoke", agent=agent + 1)
+    case.act("clerk", 3, "appoint", **terms)
+    assert case.act("second", 3, "allow", agent=agent + 2)[0] == 200
+    refused("a new appointment does not revive the revoked one's session", lawyer.get("suit"), 401)
 
 
 def check_judgment(case, keeper):

@@ -6,6 +6,7 @@
 #include "base/identity_document.h"
 #include "base/refusal.h"
 #include "host/json_value.h"
+#include "store/court/party_access.h"
 #include "store/court/party_rows.h"
 
 enum { AGENT_TEXT_MAX = 30 };
@@ -51,13 +52,13 @@ struct entry_agent party_agent_entry(const struct party_agent *a)
                                 .appointed_by = bytes_str(a->appointed_by)};
 }
 
-static enum gz_err carry_out_agent_effects(const struct entry_effects *effects)
+static enum gz_err carry_out_agent_effect(const struct party_case *c, struct bytes agent_number,
+                                          enum entry_effect effect)
 {
-    for (size_t i = 0; i < effects->n; i++) {
-        switch (effects->of[i]) {
-        case DO_END_AGENT_SESSIONS: /* party_visit_open gives him no seat at his next request. */
-        case DO_HAND_ACCESS_CODE: break; /* That is party_code_hand_out, and no agent's event. */
-        }
+    const struct case_person agent = {c->suit.id, party_person_hash(c->desk.court, agent_number)};
+    switch (effect) {
+    case DO_END_AGENT_SESSIONS: return party_visit_end(c->desk.db, &agent);
+    case DO_HAND_ACCESS_CODE: break; /* No agent's event has it; see party_code_hand_out. */
     }
     return GZ_OK;
 }
@@ -75,7 +76,7 @@ static enum gz_err run_agent_event(const struct party_case *c, const struct case
     e.by = party_actor_of(&c->desk);
     e.principal = principal.number;
     switch (entry_step(&house, &e, &answer)) {
-    case STEP_ACCEPTED: return carry_out_agent_effects(&answer.effects);
+    case STEP_ACCEPTED: break;
     case STEP_PAST: return refuse(why, GZ_MALFORMED, "“委托期限”早于今日：请核对");
     case STEP_SAME_PERSON: return refuse(why, GZ_DENIED, "该委托由您登记，须由另一名立案人员审核");
     case STEP_STATE:
@@ -84,6 +85,9 @@ static enum gz_err run_agent_event(const struct party_case *c, const struct case
                                               : "该代理人已通过审核");
     default: return refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
     }
+    for (size_t i = 0; i < answer.effects.n; i++)
+        TRY(carry_out_agent_effect(c, e.number, answer.effects.of[i]));
+    return GZ_OK;
 }
 
 static enum gz_err check_identity_number(struct form_value *v)
