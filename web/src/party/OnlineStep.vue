@@ -43,5 +43,6 @@ const chosen = computed({
     <Choose v-else v-model="chosen" :label="NAMES[step.step]" :choices="WAYS" row />
     <p v-if="error" class="refusal" role="alert">{{ error }}</p>
     <p v-if="STATES[step.way]" class="small" role="status">{{ STATES[step.way] }}</p>
+    <p v-else-if="step.has_begun" class="small">您没有选网上办，这一步请到法院办。</p>
   </div>
 </template>
