@@ -8,7 +8,8 @@ from decimal import Decimal
 
 from support import motions
 from support.bad_line import BadLine
-from support.bank_desk import PASSWORDS
+from support.bank_app import serve_app
+from support.bank_desk import PASSWORDS, Desk
 from support.consortium import Checks, Consortium, free_ports
 from support.courts import file_all
 from support.destruction import order
@@ -105,6 +106,8 @@ def check_agreement(w, loan):
     terms = loan.act(w.reviewer, "refuse", reason="期数太多")
     w.check("and after that is refused, with a reason for the borrower", terms["state"] == "agreed"
             and loan.phone.ask(loan.path)["ended"] == {"by": "bank", "reason": "期数太多"})
+    w.check("he gets a message about it, and got none about his own refusal",
+            until(loan.outcomes_told) == 1)
 
 
 def check_discount(w, loan):
@@ -119,6 +122,7 @@ def check_discount(w, loan):
     w.check("a payment before the offer does not count", terms["agreed"]["paid"] == "0.00", terms)
     loan.pay("900.00")
     until(lambda: "settlement_kept" in loan.duties())
+    w.check("the borrower hears that his plan is paid", until(loan.outcomes_told) == 1)
     until(lambda: "unpublished" not in loan.findings())
     w.check("the waived rest is not sued for", "settlement_kept" in loan.findings())
 
@@ -244,6 +248,7 @@ def check_later(w, unpaid, mediated):
     until(lambda: "settlement_refused" in mediated.duties())
     w.check("an offer lapses, and a plan that a 调解书 has replaced does not break",
             mediated.terms()["state"] == "mediated")
+    w.check("the borrower hears of the lapse", until(mediated.outcomes_told) == 1)
     w.check("both loans get demands again",
             unpaid.write("demand")["letters"] and mediated.write("demand")["letters"])
     far = Staff(w.courts.pages_port, w.desk.config, "far", "officer", "别处支行")
@@ -277,6 +282,7 @@ def check_destruction(w, loan, other):
 def main():
     check = Checks()
     with Consortium() as chain, CourtLine(chain.base_port + 5) as line:
+        serve_app(Desk(chain).config)
         w = World(chain, check, line)
         sued, drafted, discounted = (Loan(w, place) for place in range(3))
         check_offers(w, drafted, sued)

@@ -1,7 +1,9 @@
 """A bank, its court and invented loans whose suits are approved, ready to be filed or settled."""
+import json
 import subprocess
 from datetime import date, timedelta
 
+from support.bank_app import App
 from support.bank_desk import Desk
 from support.consortium import free_ports
 from support.courts import Courts
@@ -90,6 +92,12 @@ class Loan:
     def duties(self):
         return {d["code"]: d for d in self.world.officer.duties()
                 if d.get("loan") == self.id or d.get("suit") == self.suit}
+
+    def outcomes_told(self):
+        """How many outcomes of this loan's offers the bank's app has heard of."""
+        messages = [json.loads(body) for _, body in App.requests]
+        return len({m["timestamp"] for m in messages if m["type"] == "settlement.changed"
+                    and m["data"]["link"] == f"/phone/{self.path}"})
 
     def findings(self):
         return {f["code"] for f in self.world.officer.ask(f"suits/{self.id}")["findings"]}

@@ -7,12 +7,10 @@ import hashlib
 import json
 import os
 import subprocess
-import threading
 from datetime import date, datetime, time
-from http.server import BaseHTTPRequestHandler, HTTPServer
-from typing import ClassVar
 
 from PIL import Image
+from support.bank_app import App, serve_app
 from support.bank_desk import typed
 from support.case_news import tell
 from support.consortium import ROOT, Checks, Consortium, free_ports
@@ -31,19 +29,6 @@ SHOP, GUARANTOR = 4, 5  # places in the suit, after the bank and its two agents
 MARK = b"words that only the slip has"
 REAL_CLOCK = dict(os.environ)
 check = Checks()
-
-
-class App(BaseHTTPRequestHandler):
-    """Refuses the first request, and takes the others."""
-    requests: ClassVar[list] = []
-
-    def do_POST(self):
-        self.requests.append((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(503 if len(self.requests) == 1 else 204)
-        self.end_headers()
-
-    def log_message(self, *_):
-        pass
 
 
 def told():
@@ -78,10 +63,7 @@ class Story:
         self.numbers = {SHOP: self.loan.party.person.id_number,
                         GUARANTOR: self.loan.guarantor.id_number}
         self.world, self.party = World(chain, [self.played]), PartyPage(chain)
-        app = HTTPServer(("127.0.0.1", 0), App)
-        threading.Thread(target=app.serve_forever, daemon=True).start()
-        add_lines(self.world.bank, f"app_url: http://127.0.0.1:{app.server_port}",
-                  "app_base: https://app.example", "app_key: http.pem", "app_look_every: 1s")
+        serve_app(self.world.bank)
         add_lines(self.world.high / "platform.yaml", f"pages_port: {self.desk_port}")
         self.slip = self.folder / "slip.jpg"
         Image.effect_noise((1200, 900), 60).save(self.slip, comment=MARK)

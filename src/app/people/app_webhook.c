@@ -29,6 +29,7 @@ static const struct {
     [MESSAGE_INCIDENT] = {"incident.notice", "银行有一条重要的服务通知，请打开查看。"},
     [MESSAGE_SERVICE_ENDS] = {"service.ending", "您使用的一项服务将有变化，请打开查看。"},
     [MESSAGE_AGREEMENT_CHANGED] = {"agreement.changed", "您签过的协议有新版本，请打开查看。"},
+    [MESSAGE_SETTLEMENT_CHANGED] = {"settlement.changed", "您的方案有新的进展，请打开查看。"},
 };
 
 /* The ID follows from the occasion, so it stays the same after a restore from a backup. */

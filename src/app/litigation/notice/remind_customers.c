@@ -13,7 +13,7 @@
 #include "store/evidence/matter.h"
 #include "store/people/customer_message.h"
 
-enum { REMIND_DAYS = 3, SERVICE_NEWS_DAYS = 15 };
+enum { REMIND_DAYS = 3, SERVICE_NEWS_DAYS = 15, SETTLEMENT_NEWS_DAYS = 7 };
 
 struct reminded_person {
     const struct litigation *l;
@@ -68,6 +68,21 @@ static enum gz_err remind_of_suit(const struct reminded_person *p, const struct 
     return remind_of_day(p, MESSAGE_APPEAL_DUE, "suits", s->reference, at->appeal_by);
 }
 
+/* Tells the borrower that the bank has refused an offer, that one has lapsed, or that his plan is
+ * paid. Only the newest move counts, because his page shows no earlier outcome. */
+static enum gz_err tell_settlement_outcome(const struct reminded_person *p,
+                                           const struct loan_settlement *s)
+{
+    if (s->moves.n == 0) return GZ_OK;
+    const struct settlement_move *m = &s->moves.all[s->moves.n - 1];
+    const bool                    is_refused = m->kind == SETTLEMENT_REFUSE && !m->is_by_customer;
+    if (!is_refused && m->kind != SETTLEMENT_LAPSE && m->kind != SETTLEMENT_KEEP) return GZ_OK;
+    const struct date until =
+        date_of_days(date_to_days(date_in_beijing(m->at)) + SETTLEMENT_NEWS_DAYS);
+    return queue_message(p, (struct occasion){MESSAGE_SETTLEMENT_CHANGED, "settlements",
+                                              p->facts->matter, until, m->number});
+}
+
 /* An agreed plan replaces the contract's instalments, and so do a judgment and a 调解书. */
 static enum gz_err remind_of_payment(const struct reminded_person *p,
                                      const struct served_suit     *suit)
@@ -82,6 +97,7 @@ static enum gz_err remind_of_payment(const struct reminded_person *p,
     if (settlement_has_offer(&s) && !offer->has_customer_agreed)
         TRY(queue_message(p, (struct occasion){MESSAGE_OFFER, "settlements", f->matter,
                                                settlement_answer_by(offer), offer->number}));
+    TRY(tell_settlement_outcome(p, &s));
     if (settlement_is_running(&s))
         return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", f->matter,
                              settlement_next_instalment(&s).on);

@@ -116,9 +116,8 @@ static void carry_out_settlement_effect(struct checked_settlement *c, enum settl
     case DO_TELL_OFFICER_REFUSED:
     case DO_TELL_OFFICER_LAPSED:
     case DO_TELL_OFFICER_BROKEN: c->s.has_news = true; break;
-    /* remind_customers.c sends the borrower a message about the stored offer. */
+    /* remind_customers.c sends the borrower a message for each of these four. */
     case DO_TELL_CUSTOMER_OFFER: c->s.has_news = false; break;
-    /* phone_get_settlement shows the borrower these three. */
     case DO_TELL_CUSTOMER_KEPT: c->s.has_news = true; break;
     case DO_TELL_CUSTOMER_REFUSED:
     case DO_TELL_CUSTOMER_LAPSED:

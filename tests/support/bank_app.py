@@ -1,0 +1,27 @@
+"""The server of the bank's app, which receives the messages for customers."""
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import ClassVar
+
+from support.year_world import add_lines
+
+
+class App(BaseHTTPRequestHandler):
+    """Refuses the first request, and takes the others."""
+    requests: ClassVar[list] = []
+
+    def do_POST(self):
+        self.requests.append((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
+        self.send_response(503 if len(self.requests) == 1 else 204)
+        self.end_headers()
+
+    def log_message(self, *_):
+        pass
+
+
+def serve_app(config):
+    """Starts the server, and names it in the bank's configuration."""
+    app = HTTPServer(("127.0.0.1", 0), App)
+    threading.Thread(target=app.serve_forever, daemon=True).start()
+    add_lines(config, f"app_url: http://127.0.0.1:{app.server_port}",
+              "app_base: https://app.example", "app_key: http.pem", "app_look_every: 1s")
