@@ -83,6 +83,11 @@ void audit_note_forget_things(void)
     if (current_note != NULL) current_note->things.n = current_note->latest = 0;
 }
 
+void audit_note_reason(struct bytes remark)
+{
+    if (current_note != NULL) audit_entry_set_reason(&current_note->entry, remark);
+}
+
 void audit_note_count(size_t n)
 {
     if (current_note == NULL) return;

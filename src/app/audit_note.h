@@ -22,6 +22,8 @@ void audit_note_refusal(const char *code);
 /* For a request that admits all its things first, and may then refuse single ones. It forgets them
  * before its first transaction, and notes each again at its turn. */
 void audit_note_forget_things(void);
+/* The program's own remark, which the lines show as their reason. */
+void audit_note_reason(struct bytes remark);
 /* How many things a list or an export showed. */
 void audit_note_count(size_t n);
 

@@ -47,8 +47,9 @@ class Case:
         desk.add("second", self.court, "clerk")
         desk.add("colleague", self.court, "judge")
         desk.add("stranger", "鲁9903", "judge")
+        desk.add("auditor", "平台", "auditor")
         self.staff = {name: Pages(port, name) for name in
-                      ("clerk", "second", "other", "judge", "colleague", "stranger")}
+                      ("clerk", "second", "other", "judge", "colleague", "stranger", "auditor")}
         desk.act("clerk", "accept", self.reference)
         until(lambda: status(self.filer, self.reference).get("case_number"))
         self.call("clerk", "docket", {"code": "assigned", "judge": "judge"})
@@ -304,6 +305,10 @@ def judgment(case):
     forms = released.call("GET", f"cases/ccb.sd/{case.reference}")[1]["forms"]
     check("a program written for the release is asked for no reason",
           "reason" not in str(forms) and decide("colleague")[0] == 200, forms)
+    lines = case.staff["auditor"].call("POST", "log", {"action": "desk.enter"})[1]["lines"]
+    remarks = [(line["by"], line["reason"]) for line in lines if line.get("reason")]
+    check("but the audit log marks that decision, and no other",
+          remarks == [("colleague", "本案由其他法官承办：未填写代为或提前裁判的理由")], lines[:3])
     case.find(RATE, "colleague")
     check("after a judgment that came without them, the assigned judge enters them once",
           [case.find("", who, act="enter")[0] for who in ("colleague", "judge", "judge")]

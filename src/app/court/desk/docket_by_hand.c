@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/audit_note.h"
 #include "app/court/court_files.h"
 #include "app/court/desk/desk_act.h"
 #include "app/court/desk/docket_form.h"
@@ -189,18 +190,26 @@ static enum gz_err check_single_end(const struct entering *e)
 
 /* A judge may stand in for a colleague, and a hearing may have been brought forward. More often
  * the wrong case is open, so the judge must say which it is. Programs written for the release
- * do not know the field, and are not asked. */
+ * do not know the field, so their decision is entered, and the audit log says what was unusual. */
 static enum gz_err check_unusual_decision(const struct entering *e)
 {
-    const struct date hearing = case_course_hearing_day(&e->course);
+    DEFER(buf_fini) struct buf unusual = {0};
+    const struct date          hearing = case_course_hearing_day(&e->course);
     if (decision_kind(e) == NULL || json_object_get(e->members, "reason") != NULL) return GZ_OK;
     if (desk_is_other_judge(e->desk, &e->course.docket))
-        TRY(buf_add_str(e->why, "本案由其他法官承办"));
+        TRY(buf_add_str(&unusual, "本案由其他法官承办"));
     else if (json_member_is(e->members, "result", "judgment") && hearing.year != 0 &&
              date_to_days(hearing) > date_to_days(date_in_beijing(e->desk->now)))
-        TRY(buf_addf(e->why, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
+        TRY(buf_addf(&unusual, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
     else return GZ_OK;
-    return refuse(e->why, GZ_CONFLICT, "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
+    if (e->order->can_give_reason) {
+        TRY(buf_add(e->why, buf_bytes(&unusual)));
+        return refuse(e->why, GZ_CONFLICT,
+                      "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
+    }
+    TRY(buf_add_str(&unusual, "：未填写代为或提前裁判的理由"));
+    audit_note_reason(buf_bytes(&unusual));
+    return GZ_OK;
 }
 
 /* Each move has an entry with the new state as its code. */
@@ -277,7 +286,7 @@ static enum gz_err enter_step(struct entering *e)
     TRY(find_known_step(e, &known));
     if (known != NULL) return enter_double(e, docket_stored(e->status, known));
     TRY(check_single_end(e));
-    if (e->order->can_give_reason) TRY(check_unusual_decision(e));
+    TRY(check_unusual_decision(e));
     return apply_step(e);
 }
 
