@@ -10,6 +10,6 @@
 enum gz_err vaults_open(const struct vault_options options[SIDES], struct db *db,
                         struct vault *out[SIDES], struct buf *why);
 /* At start, while nobody writes: files half written, and identity parts that no record has had for
- * 30 days (identity_sweep). *removed: how many of these. Originals are left to jobs/sweep_job.h. */
+ * 30 days (identity_sweep). *removed: how many of these. Originals are left to jobs/sweep_job.c. */
 enum gz_err vaults_sweep(struct vault *const vaults[SIDES], struct db *db, struct time now,
                          uint64_t *removed);

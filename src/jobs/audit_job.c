@@ -1,9 +1,8 @@
-#include "jobs/audit_job.h"
+#include "jobs/upkeep_jobs.h"
 
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "jobs/job.h"
 
 enum {
     AUDIT_WRITE_MS = 500,
@@ -13,58 +12,87 @@ enum {
     AUDIT_NIGHT_S = 3 * 3600, /* after midnight in Beijing */
 };
 
-static int64_t write_waiting_lines(void *ctx)
+struct audit_writer {
+    int64_t written_ms;
+};
+
+static enum gz_err prepare_writer(struct job *job)
 {
-    struct audit_job *job = ctx;
-    const enum gz_err e = audit_queue_flush(job->queue);
-    if (e == GZ_OK) job->written_ms = clock_monotonic_ms();
+    struct audit_writer *w = job->state;
+    w->written_ms = clock_monotonic_ms();
+    return GZ_OK;
+}
+
+static int64_t write_waiting_lines(struct job *job)
+{
+    const struct audit_write_job_options *o = job->options;
+    struct audit_writer                  *w = job->state;
+    const enum gz_err                     e = audit_queue_flush(o->queue);
+    if (e == GZ_OK) w->written_ms = clock_monotonic_ms();
     alarm_set_if(ALARM_AUDIT_UNWRITTEN, "",
-                 clock_monotonic_ms() - job->written_ms > AUDIT_PATIENCE_MS);
+                 clock_monotonic_ms() - w->written_ms > AUDIT_PATIENCE_MS);
     return e == GZ_OK || e == GZ_BUSY ? AUDIT_WRITE_MS : AUDIT_RETRY_MS;
 }
+
+static void write_last_lines(struct job *job)
+{
+    const struct audit_write_job_options *o = job->options;
+    const enum gz_err                     e = audit_queue_flush_counts(o->queue);
+    if (e != GZ_OK) log_line(LOG_WARNING, "audit", "waiting lines are lost: %s", err_name(e));
+}
+
+const struct job_kind audit_write_job = {
+    .round = write_waiting_lines,
+    .options_size = sizeof(struct audit_write_job_options),
+    .state_size = sizeof(struct audit_writer),
+    .has_no_session = true,
+    .prepare = prepare_writer,
+    .release = write_last_lines,
+};
+
+struct audit_watcher {
+    int64_t compare_again_ms;
+};
 
 static int64_t count_nights(struct time t)
 {
     return date_to_days(date_in_beijing(time_add_s(t, -AUDIT_NIGHT_S)));
 }
 
-static void compare_log_if_due(struct audit_job *job)
+static void compare_log_if_due(struct audit_watch *watch, struct audit_watcher *w)
 {
-    const struct time last = audit_watch_state(job->watch).compared_at;
+    const struct time last = audit_watch_state(watch).compared_at;
     if (count_nights(last) == count_nights(clock_now())) {
         alarm_clear(ALARM_COMPARE_FAILED, "audit_log");
         return;
     }
-    if (clock_monotonic_ms() < job->compare_again_ms) return;
-    const enum gz_err e = audit_watch_compare(job->watch);
+    if (clock_monotonic_ms() < w->compare_again_ms) return;
+    const enum gz_err e = audit_watch_compare(watch);
     if (e == GZ_OK || e == GZ_BUSY || outage_explains(e)) return;
-    job->compare_again_ms = clock_monotonic_ms() + AUDIT_PATIENCE_MS;
+    w->compare_again_ms = clock_monotonic_ms() + AUDIT_PATIENCE_MS;
     alarm_raise(ALARM_COMPARE_FAILED, "audit_log", "audit", "not compared: %s", err_name(e));
 }
 
-static int64_t watch_audit_log(void *ctx)
+static int64_t watch_audit_log(struct job *job)
 {
-    struct audit_job *job = ctx;
-    compare_log_if_due(job);
-    const enum gz_err e = audit_watch_follow(job->watch);
+    const struct audit_watch_job_options *o = job->options;
+    compare_log_if_due(o->watch, job->state);
+    const enum gz_err e = audit_watch_follow(o->watch);
     if (e == GZ_OK || e == GZ_BUSY || outage_explains(e)) return AUDIT_FOLLOW_MS;
     log_line(LOG_WARNING, "audit", "new lines or their head wait: %s", err_name(e));
     return AUDIT_RETRY_MS;
 }
 
-enum gz_err audit_job_start(struct audit_job *job)
+static void interrupt_watcher(struct job *job)
 {
-    job->written_ms = clock_monotonic_ms();
-    TRY(job_start(write_waiting_lines, job, &job->writing));
-    return job_start(watch_audit_log, job, &job->watching);
+    const struct audit_watch_job_options *o = job->options;
+    o->watch->is_ending = true;
 }
 
-void audit_job_stop(struct audit_job *job)
-{
-    if (job->writing == NULL) return;
-    job->watch->is_ending = true;
-    worker_stop(&job->watching);
-    worker_stop(&job->writing);
-    const enum gz_err e = audit_queue_flush_counts(job->queue);
-    if (e != GZ_OK) log_line(LOG_WARNING, "audit", "waiting lines are lost: %s", err_name(e));
-}
+const struct job_kind audit_watch_job = {
+    .round = watch_audit_log,
+    .options_size = sizeof(struct audit_watch_job_options),
+    .state_size = sizeof(struct audit_watcher),
+    .has_no_session = true,
+    .interrupt = interrupt_watcher,
+};

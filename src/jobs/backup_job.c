@@ -1,42 +1,31 @@
-#include "jobs/backup_job.h"
-
-#include <stdlib.h>
+#include "jobs/upkeep_jobs.h"
 
 #include "host/alarm.h"
-#include "host/worker.h"
 
-struct backup_job {
-    struct worker *worker, *probe;
+static int64_t work_round(struct job *job)
+{
+    const struct backup_job_options *o = job->options;
+    backup_desk_work(o->desk);
+    return ALARM_PROBE_MS;
+}
+
+static int64_t probe_round(struct job *job)
+{
+    const struct backup_probe_job_options *o = job->options;
+    backup_desk_measure(o->desk);
+    return ALARM_PROBE_MS;
+}
+
+const struct job_kind backup_job = {
+    .round = work_round,
+    .options_size = sizeof(struct backup_job_options),
+    .has_no_session = true,
+    .runs_during_outage = true,
 };
 
-static int64_t work_round(void *desk)
-{
-    backup_desk_work(desk);
-    return ALARM_PROBE_MS;
-}
-
-static int64_t probe_round(void *desk)
-{
-    backup_desk_measure(desk);
-    return ALARM_PROBE_MS;
-}
-
-enum gz_err backup_job_open(struct backup_desk *desk, struct backup_job **out)
-{
-    DEFER(backup_job_close) struct backup_job *j = calloc(1, sizeof *j);
-    if (j == NULL) return GZ_MEMORY;
-    TRY(worker_start(work_round, desk, &j->worker));
-    TRY(worker_start(probe_round, desk, &j->probe));
-    *out = j;
-    j = NULL;
-    return GZ_OK;
-}
-
-void backup_job_close(struct backup_job **j)
-{
-    if (*j == NULL) return;
-    worker_stop(&(*j)->probe);
-    worker_stop(&(*j)->worker);
-    free(*j);
-    *j = NULL;
-}
+const struct job_kind backup_probe_job = {
+    .round = probe_round,
+    .options_size = sizeof(struct backup_probe_job_options),
+    .has_no_session = true,
+    .runs_during_outage = true,
+};

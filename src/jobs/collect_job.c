@@ -1,22 +1,13 @@
-#include "jobs/collect_job.h"
-
-#include <stdlib.h>
+#include "jobs/robot_jobs.h"
 
 #include "app/litigation/board/suit_overview.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
-#include "jobs/job.h"
 
 enum { LOANS_MAX = 200, PAUSE_MS = 100, LOOK_MS = 10 * 60 * 1000, AGAIN_MS = 60 * 1000 };
 
 static const struct account the_bank = {0};
-
-struct collect_job {
-    struct robot_office office;
-    struct bytes        from;
-    struct worker      *worker;
-};
 
 struct new_loans {
     const struct robot_office *office;
@@ -35,51 +26,39 @@ static enum gz_err take_loan(void *ctx, const struct overview *o)
 }
 
 /* asked: for so many loans. */
-static enum gz_err ask_robots(const struct collect_job *j, json_int_t *asked)
+static enum gz_err ask_robots(const struct collect_job_options *o, json_int_t *asked)
 {
     DEFER(json_unref) json_t *contracts = json_array(), *answer = NULL;
-    struct new_loans          l = {&j->office, contracts};
-    TRY(overview_uncollected(j->office.db, LOANS_MAX, take_loan, &l));
-    const struct robot_wish wish = {contracts, j->from};
-    TRY(robot_collect(&j->office, &the_bank, &wish, clock_now(), &answer));
+    struct new_loans          l = {&o->office, contracts};
+    TRY(overview_uncollected(o->office.db, LOANS_MAX, take_loan, &l));
+    const struct robot_wish wish = {contracts, o->from};
+    TRY(robot_collect(&o->office, &the_bank, &wish, clock_now(), &answer));
     *asked = json_member_int(answer, "asked");
     return GZ_OK;
 }
 
-static int64_t run_round(void *ctx)
+static int64_t run_round(struct job *job)
 {
     json_int_t        asked = 0;
-    const enum gz_err e = ask_robots(ctx, &asked);
+    const enum gz_err e = ask_robots(job->options, &asked);
     if (e == GZ_OK) return asked > 0 ? PAUSE_MS : LOOK_MS;
     if (e != GZ_BUSY)
         log_line(LOG_ERROR, "robot", "nothing is collected by itself: %s", err_name(e));
     return AGAIN_MS;
 }
 
-enum gz_err collect_job_open(const struct robot_office *office, struct bytes from,
-                             struct collect_job **out)
+static enum gz_err prepare_collector(struct job *job)
 {
-    DEFER(collect_job_close) struct collect_job *j = calloc(1, sizeof *j);
-    DEFER(json_unref) json_t                    *none = json_array(), *answer = NULL;
-    if (j == NULL) return GZ_MEMORY;
-    j->office = *office;
-    j->from = from;
-    j->office.db = NULL;
-    TRY(db_session_open(office->bank->pool, &j->office.db));
-    /* Of no loan at all: it refuses what is no time. */
-    TRY(robot_collect(&j->office, &the_bank, &(struct robot_wish){none, from}, clock_now(),
-                      &answer));
-    TRY(job_start(run_round, j, &j->worker));
-    *out = j;
-    j = NULL;
-    return GZ_OK;
+    struct collect_job_options *o = job->options;
+    DEFER(json_unref) json_t   *none = json_array(), *answer = NULL;
+    o->office.db = job->db;
+    /* Collecting for no loan at all checks the time of day. */
+    const struct robot_wish wish = {none, o->from};
+    return robot_collect(&o->office, &the_bank, &wish, clock_now(), &answer);
 }
 
-void collect_job_close(struct collect_job **j)
-{
-    if (*j == NULL) return;
-    worker_stop(&(*j)->worker);
-    db_close(&(*j)->office.db);
-    free(*j);
-    *j = NULL;
-}
+const struct job_kind collect_job = {
+    .round = run_round,
+    .options_size = sizeof(struct collect_job_options),
+    .prepare = prepare_collector,
+};

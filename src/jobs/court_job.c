@@ -1,6 +1,4 @@
-#include "jobs/court_job.h"
-
-#include <stdlib.h>
+#include "jobs/court_jobs.h"
 
 #include "app/court/evidence/check_pending.h"
 #include "app/court/court_files.h"
@@ -10,21 +8,16 @@
 #include "app/court/party/party_forward.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "jobs/job.h"
 #include "vault/object_store.h"
 
 enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
 
-struct court_job {
-    struct teller  teller;
-    struct worker *telling_thread, *keeping_thread;
-    struct db     *telling, *keeping;
-    int64_t        watched_ms;
-    uint64_t       checked_size;   /* of the chain's copy, up to which evidence was
-                                      looked for */
-    uint64_t       compared_place; /* up to which changed suits were compared with their evidence */
-    uint64_t       listed_place;   /* up to which their rows of lists were made, on listed_day */
-    int64_t        listed_day;
+struct keeper {
+    int64_t  watched_ms;
+    uint64_t checked_size;   /* of the chain's copy, up to which evidence was looked for */
+    uint64_t compared_place; /* up to which changed suits were compared with their evidence */
+    uint64_t listed_place;   /* up to which their rows of lists were made, on listed_day */
+    int64_t  listed_day;
 };
 
 static int64_t sleep_after(enum gz_err e, int64_t wait_ms, const char *what)
@@ -35,89 +28,84 @@ static int64_t sleep_after(enum gz_err e, int64_t wait_ms, const char *what)
     return AGAIN_MS;
 }
 
-static int64_t tell_filers(void *ctx)
+static int64_t tell_filers(struct job *job)
 {
-    struct court_job *j = ctx;
-    int64_t           wait_ms = 0;
-    const enum gz_err e = filer_tell(&j->teller, j->telling, &wait_ms);
+    struct teller_job_options *o = job->options;
+    int64_t                    wait_ms = 0;
+    const enum gz_err          e = filer_tell(&o->teller, job->db, &wait_ms);
     return sleep_after(e, wait_ms, "telling filers");
 }
 
-static enum gz_err check_pending(struct court_job *j)
+static enum gz_err open_teller(struct job *job)
 {
-    const struct court *c = j->teller.court;
-    const uint64_t      size = chain_size(log_service_chain(c->records->log));
-    if (size == j->checked_size) return GZ_OK;
-    TRY(pending_evidence_check(c, j->keeping));
-    j->checked_size = size;
+    struct teller_job_options *o = job->options;
+    return http_many_new(&o->teller.http);
+}
+
+static void wake_teller(struct job *job)
+{
+    const struct teller_job_options *o = job->options;
+    http_many_wake(o->teller.http);
+}
+
+static void close_teller(struct job *job)
+{
+    struct teller_job_options *o = job->options;
+    http_many_free(&o->teller.http);
+}
+
+const struct job_kind teller_job = {
+    .round = tell_filers,
+    .options_size = sizeof(struct teller_job_options),
+    .prepare = open_teller,
+    .wake = wake_teller,
+    .release = close_teller,
+};
+
+static enum gz_err check_pending(const struct court *c, struct db *db, struct keeper *k)
+{
+    const uint64_t size = chain_size(log_service_chain(c->records->log));
+    if (size == k->checked_size) return GZ_OK;
+    TRY(pending_evidence_check(c, db));
+    k->checked_size = size;
     return GZ_OK;
 }
 
-static enum gz_err keep_filings(struct court_job *j)
+static enum gz_err keep_filings(const struct court *c, struct db *db, struct keeper *k)
 {
-    const struct court *c = j->teller.court;
-    const int64_t       now_ms = clock_monotonic_ms();
-    if (j->watched_ms == 0 || now_ms - j->watched_ms > WATCH_EVERY_MS) {
-        TRY(court_files_expire(c, j->keeping, clock_now()));
-        j->watched_ms = now_ms;
+    const int64_t now_ms = clock_monotonic_ms();
+    if (k->watched_ms == 0 || now_ms - k->watched_ms > WATCH_EVERY_MS) {
+        TRY(court_files_expire(c, db, clock_now()));
+        k->watched_ms = now_ms;
     }
-    return check_pending(j);
+    return check_pending(c, db, k);
 }
 
 /* A row holds for a day, and says what its comparison has found: so it comes behind that. */
-static enum gz_err prepare_lists(struct court_job *j)
+static enum gz_err prepare_lists(const struct court *c, struct db *db, struct keeper *k)
 {
     const int64_t today = date_to_days(date_in_beijing(clock_now()));
-    if (today != j->listed_day) j->listed_place = 0;
-    j->listed_day = today;
-    return listed_suits_prepare(j->teller.court, j->keeping, j->compared_place, &j->listed_place);
+    if (today != k->listed_day) k->listed_place = 0;
+    k->listed_day = today;
+    return listed_suits_prepare(c, db, k->compared_place, &k->listed_place);
 }
 
 /* One suit a turn, so that evidence that waits is not held up by a large batch. */
-static int64_t run_keeper(void *ctx)
+static int64_t run_keeper(struct job *job)
 {
-    struct court_job *j = ctx;
-    const enum gz_err kept = keep_filings(j);
+    const struct keeper_job_options *o = job->options;
+    struct keeper                   *k = job->state;
+    const enum gz_err                kept = keep_filings(o->court, job->db, k);
     if (kept != GZ_OK) return sleep_after(kept, IDLE_MS, "looking after filings");
-    enum gz_err e = suit_comparison_next(j->teller.court, j->keeping, &j->compared_place);
-    if (e == GZ_MISSING) e = prepare_lists(j);
+    enum gz_err e = suit_comparison_next(o->court, job->db, &k->compared_place);
+    if (e == GZ_MISSING) e = prepare_lists(o->court, job->db, k);
     if (e != GZ_MISSING) return sleep_after(e, 0, "comparing suits");
-    return sleep_after(party_certificates_send(j->teller.court, j->keeping), IDLE_MS,
+    return sleep_after(party_certificates_send(o->court, job->db), IDLE_MS,
                        "sending defendants' certificates");
 }
 
-enum gz_err court_job_open(const struct teller *teller, struct court_job **out)
-{
-    DEFER(court_job_close) struct court_job *j = calloc(1, sizeof *j);
-    if (j == NULL) return GZ_MEMORY;
-    j->teller = *teller;
-    j->teller.http = NULL;
-    TRY(db_session_open(teller->court->records->pool, &j->telling));
-    TRY(db_session_open(teller->court->records->pool, &j->keeping));
-    TRY(http_many_new(&j->teller.http));
-    TRY(job_start(tell_filers, j, &j->telling_thread));
-    TRY(job_start(run_keeper, j, &j->keeping_thread));
-    *out = j;
-    j = NULL;
-    return GZ_OK;
-}
-
-void court_job_close(struct court_job **j)
-{
-    if (*j == NULL) return;
-    worker_stop(&(*j)->keeping_thread);
-    worker_stop(&(*j)->telling_thread);
-    db_close(&(*j)->keeping);
-    db_close(&(*j)->telling);
-    http_many_free(&(*j)->teller.http);
-    free(*j);
-    *j = NULL;
-}
-
-void court_job_wake(struct court_job *j)
-{
-    if (j == NULL) return; /* its own threads may have news before it is opened */
-    worker_wake(j->keeping_thread);
-    worker_wake(j->telling_thread);
-    http_many_wake(j->teller.http);
-}
+const struct job_kind keeper_job = {
+    .round = run_keeper,
+    .options_size = sizeof(struct keeper_job_options),
+    .state_size = sizeof(struct keeper),
+};

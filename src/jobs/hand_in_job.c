@@ -1,38 +1,30 @@
-#include "jobs/hand_in_job.h"
-
-#include <stdlib.h>
+#include "jobs/intake_jobs.h"
 
 #include "app/evidence/cut_deliveries.h"
+#include "app/evidence/hand_in.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "jobs/job.h"
 
 enum { LOOK_MS = 10 * 60 * 1000, AGAIN_MS = 10000, SETTLE_MS = 1000, FOLDER_MODE = 0700 };
 
-struct hand_in_job {
-    struct hand_in_job_options o;
-    struct db                 *db, *settling_db;
-    struct worker             *worker, *settling;
-};
-
 /* Reports whose days are over, and what was sent and never handed in. */
-static enum gz_err forget_old(const struct hand_in_job *j)
+static enum gz_err forget_old(struct db *db, const char *root)
 {
     const struct time now = clock_now();
-    DB_BEGIN(j->db);
-    TRY(delivery_forget_reports(j->db, now.s * 1000));
-    TRY(db_commit(j->db));
-    return hand_in_sweep(j->db, j->o.root, now);
+    DB_BEGIN(db);
+    TRY(delivery_forget_reports(db, now.s * 1000));
+    TRY(db_commit(db));
+    return hand_in_sweep(db, root, now);
 }
 
-static int64_t run_round(void *ctx)
+static int64_t run_round(struct job *job)
 {
-    const struct hand_in_job *j = ctx;
-    enum gz_err               e = hand_in_take(j->o.bank, j->db, j->o.root);
-    if (e != GZ_MISSING) j->o.recorded(j->o.ctx);
+    const struct hand_in_job_options *o = job->options;
+    enum gz_err                       e = hand_in_take(job->bank, job->db, o->root);
+    if (e != GZ_MISSING) o->recorded(o->ctx);
     if (e == GZ_OK) return 0;
-    if (e == GZ_MISSING) e = forget_old(j);
+    if (e == GZ_MISSING) e = forget_old(job->db, o->root);
     if (e == GZ_OK) alarm_clear(ALARM_INTAKE_FAILS, "hand-in");
     if (e == GZ_OK) return LOOK_MS;
     if (outage_explains(e)) return AGAIN_MS;
@@ -40,48 +32,25 @@ static int64_t run_round(void *ctx)
     return AGAIN_MS;
 }
 
-/* Of all doors: a command whose file was cut off may never come again. */
-static int64_t settle_cut_deliveries(void *db)
-{
-    return cut_deliveries_settle(db) == GZ_OK ? SETTLE_MS : AGAIN_MS;
-}
-
 /* What the process before this one was reading waits again. */
-static enum gz_err recover_deliveries(struct db *db)
+static enum gz_err recover_deliveries(struct job *job)
 {
-    DB_BEGIN(db);
-    TRY(delivery_recover(db));
-    return db_commit(db);
-}
-
-enum gz_err hand_in_job_open(const struct hand_in_job_options *o, struct hand_in_job **out)
-{
+    const struct hand_in_job_options *o = job->options;
     TRY(folder_make(o->root, FOLDER_MODE));
-    DEFER(hand_in_job_close) struct hand_in_job *j = calloc(1, sizeof *j);
-    if (j == NULL) return GZ_MEMORY;
-    j->o = *o;
-    TRY(db_session_open(o->bank->pool, &j->db));
-    TRY(recover_deliveries(j->db));
-    TRY(job_start(run_round, j, &j->worker));
-    TRY(db_session_open(o->bank->pool, &j->settling_db));
-    TRY(job_start(settle_cut_deliveries, j->settling_db, &j->settling));
-    *out = j;
-    j = NULL;
-    return GZ_OK;
+    DB_BEGIN(job->db);
+    TRY(delivery_recover(job->db));
+    return db_commit(job->db);
 }
 
-void hand_in_job_wake(struct hand_in_job *j)
+const struct job_kind hand_in_job = {
+    .round = run_round,
+    .options_size = sizeof(struct hand_in_job_options),
+    .prepare = recover_deliveries,
+};
+
+static int64_t settle_cut_deliveries(struct job *job)
 {
-    worker_wake(j->worker);
+    return cut_deliveries_settle(job->db) == GZ_OK ? SETTLE_MS : AGAIN_MS;
 }
 
-void hand_in_job_close(struct hand_in_job **j)
-{
-    if (*j == NULL) return;
-    worker_stop(&(*j)->settling);
-    db_close(&(*j)->settling_db);
-    worker_stop(&(*j)->worker);
-    db_close(&(*j)->db);
-    free(*j);
-    *j = NULL;
-}
+const struct job_kind cut_deliveries_job = {.round = settle_cut_deliveries};

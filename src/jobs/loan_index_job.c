@@ -1,10 +1,7 @@
-#include "jobs/loan_index_job.h"
-
-#include <stdlib.h>
+#include "jobs/litigation_jobs.h"
 
 #include "app/loan/find_loans.h"
 #include "host/host.h"
-#include "jobs/job.h"
 #include "store/litigation/loan_change.h"
 
 enum {
@@ -14,44 +11,22 @@ enum {
     STREAM_RECORDS = 200, /* since the last round: a file is coming in */
 };
 
-struct loan_index_job {
-    const struct bank *bank;
-    struct db         *db;
-    int64_t            newest; /* record, at the last round */
-    struct worker     *worker;
+struct indexer {
+    int64_t newest; /* record, at the last round */
 };
 
 /* A large file needs the processors more, and the files behind it are of the same loans. */
-static int64_t index_round(void *ctx)
+static int64_t index_round(struct job *job)
 {
-    struct loan_index_job *j = ctx;
-    const int64_t          before = j->newest;
-    bool                   is_behind = false;
-    enum gz_err            e = loan_records_last(j->db, &j->newest);
-    if (e == GZ_OK && j->newest - before < STREAM_RECORDS)
-        e = loan_index_catch_up(j->bank, j->db, &is_behind);
+    struct indexer *x = job->state;
+    const int64_t   before = x->newest;
+    bool            is_behind = false;
+    enum gz_err     e = loan_records_last(job->db, &x->newest);
+    if (e == GZ_OK && x->newest - before < STREAM_RECORDS)
+        e = loan_index_catch_up(job->bank, job->db, &is_behind);
     if (e == GZ_OK) return is_behind ? PAUSE_MS : LOOK_MS;
     if (e != GZ_BUSY) log_line(LOG_ERROR, "loans", "index for searches waits: %s", err_name(e));
     return AGAIN_MS;
 }
 
-enum gz_err loan_index_job_open(const struct bank *bank, struct loan_index_job **out)
-{
-    DEFER(loan_index_job_close) struct loan_index_job *j = calloc(1, sizeof *j);
-    if (j == NULL) return GZ_MEMORY;
-    j->bank = bank;
-    TRY(db_session_open(bank->pool, &j->db));
-    TRY(job_start(index_round, j, &j->worker));
-    *out = j;
-    j = NULL;
-    return GZ_OK;
-}
-
-void loan_index_job_close(struct loan_index_job **j)
-{
-    if (*j == NULL) return;
-    worker_stop(&(*j)->worker);
-    db_close(&(*j)->db);
-    free(*j);
-    *j = NULL;
-}
+const struct job_kind loan_index_job = {.round = index_round, .state_size = sizeof(struct indexer)};

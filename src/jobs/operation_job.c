@@ -1,7 +1,5 @@
 #include "jobs/operation_job.h"
 
-#include <stdlib.h>
-
 #include "app/litigation/board/days_indicators.h"
 #include "app/operation/alarm_message.h"
 #include "app/operation/drill_register.h"
@@ -11,30 +9,11 @@
 #include "app/procedure/procedure_watch.h"
 #include "host/alarm.h"
 #include "host/metric.h"
-#include "jobs/job.h"
 
 enum {
     SLOW_MS = 60 * 1000,       /* for what changes by the hour, and takes longer to read */
     DAYS_MS = 10 * 1000,       /* pages wait while the list of last days is gone through */
     MESSAGES_MS_MAX = 5 * 1000 /* also so few that no chat takes them for a flood */
-};
-
-struct operation_job {
-    struct operation_job_options o;
-    struct reminder_ways         ways; /* borrows the caller's texts */
-    _Atomic bool                 is_ending;
-    struct worker               *measuring, *telling, *reporting, *timing;
-    struct procedure_timer       timer; /* the timing thread's */
-
-    uint64_t         published_seen; /* these six are the measuring thread's */
-    json_t          *deadline_kinds;
-    struct kept_json compared, drills;
-    int64_t          count_at_ms, days_at_ms;
-
-    struct alarm_messenger messenger; /* the telling thread's */
-
-    struct daily_report report; /* the reporting thread's, as the next two */
-    int64_t             look_at_ms, report_at_ms;
 };
 
 static bool is_time_for(int64_t *at_ms, int64_t every_ms)
@@ -44,131 +23,177 @@ static bool is_time_for(int64_t *at_ms, int64_t every_ms)
     return true;
 }
 
-static void measure_comparing(struct operation_job *j)
+struct measurer {
+    uint64_t         published_seen;
+    json_t          *deadline_kinds;
+    struct kept_json compared, drills;
+    int64_t          count_at_ms, days_at_ms;
+};
+
+static void measure_comparing(const struct indicator_job_options *o, struct measurer *m)
 {
-    struct reconcile_memory m;
-    j->o.reconciliations(j->o.ctx, &m);
-    const uint64_t found = m.has_differing ? m.differing.differences : 0;
+    struct reconcile_memory memory;
+    o->reconciliations(o->ctx, &memory);
+    const uint64_t found = memory.has_differing ? memory.differing.differences : 0;
     metric_set(METRIC_DIFFERENCES, "", (int64_t)found);
-    indicators_measure_comparing(&j->compared, m.full_at_ms / 1000, clock_now());
+    indicators_measure_comparing(&m->compared, memory.full_at_ms / 1000, clock_now());
 }
 
-static enum gz_err measure_indicators(struct operation_job *j)
+static enum gz_err measure_indicators(struct job *job)
 {
-    measure_comparing(j);
-    DB_SESSION(db, j->o.bank->pool);
-    TRY(indicators_measure_publishing(db, clock_now(), &j->published_seen));
-    TRY(drills_measure(db, &j->drills, clock_now()));
-    TRY(procedures_measure(db, j->o.fund_least_yuan * 100, clock_now()));
-    if (is_time_for(&j->count_at_ms, SLOW_MS)) TRY(indicators_count_work(db, clock_now()));
-    if (j->o.days == NULL || !is_time_for(&j->days_at_ms, DAYS_MS)) return GZ_OK;
-    return days_indicators_measure(j->o.days, clock_now(), &j->deadline_kinds);
+    const struct indicator_job_options *o = job->options;
+    struct measurer                    *m = job->state;
+    measure_comparing(o, m);
+    DB_SESSION(db, job->bank->pool);
+    TRY(indicators_measure_publishing(db, clock_now(), &m->published_seen));
+    TRY(drills_measure(db, &m->drills, clock_now()));
+    TRY(procedures_measure(db, o->fund_least_yuan * 100, clock_now()));
+    if (is_time_for(&m->count_at_ms, SLOW_MS)) TRY(indicators_count_work(db, clock_now()));
+    if (o->days == NULL || !is_time_for(&m->days_at_ms, DAYS_MS)) return GZ_OK;
+    return days_indicators_measure(o->days, clock_now(), &m->deadline_kinds);
 }
 
 /* Values that cannot be read stay as they were; damage has an alarm where it is found. */
-static int64_t run_measuring_round(void *ctx)
+static int64_t run_measuring_round(struct job *job)
 {
-    const enum gz_err e = measure_indicators(ctx);
+    const enum gz_err e = measure_indicators(job);
     if (e == GZ_OK || e == GZ_BUSY) return ALARM_PROBE_MS;
     log_line(LOG_WARNING, "indicators", "not measured: %s", err_name(e));
     return SLOW_MS;
 }
 
-static int64_t run_telling_round(void *ctx)
+static enum gz_err open_measurer(struct job *job)
 {
-    struct operation_job *j = ctx;
-    const enum gz_err     e = alarm_messages_send(&j->messenger, clock_now());
-    if (e != GZ_OK && e != GZ_BUSY) log_line(LOG_ERROR, "alarms", "no messages: %s", err_name(e));
-    return j->ways.every_ms < MESSAGES_MS_MAX ? j->ways.every_ms : MESSAGES_MS_MAX;
+    struct measurer *m = job->state;
+    m->published_seen = UINT64_MAX;
+    TRY(kept_json_open(job->bank->folder, "compared.json", &m->compared));
+    return kept_json_open(job->bank->folder, "drills.json", &m->drills);
 }
 
-static enum gz_err make_due_reports(struct operation_job *j)
+static void close_measurer(struct job *job)
 {
-    DB_SESSION(db, j->o.bank->pool);
+    struct measurer *m = job->state;
+    kept_json_close(&m->compared);
+    kept_json_close(&m->drills);
+    json_decref(m->deadline_kinds);
+}
+
+const struct job_kind indicator_job = {
+    .round = run_measuring_round,
+    .options_size = sizeof(struct indicator_job_options),
+    .state_size = sizeof(struct measurer),
+    .has_no_session = true,
+    .runs_during_outage = true,
+    .prepare = open_measurer,
+    .release = close_measurer,
+};
+
+static int64_t run_telling_round(struct job *job)
+{
+    const struct alarm_message_job_options *o = job->options;
+    const enum gz_err                       e = alarm_messages_send(job->state, clock_now());
+    if (e != GZ_OK && e != GZ_BUSY) log_line(LOG_ERROR, "alarms", "no messages: %s", err_name(e));
+    return o->ways.every_ms < MESSAGES_MS_MAX ? o->ways.every_ms : MESSAGES_MS_MAX;
+}
+
+static enum gz_err open_messenger(struct job *job)
+{
+    struct alarm_message_job_options *o = job->options;
+    struct alarm_messenger           *messenger = job->state;
+    o->ways.mail.link.is_ending = o->ways.chat.link.is_ending = &job->is_ending;
+    *messenger = (struct alarm_messenger){.ways = &o->ways, .pool = job->bank->pool};
+    return alarm_messenger_open(messenger, job->bank->folder);
+}
+
+static void close_messenger(struct job *job)
+{
+    alarm_messenger_close(job->state);
+}
+
+const struct job_kind alarm_message_job = {
+    .round = run_telling_round,
+    .options_size = sizeof(struct alarm_message_job_options),
+    .state_size = sizeof(struct alarm_messenger),
+    .has_no_session = true,
+    .runs_during_outage = true,
+    .prepare = open_messenger,
+    .release = close_messenger,
+};
+
+struct reporter {
+    struct daily_report report;
+    bool                is_open;
+    int64_t             look_at_ms, report_at_ms;
+};
+
+static enum gz_err make_due_reports(struct job *job, struct reporter *r)
+{
+    const struct report_job_options *o = job->options;
+    DB_SESSION(db, job->bank->pool);
     enum gz_err e = GZ_MISSING;
-    while (!j->is_ending && (e = daily_report_make_next(&j->report, db, clock_now())) == GZ_OK)
-        j->o.recorded(j->o.ctx);
+    while (!job->is_ending && (e = daily_report_make_next(&r->report, db, clock_now())) == GZ_OK)
+        o->recorded(o->ctx);
     if (e != GZ_MISSING) return e;
-    while (!j->is_ending && (e = month_report_make_next(j->o.bank, db, clock_now())) == GZ_OK)
-        j->o.recorded(j->o.ctx);
+    while (!job->is_ending && (e = month_report_make_next(job->bank, db, clock_now())) == GZ_OK)
+        o->recorded(o->ctx);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
 /* A clock that is days ahead must not put these days on the chain. */
-static int64_t run_reporting_round(void *ctx)
+static int64_t run_reporting_round(struct job *job)
 {
-    struct operation_job *j = ctx;
-    if (is_time_for(&j->look_at_ms, SLOW_MS)) (void)!daily_report_look(&j->report, clock_now());
-    if (!witness_clock_is_trusted(j->o.bank->clock) || !is_time_for(&j->report_at_ms, SLOW_MS))
+    struct reporter *r = job->state;
+    if (is_time_for(&r->look_at_ms, SLOW_MS)) (void)!daily_report_look(&r->report, clock_now());
+    if (!witness_clock_is_trusted(job->bank->clock) || !is_time_for(&r->report_at_ms, SLOW_MS))
         return ALARM_PROBE_MS;
-    const enum gz_err e = make_due_reports(j);
+    const enum gz_err e = make_due_reports(job, r);
     if (outage_explains(e)) return ALARM_PROBE_MS;
     if (e != GZ_OK) log_line(LOG_ERROR, "report", "not recorded, tried again: %s", err_name(e));
     alarm_set(ALARM_COMPARE_FAILED, "daily_report", e == GZ_OK ? ALARM_NONE : ALARM_RED);
     return ALARM_PROBE_MS;
 }
 
-static int64_t run_timing_round(void *ctx)
+static enum gz_err open_reporter(struct job *job)
 {
-    struct operation_job *j = ctx;
-    const enum gz_err     e = procedure_timer_run(&j->timer, clock_now());
-    if (j->timer.has_recorded) j->o.recorded(j->o.ctx);
-    j->timer.has_recorded = false;
+    struct reporter *r = job->state;
+    r->report.bank = job->bank;
+    TRY(daily_report_open(&r->report));
+    r->is_open = true;
+    return GZ_OK;
+}
+
+static void close_reporter(struct job *job)
+{
+    struct reporter *r = job->state;
+    if (r->is_open) (void)!daily_report_look(&r->report, clock_now());
+    daily_report_close(&r->report);
+}
+
+const struct job_kind report_job = {
+    .round = run_reporting_round,
+    .options_size = sizeof(struct report_job_options),
+    .state_size = sizeof(struct reporter),
+    .has_no_session = true,
+    .prepare = open_reporter,
+    .release = close_reporter,
+};
+
+static int64_t run_timing_round(struct job *job)
+{
+    const struct procedure_job_options *o = job->options;
+    struct procedure_timer             *timer = job->state;
+    timer->bank = job->bank;
+    const enum gz_err e = procedure_timer_run(timer, clock_now());
+    if (timer->has_recorded) o->recorded(o->ctx);
+    timer->has_recorded = false;
     if (e == GZ_OK || e == GZ_BUSY) return ALARM_PROBE_MS;
     log_line(LOG_ERROR, "procedures", "the timer will try again: %s", err_name(e));
     return SLOW_MS;
 }
 
-static enum gz_err start_telling(struct operation_job *j)
-{
-    j->ways = *j->o.ways;
-    j->ways.mail.link.is_ending = j->ways.chat.link.is_ending = &j->is_ending;
-    j->messenger = (struct alarm_messenger){.ways = &j->ways, .pool = j->o.bank->pool};
-    TRY(alarm_messenger_open(&j->messenger, j->o.bank->folder));
-    return worker_start(run_telling_round, j, &j->telling);
-}
-
-static enum gz_err start_reporting(struct operation_job *j)
-{
-    j->report.bank = j->o.bank;
-    TRY(daily_report_open(&j->report));
-    return job_start(run_reporting_round, j, &j->reporting);
-}
-
-enum gz_err operation_job_open(const struct operation_job_options *o, struct operation_job **out)
-{
-    DEFER(operation_job_close) struct operation_job *j = calloc(1, sizeof *j);
-    if (j == NULL) return GZ_MEMORY;
-    j->o = *o;
-    j->published_seen = UINT64_MAX;
-    TRY(kept_json_open(o->bank->folder, "compared.json", &j->compared));
-    TRY(kept_json_open(o->bank->folder, "drills.json", &j->drills));
-    TRY(worker_start(run_measuring_round, j, &j->measuring));
-    j->timer.bank = o->bank;
-    TRY(job_start(run_timing_round, j, &j->timing));
-    if (reminder_ways_exist(o->ways)) TRY(start_telling(j));
-    if (o->has_report) TRY(start_reporting(j));
-    *out = j;
-    j = NULL;
-    return GZ_OK;
-}
-
-void operation_job_close(struct operation_job **job)
-{
-    struct operation_job *j = *job;
-    if (j == NULL) return;
-    const bool has_reported = j->reporting != NULL;
-    j->is_ending = true;
-    worker_stop(&j->measuring);
-    worker_stop(&j->telling);
-    worker_stop(&j->timing);
-    worker_stop(&j->reporting);
-    if (has_reported) (void)!daily_report_look(&j->report, clock_now());
-    daily_report_close(&j->report);
-    alarm_messenger_close(&j->messenger);
-    kept_json_close(&j->compared);
-    kept_json_close(&j->drills);
-    json_decref(j->deadline_kinds);
-    free(j);
-    *job = NULL;
-}
+const struct job_kind procedure_job = {
+    .round = run_timing_round,
+    .options_size = sizeof(struct procedure_job_options),
+    .state_size = sizeof(struct procedure_timer),
+    .has_no_session = true,
+};

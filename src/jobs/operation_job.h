@@ -1,22 +1,36 @@
-/* The threads that watch over the bank's work (docs/reference/alarms.md): one measures its
- * indicators, one sends messages about alarms, one makes the daily report. None waits for another,
- * so a mail server that is silent delays no alarm, and a database that is busy no message. */
+/* The jobs that watch over the bank's work (docs/reference/alarms.md). None waits for another, so a
+ * silent mail server delays no alarm, and a busy database delays no message. */
 #pragma once
 #include "app/evidence/reconcile.h"
 #include "app/litigation/board/days_board.h"
 #include "app/reminder_ways.h"
+#include "jobs/job.h"
 
-struct operation_job;
-struct operation_job_options {
-    const struct bank          *bank;
-    struct days_board          *days; /* NULL: suits are not set up */
-    const struct reminder_ways *ways;
-    bool                        has_report;
-    int64_t                     fund_least_yuan;
-    void                       *ctx;
-    void (*recorded)(void *ctx); /* there is a new record to publish */
+/* Measures the indicators. */
+extern const struct job_kind indicator_job;
+struct indicator_job_options {
+    struct days_board *days; /* NULL: suits are not set up */
+    int64_t            fund_least_yuan;
+    void              *ctx;
     void (*reconciliations)(void *ctx, struct reconcile_memory *out);
 };
-/* What o points to outlives the job. */
-enum gz_err operation_job_open(const struct operation_job_options *o, struct operation_job **out);
-void        operation_job_close(struct operation_job **j); /* for DEFER; breaks a sending off */
+
+/* Runs the timers of the procedures. */
+extern const struct job_kind procedure_job;
+struct procedure_job_options {
+    void *ctx;
+    void (*recorded)(void *ctx); /* there is a new record to publish */
+};
+
+/* Sends messages about alarms. Interrupting it breaks off a sending. */
+extern const struct job_kind alarm_message_job;
+struct alarm_message_job_options {
+    struct reminder_ways ways;
+};
+
+/* Records the daily and monthly reports. */
+extern const struct job_kind report_job;
+struct report_job_options {
+    void *ctx;
+    void (*recorded)(void *ctx); /* there is a new record to publish */
+};

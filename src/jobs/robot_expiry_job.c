@@ -1,9 +1,6 @@
-#include "jobs/robot_expiry_job.h"
-
-#include <stdlib.h>
+#include "jobs/robot_jobs.h"
 
 #include "host/host.h"
-#include "jobs/job.h"
 #include "store/robot/robot_trace.h"
 
 /* A file may have 60 MB, so a turn takes few of them: intake waits for its own behind it. */
@@ -16,52 +13,30 @@ enum {
 };
 #define DAY_MS (INT64_C(24) * 3600 * 1000)
 
-struct robot_expiry_job {
-    struct db     *db;
-    int            files_days;
-    struct worker *worker;
-};
-
-static enum gz_err remove_some(const struct robot_expiry_job *j, uint64_t *removed)
+static enum gz_err remove_some(const struct job *job, uint64_t *removed)
 {
-    const int64_t now_ms = time_to_ms(clock_now());
-    uint64_t      files = 0, tasks = 0;
-    DB_BEGIN(j->db);
-    TRY(robot_file_expire(j->db, now_ms - j->files_days * DAY_MS, FILES_MAX, &files));
-    TRY(robot_task_expire(j->db, now_ms - ROBOT_TASK_DAYS * DAY_MS, TASKS_MAX, &tasks));
-    TRY(db_commit(j->db));
+    const struct robot_expiry_job_options *o = job->options;
+    const int64_t                          now_ms = time_to_ms(clock_now());
+    uint64_t                               files = 0, tasks = 0;
+    DB_BEGIN(job->db);
+    TRY(robot_file_expire(job->db, now_ms - o->files_days * DAY_MS, FILES_MAX, &files));
+    TRY(robot_task_expire(job->db, now_ms - ROBOT_TASK_DAYS * DAY_MS, TASKS_MAX, &tasks));
+    TRY(db_commit(job->db));
     *removed = files + tasks;
     return GZ_OK;
 }
 
-static int64_t run_round(void *ctx)
+static int64_t run_round(struct job *job)
 {
     uint64_t          removed = 0;
-    const enum gz_err e = remove_some(ctx, &removed);
+    const enum gz_err e = remove_some(job, &removed);
     if (e == GZ_OK) return removed > 0 ? PAUSE_MS : LOOK_MS;
     if (e != GZ_BUSY)
         log_line(LOG_ERROR, "robot", "what robots have left behind stays: %s", err_name(e));
     return AGAIN_MS;
 }
 
-enum gz_err robot_expiry_job_open(struct db_pool *pool, int files_days,
-                                  struct robot_expiry_job **out)
-{
-    DEFER(robot_expiry_job_close) struct robot_expiry_job *j = calloc(1, sizeof *j);
-    if (j == NULL) return GZ_MEMORY;
-    j->files_days = files_days;
-    TRY(db_session_open(pool, &j->db));
-    TRY(job_start(run_round, j, &j->worker));
-    *out = j;
-    j = NULL;
-    return GZ_OK;
-}
-
-void robot_expiry_job_close(struct robot_expiry_job **j)
-{
-    if (*j == NULL) return;
-    worker_stop(&(*j)->worker);
-    db_close(&(*j)->db);
-    free(*j);
-    *j = NULL;
-}
+const struct job_kind robot_expiry_job = {
+    .round = run_round,
+    .options_size = sizeof(struct robot_expiry_job_options),
+};

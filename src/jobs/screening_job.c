@@ -1,6 +1,4 @@
-#include "jobs/screening_job.h"
-
-#include <stdlib.h>
+#include "jobs/litigation_jobs.h"
 
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
@@ -9,7 +7,6 @@
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "jobs/job.h"
 
 enum {
     LOOK_MS = 200,        /* for news, which costs next to nothing where there are none */
@@ -22,63 +19,61 @@ enum {
     TROUBLE_MS = 30 * 1000,
 };
 
-struct screening_job {
-    struct litigation  l;
-    struct suit_board *board;
-    struct days_board *days;
-    struct look_marks  marks;
-    bool               owes_sweep;     /* stale suits are left that no look at a loan will make */
-    int64_t            sweep_ms;       /* when the next is due, by the monotonic clock */
-    int64_t            settlements_ms; /* likewise */
-    struct worker     *worker;
+struct screener {
+    struct look_marks marks;
+    bool              owes_sweep;     /* stale suits are left that no look at a loan will make */
+    int64_t           sweep_ms;       /* when the next is due, by the monotonic clock */
+    int64_t           settlements_ms; /* likewise */
 };
 
 /* Each sweep reads all suits, and most of the stale ones are made with their loans. So while loans
  * are due, a sweep goes on only if it owes the overviews that their looks have deferred. */
-static enum gz_err sweep_if_due(struct screening_job *j, const struct look_round *looks,
-                                size_t *left)
+static enum gz_err sweep_if_due(struct litigation *l, struct screener *s,
+                                const struct look_round *looks, size_t *left)
 {
     struct overview_round r = {0};
-    const bool            is_timely = clock_monotonic_ms() >= j->sweep_ms;
-    j->owes_sweep |= looks->defers_suits;
-    if (!is_timely && (looks->defers_suits || !j->owes_sweep)) return GZ_OK;
-    TRY(overviews_make_suits(&j->l, SWEEP_SUITS, &r));
-    j->sweep_ms = clock_monotonic_ms() + SWEEP_MS;
-    j->owes_sweep = r.left > 0 && (j->owes_sweep || looks->left == 0);
+    const bool            is_timely = clock_monotonic_ms() >= s->sweep_ms;
+    s->owes_sweep |= looks->defers_suits;
+    if (!is_timely && (looks->defers_suits || !s->owes_sweep)) return GZ_OK;
+    TRY(overviews_make_suits(l, SWEEP_SUITS, &r));
+    s->sweep_ms = clock_monotonic_ms() + SWEEP_MS;
+    s->owes_sweep = r.left > 0 && (s->owes_sweep || looks->left == 0);
     *left = r.left;
     return GZ_OK;
 }
 
-static enum gz_err watch_settlements_if_due(struct screening_job *j)
+static enum gz_err watch_settlements_if_due(struct litigation *l, struct screener *s)
 {
-    if (clock_monotonic_ms() < j->settlements_ms) return GZ_OK;
-    j->settlements_ms = clock_monotonic_ms() + SETTLEMENTS_MS;
-    return settlements_watch(&j->l);
+    if (clock_monotonic_ms() < s->settlements_ms) return GZ_OK;
+    s->settlements_ms = clock_monotonic_ms() + SETTLEMENTS_MS;
+    return settlements_watch(l);
 }
 
-static enum gz_err screen_once(struct screening_job *j, int64_t *wait_ms)
+static enum gz_err screen_once(struct screening_job_options *o, struct screener *s,
+                               int64_t *wait_ms)
 {
-    struct look_round r;
-    size_t            suits = 0;
-    bool              has_days = false;
-    const json_t     *settings = settings_shelf_now(j->l.shelf);
-    if (settings != j->l.settings) j->marks = look_marks_of(settings);
-    j->l.settings = settings;
-    TRY(watch_settlements_if_due(j));
-    TRY(loans_look_next(&j->l, j->marks, &r));
-    TRY(sweep_if_due(j, &r, &suits));
-    TRY(days_board_refresh(j->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));
+    struct litigation *l = &o->litigation;
+    struct look_round  r;
+    size_t             suits = 0;
+    bool               has_days = false;
+    const json_t      *settings = settings_shelf_now(l->shelf);
+    if (settings != l->settings) s->marks = look_marks_of(settings);
+    l->settings = settings;
+    TRY(watch_settlements_if_due(l, s));
+    TRY(loans_look_next(l, s->marks, &r));
+    TRY(sweep_if_due(l, s, &r, &suits));
+    TRY(days_board_refresh(o->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));
     const bool has_work = r.left + suits > 0 || has_days;
     *wait_ms = r.has_more || (has_work && r.records < STREAM_RECORDS) ? 0 : LOOK_MS;
-    if (j->board == NULL) return GZ_OK;
-    suit_board_set_left(j->board, r.left > suits ? r.left : suits);
-    return suit_board_refresh(j->board);
+    if (o->board == NULL) return GZ_OK;
+    suit_board_set_left(o->board, r.left > suits ? r.left : suits);
+    return suit_board_refresh(o->board);
 }
 
-static int64_t run_round(void *ctx)
+static int64_t run_round(struct job *job)
 {
     int64_t           wait_ms = 0;
-    const enum gz_err e = screen_once(ctx, &wait_ms);
+    const enum gz_err e = screen_once(job->options, job->state, &wait_ms);
     if (e == GZ_OK) alarm_clear(ALARM_SCREENING_FAILED, "");
     if (e == GZ_OK) return wait_ms;
     if (e == GZ_BUSY || outage_explains(e)) return BUSY_MS;
@@ -86,27 +81,17 @@ static int64_t run_round(void *ctx)
     return TROUBLE_MS;
 }
 
-enum gz_err screening_job_open(const struct litigation *l, struct suit_board *board,
-                               struct days_board *days, struct screening_job **out)
+static enum gz_err prepare_screener(struct job *job)
 {
-    DEFER(screening_job_close) struct screening_job *j = calloc(1, sizeof *j);
-    if (j == NULL) return GZ_MEMORY;
-    j->l = *l;
-    assert(l->db == NULL && l->settings == NULL);
-    j->board = board;
-    j->days = days;
-    TRY(db_session_open(l->bank->pool, &j->l.db));
-    TRY(job_start(run_round, j, &j->worker));
-    *out = j;
-    j = NULL;
+    struct screening_job_options *o = job->options;
+    assert(o->litigation.db == NULL && o->litigation.settings == NULL);
+    o->litigation.db = job->db;
     return GZ_OK;
 }
 
-void screening_job_close(struct screening_job **j)
-{
-    if (*j == NULL) return;
-    worker_stop(&(*j)->worker);
-    db_close(&(*j)->l.db);
-    free(*j);
-    *j = NULL;
-}
+const struct job_kind screening_job = {
+    .round = run_round,
+    .options_size = sizeof(struct screening_job_options),
+    .state_size = sizeof(struct screener),
+    .prepare = prepare_screener,
+};

@@ -93,12 +93,8 @@ enum gz_err bank_court_open(const struct config *config, const struct bank *bank
     out->court.url = url;
     out->court.base = base[0] == 0 ? url : base;
     TRY(open_calls(config, bank->pool, out, why));
-    const struct filing_job_options o = {.bank = bank,
-                                         .court = &out->court,
-                                         .suits = suits,
-                                         .read_every_ms =
-                                             config_integer(config, "court_read_every")};
-    TRY(filing_job_open(&o, &out->job));
+    TRY(JOB_OPEN(filing_job, bank, &out->job, .court = &out->court, .suits = suits,
+                 .read_every_ms = config_integer(config, "court_read_every")));
     log_line(LOG_INFO, "filing", "suits are filed on line");
     return GZ_OK;
 }
@@ -106,6 +102,6 @@ enum gz_err bank_court_open(const struct config *config, const struct bank *bank
 void bank_court_close(struct bank_court *c)
 {
     http_server_close(&c->server);
-    filing_job_close(&c->job);
+    job_close(&c->job);
     signer_free(&c->signer);
 }

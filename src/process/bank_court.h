@@ -9,7 +9,7 @@
 struct bank_court {
     struct court           court; /* url NULL: there is none */
     struct signer         *signer;
-    struct filing_job     *job;
+    struct job            *job;
     struct court_call_site site;
     struct http_server    *server;
 };

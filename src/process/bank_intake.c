@@ -6,23 +6,22 @@
 static void handed_in(void *ctx)
 {
     const struct bank_intake *i = ctx;
-    hand_in_job_wake(i->job);
+    job_wake(i->job);
 }
 
 enum gz_err bank_intake_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_intake *out)
 {
     TRY(path_join(pair_state_folder(config), "handed-in", out->folder, sizeof out->folder));
-    const struct hand_in_job_options o = {
-        .bank = bank, .root = out->folder, .ctx = ctx, .recorded = recorded};
-    TRY(hand_in_job_open(&o, &out->job));
+    TRY(JOB_OPEN(hand_in_job, bank, &out->job, .root = out->folder, .ctx = ctx,
+                 .recorded = recorded));
+    TRY(job_open(&cut_deliveries_job, bank, NULL, &out->settling));
     out->page =
         (struct intake_page){.bank = bank, .root = out->folder, .ctx = out, .handed_in = handed_in};
     intake_page_init(&out->page);
     out->strays = (struct stray_page){bank, out->strays.files_in_minute, ctx, recorded};
-    const struct stray_job_options looking = {bank, out->strays.files_in_minute,
-                                              config_text(config, "inbox_done")};
-    return stray_job_open(&looking, &out->looking);
+    return JOB_OPEN(stray_job, bank, &out->looking, .files_in_minute = out->strays.files_in_minute,
+                    .done = config_text(config, "inbox_done"));
 }
 
 void bank_intake_add_pages(struct bank_intake *i, struct pages *pages)
@@ -34,6 +33,7 @@ void bank_intake_add_pages(struct bank_intake *i, struct pages *pages)
 
 void bank_intake_close(struct bank_intake *i)
 {
-    stray_job_close(&i->looking);
-    hand_in_job_close(&i->job);
+    job_close(&i->looking);
+    job_close(&i->settling);
+    job_close(&i->job);
 }

@@ -2,17 +2,16 @@
 #pragma once
 #include "api/evidence/intake_page.h"
 #include "api/evidence/stray_page.h"
-#include "jobs/hand_in_job.h"
-#include "jobs/stray_job.h"
+#include "jobs/intake_jobs.h"
 #include "process/pages.h"
 #include "process/process_config.h"
 
 struct bank_intake {
-    char                folder[PROCESS_PATH_MAX + 16]; /* where files wait */
-    struct hand_in_job *job;
-    struct intake_page  page;
-    struct stray_job   *looking;
-    struct stray_page   strays; /* its files_in_minute is set before it is opened */
+    char               folder[PROCESS_PATH_MAX + 16]; /* where files wait */
+    struct job        *job, *settling;
+    struct intake_page page;
+    struct job        *looking;
+    struct stray_page  strays; /* its files_in_minute is set before it is opened */
 };
 
 /* Before any other door of intake: it closes what an earlier process has left open. */

@@ -69,16 +69,19 @@ static enum gz_err open_jobs(const struct config *config, const struct litigatio
 {
     TRY(seal_piles_new(x->site.pool, &x->seals.piles));
     x->sealing.piles = x->seals.piles;
-    const struct recognition_options o = {config_text(config, "recognition"),
-                                          config_text(config, "recognition_rules"), x->seals.piles};
-    const bool                       has_pages = config_integer(config, "pages_port") != 0;
+    const bool has_pages = config_integer(config, "pages_port") != 0;
     if (has_pages) TRY(suit_board_new(l->bank, &x->page.board));
     if (has_pages) TRY(review_queue_new(x->page.board, &x->page.reviews));
     TRY(days_board_new(l->bank, &x->page.days));
     fill_boards(&x->page);
-    TRY(screening_job_open(l, x->page.board, x->page.days, &x->job));
-    if (has_pages) TRY(loan_index_job_open(l->bank, &x->index));
-    return has_pages ? recognition_job_open(l, &o, &x->page.halt, &x->reader) : GZ_OK;
+    TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = *l, .board = x->page.board,
+                 .days = x->page.days));
+    if (!has_pages) return GZ_OK;
+    TRY(job_open(&loan_index_job, l->bank, NULL, &x->index));
+    return JOB_OPEN(recognition_job, l->bank, &x->reader, .litigation = *l,
+                    .engine = config_text(config, "recognition"),
+                    .rules = config_text(config, "recognition_rules"), .piles = x->seals.piles,
+                    .halt = &x->page.halt);
 }
 
 /* Files with such members have always started, so they still do. */
@@ -148,7 +151,7 @@ enum gz_err bank_litigation_remind(const struct config *config, struct bank_liti
     l->page.has_reminders = true;
     const struct reminding r = {l->page.bank, l->page.days, &l->ways, l,
                                 .house = bank_litigation_house};
-    return reminder_job_open(&r, &l->reminders);
+    return JOB_OPEN(reminder_job, l->page.bank, &l->reminders, .reminding = r);
 }
 
 struct bytes bank_litigation_house(void *l, struct bytes unit)
@@ -167,14 +170,14 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 
 void bank_litigation_close(struct bank_litigation *l)
 {
-    reminder_job_close(&l->reminders);
+    job_close(&l->reminders);
     reminder_ways_fini(&l->ways);
-    loan_index_job_close(&l->index);
-    recognition_job_close(&l->reader);
+    job_close(&l->index);
+    job_close(&l->reader);
     seal_page_fini(&l->seals);
     litigation_pool_free(&l->site.pool);
     bank_sealing_close(&l->sealing);
-    screening_job_close(&l->job);
+    job_close(&l->job);
     review_queue_free(&l->page.reviews);
     suit_board_free(&l->page.board);
     days_board_free(&l->page.days);

@@ -5,25 +5,22 @@
 #include "app/litigation/filing/seal_service.h"
 #include "app/litigation/settings_shelf.h"
 #include "host/config.h"
-#include "jobs/loan_index_job.h"
-#include "jobs/recognition_job.h"
-#include "jobs/reminder_job.h"
-#include "jobs/screening_job.h"
+#include "jobs/litigation_jobs.h"
 #include "store/people/account.h"
 
 struct bank_litigation {
-    struct case_site        site;
-    struct suits_page       page;
-    struct sealing          sealing;
-    struct seal_page        seals;
-    struct screening_job   *job;    /* NULL: suits are not set up */
-    struct recognition_job *reader; /* likewise: nobody could confirm what it reads */
-    struct loan_index_job  *index;  /* likewise: only pages search */
-    struct reminder_ways    ways;
-    struct reminder_job    *reminders; /* NULL: there is no way */
-    struct settings_shelf  *shelf;
-    struct flow_shelf      *flows; /* for its tables; NULL: it has defects, as robots are told */
-    int                     files_in_minute; /* set before it is opened */
+    struct case_site       site;
+    struct suits_page      page;
+    struct sealing         sealing;
+    struct seal_page       seals;
+    struct job            *job;    /* NULL: suits are not set up */
+    struct job            *reader; /* likewise: nobody could confirm what it reads */
+    struct job            *index;  /* likewise: only pages search */
+    struct reminder_ways   ways;
+    struct job            *reminders; /* NULL: there is no way */
+    struct settings_shelf *shelf;
+    struct flow_shelf     *flows; /* for its tables; NULL: it has defects, as robots are told */
+    int                    files_in_minute; /* set before it is opened */
 };
 
 /* Without either the site only says so. *why: what is wrong with the settings, or that a font is

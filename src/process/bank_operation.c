@@ -37,21 +37,26 @@ void bank_operation_add_phone(struct bank_operation *o, struct page_site *phone)
         (struct page_routes){&o->procedures, exit_package_routes_n, exit_package_routes};
 }
 
+static enum gz_err open_operation_jobs(const struct config *config, const struct bank_litigation *l,
+                                       struct bank_operation *o)
+{
+    const struct bank *bank = l->page.bank;
+    TRY(JOB_OPEN(indicator_job, bank, &o->measuring, .days = l->page.days,
+                 .fund_least_yuan = config_integer(config, "fund_least"), .ctx = o->ctx,
+                 .reconciliations = o->reconciliations));
+    TRY(JOB_OPEN(procedure_job, bank, &o->timing, o->ctx, o->recorded));
+    if (reminder_ways_exist(&l->ways)) TRY(JOB_OPEN(alarm_message_job, bank, &o->telling, l->ways));
+    if (!process_is_set(config, "daily_report")) return GZ_OK;
+    return JOB_OPEN(report_job, bank, &o->reporting, o->ctx, o->recorded);
+}
+
 enum gz_err bank_operation_open(const struct config *config, struct bank_litigation *l,
                                 struct pages *pages, struct bank_operation *out)
 {
-    DEFER(buf_fini) struct buf         why = {0};
-    const struct operation_job_options o = {.bank = l->page.bank,
-                                            .days = l->page.days,
-                                            .ways = &l->ways,
-                                            .has_report = process_is_set(config, "daily_report"),
-                                            .fund_least_yuan = config_integer(config, "fund_least"),
-                                            .ctx = out->ctx,
-                                            .recorded = out->recorded,
-                                            .reconciliations = out->reconciliations};
+    DEFER(buf_fini) struct buf why = {0};
     TRY(process_say("bank", "到期日不可用 (expires)", expiry_check_config(config, &why), &why));
     out->about.config = config;
-    out->about.bank = o.bank;
+    out->about.bank = l->page.bank;
     TRY(process_say("bank", "声明书不可用 (declaration)", about_page_open(&out->about, &why),
                     &why));
     pages_add(pages, &out->about, about_page_routes, about_page_routes_n);
@@ -59,12 +64,17 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
     out->page.has_messages = reminder_ways_exist(&l->ways);
     pages_add(pages, &out->page, alarms_page_routes, alarms_page_routes_n);
     TRY(open_procedures(config, l, pages, out));
-    return operation_job_open(&o, &out->job);
+    return open_operation_jobs(config, l, out);
 }
 
 void bank_operation_close(struct bank_operation *o)
 {
-    operation_job_close(&o->job);
+    job_interrupt(o->telling);
+    job_interrupt(o->reporting);
+    job_close(&o->measuring);
+    job_close(&o->telling);
+    job_close(&o->timing);
+    job_close(&o->reporting);
     expiry_watch_close(&o->expiries);
     buf_fini(&o->procedures.call_list);
     about_page_close(&o->about);

@@ -11,7 +11,7 @@
 
 struct bank_operation {
     struct expiry_watch  *expiries;
-    struct operation_job *job;
+    struct job           *measuring, *timing, *telling, *reporting;
     struct alarms_page    page;
     struct procedure_site procedures;
     struct about_page     about; /* its audit is set before it is opened */

@@ -52,7 +52,7 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
     const char *defect = bank_phone_address_defect(config);
     const char *url = config_text(config, has_own_listener(config) ? "customer_url" : "pages_url");
     if (defect != NULL) return process_say("bank", defect, GZ_MALFORMED, &(struct buf){0});
-    TRY(people_job_open(bank, &out->job));
+    TRY(job_open(&people_job, bank, NULL, &out->job));
     if (config_integer(config, "pages_port") == 0) return GZ_OK;
     phone_site_init(&out->site, bank);
     out->pages = (struct page_site){
@@ -105,11 +105,9 @@ enum gz_err bank_phone_open_messages(const struct config *config, const struct b
                                     bank->organisation, &p->signer),
                         &none));
     }
-    const struct customer_job_options o = {bank,
-                                           p->site.shelf,
-                                           {url, base[0] == 0 ? url : base, p->signer, NULL},
-                                           config_integer(config, "app_look_every")};
-    return customer_job_open(&o, &p->messages);
+    return JOB_OPEN(customer_job, bank, &p->messages, .shelf = p->site.shelf,
+                    .webhook = {url, base[0] == 0 ? url : base, p->signer, NULL},
+                    .look_every_ms = config_integer(config, "app_look_every"));
 }
 
 bool bank_phone_is_app_url(const char *url)
@@ -119,7 +117,7 @@ bool bank_phone_is_app_url(const char *url)
 
 void bank_phone_close(struct bank_phone *p)
 {
-    customer_job_close(&p->messages);
+    job_close(&p->messages);
     signer_free(&p->signer);
-    people_job_close(&p->job);
+    job_close(&p->job);
 }

@@ -5,8 +5,7 @@
 #include "api/people/phone_site.h"
 #include "api/people/privacy_pages.h"
 #include "host/config.h"
-#include "jobs/customer_job.h"
-#include "jobs/people_job.h"
+#include "jobs/phone_jobs.h"
 #include "process/pages.h"
 #include "process/public_listener.h"
 
@@ -14,10 +13,10 @@ struct bank_phone {
     struct privacy_pages privacy; /* also serves the staff's pages */
     struct page_site     pages;
     struct phone_site    site;
-    struct people_job   *job;
+    struct job          *job;
 
-    struct signer       *signer; /* of messages to the app */
-    struct customer_job *messages;
+    struct signer *signer; /* of messages to the app */
+    struct job    *messages;
 
     struct public_listener listener;
 };

@@ -9,8 +9,8 @@ enum { ROBOT_THREADS = 4 };
 static void wake_takers(void *ctx)
 {
     struct bank_robots *r = ctx;
-    gather_job_wake(r->job);
-    site_job_wake(r->sites);
+    job_wake(r->job);
+    job_wake(r->sites);
 }
 
 /* What robots bring is put together beside those who speak with them. */
@@ -21,12 +21,9 @@ static enum gz_err open_gatherer(const struct config *config, void              
     TRY(fonts_open(NULL, &r->fonts, why));
     struct paper_reader reader = {.engine = config_text(config, "recognition"),
                                   .rules = config_text(config, "recognition_rules")};
-    struct gathering    g = {.office = r->site.office,
-                             .fonts = r->fonts,
-                             .reader = &reader,
-                             .ctx = ctx,
-                             .recorded = recorded};
-    return gather_job_open(&g, &r->job);
+    struct gathering    g = {
+           .office = r->site.office, .fonts = r->fonts, .ctx = ctx, .recorded = recorded};
+    return JOB_OPEN(gather_job, g.office.bank, &r->job, .gathering = g, .reader = reader);
 }
 
 /* What nobody has to ask for. */
@@ -35,7 +32,8 @@ static enum gz_err open_collector(const struct config *config, struct bank_robot
 {
     const struct bytes from = bytes_str(config_text(config, "robot_collect_at"));
     if (from.n == 0) return GZ_OK;
-    const enum gz_err e = collect_job_open(&r->site.office, from, &r->collector);
+    const enum gz_err e =
+        JOB_OPEN(collect_job, r->site.office.bank, &r->collector, r->site.office, from);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "robot_collect_at 须写作 20:00");
     return e;
 }
@@ -64,14 +62,15 @@ enum gz_err bank_robots_open(const struct config *config, const struct bank *ban
     TRY(flow_shelf_open(config_text(config, "flows"), &out->flows, why));
     out->site.office = (struct robot_office){.bank = bank, .flows = out->flows};
     TRY(open_gatherer(config, ctx, recorded, out, why));
-    TRY(site_job_open(&out->site.office, config_integer(config, "site_read_every"), &out->sites));
+    TRY(JOB_OPEN(site_job, bank, &out->sites, .office = out->site.office,
+                 .look_every_ms = config_integer(config, "site_read_every")));
     out->site.office.ctx = out;
     out->site.office.admit = admit_collecting;
     TRY(open_collector(config, out, why));
     out->site.office.ended = wake_takers;
     out->page.office = out->site.office;
-    return robot_expiry_job_open(bank->pool, (int)config_integer(config, "robot_files_days"),
-                                 &out->expiry);
+    return JOB_OPEN(robot_expiry_job, bank, &out->expiry,
+                    .files_days = (int)config_integer(config, "robot_files_days"));
 }
 
 void bank_robots_set_suits(struct bank_robots *r, struct case_site *suits)
@@ -100,10 +99,10 @@ enum gz_err bank_robots_listen(struct bank_robots *r, const struct config *confi
 void bank_robots_close(struct bank_robots *r)
 {
     http_server_close(&r->server);
-    robot_expiry_job_close(&r->expiry);
-    gather_job_close(&r->job);
-    site_job_close(&r->sites);
-    collect_job_close(&r->collector);
+    job_close(&r->expiry);
+    job_close(&r->job);
+    job_close(&r->sites);
+    job_close(&r->collector);
     if (r->fonts != NULL) fonts_close(&r->fonts);
     flow_shelf_close(&r->flows);
     *r = (struct bank_robots){0};

@@ -5,24 +5,21 @@
 #include "api/robot/robot_route.h"
 #include "api/robot/robots_page.h"
 #include "host/config.h"
-#include "jobs/collect_job.h"
-#include "jobs/gather_job.h"
-#include "jobs/robot_expiry_job.h"
-#include "jobs/site_job.h"
+#include "jobs/robot_jobs.h"
 
 struct bank_robots {
     struct litigation_pool *litigations; /* set before it is opened; may be NULL */
 
-    struct robot_site        site;
-    struct robots_page       page;
-    struct flow_shelf       *flows;
-    struct robot_expiry_job *expiry;
-    struct http_server      *server;
-    struct fonts            *fonts; /* of the next */
-    struct gather_job       *job;
-    struct site_job         *sites;
-    struct collect_job      *collector;
-    struct collected_page    collected; /* of the pages */
+    struct robot_site     site;
+    struct robots_page    page;
+    struct flow_shelf    *flows;
+    struct job           *expiry;
+    struct http_server   *server;
+    struct fonts         *fonts; /* of the next */
+    struct job           *job;
+    struct job           *sites;
+    struct job           *collector;
+    struct collected_page collected; /* of the pages */
 };
 /* recorded: there are new records to publish. Flows with defects are told in *why and leave robots
  * without work; the bank goes on. */

@@ -22,11 +22,9 @@
 #include "base/beijing.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "jobs/case_job.h"
-#include "jobs/sandbox_job.h"
-#include "jobs/court_job.h"
+#include "jobs/court_jobs.h"
 #include "jobs/publish_job.h"
-#include "jobs/sweep_job.h"
+#include "jobs/upkeep_jobs.h"
 #include "jobs/wal_job.h"
 #include "log/sent_journal.h"
 #include "process/commands.h"
@@ -88,24 +86,24 @@ struct platform {
     struct wal_job             *wal;
     struct publish_job         *publisher;
     struct process_audit        audit;
-    struct court_job           *job;
+    struct job                 *teller, *keeper;
     struct court_site          *site;
     struct case_system          cases;
-    struct sandbox_job         *sandbox;
-    struct case_job            *linker; /* NULL: no case system is configured */
+    struct job                 *sandbox;
+    struct job                 *linker; /* NULL: no case system is configured */
     struct court_desk_site      desk;
     struct process_backup       backup;
     struct http_server         *server, *socket;
     struct command_gate         commands;
     struct pages                pages;
     struct party_listener       parties;
-    struct sweep_job           *sweeping;
+    struct job                 *sweeping;
     char                        parts[PROCESS_PATH_MAX + 8], mirror[URL_SIZE];
 };
 
 static void platform_fini(struct platform *p)
 {
-    sweep_job_close(&p->sweeping);
+    job_close(&p->sweeping);
     expiry_watch_close(&p->expiries);
     process_backup_stop(&p->backup);
     party_listener_close(&p->parties);
@@ -114,10 +112,11 @@ static void platform_fini(struct platform *p)
     http_server_close(&p->server);
     process_backup_close(&p->backup);
     court_site_free(&p->site);
-    sandbox_job_close(&p->sandbox);
-    case_job_close(&p->linker);
+    job_close(&p->sandbox);
+    job_close(&p->linker);
     case_system_fini(&p->cases);
-    court_job_close(&p->job);
+    job_close(&p->keeper);
+    job_close(&p->teller);
     process_audit_close(&p->audit);
     publish_job_close(&p->publisher);
     alarm_watch_close(&p->alarms.watch);
@@ -249,7 +248,9 @@ static void wake_publisher(void *ctx)
 
 static void wake_teller(void *ctx)
 {
-    court_job_wake(((struct platform *)ctx)->job);
+    const struct platform *p = ctx;
+    job_wake(p->keeper);
+    job_wake(p->teller);
 }
 
 static enum gz_err open_court(struct platform *p)
@@ -303,6 +304,13 @@ static enum gz_err sweep_vaults(struct platform *p)
     return GZ_OK;
 }
 
+static bool is_sandbox_now_or_next(const struct court *court)
+{
+    const struct date          today = date_in_beijing(clock_now());
+    const struct court_policy *next = court_rules_next(court->rules, today);
+    return court_rules_on(court->rules, today)->is_sandbox || (next != NULL && next->is_sandbox);
+}
+
 static enum gz_err open_jobs(struct platform *p)
 {
     const struct teller teller = {.court = &p->court,
@@ -311,8 +319,10 @@ static enum gz_err open_jobs(struct platform *p)
     TRY(wal_job_open(p->pool, &p->wal));
     TRY(publish_job_open(&p->records, &p->publisher));
     TRY(process_audit_open(&p->audit, p->config, &p->records, p->publisher, &p->pages));
-    TRY(court_job_open(&teller, &p->job));
-    return sandbox_job_open(&p->court, &p->sandbox);
+    TRY(JOB_OPEN(teller_job, &p->records, &p->teller, teller));
+    TRY(JOB_OPEN(keeper_job, &p->records, &p->keeper, &p->court));
+    if (!is_sandbox_now_or_next(&p->court)) return GZ_OK;
+    return JOB_OPEN(sandbox_job, &p->records, &p->sandbox, &p->court);
 }
 
 /* Only where one is configured: a court may also be without. */
@@ -325,12 +335,12 @@ static enum gz_err open_cases(struct platform *p)
                     case_system_open(url, config_text(p->config, "case_system"),
                                      config_text(p->config, "case_system_key"), &p->cases, &why),
                     &why));
-    return case_job_open(&p->court, &p->cases, &p->linker);
+    return JOB_OPEN(case_job, &p->records, &p->linker, &p->court, &p->cases);
 }
 
 static void wake_case_system(void *ctx)
 {
-    case_job_wake(((struct platform *)ctx)->linker);
+    job_wake(((struct platform *)ctx)->linker);
 }
 
 static const char *publish_state(void *ctx)
@@ -505,7 +515,7 @@ static enum gz_err open_all(struct platform *p)
     TRY(open_server(p));
     TRY(open_pages(p));
     TRY(party_listener_open(&p->parties, &p->court, p->pages.staff.house, p->config));
-    return p->is_behind ? GZ_OK : sweep_job_open(&p->records, upload_holds_blob, &p->sweeping);
+    return p->is_behind ? GZ_OK : JOB_OPEN(sweep_job, &p->records, &p->sweeping, upload_holds_blob);
 }
 
 int command_court_process(int argc, char **argv)

@@ -16,16 +16,17 @@ enum gz_err process_audit_open(struct process_audit *audit, const struct config 
                                         .ctx = publisher,
                                         .recorded = publish_head};
     audit_watch_init(&audit->watch);
-    TRY(audit_queue_open(bank->pool, &audit->job.queue));
-    audit->job.watch = &audit->watch;
-    audit->page = (struct audit_page){audit->job.queue, &audit->watch};
+    TRY(audit_queue_open(bank->pool, &audit->queue));
+    audit->page = (struct audit_page){audit->queue, &audit->watch};
     pages_add(pages, &audit->page, audit_page_routes, audit_page_routes_n);
-    audit_requests_start(bank->pool, audit->job.queue);
-    return audit_job_start(&audit->job);
+    audit_requests_start(bank->pool, audit->queue);
+    TRY(JOB_OPEN(audit_write_job, bank, &audit->writing, audit->queue));
+    return JOB_OPEN(audit_watch_job, bank, &audit->watching, &audit->watch);
 }
 
 void process_audit_close(struct process_audit *audit)
 {
-    audit_job_stop(&audit->job);
-    audit_queue_close(&audit->job.queue);
+    job_close(&audit->watching);
+    job_close(&audit->writing);
+    audit_queue_close(&audit->queue);
 }

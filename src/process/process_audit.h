@@ -1,14 +1,15 @@
 /* The audit log of a bank or of the courts' platform. */
 #pragma once
 #include "api/people/audit_page.h"
-#include "jobs/audit_job.h"
 #include "jobs/publish_job.h"
+#include "jobs/upkeep_jobs.h"
 #include "process/pages.h"
 
 struct process_audit {
-    struct audit_watch watch;
-    struct audit_job   job;
-    struct audit_page  page;
+    struct audit_watch  watch;
+    struct audit_queue *queue;
+    struct job         *writing, *watching;
+    struct audit_page   page;
 };
 /* Open it before the listeners, and close it after them. */
 enum gz_err process_audit_open(struct process_audit *audit, const struct config *config,

@@ -42,7 +42,9 @@ enum gz_err process_backup_open(struct process_backup *p, enum backup_role role,
         .daily_minute = settings.daily_minute};
     TRY(process_say(backup_role_word(role), "数据目录 (folder)", backup_desk_open(&o, &p->desk),
                     &why));
-    return settings.readers.keys_n == 0 ? GZ_OK : backup_job_open(p->desk, &p->job);
+    if (settings.readers.keys_n == 0) return GZ_OK;
+    TRY(JOB_OPEN(backup_job, bank, &p->job, p->desk));
+    return JOB_OPEN(backup_probe_job, bank, &p->probe, p->desk);
 }
 
 void process_backup_stop(struct process_backup *p)
@@ -53,6 +55,7 @@ void process_backup_stop(struct process_backup *p)
 void process_backup_close(struct process_backup *p)
 {
     process_backup_stop(p);
-    backup_job_close(&p->job);
+    job_close(&p->probe);
+    job_close(&p->job);
     backup_desk_close(&p->desk);
 }

@@ -1,12 +1,12 @@
 /* The backups of a running bank or platform, as its configuration has them. */
 #pragma once
 #include "api/operation/backup_route.h"
-#include "jobs/backup_job.h"
+#include "jobs/upkeep_jobs.h"
 #include "process/process.h"
 
 struct process_backup {
     struct backup_desk *desk;
-    struct backup_job  *job; /* NULL without backup keys */
+    struct job         *job, *probe; /* NULL without backup keys */
 };
 /* All is borrowed. A refusal is said on standard error. */
 enum gz_err process_backup_open(struct process_backup *p, enum backup_role role,

@@ -1,5 +1,5 @@
 /* Loans in default are collected once, by themselves: not those with a suit, nor again. */
-#include "jobs/collect_job.h"
+#include "jobs/robot_jobs.h"
 
 #include <time.h>
 
@@ -60,7 +60,7 @@ static void what_comes_into_default_is_collected_once(void **state)
     struct bank_fixture                        f;
     DEFER(buf_fini) struct buf                 why = {0};
     DEFER(flow_shelf_close) struct flow_shelf *flows = NULL;
-    struct collect_job                        *job = NULL;
+    struct job                                *job = NULL;
     struct fixture_result                      r;
     (void)state;
     fixture_init(&f);
@@ -74,18 +74,18 @@ static void what_comes_into_default_is_collected_once(void **state)
     int64_t             repaid, overdue = add_overdue(&f, &office, "L1");
     assert_ok(robot_find_loan(&office, BYTES_LIT("L2"), &repaid));
     fixture_open_pool(&f);
-    assert_err(collect_job_open(&office, BYTES_LIT("8 pm"), &job), GZ_MALFORMED);
+    assert_err(JOB_OPEN(collect_job, office.bank, &job, office, BYTES_LIT("8 pm")), GZ_MALFORMED);
 
-    assert_ok(collect_job_open(&office, BYTES_LIT("20:00"), &job));
+    assert_ok(JOB_OPEN(collect_job, office.bank, &job, office, BYTES_LIT("20:00")));
     wait_for_robots(&f, overdue);
-    collect_job_close(&job);
+    job_close(&job);
     const int64_t first = round_of(&f, overdue);
     assert_int_equal(round_of(&f, repaid), 0);
 
     const int64_t later = add_overdue(&f, &office, "L3");
-    assert_ok(collect_job_open(&office, BYTES_LIT("20:00"), &job));
+    assert_ok(JOB_OPEN(collect_job, office.bank, &job, office, BYTES_LIT("20:00")));
     wait_for_robots(&f, later);
-    collect_job_close(&job);
+    job_close(&job);
     assert_int_equal(round_of(&f, overdue), first);
     fixture_fini(&f);
 }

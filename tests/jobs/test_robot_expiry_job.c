@@ -1,5 +1,5 @@
 /* The thread removes old files and older tasks by itself, and leaves what is young. */
-#include "jobs/robot_expiry_job.h"
+#include "jobs/robot_jobs.h"
 
 #include <time.h>
 
@@ -54,10 +54,10 @@ static bool has_task(int64_t id)
 
 static void what_is_old_goes_by_itself(void **state)
 {
-    struct robot_expiry_job *job = NULL;
-    struct matter            m;
-    struct db               *writer = NULL;
-    struct db_pool          *pool = NULL;
+    struct job     *job = NULL;
+    struct matter   m;
+    struct db      *writer = NULL;
+    struct db_pool *pool = NULL;
     (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
@@ -66,14 +66,15 @@ static void what_is_old_goes_by_itself(void **state)
     assert_ok(db_commit(db));
     assert_ok(open_code(in_folder("db"), &writer));
     assert_ok(db_pool_open(&writer, &pool));
-    assert_ok(robot_expiry_job_open(pool, FILES_DAYS, &job));
+    const struct bank bank = {.pool = pool};
+    assert_ok(JOB_OPEN(robot_expiry_job, &bank, &job, FILES_DAYS));
     const int64_t until = clock_monotonic_ms() + PATIENCE_MS;
     while ((has_task(ancient) || count_files(old) > 0) && clock_monotonic_ms() < until)
         (void)nanosleep(&(struct timespec){.tv_nsec = 10 * 1000 * 1000}, NULL);
     assert_false(has_task(ancient));
     assert_int_equal(count_files(old), 0);
     assert_true(has_task(old));
-    robot_expiry_job_close(&job); /* it has looked at all */
+    job_close(&job); /* it has looked at all */
     db_pool_close(&pool);
     assert_int_equal(count_files(young), 20);
 }
