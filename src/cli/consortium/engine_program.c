@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/file.h"
 #include "process/process.h"
 
@@ -49,10 +50,7 @@ int command_engine(int argc, char **argv)
 {
     static char path[PATH_MAX];
     if (argc > 1 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
-    if (argc < 2 || argv[1][0] == '-') {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (argc < 2 || argv[1][0] == '-') return refuse_usage(usage);
     if (!find_engine(path)) return PROCESS_FAILED;
     argv[0] = path;
     (void)execv(path, argv);

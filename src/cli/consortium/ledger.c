@@ -1,12 +1,13 @@
 /* guzheng ledger: a log goes on under new keys, also after two copies of a bank have written. */
 #include "cli/consortium/ledger.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
+#include "host/options.h"
 #include "store/evidence/hold.h"
 
 enum { STATUS_FAILED = 1 };
@@ -68,42 +69,27 @@ static const struct {
              {"adopt", is_adopt, ledger_adopt},
              {"merge", is_merge, ledger_merge}};
 
-static bool take_option(struct ledger_options *o, int c)
-{
-    if (c == 'c') o->config = optarg;
-    else if (c == 'g') o->genesis = optarg;
-    else if (c == 'o') o->other = optarg;
-    else if (c == 'b') o->by = optarg;
-    else if (c == 'j') o->as_json = true;
-    else if (c == 't') o->takes_over = true;
-    else if (c == 'n') return text_to_u64(bytes_str(optarg), INT64_MAX, &o->no_quorum) == GZ_OK;
-    else return false;
-    return true;
-}
-
 int command_ledger(int argc, char **argv)
 {
-    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
-                                          {"genesis", required_argument, NULL, 'g'},
-                                          {"other", required_argument, NULL, 'o'},
-                                          {"by", required_argument, NULL, 'b'},
-                                          {"json", no_argument, NULL, 'j'},
-                                          {"take-over", no_argument, NULL, 't'},
-                                          {"no-quorum", required_argument, NULL, 'n'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    struct ledger_options      o = {0};
-    bool                       is_good = true;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(usage, stdout) < 0;
-        is_good &= take_option(&o, c);
-    }
+    struct ledger_options       o = {0};
+    bool                        is_help = false;
+    const struct command_option options[] = {
+        {"config", .text = &o.config},
+        {"genesis", .text = &o.genesis},
+        {"other", .text = &o.other},
+        {"by", .text = &o.by},
+        {"json", .flag = &o.as_json},
+        {"take-over", .flag = &o.takes_over},
+        {"no-quorum", .number = &o.no_quorum, .max = INT64_MAX},
+        {"help", .flag = &is_help, .is_final = true},
+        {0}};
+    const bool is_good = options_parse_all(argc, argv, options);
+    if (is_help) return fputs(usage, stdout) < 0;
     for (size_t i = 0; i < COUNT_OF(verbs) && is_good && optind < argc; i++) {
         o.words = argv + optind + 1;
         o.words_n = (size_t)(argc - optind - 1);
         if (strcmp(argv[optind], verbs[i].word) != 0 || !verbs[i].is_whole(&o)) continue;
         return verbs[i].run(&o) == GZ_OK && fflush(stdout) == 0 ? STATUS_OK : STATUS_FAILED;
     }
-    fputs(usage, stderr);
-    return STATUS_USAGE;
+    return refuse_usage(usage);
 }

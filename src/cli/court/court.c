@@ -1,21 +1,21 @@
 /* guzheng court: the platform itself (--config), or what staff of a court do at its acceptance
  * desk. */
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "api/paper_limit.h"
-#include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/kept_session.h"
 #include "cli/read_password.h"
+#include "cli/usage.h"
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, DAYS_MAX = 90, PAYING_DAYS_MAX = 1200 };
 
@@ -90,50 +90,39 @@ static void desk_options_fini(struct desk_options *o)
 }
 
 /* POINTER=VALUE */
-static bool take_change(json_t *changes, const char *text)
+static bool take_change(const struct command_option *option, const char *text)
 {
     const char *sign = strchr(text, '=');
-    return sign != NULL &&
-           json_object_setn_new(changes, text, (size_t)(sign - text), json_string(sign + 1)) == 0;
+    return sign != NULL && json_object_setn_new(option->into, text, (size_t)(sign - text),
+                                                json_string(sign + 1)) == 0;
 }
 
-static bool take_desk_option(struct desk_options *o, int c)
+static bool take_reason(const struct command_option *option, const char *text)
 {
-    switch (c) {
-    case 's': o->socket = optarg; return true;
-    case 'u': o->user = optarg; return true;
-    case 'x': o->text = optarg; return true;
-    case 't': o->court = optarg; return true;
-    case 'g': o->paper = optarg; return true;
-    case 'c': o->case_number = optarg; return true;
-    case 'C': o->code = optarg; return true;
-    case 'o': o->on = optarg; return true;
-    case 'r': return json_array_append_new(o->reasons, json_string(optarg)) == 0;
-    case 'd': return text_to_u64(bytes_str(optarg), PAYING_DAYS_MAX, &o->days) == GZ_OK;
-    case 'e': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->entry) == GZ_OK;
-    case 'v': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->version) == GZ_OK;
-    case 'S': return take_change(o->changes, optarg);
-    case 'j': o->is_for_judge = true; return true;
-    case 'P': o->is_same_person = true; return true;
-    case 'h': o->help = true; return true;
-    default: return false;
-    }
+    return json_array_append_new(option->into, json_string(text)) == 0;
 }
 
 static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
 {
-    static const struct option longs[] = {
-        {"socket", required_argument, NULL, 's'}, {"user", required_argument, NULL, 'u'},
-        {"text", required_argument, NULL, 'x'},   {"to", required_argument, NULL, 't'},
-        {"ruling", required_argument, NULL, 'g'}, {"file", required_argument, NULL, 'g'},
-        {"case", required_argument, NULL, 'c'},   {"code", required_argument, NULL, 'C'},
-        {"on", required_argument, NULL, 'o'},     {"reason", required_argument, NULL, 'r'},
-        {"days", required_argument, NULL, 'd'},   {"entry", required_argument, NULL, 'e'},
-        {"set", required_argument, NULL, 'S'},    {"version", required_argument, NULL, 'v'},
-        {"judge", no_argument, NULL, 'j'},        {"same-person", no_argument, NULL, 'P'},
-        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
-        if (!take_desk_option(o, c)) return false;
+    const struct command_option options[] = {{"socket", .text = &o->socket},
+                                             {"user", .text = &o->user},
+                                             {"text", .text = &o->text},
+                                             {"to", .text = &o->court},
+                                             {"ruling", .text = &o->paper},
+                                             {"file", .text = &o->paper},
+                                             {"case", .text = &o->case_number},
+                                             {"code", .text = &o->code},
+                                             {"on", .text = &o->on},
+                                             {"reason", .take = take_reason, .into = o->reasons},
+                                             {"days", .number = &o->days, .max = PAYING_DAYS_MAX},
+                                             {"entry", .number = &o->entry, .max = INT64_MAX},
+                                             {"set", .take = take_change, .into = o->changes},
+                                             {"version", .number = &o->version, .max = INT64_MAX},
+                                             {"judge", .flag = &o->is_for_judge},
+                                             {"same-person", .flag = &o->is_same_person},
+                                             {"help", .flag = &o->help},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return false;
     o->verb = optind < argc ? argv[optind] : "";
     o->name = optind + 1 < argc ? argv[optind + 1] : NULL;
     if (o->days > DAYS_MAX && strcmp(o->verb, "docket") != 0) return false;
@@ -253,10 +242,7 @@ int command_court(int argc, char **argv)
     if (argc > 1 && strcmp(argv[1], "people") == 0) return command_court_people(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "account") == 0)
         return command_court_account(argc - 1, argv + 1);
-    if (!parse_desk_options(argc, argv, &o)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!parse_desk_options(argc, argv, &o)) return refuse_usage(usage);
     const enum gz_err e = o.help ? GZ_OK : run_desk_order(&o);
     if (o.help) return fputs(usage, stdout) < 0;
     if (e == GZ_IO) return STATUS_FAILED;

@@ -1,5 +1,4 @@
 /* guzheng recognise: what a scanned or photographed paper says. Needs no bank. */
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -11,6 +10,7 @@
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/options.h"
 
 enum { STATUS_UNREAD = 1, STATUS_FAILED = 4, RULES_MAX = 1024 * 1024, NAME_COLUMNS = 14 };
 
@@ -47,24 +47,17 @@ static void say_usage(FILE *out)
 
 static bool parse_options(int argc, char **argv, struct options *o)
 {
-    static const struct option longs[] = {{"kind", required_argument, NULL, 'k'},
-                                          {"json", no_argument, NULL, 'j'},
-                                          {"text", no_argument, NULL, 't'},
-                                          {"engine", required_argument, NULL, 'e'},
-                                          {"rules", required_argument, NULL, 'r'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        switch (c) {
-        case 'k': o->kind = recognition_kind_named(bytes_str(optarg)); break;
-        case 'j': o->as_json = true; break;
-        case 't': o->as_text = true; break;
-        case 'e': o->engine = optarg; break;
-        case 'r': o->rules = optarg; break;
-        case 'h': o->help = true; return true;
-        default: return false;
-        }
-    }
+    const char                 *kind = NULL;
+    const struct command_option options[] = {{"kind", .text = &kind},
+                                             {"json", .flag = &o->as_json},
+                                             {"text", .flag = &o->as_text},
+                                             {"engine", .text = &o->engine},
+                                             {"rules", .text = &o->rules},
+                                             {"help", .flag = &o->help, .is_final = true},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return false;
+    if (o->help) return true;
+    if (kind != NULL) o->kind = recognition_kind_named(bytes_str(kind));
     return optind < argc && o->kind != RECOGNITION_KINDS_N;
 }
 
@@ -77,27 +70,22 @@ static size_t count_columns(const char *text)
     return columns;
 }
 
-static const char *text_of(const json_t *object, const char *name)
-{
-    return json_string_value(json_object_get(object, name));
-}
-
 static void tell_paper(const char *path, const json_t *paper)
 {
     size_t       doubts = 0;
     const size_t pages = json_array_size(json_object_get(paper, "pages"));
-    printf("%s：%s，%zu 页\n", path, text_of(paper, "label"), pages);
+    printf("%s：%s，%zu 页\n", path, json_member_str(paper, "label"), pages);
     JSON_EACH(field, json_object_get(paper, "fields")) {
-        const char  *name = text_of(field, "name"), *check = text_of(field, "check");
+        const char *name = json_member_str(field, "name"), *check = json_member_str(field, "check");
         const size_t columns = count_columns(name);
         printf("  %s%*s %s", name, columns < NAME_COLUMNS ? (int)(NAME_COLUMNS - columns) : 0, "",
-               text_of(field, "text"));
+               json_member_str(field, "text"));
         if (*check != 0) printf("  ← %s", check), doubts++;
         (void)putchar('\n');
     }
     JSON_EACH(field, json_object_get(paper, "remarks")) {
         printf("  第 %lld 页另有文字：%s\n", (long long)json_member_int(field, "page"),
-               text_of(field, "text"));
+               json_member_str(field, "text"));
     }
     const json_int_t more = json_member_int(paper, "more");
     if (more > 0) printf("  其后另有 %lld 页未读取\n", (long long)more);
@@ -107,7 +95,7 @@ static void tell_paper(const char *path, const json_t *paper)
 static void write_paper(const char *path, json_t *paper, const struct options *o)
 {
     if (o->as_text) {
-        (void)fputs(text_of(paper, "text"), stdout);
+        (void)fputs(json_member_str(paper, "text"), stdout);
     } else if (o->as_json) {
         (void)json_object_set_new(paper, "file", json_string(path));
         (void)json_dumpf(paper, stdout, JSON_COMPACT);
@@ -134,7 +122,7 @@ static int recognise_file(struct recognition *r, const char *path, const struct 
         return STATUS_UNREAD;
     }
     write_paper(path, paper, o);
-    const bool is_known = strcmp(text_of(paper, "kind"), "unknown") != 0;
+    const bool is_known = strcmp(json_member_str(paper, "kind"), "unknown") != 0;
     return is_known || o->as_text ? STATUS_OK : STATUS_UNREAD;
 }
 

@@ -3,21 +3,21 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/json_member.h"
+#include "host/json_value.h"
 
 bool comparison_was_alone(const json_t *result)
 {
-    const long long silent = member_number(result, "silent");
-    return silent > 0 && silent == member_number(result, "witnesses");
+    const long long silent = json_member_int(result, "silent");
+    return silent > 0 && silent == json_member_int(result, "witnesses");
 }
 
 void comparison_print_verdict(const json_t *result)
 {
-    const long long differences = member_number(result, "differences");
-    const long long silent = member_number(result, "silent");
-    const long long behind = member_number(result, "behind");
-    const long long whole = member_number(result, "witnesses") - silent - behind;
-    const bool      is_sample = strcmp(member_text(result, "extent"), "full") != 0;
+    const long long differences = json_member_int(result, "differences");
+    const long long silent = json_member_int(result, "silent");
+    const long long behind = json_member_int(result, "behind");
+    const long long whole = json_member_int(result, "witnesses") - silent - behind;
+    const bool      is_sample = strcmp(json_member_str(result, "extent"), "full") != 0;
     if (differences > 0) printf("比对不一致：%lld 处差异", differences);
     else if (comparison_was_alone(result))
         printf("未与法院比对：各法院均无响应。本行的数据库与日志之间无差异");

@@ -7,7 +7,6 @@
 #include "base/beijing.h"
 #include "base/time.h"
 #include "cli/alarm_line.h"
-#include "cli/json_member.h"
 #include "host/alarm_json.h"
 #include "host/json_value.h"
 
@@ -68,7 +67,7 @@ static void list_silent(const json_t *courts, char names[NAMES_SIZE])
         char time[STATUS_TIME_SIZE], since[STATUS_TIME_SIZE + 16];
         if (!member_is(w, "state", "silent")) continue;
         (void)snprintf(since, sizeof since, "（自 %s）",
-                       status_time(member_number(w, "silent_since"), time));
+                       status_time(json_member_int(w, "silent_since"), time));
         add_name(names, w, since);
     }
 }
@@ -78,7 +77,7 @@ static void list_late(const json_t *log, char names[NAMES_SIZE])
 {
     names[0] = 0;
     JSON_EACH(w, json_object_get(log, "witnesses"))
-        if (member_number(w, "size") < member_number(log, "size")) add_name(names, w, "");
+        if (json_member_int(w, "size") < json_member_int(log, "size")) add_name(names, w, "");
 }
 
 /* Without an answer from any court the bank cannot compare its clock, and takes nothing in. */
@@ -92,8 +91,8 @@ static const char *meaning_of(const json_t *status)
 static void advise_on_quorum(struct advice *a, const json_t *status, const json_t *log)
 {
     char            names[NAMES_SIZE], time[STATUS_TIME_SIZE];
-    const long long needed = member_number(log, "needed"),
-                    waits = member_number(log, "waiting_since");
+    const long long needed = json_member_int(log, "needed"),
+                    waits = json_member_int(log, "waiting_since");
     const size_t n = json_array_size(json_object_get(log, "witnesses"));
     if (json_is_false(json_object_get(log, "has_quorum"))) {
         list_silent(json_object_get(log, "witnesses"), names);
@@ -150,7 +149,7 @@ static void advise_on_log(struct advice *a, const json_t *log)
  * the advice for a restore then goes on with the stolen key. */
 static void advise_on_conflict(struct advice *a, const json_t *status)
 {
-    if (member_number(json_object_get(status, "log"), "conflicts") > 0 &&
+    if (json_member_int(json_object_get(status, "log"), "conflicts") > 0 &&
         member_is(status, "publishing", "stopped"))
         say_advice(a, ALARM_CHAIN_CONFLICT,
                    "同一编号存在两份不同的交易，证据已保存。如本行未曾由备份恢复，"
@@ -189,8 +188,8 @@ static void advise_on_publishing(struct advice *a, const json_t *status)
 /* Filings that a court has in the bank's name, and nobody here knows. */
 static void advise_on_filings(struct advice *a, const json_t *filings)
 {
-    const long long open = member_number(filings, "open"),
-                    foreign = member_number(filings, "foreign");
+    const long long open = json_member_int(filings, "open"),
+                    foreign = json_member_int(filings, "foreign");
     if (foreign > 0)
         say_advice(a, ALARM_FILING_FOREIGN,
                    "法院有 %lld 件以本行名义但并非本行提交的申请：请停用并更换提交密钥 "
@@ -240,16 +239,16 @@ static void advise_on_differences(struct advice *a, const json_t *status)
     if (!json_is_object(r)) return;
     say_advice(a, ALARM_EVIDENCE_DIFFERS,
                "%s 的比对有 %lld 处差异：请运行 guzheng reconcile，查看各处差异及处理方法",
-               status_time(member_number(r, "at_ms") / 1000, time),
-               member_number(r, "differences"));
+               status_time(json_member_int(r, "at_ms") / 1000, time),
+               json_member_int(r, "differences"));
 }
 
 /* Files of the watched folder that nothing will happen to unless somebody acts. */
 static void advise_on_inbox(struct advice *a, const json_t *inbox)
 {
-    if (member_number(inbox, "waiting") == 0) return;
+    if (json_member_int(inbox, "waiting") == 0) return;
     say_advice(a, ALARM_INTAKE_FAILS, "收件目录有 %lld 个文件待处理",
-               member_number(inbox, "waiting"));
+               json_member_int(inbox, "waiting"));
     JSON_EACH(w, json_object_get(inbox, "waits"))
         printf("  %s：%s\n", json_string_value(json_object_get(w, "name")),
                json_string_value(json_object_get(w, "hint")));
@@ -280,10 +279,10 @@ unsigned status_print_advice(const json_t *status)
     advise_on_filings(&a, json_object_get(status, "filings"));
     advise_on_clock(&a, status);
     advise_on_timestamps(&a, status);
-    if (member_number(log, "conflicts") > 0)
+    if (json_member_int(log, "conflicts") > 0)
         say_advice(&a, ALARM_CHAIN_CONFLICT,
                    "启动以来拒绝了 %lld 笔序号相同、内容不同的交易，证据在日志目录的 evidence",
-                   member_number(log, "conflicts"));
+                   json_member_int(log, "conflicts"));
     JSON_EACH(w, json_object_get(log, "witnesses")) advise_on_court(&a, w);
     advise_on_differences(&a, status);
     advise_on_inbox(&a, json_object_get(status, "inbox"));

@@ -1,11 +1,11 @@
 /* guzheng calc: figures of a suit, asked and answered in JSON. */
-#include <getopt.h>
 #include <stdio.h>
 
 #include "app/people/calc_people.h"
 #include "app/procedure/calc_operation.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
+#include "host/options.h"
 #include "litigation/claim_json.h"
 #include "litigation/court_fee.h"
 #include "litigation/deadline/deadline_json.h"
@@ -169,14 +169,10 @@ static const struct calculation calculations[] = {
 /* NULL: it is no such command line. */
 static const struct calculation *parse_arguments(int argc, char **argv, bool *is_help)
 {
-    static const struct option longs[] = {
-        {"json", no_argument, NULL, 'j'}, {"help", no_argument, NULL, 'h'}, {NULL, 0, NULL, 0}};
-    bool has_json = false;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'j') has_json = true;
-        else if (c == 'h') *is_help = true;
-        else return NULL;
-    }
+    bool                        has_json = false;
+    const struct command_option options[] = {
+        {"json", .flag = &has_json}, {"help", .flag = is_help}, {0}};
+    if (!options_parse(argc, argv, options)) return NULL;
     if (!has_json || optind + 1 != argc) return NULL;
     for (size_t i = 0; i < COUNT_OF(calculations); i++)
         if (strcmp(argv[optind], calculations[i].name) == 0) return &calculations[i];

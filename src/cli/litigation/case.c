@@ -1,5 +1,4 @@
 /* guzheng case: suits of the bank, from an overdue loan to the court. */
-#include <getopt.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,17 +6,18 @@
 
 #include "api/paper_limit.h"
 #include "api/released_captions.h"
-#include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/kept_session.h"
 #include "cli/litigation/case_files.h"
 #include "cli/litigation/case_text.h"
 #include "cli/read_password.h"
+#include "cli/usage.h"
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 #include "host/side_by_side.h"
 #include "host/typed_json.h"
 
@@ -70,43 +70,16 @@ struct case_options {
     char      **names; /* contracts, or one reference */
 };
 
-static bool take_decision(struct case_options *o, const char *text)
+static bool take_decision(const struct command_option *option, const char *text)
 {
-    const char *equals = strchr(text, '=');
-    char        code[64];
+    struct case_options *o = option->into;
+    const char          *equals = strchr(text, '=');
+    char                 code[64];
     if (equals == NULL || equals == text || equals[1] == 0 || equals - text >= (long)sizeof code)
         return false;
     (void)snprintf(code, sizeof code, "%.*s", (int)(equals - text), text);
     if (o->decisions == NULL) o->decisions = json_object();
     return json_object_set_new(o->decisions, code, json_string(equals + 1)) == 0;
-}
-
-static bool take_case_option(struct case_options *o, int c)
-{
-    switch (c) {
-    case 's': o->socket = optarg; return true;
-    case 'u': o->user = optarg; return true;
-    case 'a': o->answers = optarg; return true;
-    case 'd': return take_decision(o, optarg);
-    case 'r': o->reason = optarg; return true;
-    case 'f': o->files = optarg; return true;
-    case 'i': o->into = optarg; return true;
-    case 'q': o->request = optarg; return true;
-    case 't': o->task = optarg; return true;
-    case 'b': o->batch = optarg; return true;
-    case 'n': o->contract = optarg; return true;
-    case 'v': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->version) == GZ_OK;
-    case 'p': o->paper = optarg; return true;
-    case 'k': o->scan = optarg; return true;
-    case 'g': o->again = true; return true;
-    case 'l': o->all = true; return true;
-    case 'c': o->confirm = true; return true;
-    case 'w': o->site = true; return true;
-    case 'j': o->json = true; return true;
-    case 'e': o->current_captions = true; return true;
-    case 'h': o->help = true; return true;
-    default: return false;
-    }
 }
 
 /* How many references or contracts each verb takes, and which option it needs. */
@@ -146,30 +119,29 @@ static bool is_case_order(const struct case_options *o)
 
 static bool parse_case_options(int argc, char **argv, struct case_options *o)
 {
-    static const struct option longs[] = {{"socket", required_argument, NULL, 's'},
-                                          {"user", required_argument, NULL, 'u'},
-                                          {"answers", required_argument, NULL, 'a'},
-                                          {"decide", required_argument, NULL, 'd'},
-                                          {"reason", required_argument, NULL, 'r'},
-                                          {"files", required_argument, NULL, 'f'},
-                                          {"into", required_argument, NULL, 'i'},
-                                          {"request", required_argument, NULL, 'q'},
-                                          {"task", required_argument, NULL, 't'},
-                                          {"batch", required_argument, NULL, 'b'},
-                                          {"version", required_argument, NULL, 'v'},
-                                          {"all", no_argument, NULL, 'l'},
-                                          {"confirm", no_argument, NULL, 'c'},
-                                          {"json", no_argument, NULL, 'j'},
-                                          {"site", no_argument, NULL, 'w'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {"contract", required_argument, NULL, 'n'},
-                                          {"paper", required_argument, NULL, 'p'},
-                                          {"scan", required_argument, NULL, 'k'},
-                                          {"again", no_argument, NULL, 'g'},
-                                          {"current-captions", no_argument, NULL, 'e'},
-                                          {NULL, 0, NULL, 0}};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
-        if (!take_case_option(o, c)) return false;
+    const struct command_option options[] = {{"socket", .text = &o->socket},
+                                             {"user", .text = &o->user},
+                                             {"answers", .text = &o->answers},
+                                             {"decide", .take = take_decision, .into = o},
+                                             {"reason", .text = &o->reason},
+                                             {"files", .text = &o->files},
+                                             {"into", .text = &o->into},
+                                             {"request", .text = &o->request},
+                                             {"task", .text = &o->task},
+                                             {"batch", .text = &o->batch},
+                                             {"version", .number = &o->version, .max = INT64_MAX},
+                                             {"all", .flag = &o->all},
+                                             {"confirm", .flag = &o->confirm},
+                                             {"json", .flag = &o->json},
+                                             {"site", .flag = &o->site},
+                                             {"help", .flag = &o->help},
+                                             {"contract", .text = &o->contract},
+                                             {"paper", .text = &o->paper},
+                                             {"scan", .text = &o->scan},
+                                             {"again", .flag = &o->again},
+                                             {"current-captions", .flag = &o->current_captions},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return false;
     o->verb = optind < argc ? argv[optind] : "";
     o->names = argv + optind + 1;
     o->names_n = argc - optind - 1;
@@ -351,8 +323,7 @@ int command_case(int argc, char **argv)
     bool                stopped = false;
     if (!parse_case_options(argc, argv, &o)) {
         json_decref(o.decisions);
-        fputs(usage, stderr);
-        return STATUS_USAGE;
+        return refuse_usage(usage);
     }
     if (o.help) return fputs(usage, stdout) < 0;
     const enum gz_err e = run_case_order(&o, &stopped);

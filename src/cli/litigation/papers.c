@@ -1,16 +1,17 @@
 /* guzheng papers: the papers of a suit, row by row, and what keeps them back. docs/dev/documents.md
  * is its page. */
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "document/paper_page.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/memory.h"
+#include "host/options.h"
 #include "host/stream.h"
 #include "litigation/paper_make.h"
 #include "litigation/suit_check.h"
@@ -215,12 +216,6 @@ static int write_paper(struct opened_suit *s, const struct options *o)
 
 /* --- the command line ------------------------------------------------------------------------- */
 
-static int say_usage(FILE *out, int status)
-{
-    fputs(usage, out);
-    return status;
-}
-
 /* False: no such command line. */
 static bool take_paper(const char *name, struct options *o)
 {
@@ -242,22 +237,19 @@ static int read_form(const char *path, struct buf *out)
 
 int command_papers(int argc, char **argv)
 {
-    static const struct option                 longs[] = {{"json", no_argument, NULL, 'j'},
-                                                          {"form", required_argument, NULL, 'f'},
-                                                          {"pdf", required_argument, NULL, 'p'},
-                                                          {"help", no_argument, NULL, 'h'},
-                                                          {NULL, 0, NULL, 0}};
     DEFER(opened_suit_fini) struct opened_suit s = {0};
     struct options                             o = {0};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return say_usage(stdout, STATUS_OK);
-        if (c == 'j') o.json = true;
-        else if (c == 'f') o.form = optarg;
-        else if (c == 'p') o.pdf = optarg;
-        else return say_usage(stderr, STATUS_USAGE);
-    }
+    bool                                       is_help = false;
+
+    const struct command_option options[] = {{"json", .flag = &o.json},
+                                             {"form", .text = &o.form},
+                                             {"pdf", .text = &o.pdf},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return refuse_usage(usage);
+    if (is_help) return fputs(usage, stdout) < 0;
     if (optind + 1 != argc || (o.json && o.pdf != NULL) || !take_paper(argv[optind], &o))
-        return say_usage(stderr, STATUS_USAGE);
+        return refuse_usage(usage);
     int status = read_form(o.form, &s.form);
     if (status == STATUS_OK) status = open_suit(&s);
     if (status != STATUS_OK) return status;

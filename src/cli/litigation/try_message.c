@@ -3,6 +3,7 @@
 
 #include "base/refusal.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "process/process.h"
 #include "process/process_config.h"
@@ -65,10 +66,7 @@ int command_try_message(int argc, char **argv)
     DEFER(buf_fini) struct buf        why = {0};
     size_t                            failed = 0;
     if (argc == 2 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
-    if (argc != 3 || strcmp(argv[1], "--config") != 0) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (argc != 3 || strcmp(argv[1], "--config") != 0) return refuse_usage(usage);
     enum gz_err e = config_read(argv[2], bank_config, bank_config_n, &config, &why);
     if (e == GZ_OK) e = try_ways(config, &failed, &why);
     e = process_say("try-message", "未能试发", e, &why);

@@ -1,5 +1,4 @@
 /* guzheng alarm: the alarms of a running process, a note on one, and rules for Prometheus. */
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -10,12 +9,14 @@
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/operation/alarm_rules.h"
+#include "cli/usage.h"
 #include "host/alarm_json.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/options.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
 #include "process/process_config.h"
@@ -221,12 +222,6 @@ static int note_alarm(const struct alarm_arguments *a, const struct alarm_place 
 
 /* --- the command ------------------------------------------------------------------------------ */
 
-static int refuse_usage(void)
-{
-    fputs(usage, stderr);
-    return STATUS_USAGE;
-}
-
 static int print_rules(const char *job)
 {
     static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
@@ -238,36 +233,27 @@ static int print_rules(const char *job)
 
 int command_alarm(int argc, char **argv)
 {
-    static const struct option                 longs[] = {{"config", required_argument, NULL, 'c'},
-                                                          {"socket", required_argument, NULL, 's'},
-                                                          {"subject", required_argument, NULL, 'u'},
-                                                          {"by", required_argument, NULL, 'b'},
-                                                          {"text", required_argument, NULL, 't'},
-                                                          {"job", required_argument, NULL, 'o'},
-                                                          {"json", no_argument, NULL, 'j'},
-                                                          {"help", no_argument, NULL, 'h'},
-                                                          {NULL, 0, NULL, 0}};
     DEFER(alarm_place_fini) struct alarm_place place = {0};
     struct alarm_arguments                     a = {.job = "guzheng"};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        switch (c) {
-        case 'h': return fputs(usage, stdout) < 0;
-        case 'c': a.config = optarg; break;
-        case 's': a.socket = optarg; break;
-        case 'u': a.subject = optarg; break;
-        case 'b': a.by = optarg; break;
-        case 't': a.text = optarg; break;
-        case 'o': a.job = optarg; break;
-        case 'j': a.as_json = true; break;
-        default: return refuse_usage();
-        }
-    }
+    bool                                       is_help = false;
+
+    const struct command_option options[] = {{"config", .text = &a.config},
+                                             {"socket", .text = &a.socket},
+                                             {"subject", .text = &a.subject},
+                                             {"by", .text = &a.by},
+                                             {"text", .text = &a.text},
+                                             {"job", .text = &a.job},
+                                             {"json", .flag = &a.as_json},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return refuse_usage(usage);
+    if (is_help) return fputs(usage, stdout) < 0;
     const int   words = argc - optind;
     const char *verb = words > 0 ? argv[optind] : "";
     const bool  notes = words == 2 && strcmp(verb, "note") == 0;
     if (words == 1 && strcmp(verb, "rules") == 0) return print_rules(a.job);
-    if (!notes && (words != 1 || strcmp(verb, "list") != 0)) return refuse_usage();
-    if (a.config != NULL && a.socket != NULL) return refuse_usage();
+    if (!notes && (words != 1 || strcmp(verb, "list") != 0)) return refuse_usage(usage);
+    if (a.config != NULL && a.socket != NULL) return refuse_usage(usage);
     if (find_place(&a, &place) != GZ_OK) return STATUS_USAGE;
     return notes ? note_alarm(&a, &place, argv[optind + 1]) : list_alarms(&a, &place);
 }

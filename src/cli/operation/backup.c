@@ -1,16 +1,17 @@
 /* guzheng backup: asks the running bank or platform for a backup, or for the check of one; of a
  * witness or a node, which have no database, it makes the backup itself. */
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 #include "cli/bank_client.h"
 #include "cli/commands.h"
-#include "cli/json_member.h"
 #include "cli/operation/backup_text.h"
+#include "cli/usage.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
+#include "host/options.h"
 #include "process/backup_config.h"
 #include "process/court_config.h"
 #include "process/process_backup.h"
@@ -38,18 +39,11 @@ struct backup_options {
 
 static bool parse_backup(int argc, char **argv, struct backup_options *o)
 {
-    static const struct option longs[] = {
-        {"to", required_argument, NULL, 't'},     {"socket", required_argument, NULL, 's'},
-        {"config", required_argument, NULL, 'c'}, {"json", no_argument, NULL, 'j'},
-        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 't') o->place = optarg;
-        else if (c == 's') o->socket = optarg;
-        else if (c == 'c') o->config = optarg;
-        else if (c == 'j') o->is_json = true;
-        else if (c == 'h') o->help = true;
-        else return false;
-    }
+    const struct command_option options[] = {
+        {"to", .text = &o->place},      {"socket", .text = &o->socket},
+        {"config", .text = &o->config}, {"json", .flag = &o->is_json},
+        {"help", .flag = &o->help},     {0}};
+    if (!options_parse(argc, argv, options)) return false;
     o->is_check = optind < argc && strcmp(argv[optind], "check") == 0;
     optind += o->is_check;
     if (o->is_check && optind < argc && o->place == NULL) o->place = argv[optind++];
@@ -61,13 +55,13 @@ static int print_answer(const struct backup_options *o, const json_t *answer)
 {
     if (answer == NULL) return STATUS_REFUSED;
     if (o->is_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') == EOF;
-    printf("%s：%s\n", o->is_check ? "备份可用" : "已备份", member_text(answer, "file"));
+    printf("%s：%s\n", o->is_check ? "备份可用" : "已备份", json_member_str(answer, "file"));
     backup_print(answer);
     if (o->is_check)
         printf("  已恢复并核查 %lld 条记录、%lld 个原件、%lld 条存证，核验 %lld 张证书\n",
-               member_number(answer, "records"), member_number(answer, "originals"),
-               member_number(answer, "entries"), member_number(answer, "certificates"));
-    else if (member_number(answer, "generation") > 0) puts("  主密钥不在备份中，须另行保管");
+               json_member_int(answer, "records"), json_member_int(answer, "originals"),
+               json_member_int(answer, "entries"), json_member_int(answer, "certificates"));
+    else if (json_member_int(answer, "generation") > 0) puts("  主密钥不在备份中，须另行保管");
     return fflush(stdout) != 0;
 }
 
@@ -163,10 +157,7 @@ static int back_up_configured(const struct backup_options *o)
 static int run_backup(int argc, char **argv, const char *socket)
 {
     struct backup_options o = {0};
-    if (!parse_backup(argc, argv, &o)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!parse_backup(argc, argv, &o)) return refuse_usage(usage);
     if (o.help) return fputs(usage, stdout) < 0;
     if (o.config != NULL) return back_up_configured(&o);
     return ask_process(&o, o.socket != NULL ? o.socket : socket);

@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "base/time.h"
-#include "cli/json_member.h"
 #include "host/host.h"
 #include "host/json_value.h"
 
@@ -12,16 +11,17 @@ enum { KIB = 1024, CLOCKS_APART_S = 5 * 60 };
 
 void backup_print(const json_t *backup)
 {
-    const char     *made = member_text(backup, "made_at");
-    const long long kib = (member_number(backup, "bytes") + KIB - 1) / KIB;
+    const char     *made = json_member_str(backup, "made_at");
+    const long long kib = (json_member_int(backup, "bytes") + KIB - 1) / KIB;
     const bool      is_large = kib >= 10 * KIB;
     struct time     made_at;
-    printf("  %s (%s)，截至 %.10s %.8s；%lld 个文件，%lld %s", member_text(backup, "organisation"),
-           member_text(backup, "role"), made, made + (made[0] == 0 ? 0 : sizeof "2026-12-31"),
-           member_number(backup, "files"), is_large ? kib / KIB : kib, is_large ? "MiB" : "KiB");
-    if (member_number(backup, "generation") > 0)
-        printf("；主密钥第 %lld 代", member_number(backup, "generation"));
-    printf("\n  清单摘要 (SM3) %s\n", member_text(backup, "sum"));
+    printf("  %s (%s)，截至 %.10s %.8s；%lld 个文件，%lld %s",
+           json_member_str(backup, "organisation"), json_member_str(backup, "role"), made,
+           made + (made[0] == 0 ? 0 : sizeof "2026-12-31"), json_member_int(backup, "files"),
+           is_large ? kib / KIB : kib, is_large ? "MiB" : "KiB");
+    if (json_member_int(backup, "generation") > 0)
+        printf("；主密钥第 %lld 代", json_member_int(backup, "generation"));
+    printf("\n  清单摘要 (SM3) %s\n", json_member_str(backup, "sum"));
     if (time_decode(bytes_str(made), &made_at) == GZ_OK &&
         made_at.s > clock_now().s + CLOCKS_APART_S)
         puts(

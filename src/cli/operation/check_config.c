@@ -1,15 +1,16 @@
 /* guzheng check-config: every defect of a process's configuration and of what it names, at once. */
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/commands.h"
 #include "cli/operation/check_roles.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/options.h"
 #include "host/typed_word.h"
 #include "host/yaml.h"
 #include "process/court_config.h"
@@ -255,28 +256,28 @@ static const struct role *role_named(const char *name)
     return NULL;
 }
 
+static bool take_role(const struct command_option *option, const char *name)
+{
+    const struct role **role = option->into;
+    *role = role_named(name);
+    return *role != NULL;
+}
+
 int command_check_config(int argc, char **argv)
 {
-    static const struct option longs[] = {
-        {"offline", no_argument, NULL, 'o'},  {"json", no_argument, NULL, 'j'},
-        {"as", required_argument, NULL, 'a'}, {"config", required_argument, NULL, 'c'},
-        {"help", no_argument, NULL, 'h'},     {NULL, 0, NULL, 0}};
-    const struct role *role = NULL;
-    const char        *path = NULL;
-    bool               is_offline = false, as_json = false, is_wrong = false;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(usage, stdout) < 0;
-        if (c == 'a') role = role_named(optarg);
-        if (c == 'c') path = optarg; /* as the processes take it */
-        is_offline |= c == 'o';
-        as_json |= c == 'j';
-        is_wrong |= c == '?' || (c == 'a' && role == NULL);
-    }
+    const struct role          *role = NULL;
+    const char                 *path = NULL;
+    bool                        is_offline = false, as_json = false, is_help = false;
+    const struct command_option options[] = {{"offline", .flag = &is_offline},
+                                             {"json", .flag = &as_json},
+                                             {"as", .take = take_role, .into = &role},
+                                             {"config", .text = &path},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    const bool                  is_good = options_parse_all(argc, argv, options);
+    if (is_help) return fputs(usage, stdout) < 0;
     if (path == NULL && optind < argc) path = argv[optind++];
-    if (is_wrong || path == NULL || path[0] == 0 || optind != argc) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!is_good || path == NULL || path[0] == 0 || optind != argc) return refuse_usage(usage);
     log_set_level(LOG_ALARM); /* what the openers log stands in the report */
     return run_check(path, role, is_offline, as_json);
 }

@@ -1,12 +1,13 @@
 /* guzheng keepers, guzheng journal: what a bank or a courts' platform keeps on another disk. */
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 
 #include "base/refusal.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/options.h"
 #include "process/court_config.h"
 #include "process/process_journal.h"
 #include "process/process_store.h"
@@ -163,14 +164,19 @@ static enum gz_err renew_journal(struct custody *c)
 
 /* --- the commands ----------------------------------------------------------------------------- */
 
+/* What a verb does with the keepers' file. Writing allows --to, and reading allows --from and
+ * needs --key. */
+enum keys_use { KEYS_UNUSED, KEYS_WRITTEN, KEYS_READ };
+
 static const struct custody_verb {
-    const char *command, *word, *options; /* letters of those that it takes */
+    const char   *command, *word;
+    enum keys_use keys;
     enum gz_err (*run)(struct custody *c);
 } verbs[] = {
-    {"keepers", "seal", "cCt", seal_keys},
-    {"keepers", "recover", "cCfk", recover_keys},
-    {"journal", "try", "cC", try_journal},
-    {"journal", "renew", "cC", renew_journal},
+    {"keepers", "seal", KEYS_WRITTEN, seal_keys},
+    {"keepers", "recover", KEYS_READ, recover_keys},
+    {"journal", "try", KEYS_UNUSED, try_journal},
+    {"journal", "renew", KEYS_UNUSED, renew_journal},
 };
 
 static const struct custody_verb *find_verb(int argc, char **argv)
@@ -181,20 +187,17 @@ static const struct custody_verb *find_verb(int argc, char **argv)
     return NULL;
 }
 
-static bool read_options(int argc, char **argv, const char *letters, struct custody *c)
+static bool read_options(int argc, char **argv, enum keys_use keys, struct custody *c)
 {
-    static const struct option longs[] = {
-        {"config", required_argument, NULL, 'c'}, {"court", no_argument, NULL, 'C'},
-        {"to", required_argument, NULL, 't'},     {"from", required_argument, NULL, 'f'},
-        {"key", required_argument, NULL, 'k'},    {NULL, 0, NULL, 0}};
-    for (int o; (o = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (strchr(letters, o) == NULL) return false;
-        if (o == 'c') c->config_path = optarg;
-        else if (o == 'C') c->is_court = true;
-        else if (o == 'k') c->key_path = optarg;
-        else c->folder = optarg;
-    }
-    const bool lacks_key = strchr(letters, 'k') != NULL && c->key_path == NULL;
+    const bool                  writes = keys == KEYS_WRITTEN, reads = keys == KEYS_READ;
+    const struct command_option options[] = {{"config", .text = &c->config_path},
+                                             {"court", .flag = &c->is_court},
+                                             {"to", .text = &c->folder, .is_refused = !writes},
+                                             {"from", .text = &c->folder, .is_refused = !reads},
+                                             {"key", .text = &c->key_path, .is_refused = !reads},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return false;
+    const bool lacks_key = reads && c->key_path == NULL;
     return optind == argc && c->config_path != NULL && !lacks_key;
 }
 
@@ -203,10 +206,8 @@ static int run_custody(int argc, char **argv, const char *usage)
     DEFER(custody_fini) struct custody c = {0};
     const struct custody_verb         *verb = find_verb(argc, argv);
     if (strcmp(argv[argc - 1], "--help") == 0) return fputs(usage, stdout) < 0;
-    if (verb == NULL || !read_options(argc - 1, argv + 1, verb->options, &c)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (verb == NULL || !read_options(argc - 1, argv + 1, verb->keys, &c))
+        return refuse_usage(usage);
     enum gz_err e = config_read(c.config_path, c.is_court ? court_config : bank_config,
                                 c.is_court ? court_config_n : bank_config_n, &c.config, &c.why);
     if (e == GZ_OK) e = verb->run(&c);

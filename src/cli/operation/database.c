@@ -1,5 +1,4 @@
 /* guzheng database: moves a bank or a courts' platform between SQLite and PostgreSQL. */
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -8,9 +7,11 @@
 #include "app/operation/journal.h"
 #include "base/refusal.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/options.h"
 #include "log/sent_journal.h"
 #include "process/court_config.h"
 #include "process/process.h"
@@ -227,17 +228,15 @@ static enum gz_err run_database_order(struct moving *m)
 
 static bool parse_database_order(int argc, char **argv, struct moving *m)
 {
-    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
-                                          {"to", required_argument, NULL, 't'},
-                                          {"with-damage", no_argument, NULL, 'd'},
-                                          {NULL, 0, NULL, 0}};
-    const bool                 moves = strcmp(argv[0], "move") == 0;
-    for (int o; (o = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (o == 'c') m->config_path = optarg;
-        else if (o == 't' && moves) m->to = store_engine_decode(bytes_str(optarg));
-        else if (o == 'd' && moves) m->takes_damage = true;
-        else return false;
-    }
+    const bool                  moves = strcmp(argv[0], "move") == 0;
+    const char                 *to = "";
+    const struct command_option options[] = {
+        {"config", .text = &m->config_path},
+        {"to", .text = &to, .is_refused = !moves},
+        {"with-damage", .flag = &m->takes_damage, .is_refused = !moves},
+        {0}};
+    if (!options_parse(argc, argv, options)) return false;
+    m->to = store_engine_decode(bytes_str(to));
     return optind == argc && m->config_path != NULL &&
            (moves ? m->to != STORE_NOWHERE : strcmp(argv[0], "compare") == 0);
 }
@@ -246,10 +245,7 @@ int command_database(int argc, char **argv)
 {
     DEFER(moving_fini) struct moving m = {.sender = -1};
     if (strcmp(argv[argc - 1], "--help") == 0) return fputs(usage, stdout) < 0;
-    if (argc < 2 || !parse_database_order(argc - 1, argv + 1, &m)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (argc < 2 || !parse_database_order(argc - 1, argv + 1, &m)) return refuse_usage(usage);
     setlinebuf(stdout);
     const enum gz_err e = run_database_order(&m);
     if (e == GZ_OK) return STATUS_OK;

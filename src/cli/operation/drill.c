@@ -1,6 +1,5 @@
 /* guzheng drill: starts the player of drills (tools/drill), and brings its report to the bank. The
  * player never hears of the real bank's socket. */
-#include <getopt.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
@@ -12,9 +11,11 @@
 #include "app/operation/drill_register.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/options.h"
 
 #define PYTHON "/usr/bin/python3"
 
@@ -184,41 +185,23 @@ static int run_drill(const struct drill_arguments *a)
 
 /* --- the command ------------------------------------------------------------------------------ */
 
-static int refuse_usage(void)
-{
-    fputs(usage, stderr);
-    return STATUS_USAGE;
-}
-
 int command_drill(int argc, char **argv)
 {
-    static const struct option longs[] = {{"folder", required_argument, NULL, 'f'},
-                                          {"by", required_argument, NULL, 'b'},
-                                          {"socket", required_argument, NULL, 's'},
-                                          {"json", no_argument, NULL, 'j'},
-                                          {"rate", required_argument, NULL, 'r'},
-                                          {"seconds", required_argument, NULL, 't'},
-                                          {"users", required_argument, NULL, 'u'},
-                                          {"loans", required_argument, NULL, 'l'},
-                                          {"ledger", required_argument, NULL, 'g'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    struct drill_arguments     a = {0};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        switch (c) {
-        case 'h': return fputs(usage, stdout) < 0;
-        case 'f': a.folder = optarg; break;
-        case 'b': a.by = optarg; break;
-        case 's': a.socket = optarg; break;
-        case 'r': a.rate = optarg; break;
-        case 't': a.seconds = optarg; break;
-        case 'u': a.users = optarg; break;
-        case 'l': a.loans = optarg; break;
-        case 'g': a.ledger = optarg; break;
-        case 'j': a.as_json = true; break;
-        default: return refuse_usage();
-        }
-    }
+    struct drill_arguments      a = {0};
+    bool                        is_help = false;
+    const struct command_option options[] = {{"folder", .text = &a.folder},
+                                             {"by", .text = &a.by},
+                                             {"socket", .text = &a.socket},
+                                             {"json", .flag = &a.as_json},
+                                             {"rate", .text = &a.rate},
+                                             {"seconds", .text = &a.seconds},
+                                             {"users", .text = &a.users},
+                                             {"loans", .text = &a.loans},
+                                             {"ledger", .text = &a.ledger},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return refuse_usage(usage);
+    if (is_help) return fputs(usage, stdout) < 0;
     const int   words = argc - optind;
     const char *verb = words > 0 ? argv[optind] : "";
     if (words == 2) a.name = argv[optind + 1];
@@ -226,9 +209,9 @@ int command_drill(int argc, char **argv)
         return run_drill(&a);
     if (a.folder != NULL || a.by != NULL || a.rate != NULL || a.seconds != NULL ||
         a.users != NULL || a.loans != NULL || a.ledger != NULL)
-        return refuse_usage();
+        return refuse_usage(usage);
     if (words == 1 && strcmp(verb, "list") == 0)
         return a.socket == NULL ? run_player(&a) : list_passed(&a);
-    if (words != 2 || strcmp(verb, "record") != 0 || a.as_json) return refuse_usage();
+    if (words != 2 || strcmp(verb, "record") != 0 || a.as_json) return refuse_usage(usage);
     return record_report(a.socket, a.name, stdout);
 }

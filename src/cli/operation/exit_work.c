@@ -1,6 +1,5 @@
 #include "cli/operation/exit_work.h"
 
-#include <getopt.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,9 +9,11 @@
 #include "base/refusal.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/options.h"
 
 #define WORD(text) ((char[]){text}) /* commands take arguments that are not const */
 
@@ -40,12 +41,6 @@ bool exit_work_is_meant(int argc, char **argv)
            has_exit_word(argc, argv, "--rehearse");
 }
 
-static int refuse_exit_work(void)
-{
-    fputs(exit_work_usage, stderr);
-    return STATUS_USAGE;
-}
-
 /* The words end at the first NULL. */
 static int run_other_command(int (*command)(int, char **), char **words)
 {
@@ -59,7 +54,7 @@ static int rehearse_exit(int argc, char **argv)
 {
     char *words[REHEARSAL_WORDS_MAX] = {WORD("drill"), WORD("run"), WORD("exit")};
     int   n = 3;
-    if (argc == 2 || argc > REHEARSAL_WORDS_MAX - n) return refuse_exit_work();
+    if (argc == 2 || argc > REHEARSAL_WORDS_MAX - n) return refuse_usage(exit_work_usage);
     for (int i = 1; i < argc; i++)
         if (strcmp(argv[i], "--rehearse") != 0) words[n++] = argv[i];
     return run_other_command(command_drill, words);
@@ -79,14 +74,16 @@ static void print_export(const json_t *report)
         printf("%s：%lld\n", rows[i][1], json_member_int(report, rows[i][0]));
 }
 
-static int seal_archive(char *folder, char *socket)
+static int seal_archive(char *folder, const char *socket)
 {
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s", socket == NULL ? "" : socket);
     char *option = socket == NULL ? NULL : WORD("--socket");
-    char *words[] = {WORD("backup"), WORD("--to"), folder, option, socket, NULL};
+    char *words[] = {WORD("backup"), WORD("--to"), folder, option, path, NULL};
     return run_other_command(command_backup, words);
 }
 
-static int export_everything(const char *given, char *socket)
+static int export_everything(const char *given, const char *socket)
 {
     DEFER(bank_client_close) struct bank_client *bank = NULL;
     char                                         folder[PATH_MAX];
@@ -148,22 +145,15 @@ static int open_export(const char *file, const char *key_path, const char *folde
 
 int exit_work_run(int argc, char **argv)
 {
-    static const struct option longs[] = {{"folder", required_argument, NULL, 'f'},
-                                          {"socket", required_argument, NULL, 's'},
-                                          {"key", required_argument, NULL, 'k'},
-                                          {0}};
-    char                      *folder = NULL, *socket = NULL, *key = NULL;
-    const bool                 is_opening = strcmp(argv[1], "open") == 0;
+    const char *folder = NULL, *socket = NULL, *key = NULL;
+    const bool  is_opening = strcmp(argv[1], "open") == 0;
     if (has_exit_word(argc, argv, "--rehearse")) return rehearse_exit(argc, argv);
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'f') folder = optarg;
-        else if (c == 's') socket = optarg;
-        else if (c == 'k') key = optarg;
-        else return refuse_exit_work();
-    }
+    const struct command_option options[] = {
+        {"folder", .text = &folder}, {"socket", .text = &socket}, {"key", .text = &key}, {0}};
+    if (!options_parse(argc, argv, options)) return refuse_usage(exit_work_usage);
     if (folder == NULL || folder[0] == 0 || argc - optind != (is_opening ? 2 : 1) ||
         is_opening != (key != NULL))
-        return refuse_exit_work();
+        return refuse_usage(exit_work_usage);
     return is_opening ? open_export(argv[optind + 1], key, folder)
                       : export_everything(folder, socket);
 }

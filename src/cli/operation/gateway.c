@@ -1,7 +1,6 @@
 /* guzheng gateway: prints the nginx configuration that opens the customers' or the defendants'
  * listener to the Internet. */
 #include <arpa/inet.h>
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -12,7 +11,10 @@
 #include "cli/commands.h"
 #include "cli/init_address.h"
 #include "cli/init_template.h"
+#include "cli/usage.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 #include "process/court_config.h"
 #include "process/process.h"
 
@@ -141,29 +143,48 @@ static int print_gateway_of(const char *path, json_t *values)
                           "不是银行或受理平台的有效配置：请用 guzheng check-config 检查");
 }
 
+struct gateway_options {
+    json_t *values;
+    bool    has_wrong_value; /* which was reported */
+};
+
+static bool take_listen(const struct command_option *option, const char *value)
+{
+    struct gateway_options *o = option->into;
+    o->has_wrong_value = port_of_listen(value) == 0;
+    if (o->has_wrong_value)
+        (void)refuse_gateway(STATUS_USAGE, "--listen", "须如 8443 或 203.0.113.10:443");
+    else json_object_set_new(o->values, "listen", json_string(value));
+    return !o->has_wrong_value;
+}
+
+static bool take_balancer(const struct command_option *option, const char *value)
+{
+    struct gateway_options *o = option->into;
+    const char             *before = json_member_str(o->values, "balancers");
+    o->has_wrong_value = !is_balancer(value);
+    if (o->has_wrong_value)
+        (void)refuse_gateway(STATUS_USAGE, "--balancer", "须如 10.1.0.9 或 10.1.0.8/30");
+    else
+        json_object_set_new(o->values, "balancers",
+                            json_sprintf("%s\n    set_real_ip_from %s;", before, value));
+    return !o->has_wrong_value;
+}
+
 int command_gateway(int argc, char **argv)
 {
-    static const struct option longs[] = {{"listen", required_argument, NULL, 'l'},
-                                          {"balancer", required_argument, NULL, 'b'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    DEFER(json_unref) json_t  *values = json_object();
-    bool                       is_wrong = false;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(usage, stdout) < 0;
-        if (c == 'l' && port_of_listen(optarg) == 0)
-            return refuse_gateway(STATUS_USAGE, "--listen", "须如 8443 或 203.0.113.10:443");
-        if (c == 'b' && !is_balancer(optarg))
-            return refuse_gateway(STATUS_USAGE, "--balancer", "须如 10.1.0.9 或 10.1.0.8/30");
-        const char *before = json_string_value(json_object_get(values, "balancers"));
-        if (c == 'l') json_object_set_new(values, "listen", json_string(optarg));
-        if (c == 'b')
-            json_object_set_new(
-                values, "balancers",
-                json_sprintf("%s\n    set_real_ip_from %s;", before == NULL ? "" : before, optarg));
-        is_wrong |= c == '?';
+    DEFER(json_unref) json_t   *values = json_object();
+    bool                        is_wrong = false, is_help = false;
+    struct gateway_options      o = {.values = values};
+    const struct command_option options[] = {{"listen", .take = take_listen, .into = &o},
+                                             {"balancer", .take = take_balancer, .into = &o},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    while (!options_parse(argc, argv, options)) {
+        if (o.has_wrong_value) return STATUS_USAGE;
+        is_wrong = true;
     }
+    if (is_help) return fputs(usage, stdout) < 0;
     if (!is_wrong && optind + 1 == argc) return print_gateway_of(argv[optind], values);
-    fputs(usage, stderr);
-    return STATUS_USAGE;
+    return refuse_usage(usage);
 }

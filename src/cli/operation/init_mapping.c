@@ -1,14 +1,15 @@
 /* guzheng init-mapping: a first mapping from a sample of a system's own export, tried on it. */
-#include <getopt.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/wiped_buf.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/options.h"
 #include "intake/item_builder.h"
 #include "intake/mapping_draft.h"
 #include "intake/mapping_file.h"
@@ -213,30 +214,21 @@ static int run_order(const struct order *o)
 
 int command_init_mapping(int argc, char **argv)
 {
-    static const struct option longs[] = {{"kind", required_argument, NULL, 'k'},
-                                          {"source", required_argument, NULL, 's'},
-                                          {"out", required_argument, NULL, 'o'},
-                                          {"try", required_argument, NULL, 't'},
-                                          {"kinds", required_argument, NULL, 'K'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    struct order               o = {.source = "core"};
-    bool                       is_wrong = false;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(usage, stdout) < 0;
-        if (c == 'k') o.kind = optarg;
-        else if (c == 's') o.source = optarg;
-        else if (c == 'o') o.out = optarg;
-        else if (c == 't') o.tried = optarg;
-        else if (c == 'K') o.kinds = optarg;
-        else is_wrong = true;
-    }
-    is_wrong |= o.tried != NULL && (o.kind != NULL || o.out != NULL);
+    struct order                o = {.source = "core"};
+    bool                        is_help = false;
+    const struct command_option options[] = {{"kind", .text = &o.kind},
+                                             {"source", .text = &o.source},
+                                             {"out", .text = &o.out},
+                                             {"try", .text = &o.tried},
+                                             {"kinds", .text = &o.kinds},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    bool                        is_good = options_parse_all(argc, argv, options);
+    if (is_help) return fputs(usage, stdout) < 0;
+    is_good &= o.tried == NULL || (o.kind == NULL && o.out == NULL);
     o.sample = argv[optind];
-    if (!is_wrong && optind + 1 == argc && item_is_source(bytes_str(o.source)))
-        return run_order(&o);
+    if (is_good && optind + 1 == argc && item_is_source(bytes_str(o.source))) return run_order(&o);
     if (!item_is_source(bytes_str(o.source)))
         fputs("guzheng init-mapping: --source 只用英文字母、数字和 . - _\n", stderr);
-    fputs(usage, stderr);
-    return STATUS_USAGE;
+    return refuse_usage(usage);
 }

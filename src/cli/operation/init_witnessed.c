@@ -1,10 +1,11 @@
 /* guzheng init-chain --witnessed: from the descriptions of a bank and its courts the files that all
  * of them share. */
-#include <getopt.h>
 #include <stdio.h>
 
 #include "cli/commands.h"
 #include "cli/operation/init_members.h"
+#include "cli/usage.h"
+#include "host/options.h"
 
 const char init_witnessed_usage[] =
     "usage: guzheng init-chain --witnessed --folder C 银行.json 法院.json…\n"
@@ -15,23 +16,17 @@ const char init_witnessed_usage[] =
 
 int command_init_witnessed(int argc, char **argv)
 {
-    static const struct option longs[] = {{"witnessed", no_argument, NULL, 'w'},
-                                          {"folder", required_argument, NULL, 'f'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-
     DEFER(init_members_fini) struct init_members members = {0};
     const char                                  *folder = "";
-    bool                                         is_good = true;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(init_witnessed_usage, stdout) < 0;
-        if (c == 'f') folder = optarg;
-        else is_good &= c == 'w';
-    }
-    if (!is_good || folder[0] == 0 || optind == argc) {
-        fputs(init_witnessed_usage, stderr);
-        return STATUS_USAGE;
-    }
+    bool                                         is_witnessed = false, is_help = false;
+
+    const struct command_option options[] = {{"witnessed", .flag = &is_witnessed},
+                                             {"folder", .text = &folder},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    const bool                  is_good = options_parse_all(argc, argv, options);
+    if (is_help) return fputs(init_witnessed_usage, stdout) < 0;
+    if (!is_good || folder[0] == 0 || optind == argc) return refuse_usage(init_witnessed_usage);
     struct init_run run = init_run_begin("init-chain");
     enum gz_err     e = init_members_gather(&run, argv + optind, (size_t)(argc - optind), &members);
     if (e == GZ_OK) e = init_claim_folder(&run, folder, INIT_PUBLIC);

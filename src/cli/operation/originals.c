@@ -1,12 +1,13 @@
 /* guzheng originals: the sealed originals of a bank or a courts' platform, and its object store. */
-#include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <unistd.h>
 
 #include "base/refusal.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
+#include "host/options.h"
 #include "process/court_config.h"
 #include "process/process_store.h"
 #include "vault/blob_move.h"
@@ -112,15 +113,10 @@ static enum gz_err claim_store(struct originals *o)
 
 static bool read_options(int argc, char **argv, struct originals *o)
 {
-    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
-                                          {"court", no_argument, NULL, 'C'},
-                                          {NULL, 0, NULL, 0}};
-    for (int letter; (letter = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (letter == 'c') o->config_path = optarg;
-        else if (letter == 'C') o->is_court = true;
-        else return false;
-    }
-    return optind == argc && o->config_path != NULL;
+    const struct command_option options[] = {
+        {"config", .text = &o->config_path}, {"court", .flag = &o->is_court}, {0}};
+
+    return options_parse(argc, argv, options) && optind == argc && o->config_path != NULL;
 }
 
 int command_originals(int argc, char **argv)
@@ -133,10 +129,8 @@ int command_originals(int argc, char **argv)
     size_t                                 verb = 0;
     if (strcmp(argv[argc - 1], "--help") == 0) return fputs(usage, stdout) < 0;
     while (verb < COUNT_OF(verbs) && (argc < 2 || strcmp(argv[1], verbs[verb].word) != 0)) verb++;
-    if (verb == COUNT_OF(verbs) || !read_options(argc - 1, argv + 1, &o)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (verb == COUNT_OF(verbs) || !read_options(argc - 1, argv + 1, &o))
+        return refuse_usage(usage);
     enum gz_err e = open_originals(&o);
     if (e == GZ_OK) e = verbs[verb].run(&o);
     if (e == GZ_OK) return STATUS_OK;

@@ -3,6 +3,7 @@
 
 #include "base/refusal.h"
 #include "cli/commands.h"
+#include "cli/usage.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
 #include "process/pair_protections.h"
@@ -66,10 +67,7 @@ int command_pair(int argc, char **argv)
     struct lease_state                state = {0};
     if (argc == 2 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
     const bool forgets = argc == 4 && strcmp(argv[3], "--forget-other") == 0;
-    if ((argc != 3 && !forgets) || strcmp(argv[1], "--config") != 0) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if ((argc != 3 && !forgets) || strcmp(argv[1], "--config") != 0) return refuse_usage(usage);
     enum gz_err e = process_read_either_config(argv[2], &c, &why);
     if (e == GZ_OK) e = read_pair_state(c, &state, &why);
     if (process_say("pair", "无法查询", e, &why) != GZ_OK) return PROCESS_FAILED;

@@ -1,5 +1,4 @@
 /* The commands grievance, compensation, incident and exit. Their help comes from the forms. */
-#include <getopt.h>
 #include <stdio.h>
 
 #include "app/procedure/procedure_file.h"
@@ -10,6 +9,7 @@
 #include "cli/shown_text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 
 static void print_member_usage(FILE *out, const struct procedure_member *m)
 {
@@ -141,21 +141,20 @@ static const char *read_procedure_words(enum procedure_kind kind, char **words, 
 
 static int run_procedure_words(enum procedure_kind kind, int argc, char **argv)
 {
-    static const struct option longs[] = {
-        {"user", required_argument, NULL, 'u'}, {"socket", required_argument, NULL, 's'},
-        {"late", no_argument, NULL, 'l'},       {"json", no_argument, NULL, 'j'},
-        {"help", no_argument, NULL, 'h'},       {NULL, 0, NULL, 0}};
-    DEFER(json_unref) json_t *request = json_object(), *answer = NULL;
-    const char               *socket = NULL;
-    bool                      is_json = false;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'u') json_member_set(request, "user", bytes_str(optarg));
-        else if (c == 's') socket = optarg;
-        else if (c == 'j') is_json = true;
-        else if (c == 'l' && kind == PROCEDURE_GRIEVANCE)
-            json_object_set_new(request, "late", json_true());
-        else return print_procedure_usage(kind, c == 'h' ? stdout : stderr, c == 'h' ? 0 : 2);
-    }
+    DEFER(json_unref) json_t   *request = json_object(), *answer = NULL;
+    const char                 *user = "", *socket = NULL;
+    bool                        is_json = false, is_late = false, is_help = false;
+    const struct command_option options[] = {
+        {"user", .text = &user},
+        {"socket", .text = &socket},
+        {"late", .flag = &is_late, .is_refused = kind != PROCEDURE_GRIEVANCE},
+        {"json", .flag = &is_json},
+        {"help", .flag = &is_help, .is_final = true},
+        {0}};
+    if (!options_parse(argc, argv, options)) return print_procedure_usage(kind, stderr, 2);
+    if (is_help) return print_procedure_usage(kind, stdout, 0);
+    json_member_set(request, "user", bytes_str(user));
+    if (is_late) json_object_set_new(request, "late", json_true());
     if (optind == argc) return print_procedure_usage(kind, stderr, 2);
     const char *wrong = read_procedure_words(kind, argv + optind, request);
     if (wrong != NULL) {

@@ -1,6 +1,5 @@
 /* guzheng restore: a backup comes back, and what a person decides about a bank that came back. */
 #include <errno.h>
-#include <getopt.h>
 #include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,8 +11,10 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/operation/restore_file.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/options.h"
 #include "log/comeback.h"
 #include "process/pair_config.h"
 #include "process/process_store.h"
@@ -55,32 +56,22 @@ struct options {
 
 static bool parse_restore(int argc, char **argv, struct options *o)
 {
-    static const struct option longs[] = {{"old-is-off", required_argument, NULL, 'o'},
-                                          {"by", required_argument, NULL, 'b'},
-                                          {"folder", required_argument, NULL, 'f'},
-                                          {"key", required_argument, NULL, 'k'},
-                                          {"sum", required_argument, NULL, 's'},
-                                          {"journal", required_argument, NULL, 'j'},
-                                          {"up-to-gap", no_argument, NULL, 'g'},
-                                          {"without-journal", no_argument, NULL, 'W'},
-                                          {"keys-from", required_argument, NULL, 'K'},
-                                          {"files-only", no_argument, NULL, 'F'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'o') o->folder = optarg;
-        else if (c == 'b') o->by = optarg;
-        else if (c == 'f') o->order.folder = optarg;
-        else if (c == 'k') o->order.key = optarg;
-        else if (c == 's') o->order.sum = optarg;
-        else if (c == 'j') o->order.journal = optarg;
-        else if (c == 'g') o->order.gap_rule = JOURNAL_UP_TO_GAP;
-        else if (c == 'W') o->order.gives_up_journal = true;
-        else if (c == 'K') o->order.keys_from = optarg;
-        else if (c == 'F') o->order.is_files_only = true;
-        else if (c == 'h') o->help = true;
-        else return false;
-    }
+    bool                        is_up_to_gap = false;
+    const struct command_option options[] = {
+        {"old-is-off", .text = &o->folder},
+        {"by", .text = &o->by},
+        {"folder", .text = &o->order.folder},
+        {"key", .text = &o->order.key},
+        {"sum", .text = &o->order.sum},
+        {"journal", .text = &o->order.journal},
+        {"up-to-gap", .flag = &is_up_to_gap},
+        {"without-journal", .flag = &o->order.gives_up_journal},
+        {"keys-from", .text = &o->order.keys_from},
+        {"files-only", .flag = &o->order.is_files_only},
+        {"help", .flag = &o->help},
+        {0}};
+    if (!options_parse(argc, argv, options)) return false;
+    o->order.gap_rule = is_up_to_gap ? JOURNAL_UP_TO_GAP : JOURNAL_REFUSE_GAP;
     if (o->help) return true;
     if (o->order.gives_up_journal && (o->order.journal != NULL || optind == argc)) return false;
     if (optind < argc) {
@@ -169,10 +160,7 @@ int command_restore(int argc, char **argv)
 {
     DEFER(buf_fini) struct buf why = {0};
     struct options             o = {0};
-    if (!parse_restore(argc, argv, &o)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!parse_restore(argc, argv, &o)) return refuse_usage(usage);
     if (o.help) return fputs(usage, stdout) < 0;
     const enum gz_err e =
         o.order.file != NULL ? restore_file(&o.order, &why) : confirm_restore(&o, &why);

@@ -6,17 +6,17 @@
 #include "api/operation/backup_route.h"
 #include "app/operation/backup_cluster.h"
 #include "base/text.h"
-#include "cli/json_member.h"
 #include "cli/operation/backup_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/stream.h"
 #include "host/version.h"
 
 static void print_origin(const struct backup_opening *b)
 {
     DEFER(json_unref) json_t *backup = backup_encode(b->path, &b->label, &b->sums);
-    const char               *version = member_text(b->manifest, "version");
+    const char               *version = json_member_str(b->manifest, "version");
     char                      id[2 * KEY_ID_SIZE + 1];
     text_to_hex(BYTES_OF(b->sums.signer.id), id);
     backup_print(backup);
@@ -48,7 +48,7 @@ static void print_masters(const struct restore_order *o, const struct restored_b
         printf("    %s: %s\n", row, find_place(o->folder, place, path));
     printf(
         "  由保管人封存的：guzheng keepers recover --config %s/%s --key 保管人的私钥 --from %s%s\n",
-        o->folder, member_text(r->backup.manifest, "config"), from != NULL ? from : "目录",
+        o->folder, json_member_str(r->backup.manifest, "config"), from != NULL ? from : "目录",
         r->backup.label.role == BACKUP_COURT ? " --court" : "");
 }
 
@@ -74,7 +74,7 @@ static void print_cluster(const struct restore_order *o, const struct restored_b
     if (!o->is_files_only)
         printf("- 关停旧的主库与备库；把 %s/" BACKUP_CLUSTER_FOLDER
                " 移到数据库的机器上，作为 PostgreSQL %lld 的数据目录启动\n",
-               o->folder, member_number(cluster, "version"));
+               o->folder, json_member_int(cluster, "version"));
     if (!o->is_files_only && r->has_journal)
         puts(r->wal_goes_on
                  ? "- 重启 guzheng-wal：将接续接收原有的 WAL"
@@ -86,7 +86,7 @@ static void print_cluster(const struct restore_order *o, const struct restored_b
 static void print_journal_warning(const struct restore_order *o, const struct restored_backup *r)
 {
     const json_t *stays = json_object_get(r->backup.manifest, "stays");
-    const char   *folder = member_text(stays, "journal_folder");
+    const char   *folder = json_member_str(stays, "journal_folder");
     if (o->journal != NULL || !(r->has_journal || o->is_files_only)) return;
     printf("注意：未加 --journal，%s。备份流水仍在的，请清空该目录，加上 --journal %s 重新恢复\n",
            o->is_files_only ? "备份之后存在本机的原件都已丢失，guzheng fsck --config 逐条列出"
@@ -112,11 +112,12 @@ static void print_next_steps(const struct restore_order *o, const struct restore
     else puts("- 先关停旧机器：同一把密钥不可同时在两处使用");
     if (r->backup.sums.needs_store)
         printf("- 接管对象存储（演练时请勿执行）：guzheng originals claim --config %s/%s%s\n",
-               o->folder, member_text(manifest, "config"), role == BACKUP_COURT ? " --court" : "");
+               o->folder, json_member_str(manifest, "config"),
+               role == BACKUP_COURT ? " --court" : "");
     if (role >= BACKUP_WITNESS)
         puts("- 本机有银行进程或受理平台的，请先启动：submitted 不在备份中，由该进程重写");
     printf("- 启动：guzheng %s --config %s/%s\n", backup_role_word(role), o->folder,
-           member_text(manifest, "config"));
+           json_member_str(manifest, "config"));
     if (role == BACKUP_NODE) printf("    和 guzheng engine start --home %s/engine\n", o->folder);
 }
 

@@ -4,6 +4,7 @@
 
 #include "cli/commands.h"
 #include "cli/operation/running_copies.h"
+#include "cli/usage.h"
 #include "host/json_ref.h"
 
 enum { STATUS_RUNS_OLD = 1, STATUS_UNKNOWN = 4 };
@@ -58,10 +59,7 @@ int command_version(int argc, char **argv)
 {
     const bool as_json = argc == 2 && strcmp(argv[1], "--json") == 0;
     if (argc == 2 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
-    if (argc > 1 && !as_json) {
-        (void)fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (argc > 1 && !as_json) return refuse_usage(usage);
     DEFER(json_unref) json_t *processes = as_json ? json_array() : NULL;
     struct listing            listing = {.processes = processes};
     size_t                    hidden = 0;

@@ -1,5 +1,4 @@
 /* guzheng account: who may log in at the bank, and as what. */
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,6 +19,7 @@
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 #include "process/court_config.h"
 #include "process/process_people.h"
 #include "process/process_store.h"
@@ -83,23 +83,6 @@ struct account_options {
     char                        borrower[ACCOUNT_NAME_MAX + 1]; /* what name is then */
 };
 
-static bool take_account_option(struct account_options *o, int c)
-{
-    switch (c) {
-    case 'c': o->config = optarg; return true;
-    case 'n': o->name = optarg; return true;
-    case 'p': o->person = optarg; return true;
-    case 'r': o->role = optarg; return true;
-    case 's': o->branch = optarg; return true;
-    case 'b': o->by = optarg; return true;
-    case 'f': o->file = optarg; return true;
-    case 'k': o->socket = optarg; return true;
-    case 'j': o->json = true; return true;
-    case 'h': o->help = true; return true;
-    default: return false;
-    }
-}
-
 static bool is_of_borrower(const struct account_options *o)
 {
     return o->role != NULL && strcmp(o->role, role_name(ROLE_BORROWER)) == 0;
@@ -136,19 +119,18 @@ static bool is_account_order(const struct account_options *o)
 
 static bool parse_account_options(int argc, char **argv, struct account_options *o)
 {
-    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
-                                          {"name", required_argument, NULL, 'n'},
-                                          {"person", required_argument, NULL, 'p'},
-                                          {"branch", required_argument, NULL, 's'},
-                                          {"role", required_argument, NULL, 'r'},
-                                          {"by", required_argument, NULL, 'b'},
-                                          {"file", required_argument, NULL, 'f'},
-                                          {"socket", required_argument, NULL, 'k'},
-                                          {"json", no_argument, NULL, 'j'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
-        if (!take_account_option(o, c)) return false;
+    const struct command_option options[] = {{"config", .text = &o->config},
+                                             {"name", .text = &o->name},
+                                             {"person", .text = &o->person},
+                                             {"branch", .text = &o->branch},
+                                             {"role", .text = &o->role},
+                                             {"by", .text = &o->by},
+                                             {"file", .text = &o->file},
+                                             {"socket", .text = &o->socket},
+                                             {"json", .flag = &o->json},
+                                             {"help", .flag = &o->help},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return false;
     o->verb = optind < argc ? argv[optind] : "";
     return o->help || (optind + 1 == argc && is_account_order(o));
 }

@@ -1,5 +1,4 @@
 /* guzheng log: the auditor searches, exports and compares the audit log. */
-#include <getopt.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -7,9 +6,11 @@
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/read_password.h"
+#include "cli/usage.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/options.h"
 
 enum { LOG_REFUSED = 1, LOG_ALTERED = 3, LOG_FAILED = 4, EXPORT_MODE = 0600 };
 
@@ -36,38 +37,35 @@ struct log_command {
     bool        as_json, help;
 };
 
-static bool take_log_option(struct log_command *c, const struct option *option)
+/* These two put an option into the request under its own name. */
+static bool take_text(const struct command_option *option, const char *value)
+{
+    return json_object_set_new(option->into, option->name, json_string(value)) == 0;
+}
+
+static bool take_number(const struct command_option *option, const char *value)
 {
     uint64_t n;
-    switch (option->val) {
-    case 's': c->socket = optarg; return true;
-    case 'o': c->out = optarg; return true;
-    case 'j': c->as_json = true; return true;
-    case 'h': c->help = true; return true;
-    case 'b':
-        return text_to_u64(bytes_str(optarg), INT64_MAX, &n) == GZ_OK &&
-               json_object_set_new(c->request, "before", json_integer((json_int_t)n)) == 0;
-    default: return json_object_set_new(c->request, option->name, json_string(optarg)) == 0;
-    }
+    return text_to_u64(bytes_str(value), INT64_MAX, &n) == GZ_OK &&
+           json_object_set_new(option->into, option->name, json_integer((json_int_t)n)) == 0;
 }
 
 static bool parse_log_command(int argc, char **argv, struct log_command *c)
 {
-    static const struct option longs[] = {{"account", required_argument, NULL, 'A'},
-                                          {"action", required_argument, NULL, 'C'},
-                                          {"thing", required_argument, NULL, 'G'},
-                                          {"from", required_argument, NULL, 'F'},
-                                          {"to", required_argument, NULL, 'T'},
-                                          {"reason", required_argument, NULL, 'R'},
-                                          {"user", required_argument, NULL, 'U'},
-                                          {"before", required_argument, NULL, 'b'},
-                                          {"socket", required_argument, NULL, 's'},
-                                          {"out", required_argument, NULL, 'o'},
-                                          {"json", no_argument, NULL, 'j'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    for (int found, i = 0; (found = getopt_long(argc, argv, "", longs, &i)) != -1;)
-        if (found == '?' || !take_log_option(c, &longs[i])) return false;
+    const struct command_option options[] = {{"account", .take = take_text, .into = c->request},
+                                             {"action", .take = take_text, .into = c->request},
+                                             {"thing", .take = take_text, .into = c->request},
+                                             {"from", .take = take_text, .into = c->request},
+                                             {"to", .take = take_text, .into = c->request},
+                                             {"reason", .take = take_text, .into = c->request},
+                                             {"user", .take = take_text, .into = c->request},
+                                             {"before", .take = take_number, .into = c->request},
+                                             {"socket", .text = &c->socket},
+                                             {"out", .text = &c->out},
+                                             {"json", .flag = &c->as_json},
+                                             {"help", .flag = &c->help},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return false;
     if (c->help || optind + 1 != argc) return c->help;
     const char *verb = argv[optind];
     json_member_set(c->request, "act", bytes_str(verb));
@@ -121,10 +119,7 @@ static int run_log_command(int argc, char **argv, const char *default_socket)
 {
     DEFER(json_unref) json_t *request = json_object(), *answer = NULL;
     struct log_command        c = {.request = request, .socket = default_socket};
-    if (!parse_log_command(argc, argv, &c)) {
-        (void)fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!parse_log_command(argc, argv, &c)) return refuse_usage(usage);
     if (c.help) return fputs(usage, stdout) < 0;
     if (c.out != NULL && access(c.out, F_OK) == 0) {
         (void)fprintf(stderr, "guzheng log: %s 已存在：请换一个文件名\n", c.out);

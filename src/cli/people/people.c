@@ -1,5 +1,4 @@
 /* guzheng people: the first three administrators, and the rescue of one who is locked out. */
-#include <getopt.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,11 +13,13 @@
 #include "cli/commands.h"
 #include "cli/people/borrower_name.h"
 #include "cli/read_password.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
 #include "process/process_people.h"
@@ -233,26 +234,23 @@ static enum gz_err run_people_order(struct people_order o)
 
 static int run_people_command(struct staff_site site, int argc, char **argv)
 {
-    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
-                                          {"branch", required_argument, NULL, 'b'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    DEFER(buf_fini) struct buf why = {0};
-    struct people_order        o = {.site = site, .why = &why};
-    bool                       is_wrong = false;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(people_usage, stdout) < 0;
-        if (c == 'c') o.config = optarg;
-        else if (c == 'b' && !site.is_court) o.site.house = form_trim(bytes_str(optarg));
-        else is_wrong = true;
-    }
+    DEFER(buf_fini) struct buf  why = {0};
+    struct people_order         o = {.site = site, .why = &why};
+    bool                        is_help = false;
+    const char                 *branch = NULL;
+    const struct command_option options[] = {
+        {"config", .text = &o.config},
+        {"branch", .text = &branch, .is_refused = site.is_court},
+        {"help", .flag = &is_help, .is_final = true},
+        {0}};
+    const bool is_good = options_parse_all(argc, argv, options);
+    if (is_help) return fputs(people_usage, stdout) < 0;
+    if (branch != NULL) o.site.house = form_trim(bytes_str(branch));
     const bool begins =
         optind + 1 == argc && strcmp(argv[optind], "begin") == 0 && o.site.house.n > 0;
     if (optind + 2 == argc && strcmp(argv[optind], "rescue") == 0) o.rescued = argv[optind + 1];
-    if (is_wrong || o.config == NULL || (!begins && o.rescued == NULL)) {
-        fputs(people_usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!is_good || o.config == NULL || (!begins && o.rescued == NULL))
+        return refuse_usage(people_usage);
     const enum gz_err e = run_people_order(o);
     if (e == GZ_OK) return STATUS_OK;
     const struct bytes cause = why.n > 0 ? form_trim(buf_bytes(&why)) : bytes_str(error_text(e));

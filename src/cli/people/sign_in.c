@@ -1,12 +1,13 @@
 /* guzheng sign-in: one sign-in for the commands of a working day. */
-#include <getopt.h>
 #include <stdio.h>
 
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/kept_session.h"
 #include "cli/read_password.h"
+#include "cli/usage.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 
 static const char sign_in_usage[] =
     "usage: guzheng sign-in --user NAME [--socket PATH]\n"
@@ -39,25 +40,17 @@ static enum gz_err renew_kept_session(const char *socket, const char *user, stru
 
 int command_sign_in(int argc, char **argv)
 {
-    static const struct option longs[] = {{"user", required_argument, NULL, 'u'},
-                                          {"socket", required_argument, NULL, 's'},
-                                          {"end", no_argument, NULL, 'e'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
-    DEFER(buf_fini) struct buf why = {0};
-    const char                *user = NULL, *socket = NULL;
-    bool                       ends = false, is_wrong = false;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(sign_in_usage, stdout) < 0;
-        if (c == 'u') user = optarg;
-        else if (c == 's') socket = optarg;
-        else if (c == 'e') ends = true;
-        else is_wrong = true;
-    }
-    if (is_wrong || optind != argc || ends == (user != NULL)) {
-        fputs(sign_in_usage, stderr);
-        return STATUS_USAGE;
-    }
+    DEFER(buf_fini) struct buf  why = {0};
+    const char                 *user = NULL, *socket = NULL;
+    bool                        ends = false, is_help = false;
+    const struct command_option options[] = {{"user", .text = &user},
+                                             {"socket", .text = &socket},
+                                             {"end", .flag = &ends},
+                                             {"help", .flag = &is_help, .is_final = true},
+                                             {0}};
+    const bool                  is_good = options_parse_all(argc, argv, options);
+    if (is_help) return fputs(sign_in_usage, stdout) < 0;
+    if (!is_good || optind != argc || ends == (user != NULL)) return refuse_usage(sign_in_usage);
     const enum gz_err e = renew_kept_session(socket, user, &why);
     if (why.n > 0) fprintf(stderr, "guzheng sign-in: %.*s", (int)why.n, (const char *)why.p);
     if (e == GZ_OK) puts(ends ? "已退出。" : "已登录，8 小时内有效。");

@@ -1,11 +1,12 @@
 /* guzheng robot check: are flows fit to run? */
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "cli/usage.h"
+#include "host/options.h"
 #include "host/stream.h"
 #include "robot/flow_advice.h"
 
@@ -66,19 +67,15 @@ static enum gz_err check_file(const char *path)
 
 int robot_check(int argc, char **argv)
 {
-    static const struct option longs[] = {
-        {"help", no_argument, NULL, 'h'}, {"steps", no_argument, NULL, 's'}, {NULL, 0, NULL, 0}};
-    int status = STATUS_OK;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(usage, stdout) < 0;
-        if (c == 's') return list_steps();
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
-    if (optind == argc) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    int                         status = STATUS_OK;
+    bool                        is_help = false, lists_steps = false;
+    const struct command_option options[] = {{"help", .flag = &is_help, .is_final = true},
+                                             {"steps", .flag = &lists_steps, .is_final = true},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return refuse_usage(usage);
+    if (is_help) return fputs(usage, stdout) < 0;
+    if (lists_steps) return list_steps();
+    if (optind == argc) return refuse_usage(usage);
     for (int i = optind; i < argc; i++)
         if (check_file(argv[i]) != GZ_OK) status = 1;
     return status;

@@ -96,23 +96,23 @@ enum gz_err flow_file_account(const char *path, json_t **out)
     return e == GZ_OK ? GZ_OK : say_failure(path, e, &why);
 }
 
-bool flow_file_set(json_t *values, const char *text)
+bool flow_file_set(const struct command_option *option, const char *text)
 {
     const char *equals = strchr(text, '=');
     if (equals != NULL && equals != text)
-        return json_object_setn_new(values, text, (size_t)(equals - text),
+        return json_object_setn_new(option->into, text, (size_t)(equals - text),
                                     json_string(equals + 1)) == 0;
     fprintf(stderr, "guzheng robot: --set %s: 须写作 名称=值，如 合同编号=LS2025010101000001\n",
             text);
     return false;
 }
 
-bool flow_file_values(json_t *values, const char *path)
+bool flow_file_values(const struct command_option *option, const char *path)
 {
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *read = NULL;
     const enum gz_err          e = typed_json_file(path, VALUES_MAX, &read, &why);
-    if (json_is_object(read)) return json_object_update(values, read) == 0;
+    if (json_is_object(read)) return json_object_update(option->into, read) == 0;
     if (e == GZ_OK) (void)buf_addf(&why, "%s: 须是一个 JSON 对象 { … }\n", path);
     fprintf(stderr, "guzheng robot: %.*s", (int)why.n, (const char *)why.p);
     return false;

@@ -2,6 +2,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "host/options.h"
 #include "robot/flow.h"
 #include "robot/suit_terms.h"
 #include "robot/words.h"
@@ -14,6 +15,7 @@ enum gz_err flow_file_read(const char *path, struct flow **out);
 enum gz_err flow_file_typing(const char *path);
 /* ${账号}: 地址 and what a log-in types. A YAML map that nobody else can read (0600). */
 enum gz_err flow_file_account(const char *path, json_t **out);
-/* "名称=值" and a JSON file into values. False: it is none, which was said. */
-bool        flow_file_set(json_t *values, const char *text);
-bool        flow_file_values(json_t *values, const char *path);
+/* These take "名称=值" or a JSON file into the JSON object at option->into. They report a wrong
+ * value and return false. */
+bool        flow_file_set(const struct command_option *option, const char *text);
+bool        flow_file_values(const struct command_option *option, const char *path);

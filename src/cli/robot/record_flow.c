@@ -1,5 +1,4 @@
 /* guzheng robot record: a person works in a browser as always, and it becomes a flow. */
-#include <getopt.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
@@ -8,15 +7,16 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/text.h"
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "cli/usage.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/options.h"
 #include "host/stream.h"
 #include "robot/flow_model.h"
 #include "robot/recorder.h"
@@ -50,8 +50,9 @@ struct record_options {
     bool              help;
 };
 
-static bool take_purpose(const char *text, enum flow_purpose *out)
+static bool take_purpose(const struct command_option *option, const char *text)
 {
+    enum flow_purpose *out = option->into;
     for (int i = 0; i < FLOW_PURPOSES_N; i++)
         if (strcmp(text, flow_purpose_name((enum flow_purpose)i)) == 0) {
             *out = (enum flow_purpose)i;
@@ -60,38 +61,24 @@ static bool take_purpose(const char *text, enum flow_purpose *out)
     return false;
 }
 
-static bool take_record_option(struct record_options *o, int c)
-{
-    switch (c) {
-    case 'u': o->url = optarg; return true;
-    case 'o': o->out = optarg; return true;
-    case 's': return flow_file_set(o->values, optarg);
-    case 'v': return flow_file_values(o->values, optarg);
-    case 'y': o->system = optarg; return true;
-    case 'p': return take_purpose(optarg, &o->purpose);
-    case 'w': o->words = optarg; return true;
-    case 'f': o->folder = optarg; return true;
-    case 'b': o->browser = optarg; return true;
-    case 'd': o->driver = optarg; return true;
-    case 'P': return text_to_u64(bytes_str(optarg), UINT16_MAX, &o->port) == GZ_OK;
-    case 'R': o->site_roots = optarg; return true;
-    case 'h': o->help = true; return true;
-    default: return false;
-    }
-}
-
 static bool parse_record_options(int argc, char **argv, struct record_options *o)
 {
-    static const struct option longs[] = {
-        {"url", required_argument, NULL, 'u'},     {"output", required_argument, NULL, 'o'},
-        {"set", required_argument, NULL, 's'},     {"values", required_argument, NULL, 'v'},
-        {"system", required_argument, NULL, 'y'},  {"purpose", required_argument, NULL, 'p'},
-        {"words", required_argument, NULL, 'w'},   {"folder", required_argument, NULL, 'f'},
-        {"browser", required_argument, NULL, 'b'}, {"driver", required_argument, NULL, 'd'},
-        {"port", required_argument, NULL, 'P'},    {"site-roots", required_argument, NULL, 'R'},
-        {"help", no_argument, NULL, 'h'},          {NULL, 0, NULL, 0}};
-    for (int c; (c = getopt_long(argc, argv, "o:", longs, NULL)) != -1;)
-        if (!take_record_option(o, c)) return false;
+    const struct command_option options[] = {
+        {"url", .text = &o->url},
+        {"output", .text = &o->out, .letter = 'o'},
+        {"set", .take = flow_file_set, .into = o->values},
+        {"values", .take = flow_file_values, .into = o->values},
+        {"system", .text = &o->system},
+        {"purpose", .take = take_purpose, .into = &o->purpose},
+        {"words", .text = &o->words},
+        {"folder", .text = &o->folder},
+        {"browser", .text = &o->browser},
+        {"driver", .text = &o->driver},
+        {"port", .number = &o->port, .max = UINT16_MAX},
+        {"site-roots", .text = &o->site_roots},
+        {"help", .flag = &o->help},
+        {0}};
+    if (!options_parse(argc, argv, options)) return false;
     return o->help || (optind == argc && o->url != NULL && o->out != NULL);
 }
 
@@ -338,10 +325,7 @@ int robot_record(int argc, char **argv)
                                    .driver = "chromedriver",
                                    .values = values};
     const struct sigaction    ends = {.sa_handler = end_recording};
-    if (!parse_record_options(argc, argv, &o)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!parse_record_options(argc, argv, &o)) return refuse_usage(usage);
     if (o.help) return fputs(usage, stdout) < 0;
     (void)sigaction(SIGINT, &ends, NULL);
     (void)sigaction(SIGTERM, &ends, NULL);

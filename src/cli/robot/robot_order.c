@@ -1,6 +1,5 @@
 /* guzheng robot collect, tasks, stop, again, reply, account, permission: what people tell the bank
  * about robots. */
-#include <getopt.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,8 +12,10 @@
 #include "cli/read_password.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "cli/usage.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/options.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4 };
 
@@ -53,36 +54,22 @@ static const struct order_verb {
              {"again", 1, 1, true},         {"reply", 2, 2, true}, {"account", 2, 2, false},
              {"permission", 1, 1, false}};
 
-static bool take_order_option(struct order_options *o, int c)
-{
-    switch (c) {
-    case 's': o->socket = optarg; return true;
-    case 'u': o->user = optarg; return true;
-    case 'b': o->by = optarg; return true;
-    case 'a': o->account = optarg; return true;
-    case 'd': o->document = optarg; return true;
-    case 't': o->hours = optarg; return true;
-    case 'f': o->from = optarg; return true;
-    case 'r': return text_to_u64(bytes_str(optarg), INT32_MAX, &o->rate) == GZ_OK;
-    case 'e': o->every_day = true; return true;
-    case 'j': o->json = true; return true;
-    case 'h': o->help = true; return true;
-    default: return false;
-    }
-}
-
 static bool parse_order(int argc, char **argv, struct order_options *o)
 {
-    static const struct option longs[] = {
-        {"socket", required_argument, NULL, 's'},   {"user", required_argument, NULL, 'u'},
-        {"by", required_argument, NULL, 'b'},       {"account", required_argument, NULL, 'a'},
-        {"document", required_argument, NULL, 'd'}, {"hours", required_argument, NULL, 't'},
-        {"from", required_argument, NULL, 'f'},     {"rate", required_argument, NULL, 'r'},
-        {"every-day", no_argument, NULL, 'e'},      {"json", no_argument, NULL, 'j'},
-        {"help", no_argument, NULL, 'h'},           {NULL, 0, NULL, 0}};
     o->verb = argv[0];
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
-        if (!take_order_option(o, c)) return false;
+    const struct command_option options[] = {{"socket", .text = &o->socket},
+                                             {"user", .text = &o->user},
+                                             {"by", .text = &o->by},
+                                             {"account", .text = &o->account},
+                                             {"document", .text = &o->document},
+                                             {"hours", .text = &o->hours},
+                                             {"from", .text = &o->from},
+                                             {"rate", .number = &o->rate, .max = INT32_MAX},
+                                             {"every-day", .flag = &o->every_day},
+                                             {"json", .flag = &o->json},
+                                             {"help", .flag = &o->help},
+                                             {0}};
+    if (!options_parse(argc, argv, options)) return false;
     o->names = argv + optind;
     o->names_n = argc - optind;
     for (size_t i = 0; i < COUNT_OF(verbs); i++)
@@ -216,10 +203,7 @@ int robot_order(int argc, char **argv)
     DEFER(json_unref) json_t                    *request = NULL;
     DEFER(json_unref) json_t                    *answer = NULL;
     struct order_options                         o = {0};
-    if (!parse_order(argc, argv, &o)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!parse_order(argc, argv, &o)) return refuse_usage(usage);
     if (o.help) return fputs(usage, stdout) < 0;
     enum gz_err e = o.user != NULL || o.by == NULL      ? staff_request(&o, &request)
                     : strcmp(o.verb, "permission") == 0 ? permission_request(&o, &request)

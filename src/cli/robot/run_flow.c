@@ -1,21 +1,21 @@
 /* guzheng robot run and dry-run: one flow in one browser, without a bank's process. */
-#include <getopt.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/refusal.h"
-#include "base/text.h"
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/learn_words.h"
 #include "cli/robot/robot_commands.h"
 #include "cli/robot/run_remarks.h"
 #include "cli/robot/tried_draft.h"
+#include "cli/usage.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/options.h"
 #include "robot/flow_once.h"
 #include "robot/flow_player.h"
 
@@ -49,37 +49,24 @@ struct run_options {
     struct tried_draft draft;
 };
 
-static bool take_run_option(struct run_options *o, int c)
-{
-    switch (c) {
-    case 'a': o->account = optarg; return true;
-    case 's': return flow_file_set(o->values, optarg);
-    case 'v': return flow_file_values(o->values, optarg);
-    case 'w': o->words = optarg; return true;
-    case 'f': o->folder = optarg; return true;
-    case 'r': return text_to_u64(bytes_str(optarg), INT32_MAX, &o->repeat) == GZ_OK;
-    case 'o': o->is_visible = true; return true;
-    case 'b': o->browser = optarg; return true;
-    case 'd': o->driver = optarg; return true;
-    case 'R': o->site_roots = optarg; return true;
-    case 'h': o->help = true; return true;
-    default: return false;
-    }
-}
-
 static bool parse_run_options(int argc, char **argv, struct run_options *o)
 {
-    static const struct option longs[] = {
-        {"account", required_argument, NULL, 'a'}, {"set", required_argument, NULL, 's'},
-        {"values", required_argument, NULL, 'v'},  {"words", required_argument, NULL, 'w'},
-        {"folder", required_argument, NULL, 'f'},  {"repeat", required_argument, NULL, 'r'},
-        {"visible", no_argument, NULL, 'o'},       {"browser", required_argument, NULL, 'b'},
-        {"driver", required_argument, NULL, 'd'},  {"site-roots", required_argument, NULL, 'R'},
-        {"help", no_argument, NULL, 'h'},          {NULL, 0, NULL, 0}};
     o->is_taught = strcmp(argv[0], "learn") == 0;
     o->is_dry = o->is_taught || strcmp(argv[0], "dry-run") == 0;
-    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
-        if (!take_run_option(o, c)) return false;
+    const struct command_option options[] = {
+        {"account", .text = &o->account},
+        {"set", .take = flow_file_set, .into = o->values},
+        {"values", .take = flow_file_values, .into = o->values},
+        {"words", .text = &o->words},
+        {"folder", .text = &o->folder},
+        {"repeat", .number = &o->repeat, .max = INT32_MAX},
+        {"visible", .flag = &o->is_visible},
+        {"browser", .text = &o->browser},
+        {"driver", .text = &o->driver},
+        {"site-roots", .text = &o->site_roots},
+        {"help", .flag = &o->help},
+        {0}};
+    if (!options_parse(argc, argv, options)) return false;
     if (optind + 1 == argc) o->flow = argv[optind];
     return o->help || o->flow != NULL;
 }
@@ -265,9 +252,6 @@ int robot_run(int argc, char **argv)
                                    .driver = "chromedriver",
                                    .values = values,
                                    .repeat = 1};
-    if (!parse_run_options(argc, argv, &o)) {
-        fputs(usage, stderr);
-        return STATUS_USAGE;
-    }
+    if (!parse_run_options(argc, argv, &o)) return refuse_usage(usage);
     return o.help ? fputs(usage, stdout) < 0 : run_flow(&o);
 }

@@ -1,0 +1,55 @@
+#include "host/options.h"
+
+#include "base/text.h"
+
+enum {
+    OPTIONS_MAX = 32,
+    FIRST_CODE = 256, /* above every letter */
+};
+
+/* getopt_long finds an abbreviation ambiguous only among options with different codes. */
+static int option_code(const struct command_option *options, int i)
+{
+    return options[i].letter != 0 ? options[i].letter : FIRST_CODE + i;
+}
+
+static bool option_store(const struct command_option *option, const char *value)
+{
+    if (option->is_refused) return false;
+    if (option->take != NULL) return option->take(option, value);
+    if (option->number != NULL)
+        return text_to_u64(bytes_str(value), option->max, option->number) == GZ_OK;
+    if (option->text != NULL) *option->text = value;
+    else *option->flag = true;
+    return true;
+}
+
+bool options_parse(int argc, char **argv, const struct command_option *options)
+{
+    struct option longs[OPTIONS_MAX + 1] = {0};
+    char          letters[2 * OPTIONS_MAX + 1] = "", *end = letters;
+    int           n = 0;
+    for (; options[n].name != NULL; n++) {
+        assert(n < OPTIONS_MAX);
+        const bool has_value = options[n].flag == NULL;
+        longs[n] = (struct option){options[n].name, has_value ? required_argument : no_argument,
+                                   NULL, option_code(options, n)};
+        if (options[n].letter == 0) continue;
+        *end++ = options[n].letter;
+        if (has_value) *end++ = ':';
+    }
+    for (int code; (code = getopt_long(argc, argv, letters, longs, NULL)) != -1;) {
+        int i = 0;
+        while (i < n && longs[i].val != code) i++;
+        if (i == n || !option_store(&options[i], optarg)) return false;
+        if (options[i].is_final) break;
+    }
+    return true;
+}
+
+bool options_parse_all(int argc, char **argv, const struct command_option *options)
+{
+    bool is_good = true;
+    while (!options_parse(argc, argv, options)) is_good = false;
+    return is_good;
+}
