@@ -27,7 +27,8 @@ struct judged_desk {
     const char          *today;
     char                 record[ENTRY_ID_SIZE + 1], why[1024]; /* of the last step */
     struct loan_history *history;
-    json_t              *settings, *debt; /* debt NULL: it is not decided */
+    json_t              *settings;
+    struct judged_debt   debt; /* its suit is NULL if nothing is decided */
 };
 typedef enum gz_err (*judged_step)(struct judged_entering *x);
 
@@ -36,7 +37,7 @@ static inline void judged_desk_fini(struct judged_desk *d)
     sued_fini(&d->sued);
     json_decref(d->settings);
     loan_history_free(&d->history);
-    json_decref(d->debt);
+    judged_debt_fini(&d->debt);
 }
 
 static inline struct litigation litigation_of(const struct judged_desk *d)
@@ -49,8 +50,7 @@ static inline void read_debt(struct judged_desk *d)
 {
     const struct litigation l = litigation_of(d);
     loan_history_free(&d->history);
-    json_decref(d->debt);
-    d->debt = NULL;
+    judged_debt_fini(&d->debt);
     assert_ok(loan_history_read(&l, d->sued.suit.matter_id, day_of_text(d->today), &d->history));
     const enum gz_err e =
         judged_debt_read(&l, &d->sued.suit, d->history, day_of_text(d->today), &d->debt);
@@ -85,7 +85,7 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
     read_debt(d);
     struct judged_entering x = {
         .by = {&d->sued.loan.b->f.bank, d->sued.loan.b->f.db, &d->officer, &permit, clock_now()},
-        .suit = {"S", d->history, d->debt, day_of_text(d->today)},
+        .suit = {"S", d->history, &d->debt, day_of_text(d->today)},
         .loan_id = d->sued.suit.matter_id,
         .said = said,
         .why = &why};

@@ -1,9 +1,6 @@
 /* The stages 上诉 and 申请执行: what the bank may do with a judgment, and until when. */
-#include <string.h>
-
 #include "api/litigation/progress/deadline_acts.h"
 #include "api/litigation/progress/judged_stages.h"
-#include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -27,43 +24,41 @@ static const struct loan_event *find_suit_event(const struct judged_offer *o, en
     POOL_EACH(e, o->suit.history->events)
         if (e->kind == kind && event_name_is(kind == EVENT_WAIVED ? e->code : e->party, name) &&
             event_name_is(e->suit, o->suit.reference) &&
-            (kind != EVENT_APPEALED ||
-             loan_event_day(e) >= judgment_day(o->suit.debt, "decided_on")))
+            (kind != EVENT_APPEALED || loan_event_day(e) >= day_number(o->suit.debt->decided_on)))
             last = e;
     return last;
 }
 
 static void offer_motion(const struct judged_offer *o, const char *kind, struct page_act act,
-                         json_t *stage)
+                         struct judged_stage *stage)
 {
     DEFER(json_unref) json_t *to = json_sprintf("/suits/%s?motion=%s", o->suit.reference, kind);
     act.key = kind;
     act.to = json_string_value(to);
-    if (account_may(o->who, ACT_SUIT_DRAFT)) judged_offer_act(o, stage, act, NULL);
+    if (account_may(o->who, ACT_SUIT_DRAFT)) judged_offer_act(o, stage->acts, act, NULL);
 }
 
-static void offer_waiver(const struct judged_offer *o, const json_t *row, json_t *stage)
+static void offer_waiver(const struct judged_offer *o, const json_t *row,
+                         struct judged_stage *stage)
 {
     DEFER(json_unref)
     json_t *acts = deadline_acts_of_row(&(struct deadline_offer){o->loan, o->who, NULL}, row);
     JSON_EACH(act, acts)
-        if (json_member_is(act, "key", "waive"))
-            json_array_append(json_object_get(stage, "acts"), act);
+        if (json_member_is(act, "key", "waive")) json_array_append(stage->acts, act);
 }
 
 /* --- 上诉 ------------------------------------------------------------------------------------- */
 
-static void ask_about_appeal(const struct judged_offer *o, const json_t *row, json_t *stage)
+static void ask_about_appeal(const struct judged_offer *o, const json_t *row,
+                             struct judged_stage *stage)
 {
-    const json_t *debt = o->suit.debt;
-    const bool    is_waiting = json_member_flag(row, "waits_for_review");
-    const bool    is_less = json_member_flag(debt, "is_less");
-    const int64_t less = judgment_fen(json_object_get(debt, "asked"), "total") -
-                         judgment_fen(json_object_get(debt, "given"), "total");
+    const struct judged_debt *debt = o->suit.debt;
+    const bool                is_waiting = json_member_flag(row, "waits_for_review");
+    const int64_t             less = debt->is_less ? judged_shortfall(debt) : 0;
     judged_stage_set(stage, is_waiting ? "info" : "warn",
                      is_waiting ? "不上诉，待复核" : "待本行决定", NULL);
-    json_object_set(stage, "until", json_object_get(row, "last"));
-    if (is_less)
+    json_object_set(stage->json, "until", json_object_get(row, "last"));
+    if (debt->is_less)
         judged_stage_say(stage, less > 0 ? judged_yuan_words("判决金额比请求少 ", less, "。")
                                          : json_string("判决未支持全部请求。"));
     if (!is_waiting) judged_stage_say(stage, json_string("决定不上诉的也请登记，以停止每日提醒。"));
@@ -71,16 +66,16 @@ static void ask_about_appeal(const struct judged_offer *o, const json_t *row, js
     offer_motion(o, "appeal", (struct page_act){.name = "上诉"}, stage);
 }
 
-void judged_stage_of_appeal(const struct judged_offer *o, json_t *stage)
+void judged_stage_of_appeal(const struct judged_offer *o, struct judged_stage *stage)
 {
-    const json_t            *debt = o->suit.debt, *row = find_bank_row(o, "appeal");
-    const struct loan_event *own = find_suit_event(o, EVENT_APPEALED, EVENT_BANK);
-    const struct loan_event *waiver = find_suit_event(o, EVENT_WAIVED, "appeal");
+    const struct judged_debt *debt = o->suit.debt;
+    const json_t             *row = find_bank_row(o, "appeal");
+    const struct loan_event  *own = find_suit_event(o, EVENT_APPEALED, EVENT_BANK);
+    const struct loan_event  *waiver = find_suit_event(o, EVENT_WAIVED, "appeal");
     const bool is_appealed = suit_progress_is_appealed(o->suit.history, o->suit.reference);
-    const bool is_in_force = json_object_get(debt, "effective_on") != NULL;
-    if (json_member_flag(debt, "is_second"))
-        judged_stage_set(stage, "ok", "二审结束，不能再上诉", NULL);
-    else if (json_member_is(debt, "paper", SETTLEMENT_PAPER)) return;
+    const bool is_in_force = debt->counted.is_in_force;
+    if (debt->is_second) judged_stage_set(stage, "ok", "二审结束，不能再上诉", NULL);
+    else if (debt->paper == DECIDED_BY_SETTLEMENT) return;
     else if (row != NULL) ask_about_appeal(o, row, stage);
     else if (is_in_force)
         judged_stage_set(stage, "ok", is_appealed ? "上诉已终结" : "无人上诉", NULL);
@@ -97,41 +92,42 @@ void judged_stage_of_appeal(const struct judged_offer *o, json_t *stage)
 
 /* --- 申请执行 --------------------------------------------------------------------------------- */
 
-static void add_lead_items(const struct judged_offer *o, json_t *stage)
+static void add_lead_items(const struct judged_offer *o, struct judged_stage *stage)
 {
     static const struct page_act add = {.key = "lead", .name = "登记财产线索"};
-    JSON_EACH(lead, json_object_get(o->suit.debt, "leads")) {
-        json_t *item = json_pack("{s:s, s:s++, s:[]}", "key", json_member_str(lead, "record"),
-                                 "says", json_member_str(lead, "party"), "的财产线索：",
-                                 json_member_str(lead, "says"), "acts");
-        judged_offer_undo(o, item, "删除线索", json_member_str(lead, "record"));
-        json_array_append_new(json_object_get(stage, "items"), item);
+    POOL_EACH(e, o->suit.debt->suit->entries) {
+        if (!judged_entry_counts(e, ENTRY_IS_LEAD)) continue;
+        json_t *acts = json_array();
+        judged_offer_undo(o, acts, "删除线索", e->record);
+        json_array_append_new(stage->items,
+                              json_pack("{s:s, s:s++, s:o}", "key", e->record, "says", e->party,
+                                        "的财产线索：", e->lead, "acts", acts));
     }
-    judged_offer_act(o, stage, add, judged_form_json(judged_ask_lead, &o->suit));
+    judged_offer_act(o, stage->acts, add, judged_form_json(judged_ask_lead, &o->suit));
 }
 
-static void add_enforcing_days(const struct judged_offer *o, const json_t *row, json_t *stage)
+static void add_enforcing_days(const struct judged_offer *o, const json_t *row,
+                               struct judged_stage *stage)
 {
-    const json_t *debt = o->suit.debt;
-    const bool    is_sure = json_object_get(debt, "effective_on") != NULL;
-    judged_stage_fact(stage, "生效",
-                      judged_day_words("", json_member_str(debt, "effective_on"), ""));
+    const struct judged_debt *debt = o->suit.debt;
+    const bool                is_sure = debt->counted.is_in_force;
+    if (is_sure)
+        judged_stage_fact(stage, "生效", judged_day_words("", debt->counted.effective_on, ""));
     judged_stage_fact(stage, "最早申请日",
-                      judged_day_words("", json_member_str(debt, "enforce_from"),
+                      judged_day_words("", debt->enforce_from,
                                        is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
     judged_stage_fact(stage, "截止日期",
-                      judged_day_words("", json_member_str(row, "last"), "，逾期对方可提出异议"));
+                      judged_day_words("", json_member_date(row, "last"), "，逾期对方可提出异议"));
 }
 
 /* step: the last that the court has told of it, or NULL. */
 static void ask_about_enforcing(const struct judged_offer *o, const struct loan_event *step,
-                                json_t *stage)
+                                struct judged_stage *stage)
 {
-    const json_t *debt = o->suit.debt, *row = find_bank_row(o, "enforce");
-    const int32_t from = judgment_day(debt, "enforce_from");
-    const bool    is_entered = json_member_flag(debt, "is_entered");
-    const bool    is_due =
-        json_object_get(debt, "effective_on") != NULL && from <= date_to_days(o->suit.today);
+    const struct judged_debt *debt = o->suit.debt;
+    const json_t             *row = find_bank_row(o, "enforce");
+    const int32_t             from = day_number(debt->enforce_from);
+    const bool is_due = debt->counted.is_in_force && from <= date_to_days(o->suit.today);
     const bool is_waived = row == NULL && find_suit_event(o, EVENT_WAIVED, "enforce") != NULL;
     add_enforcing_days(o, row, stage);
     if (loan_event_has(step, HOW_NONE)) {
@@ -144,10 +140,9 @@ static void ask_about_enforcing(const struct judged_offer *o, const struct loan_
         judged_stage_set(stage, "warn", step == NULL ? "可申请执行" : "申请已撤回，可再次申请",
                          NULL);
     else
-        judged_stage_set(
-            stage, "wait",
-            json_object_get(debt, "effective_on") != NULL ? "履行期未届满" : "尚未生效", NULL);
-    if (from == 0 && json_member_is(debt, "paper", SETTLEMENT_PAPER))
+        judged_stage_set(stage, "wait", debt->counted.is_in_force ? "履行期未届满" : "尚未生效",
+                         NULL);
+    if (from == 0 && debt->paper == DECIDED_BY_SETTLEMENT)
         judged_stage_say(
             stage, json_string("调解书自最后一方签收起生效：法院未告知的，请在“期限”中登记。"));
     if (!is_due) return;
@@ -155,20 +150,20 @@ static void ask_about_enforcing(const struct judged_offer *o, const struct loan_
         judged_stage_say(
             stage,
             json_string("贷款账面已结清，不再提醒。判决中尚未履行的部分，两年内仍可申请执行。"));
-    if (is_entered)
+    if (debt->part != NULL)
         offer_motion(o, "enforcement", (struct page_act){.name = "申请执行", .is_main = !is_waived},
                      stage);
     else judged_stage_say(stage, json_string("登记判项后方可起草申请书。"));
     if (row != NULL && step == NULL) offer_waiver(o, row, stage);
 }
 
-void judged_stage_of_enforcement(const struct judged_offer *o, json_t *stage)
+void judged_stage_of_enforcement(const struct judged_offer *o, struct judged_stage *stage)
 {
-    const json_t            *debt = o->suit.debt;
-    const struct loan_event *step = suit_progress_last(o->suit.history, o->suit.reference,
-                                                       ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
-    const bool               is_running = loan_event_is(step, ON(ENFORCEMENT));
-    if (json_member_flag(debt, "is_paid")) {
+    const struct judged_debt *debt = o->suit.debt;
+    const struct loan_event  *step = suit_progress_last(o->suit.history, o->suit.reference,
+                                                        ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    const bool                is_running = loan_event_is(step, ON(ENFORCEMENT));
+    if (debt->is_paid) {
         if (is_running)
             judged_stage_say(stage, json_string("请告知执行法官结案，解除查封、冻结。"));
         judged_stage_set(stage, is_running ? "info" : "ok",
@@ -178,11 +173,9 @@ void judged_stage_of_enforcement(const struct judged_offer *o, json_t *stage)
                          NULL);
         return;
     }
-    if (json_object_get(debt, "owed") != NULL &&
-        judgment_fen(json_object_get(debt, "owed"), "total") == 0)
-        return;
+    if (debt->part != NULL && debt->owed.total == 0) return;
     if (step == NULL && judged_is_untouched(o)) return;
-    if (json_object_get(debt, "is_sold") != NULL) {
+    if (debt->counted.is_sold) {
         judged_stage_set(stage, "wait", "债权已转让", NULL);
         judged_stage_say(stage, json_string("应由受让人申请执行，或申请变更为申请执行人。"));
         return;

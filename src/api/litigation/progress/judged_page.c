@@ -1,25 +1,26 @@
 #include "api/litigation/progress/judged_page.h"
 
 #include "api/litigation/progress/judged_stages.h"
+#include "api/litigation/progress/judged_view.h"
 #include "api/litigation/record_acts.h"
 #include "api/litigation/suits_page.h"
 #include "app/litigation/judged/enter_judged.h"
-#include "app/litigation/judged/judged_debt.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 struct judged_call {
     struct litigation    *l;
     struct suit           suit;
     struct loan_deadlines loan;
-    json_t               *debt; /* NULL: it is not decided */
+    bool                  is_judged;
+    struct judged_debt    debt;
 };
 
 static void judged_call_fini(struct judged_call *c)
 {
-    json_decref(c->debt);
+    judged_debt_fini(&c->debt);
     loan_deadlines_fini(&c->loan);
     suit_fini(&c->suit);
     litigation_give(&c->l);
@@ -36,18 +37,13 @@ static enum gz_err open_judged(const struct suits_page *p, struct page_call *cal
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);
     e = judged_debt_read(out->l, &out->suit, out->loan.history, today, &out->debt);
+    out->is_judged = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
 static struct judged_suit suit_of_call(const struct judged_call *c)
 {
-    return (struct judged_suit){c->suit.reference, c->loan.history, c->debt, c->loan.today};
-}
-
-/* A party's key is his number, which stays on the server. */
-static void drop_party_keys(const json_t *with_liable)
-{
-    JSON_EACH(one, json_object_get(with_liable, "liable")) json_object_del(one, "key");
+    return (struct judged_suit){c->suit.reference, c->loan.history, &c->debt, c->loan.today};
 }
 
 static enum gz_err get_judged(void *ctx, struct page_call *call, json_t **answer)
@@ -55,13 +51,12 @@ static enum gz_err get_judged(void *ctx, struct page_call *call, json_t **answer
     DEFER(judged_call_fini) struct judged_call c = {0};
     DEFER(json_unref) json_t                  *stages = json_array();
     TRY(open_judged(ctx, call, &c));
-    if (c.debt != NULL)
+    if (c.is_judged)
         TRY(judged_stages_add(
             &(struct judged_offer){suit_of_call(&c), &c.loan, &call->who, c.l->db}, stages));
-    drop_party_keys(c.debt);
-    drop_party_keys(json_object_get(c.debt, "asked"));
-    *answer = json_pack("{s:b, s:O*, s:O}", "is_judged", c.debt != NULL, "debt", c.debt, "stages",
-                        stages);
+    *answer = JSON_OBJECT_OF(PUT("is_judged", c.is_judged),
+                             PUT_IF(c.is_judged, "debt", judged_view_json(&c.debt)),
+                             PUT("stages", json_incref(stages)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -91,7 +86,7 @@ static enum gz_err post_judged(void *ctx, struct page_call *call, json_t **answe
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：in_full、upheld、judgment、settlement、transfer、"
                       "apart、lead、take_back");
-    if (c.debt == NULL)
+    if (!c.is_judged)
         return refuse(&call->why, GZ_CONFLICT,
                       "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
     struct judged_entering x = {.by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},

@@ -15,5 +15,6 @@ api_sources += files(
   'judged_page.c',
   'judged_part_stage.c',
   'judged_stages.c',
+  'judged_view.c',
   'next_decision.c',
 )

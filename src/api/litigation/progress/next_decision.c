@@ -4,7 +4,6 @@
 #include "api/page_act.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/judgment.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -78,13 +77,11 @@ static int find_open_row(const struct next_search *x, const char *member, const 
 
 static json_t *title_of_appeal(const struct next_search *x)
 {
-    const struct loan_deadlines *loan = x->o->loan;
-    DEFER(json_unref) json_t    *debt = NULL;
-    if (judged_debt_read(x->l, x->s, loan->history, loan->today, &debt) != GZ_OK ||
-        !json_member_flag(debt, "is_less"))
+    const struct loan_deadlines               *loan = x->o->loan;
+    DEFER(judged_debt_fini) struct judged_debt debt = {0};
+    if (judged_debt_read(x->l, x->s, loan->history, loan->today, &debt) != GZ_OK || !debt.is_less)
         return json_string("是否上诉");
-    const int64_t less = judgment_fen(json_object_get(debt, "asked"), "total") -
-                         judgment_fen(json_object_get(debt, "given"), "total");
+    const int64_t less = judged_shortfall(&debt);
     return less > 0 ? judged_yuan_words("判决金额比请求少 ", less, "，是否上诉")
                     : json_string("判决未支持全部请求，是否上诉");
 }

@@ -4,13 +4,13 @@
 #include "api/litigation/suits_page.h"
 #include "app/audit_note.h"
 #include "app/form/form.h"
-#include "app/litigation/history/judgment.h"
 #include "app/litigation/report/enter_fee.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "core/json.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2 };
 
@@ -119,7 +119,7 @@ static enum gz_err enter_fee_item(const struct litigation *l, struct page_call *
     DEFER(buf_fini) struct buf why = {0};
     entry.loan = json_member_bytes(item, "loan");
     entry.suit = json_member_str(item, "reference");
-    entry.seen = judgment_fen(item, "amount");
+    entry.seen = money_fen(json_member_money(item, "amount"));
     const struct record_entering by = {l->bank, l->db, &call->who, &call->permit, call->now};
     const enum gz_err            e = enter_fee(l, &by, &entry, &why);
     if (e == GZ_OK) {

@@ -16,14 +16,13 @@ static const json_t *find_suit_deadline(const json_t *deadlines, const char *sui
 static enum refund_cause find_refund_cause(const struct loan_history *h,
                                            const struct history_suit *suit)
 {
-    const char              *paper = judgment_of(h, suit->reference).paper;
+    const enum decided_by    paper = judgment_of(h, suit->reference).paper;
     const struct loan_event *end =
         suit_progress_last(h, suit->reference, ON(WITHDRAWN) | ON(DISMISSED));
-    if (paper == NULL && end != NULL)
+    if (paper == DECIDED_BY_UNKNOWN && end != NULL)
         return end->kind == EVENT_WITHDRAWN ? REFUND_WITHDRAWAL : REFUND_DISMISSAL;
-    const bool is_settlement = suit->part != NULL
-                                   ? suit->part->is_settlement
-                                   : paper != NULL && strcmp(paper, SETTLEMENT_PAPER) == 0;
+    const bool is_settlement =
+        (suit->part != NULL ? suit->part->paper : paper) == DECIDED_BY_SETTLEMENT;
     return is_settlement ? REFUND_SETTLEMENT : REFUND_JUDGMENT;
 }
 

@@ -52,8 +52,9 @@ static struct case_steps steps_of(const struct loan_history *h, const char *suit
     const struct judgment    j = judgment_of(h, suit);
     /* A dismissal stays the end of the suit after the court has recorded that it took effect. */
     const struct loan_event *turn =
-        j.paper != NULL ? NULL
-                        : suit_progress_last(h, suit, ON(FILED) | ON(ACCEPTED) | ON_SUIT_ENDS);
+        j.paper != DECIDED_BY_UNKNOWN
+            ? NULL
+            : suit_progress_last(h, suit, ON(FILED) | ON(ACCEPTED) | ON_SUIT_ENDS);
     const struct loan_event *supplement =
         suit_progress_last(h, suit, ON(SUPPLEMENT_DUE) | ON(SUPPLEMENTED));
     const struct loan_event *hearing = suit_progress_last(h, suit, ON(HEARING));
@@ -69,7 +70,7 @@ static struct case_steps steps_of(const struct loan_history *h, const char *suit
         .is_rejected = loan_event_is(turn, ON(RETURNED) | ON(REFUSED) | ON(DISMISSED)),
         .is_concluded = strcmp(loan_history_suit(h, suit)->state, "concluded") == 0,
         .is_decided = j.on.year != 0,
-        .is_settlement = j.paper != NULL && strcmp(j.paper, SETTLEMENT_PAPER) == 0,
+        .is_settlement = j.paper == DECIDED_BY_SETTLEMENT,
         .is_on_appeal = suit_progress_is_appealed(h, suit) && !j.is_second,
         .enforcement = enforcement_of(h, suit)};
 }
@@ -90,7 +91,7 @@ static enum gz_err add_debt(const struct loan_history *h, const char *suit, stru
     bool awards_money = false;
     for (size_t pot = 0; pot < COUNT_OF(part->terms.given); pot++)
         awards_money |= pot != OWED_FEE && part->terms.given[pot] > 0;
-    bank->steps.is_settlement = part->is_settlement;
+    bank->steps.is_settlement = part->paper == DECIDED_BY_SETTLEMENT;
     bank->debt = !awards_money                     ? CASE_DEBT_DENIED
                  : debt.sums.paid_on != OWED_NEVER ? CASE_DEBT_PAID
                                                    : CASE_DEBT_OPEN;

@@ -2,15 +2,12 @@
 
 #include <string.h>
 
-#include "app/litigation/history/loan_debt.h"
-#include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
-#include "host/json_path.h"
 #include "host/json_ref.h"
 
 static struct date date_after(struct date day)
@@ -85,20 +82,21 @@ static enum gz_err add_contract_sums(const struct litigation *l, const struct lo
 
 /* The weightiest of his rows. NULL: the judgment is silent on him; he is freed only where it names
  * all that he is in the suit. */
-static const json_t *find_his_part(const struct party_judgment *j)
+static const struct judged_party *find_his_part(const struct party_judgment *j)
 {
-    const json_t *his = NULL;
-    size_t        named = 0;
+    const struct judged_party *his = NULL;
+    size_t                     named = 0;
     JSON_EACH(key, j->keys)
-        JSON_EACH(row, json_object_get(j->today, "liable")) {
-            if (!json_equal(json_object_get(row, "key"), key) ||
-                liability_of(row) == LIABLE_UNNAMED)
+        POOL_EACH(row, j->today->liable) {
+            if (!json_is_string(key) || strcmp(row->judged.key, json_string_value(key)) != 0 ||
+                row->judged.liability == LIABLE_UNNAMED)
                 continue;
-            if (liability_of(row) > liability_of(his)) his = row;
+            if (his == NULL || row->judged.liability > his->judged.liability) his = row;
             named++;
             break;
         }
-    return json_member_is(his, "part", "none") && named < json_array_size(j->keys) ? NULL : his;
+    const bool is_freed = his != NULL && his->judged.liability == LIABLE_NONE;
+    return is_freed && named < json_array_size(j->keys) ? NULL : his;
 }
 
 /* The court's word that all is paid goes before the bank's books, which may lag. */
@@ -107,55 +105,52 @@ static bool is_enforced_in_full(const struct party_standing *at)
     return at->stage == PARTY_ENFORCEMENT_ENDED && at->entry->result == RESULT_PAID;
 }
 
-static json_t *payments_that_came_in(const json_t *entered)
+static json_t *payments_that_came_in(const struct judged_debt *judged)
 {
     json_t *list = json_array();
-    JSON_EACH(row, json_object_get(entered, "came_in"))
-        json_array_append_new(list, json_pack("{s:O, s:O, s:b}", "on", json_object_get(row, "on"),
-                                              "amount", json_object_get(row, "amount"),
-                                              "is_remitted", false));
+    POOL_EACH(m, judged->came_in)
+        json_array_append_new(list, JSON_OBJECT_OF(PUT("on", m->on),
+                                                   PUT("amount", money_of_fen(m->amount)),
+                                                   PUT("is_remitted", json_false())));
     return list;
 }
 
 /* He has paid his limit, it is on principal alone, or his own bankruptcy has stopped his interest
  * before that of all. */
-static bool is_whole_debt_not_his(const json_t *judged, const json_t *his)
+static bool is_whole_debt_not_his(const struct judged_debt *judged, const struct judged_party *his)
 {
-    const char *own = json_member_str(his, "bankrupt_on"),
-               *all = json_member_str(judged, "stopped_on");
-    return json_member_is(his, "max_left", "0.00") ||
-           json_object_get(his, "max_principal") != NULL ||
-           (own[0] != 0 && (all[0] == 0 || strcmp(own, all) < 0));
+    const int32_t own = day_number(his->bankrupt_on), all = day_number(judged->stopped_on);
+    return judged_has_paid_limit(his) || his->judged.is_principal_limit ||
+           (own != 0 && (all == 0 || own < all));
 }
 
 enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_standing *at,
                              json_t *debt)
 {
-    const json_t *his = find_his_part(j), *now = j->today;
-    if (!at->has_decision || !json_member_flag(now, "is_entered") || his == NULL) return GZ_OK;
-    const bool is_freed = json_member_is(his, "part", "none");
-    json_t    *asked =
-        json_path_get(now, "asked/is_unsure") ? NULL : json_path_get(now, "asked/total");
-    json_t *members = JSON_OBJECT_OF(
-        PUT("judged",
-            JSON_OBJECT_OF(
-                PUT("part", json_member_shared(his, "part")),
-                PUT_OR_NULL("limit", json_member_shared(his, "max")),
-                PUT_IF_ANY("limit_left", json_member_shared(his, "max_left")),
-                PUT("total", json_incref(json_path_get(now, "given/total"))),
-                PUT_OR_NULL("asked", json_incref(asked)),
-                PUT_OR_NULL("fee", json_incref(json_path_get(now, "given/fee"))),
-                PUT_OR_NULL("pay_by", json_member_shared(now, "pay_by")),
-                PUT_IF_ANY("remitted",
-                           json_incref(is_freed ? NULL : json_object_get(now, "remitted"))))),
-        PUT("payments", is_freed ? json_array() : payments_that_came_in(now)));
+    const struct judged_debt  *now = j->today;
+    const struct judged_party *his = find_his_part(j);
+    if (!at->has_decision || now->part == NULL || his == NULL) return GZ_OK;
+    const bool is_freed = his->judged.liability == LIABLE_NONE;
+    const bool has_limit = his->judged.limit > 0 && !his->judged.is_principal_limit;
+    json_t    *judged = JSON_OBJECT_OF(
+           PUT("part", liability_codes[his->judged.liability]),
+           PUT("limit", has_limit ? json_of_money(money_of_fen(his->judged.limit)) : json_null()),
+           PUT_IF(his->has_paid_some, "limit_left", money_of_fen(his->limit_left)),
+           PUT("total", money_of_fen(judged_total(now->part->sums))),
+           PUT("asked",
+            now->asked.is_unsure ? json_null() : json_of_money(money_of_fen(now->asked.total))),
+           PUT("fee", money_of_fen(now->part->sums.fee)),
+           PUT("pay_by", now->counted.is_in_force ? json_of_date(now->counted.pay_by) : json_null()),
+           PUT_IF(!is_freed && now->suit->remitted > 0, "remitted",
+                  money_of_fen(now->suit->remitted)));
+    json_t *members =
+        JSON_OBJECT_OF(PUT("judged", judged),
+                       PUT("payments", is_freed ? json_array() : payments_that_came_in(now)));
     if (json_object_update_new(debt, members) != 0) return GZ_CORRUPT;
-    if (is_freed || is_enforced_in_full(at) || is_whole_debt_not_his(now, his) ||
-        json_object_get(now, "owed") == NULL)
-        return GZ_OK;
+    if (is_freed || is_enforced_in_full(at) || is_whole_debt_not_his(now, his)) return GZ_OK;
     json_t *owed =
-        json_pack("{s:O, s:o, s:O}", "today", json_path_get(now, "owed/total"), "tomorrow",
-                  json_of_money(j->tomorrow), "delay", json_path_get(now, "owed/delay"));
+        JSON_OBJECT_OF(PUT("today", money_of_fen(now->owed.total)), PUT("tomorrow", j->tomorrow),
+                       PUT("delay", money_of_fen(now->owed.delay)));
     return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 
@@ -164,7 +159,8 @@ static enum gz_err add_judged_sums(const struct litigation *l, const struct serv
 {
     DEFER(suit_fini) struct suit                  suit = {0};
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    DEFER(json_unref) json_t                     *now = NULL, *keys = json_array();
+    DEFER(judged_debt_fini) struct judged_debt    now = {0};
+    DEFER(json_unref) json_t                     *keys = json_array();
     struct loan_debt                              next;
     TRY(suit_get(l->db, bytes_str(s->reference), &suit));
     TRY(loan_history_read(l, suit.matter_id, today, &history));
@@ -176,7 +172,7 @@ static enum gz_err add_judged_sums(const struct litigation *l, const struct serv
         const char *key = text == NULL ? NULL : loan_history_party(history, bytes_str(text));
         json_array_append_new(keys, key == NULL ? json_null() : json_string(key));
     }
-    TRY(party_debt_judge(&(struct party_judgment){now, money_of_fen(next.sums.total), keys},
+    TRY(party_debt_judge(&(struct party_judgment){&now, money_of_fen(next.sums.total), keys},
                          &s->standing, debt));
     /* The bank does not see what is paid to the buyer of a debt. */
     return !next.is_all_sold || json_object_set(debt, "owed", json_null()) == 0 ? GZ_OK : GZ_MEMORY;

@@ -10,6 +10,7 @@
  *              or does not name him */
 #pragma once
 #include "app/litigation/filing/served_suit.h"
+#include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/litigation.h"
 #include "app/loan/loan_facts.h"
 
@@ -18,9 +19,9 @@ enum gz_err party_debt_read(const struct litigation *l, const struct loan_facts 
                             const struct served_suit *s, struct date today, json_t **out);
 
 struct party_judgment {
-    const json_t *today;    /* judged_debt.h */
-    struct money  tomorrow; /* what the whole judgment comes to then */
-    const json_t *keys;     /* his, in the loan's history */
+    const struct judged_debt *today;
+    struct money              tomorrow; /* what the whole judgment comes to then */
+    const json_t             *keys;     /* his, in the loan's history */
 };
 /* Sets the members of debt by them, as far as he may be told. */
 enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_standing *at,

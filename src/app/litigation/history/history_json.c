@@ -242,7 +242,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
         if (suit == NULL) return GZ_MEMORY;
         decode_members(suit_members, kept, &h->pool, suit);
         suit->judged = json_incref(json_object_get(kept, "judged"));
-        judgment_decode_part(h, suit);
+        judgment_decode_cached(h, suit);
     }
     TRY(loan_history_check(h));
     *out = h;

@@ -6,44 +6,46 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 
-static const char *const entry_texts[] = {"event",
-                                          "title",
-                                          "suit",
-                                          "paper",
-                                          "instance",
-                                          "principal",
-                                          "interest",
-                                          "penalty",
-                                          "compound",
-                                          "costs",
-                                          "fee",
-                                          "counted_until",
-                                          "deducted_until",
-                                          "runs",
-                                          "rate",
-                                          "compound_rate",
-                                          "day_base",
-                                          "days",
-                                          "on_default",
-                                          "delay",
-                                          "other",
-                                          "grounds",
-                                          "day",
-                                          "amount",
-                                          "way",
-                                          "voucher_no",
-                                          "party.name",
-                                          "lead",
-                                          "about",
-                                          "reason",
-                                          "damages",
-                                          "rate_text",
-                                          "runs_until",
-                                          "runs_until_day",
-                                          "late_sum",
-                                          "late_rate",
-                                          "late_from",
-                                          "seized_on"};
+static const char *const entry_texts[] = {
+    "event",
+    "title",
+    "suit",
+    "paper",
+    "instance",
+    "principal",
+    "interest",
+    "penalty",
+    "compound",
+    "costs",
+    "fee",
+    "counted_until",
+    "deducted_until",
+    "runs",
+    "rate",
+    "compound_rate",
+    "day_base",
+    "days",
+    "on_default",
+    "delay",
+    "other",
+    "grounds",
+    "day",
+    "amount",
+    "way",
+    "voucher_no",
+    "party.name",
+    "lead",
+    "about",
+    "reason",
+    "damages",
+    "rate_text",
+    "runs_until",
+    "runs_until_day",
+    "late_sum",
+    "late_rate",
+    "late_from",
+    "seized_on",
+};
 /* A record has each as JSON in a text. */
 static const char *const entry_lists[] = {"liable", "instalments", "bases"};
 
@@ -66,9 +68,45 @@ static json_t *entry_of_record(const struct voucher_record *r)
     return entry;
 }
 
-bool judgment_entry_counts(const json_t *entry, const char *event)
+static struct judged_signature decode_signature(const json_t *stored)
 {
-    return json_member_is(entry, "event", event) && json_member_is(entry, "state", "counts");
+    struct judged_signature s = {json_member_str(stored, "title"), json_member_str(stored, "by"),
+                                 .reason = json_member_str(stored, "reason")};
+    (void)(time_decode(json_member_bytes(stored, "at"), &s.at) == GZ_OK);
+    return s;
+}
+
+struct judged_entry judged_entry_decode(const json_t *stored, struct pool *pool)
+{
+    static const char *const events[] = {"", "part", "transfer", "apart", "lead"};
+    const json_t            *answer = json_object_get(stored, "answer");
+    struct judged_entry      e = {.kind = ENTRY_IS_LEAD,
+                                  .counts = json_member_is(stored, "state", "counts"),
+                                  .has_scan = json_object_get(stored, "scan") != NULL,
+                                  .is_taken_back = answer != NULL,
+                                  .record = json_member_str(stored, "record"),
+                                  .about = json_member_str(stored, "about"),
+                                  .entered = decode_signature(stored),
+                                  .taken_back = decode_signature(answer),
+                                  .on = json_member_date(stored, "day"),
+                                  .seized_on = json_member_date(stored, "seized_on"),
+                                  .amount = money_fen(json_member_money(stored, "amount")),
+                                  .party = json_member_str(stored, "party.name"),
+                                  .way = json_member_str(stored, "way"),
+                                  .voucher_no = json_member_str(stored, "voucher_no"),
+                                  .lead = json_member_str(stored, "lead"),
+                                  .stored = stored};
+    while (e.kind > ENTRY_IS_OTHER && !json_member_is(stored, "event", events[e.kind])) e.kind--;
+    if (e.kind != ENTRY_IS_PART) return e;
+    e.part = pool_alloc(pool, sizeof *e.part);
+    if (e.part == NULL) e.kind = ENTRY_IS_OTHER;
+    else *e.part = operative_part_decode(stored, pool);
+    return e;
+}
+
+static bool is_standing_part(const json_t *stored)
+{
+    return json_member_is(stored, "event", "part") && json_member_is(stored, "state", "counts");
 }
 
 /* Of two parts that two people enter at once, the later one holds. That of a first instance stays
@@ -80,7 +118,7 @@ static void overtake_entries(json_t *entries, json_t *later)
         if (is_undoing && json_member_is(entry, "record", json_member_str(later, "about"))) {
             json_object_set_new(entry, "state", json_string("taken_back"));
             json_object_set(entry, "answer", later);
-        } else if (judgment_entry_counts(later, "part") && judgment_entry_counts(entry, "part") &&
+        } else if (is_standing_part(later) && is_standing_part(entry) &&
                    json_member_is(entry, "instance", json_member_str(later, "instance"))) {
             json_object_set_new(entry, "state", json_string("replaced"));
         }

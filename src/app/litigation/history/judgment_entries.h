@@ -1,5 +1,5 @@
 /* What staff have entered about a decided suit: the loan's records of the kind case.judgment. An
- * entry is a JSON object with the record's fields as texts, and
+ * entry is stored as a JSON object with the record's fields as texts, and
  *
  *   event          part (the operative part), transfer, lead; apart: the repayment that `about`
  *                  names is other money than any transfer
@@ -12,12 +12,41 @@
  *   scan?          the same number, where the record has a scan
  *   state          counts, replaced, taken_back; with the last, `answer`: {"by", "at", "reason"} */
 #pragma once
-#include <jansson.h>
-
+#include "app/litigation/history/operative_part.h"
 #include "app/loan/loan_facts.h"
 
-/* A new array, in the order of entering. */
+enum judged_entry_kind {
+    ENTRY_IS_OTHER,
+    ENTRY_IS_PART,
+    ENTRY_IS_TRANSFER,
+    ENTRY_IS_APART,
+    ENTRY_IS_LEAD
+};
+/* Who has entered or taken back an entry, when and why. */
+struct judged_signature {
+    const char *title, *by /* an account */, *reason;
+    struct time at;
+};
+/* An absent text is "". */
+struct judged_entry {
+    enum judged_entry_kind  kind;
+    bool                    counts, has_scan, is_taken_back;
+    const char             *record, *about;
+    struct judged_signature entered, taken_back;
+    struct date             on, seized_on;
+    int64_t                 amount; /* in fen */
+    const char             *party /* a name */, *way, *voucher_no, *lead;
+    struct operative_part  *part;   /* of ENTRY_IS_PART */
+    const json_t           *stored; /* fills in the form of a correction */
+};
+/* Texts are borrowed from `stored`. Only an operative part takes memory from the pool. */
+struct judged_entry judged_entry_decode(const json_t *stored, struct pool *pool);
+static inline bool  judged_entry_counts(const struct judged_entry *e, enum judged_entry_kind kind)
+{
+    return e->counts && e->kind == kind;
+}
+
+/* The stored entries as a new array, in the order of entering. */
 json_t *judgment_entries_of(const struct loan_facts *f, const char *suit);
-bool    judgment_entry_counts(const json_t *entry, const char *event);
 /* The fields of an entry's record. A new object. */
 json_t *judgment_entry_fields(const json_t *entry);

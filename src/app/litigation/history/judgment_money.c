@@ -2,22 +2,20 @@
 
 #include <string.h>
 
-#include "app/litigation/history/judgment.h"
 #include "app/litigation/history/judgment_entries.h"
-#include "app/litigation/history/loan_history.h"
-#include "app/loan/loan_claim.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/judged/same_money.h"
 
-/* Takes the row over, and puts it behind all of its day. */
-static enum gz_err insert_by_day(json_t *rows, json_t *row)
+/* Puts the money behind all of its day. */
+static void insert_by_day(struct received_list *list, struct received_money m, struct pool *pool)
 {
-    size_t at = json_array_size(rows);
-    while (at > 0 && strcmp(json_member_str(json_array_get(rows, at - 1), "on"),
-                            json_member_str(row, "on")) > 0)
-        at--;
-    return json_array_insert_new(rows, at, row) == 0 ? GZ_OK : GZ_MEMORY;
+    POOL_APPEND(pool, *list, &m);
+    if (pool->has_failed) return;
+    size_t at = list->n - 1;
+    for (; at > 0 && day_number(list->all[at - 1].on) > day_number(m.on); at--)
+        list->all[at] = list->all[at - 1];
+    list->all[at] = m;
 }
 
 /* --- as it was told --------------------------------------------------------------------------- */
@@ -47,120 +45,109 @@ int64_t judgment_money_repaid(const struct judged_loan *loan, const struct loan_
                                                                                    : 0;
 }
 
-static json_t *row_of_repayment(const struct judged_loan *loan, const struct loan_entry *e,
-                                const json_t *entries)
+static struct received_money money_of_repayment(const struct judged_loan  *loan,
+                                                const struct loan_entry   *e,
+                                                const struct history_suit *suit, struct pool *pool)
 {
     const struct voucher_record *r = &loan->facts->rows.records[e->place];
-    json_t *row = json_pack("{s:o, s:o, s:s}", "on", json_of_date(date_of_days(e->day)), "amount",
-                            json_of_money(money_of_fen(repaid_fen(e))), "way", "还款");
-    json_member_set(row, "way", loan_entry_text(e, LOAN_CHANNEL));
-    json_member_set(row, "by", loan_fact(loan->facts, r, "party.name"));
-    json_member_set(row, "number", loan_entry_text(e, LOAN_TRANSACTION_NO));
-    json_member_set(row, "record", r->id);
-    json_object_set_new(row, "principal",
-                        json_of_money(money_of_fen(loan_entry_number(e, LOAN_PRINCIPAL))));
-    JSON_EACH(entry, entries)
-        if (judgment_entry_counts(entry, "apart") &&
-            bytes_eq(json_member_bytes(entry, "about"), r->id))
-            json_object_set(row, "apart", json_object_get(entry, "record"));
-    return row;
+    const struct bytes           channel = loan_entry_text(e, LOAN_CHANNEL);
+    struct received_money        m = {.on = date_of_days(e->day),
+                                      .amount = repaid_fen(e),
+                                      .way = channel.n == 0 ? "还款" : pool_text(pool, channel),
+                                      .payer = pool_text(pool, loan_fact(loan->facts, r, "party.name")),
+                                      .number = pool_text(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
+                                      .record = pool_text(pool, r->id),
+                                      .principal = loan_entry_number(e, LOAN_PRINCIPAL),
+                                      .apart = ""};
+    POOL_EACH(entry, suit->entries)
+        if (judged_entry_counts(entry, ENTRY_IS_APART) && strcmp(entry->about, m.record) == 0)
+            m.apart = entry->record;
+    return m;
 }
 
-static enum gz_err list_repayments(const struct judged_loan *loan, json_t *judged, json_t *rows)
+static struct received_money money_of_transfer(const struct judged_entry *e)
 {
-    const struct loan_answer *a = loan->counted;
-    int64_t                   remitted = 0;
-    for (size_t i = 0; i < a->entries_n; i++) {
-        const struct loan_entry *e = &a->entries[i];
-        if (!is_sued_repayment(loan, e)) continue;
-        if (loan_entry_says(e, LOAN_CHANNEL, "减免")) remitted += repaid_fen(e);
-        else
-            TRY(insert_by_day(rows, row_of_repayment(loan, e, json_object_get(judged, "entries"))));
-    }
-    if (remitted > 0)
-        json_object_set_new(judged, "remitted", json_of_money(money_of_fen(remitted)));
-    return GZ_OK;
-}
-
-static enum gz_err list_transfers(const json_t *entries, json_t *rows)
-{
-    JSON_EACH(e, entries) {
-        if (!judgment_entry_counts(e, "transfer")) continue;
-        TRY(insert_by_day(
-            rows, JSON_OBJECT_OF(PUT("on", json_member_str(e, "day")),
-                                 PUT("amount", json_member_str(e, "amount")),
-                                 PUT("way", json_member_str(e, "way")),
-                                 PUT_IF_ANY("by", json_member_shared(e, "party.name")),
-                                 PUT_IF_ANY("number", json_member_shared(e, "voucher_no")),
-                                 PUT_IF_ANY("scan", json_member_shared(e, "scan")),
-                                 PUT_IF_ANY("seized_on", json_member_shared(e, "seized_on")),
-                                 PUT("record", json_member_str(e, "record")),
-                                 PUT("booked", json_array()))));
-    }
-    return GZ_OK;
+    return (struct received_money){e->on,
+                                   e->amount,
+                                   e->way,
+                                   e->party,
+                                   e->voucher_no,
+                                   e->record,
+                                   .is_transfer = true,
+                                   .has_scan = e->has_scan,
+                                   .seized_on = e->seized_on,
+                                   .apart = ""};
 }
 
 /* --- each yuan once --------------------------------------------------------------------------- */
 
-/* Appends a struct told_money for each row, which borrows from it. */
-static enum gz_err tell_money(const json_t *rows, struct buf *out)
+static struct told_money *tell_money(struct received_list list, struct pool *pool)
 {
-    JSON_EACH(row, rows) {
-        const struct told_money m = {.day = judgment_day(row, "on"),
-                                     .amount = judgment_fen(row, "amount"),
-                                     .number = json_member_bytes(row, "number"),
-                                     .payer = json_member_bytes(row, "by"),
-                                     .is_self_sent = json_member_is(row, "way", "手机银行") ||
-                                                     json_member_is(row, "way", "网上银行") ||
-                                                     json_member_is(row, "way", COSTS_FROM_PAYER),
-                                     .is_apart = json_object_get(row, "apart") != NULL};
-        TRY(buf_add(out, (struct bytes){(const uint8_t *)&m, sizeof m}));
+    struct told_money *told = list.n == 0 ? NULL : pool_alloc(pool, list.n * sizeof *told);
+    for (size_t i = 0; told != NULL && i < list.n; i++) {
+        const struct received_money *m = &list.all[i];
+        told[i] = (struct told_money){day_number(m->on),
+                                      m->amount,
+                                      bytes_str(m->number),
+                                      bytes_str(m->payer),
+                                      .is_self_sent = strcmp(m->way, "手机银行") == 0 ||
+                                                      strcmp(m->way, "网上银行") == 0 ||
+                                                      strcmp(m->way, COSTS_FROM_PAYER) == 0,
+                                      .is_apart = m->apart[0] != 0};
     }
-    return GZ_OK;
+    return told;
 }
 
-static enum gz_err join_money(json_t *transfers, json_t *repayments, json_t *came_in)
+void judgment_money_add(const struct judged_loan *loan, struct history_suit *suit,
+                        struct pool *pool)
 {
-    DEFER(buf_fini) struct buf entered = {0}, reported = {0};
-    json_t                    *row;
-    size_t                     i;
-    TRY(tell_money(transfers, &entered));
-    TRY(tell_money(repayments, &reported));
-    struct told_money *told = (void *)reported.p;
-    same_money_find((void *)entered.p, json_array_size(transfers), told,
-                    json_array_size(repayments));
-    for (i = 0; i < reported.n / sizeof *told; i++) {
-        const struct told_money *m = &told[i];
-        row = json_array_get(repayments, i);
-        if (m->shared > 0)
-            json_array_append_new(json_object_get(json_array_get(transfers, m->transfer), "booked"),
-                                  json_pack("{s:O, s:o, s:O}", "on", json_object_get(row, "on"),
-                                            "amount", json_of_money(money_of_fen(m->shared)),
-                                            "record", json_object_get(row, "record")));
-        json_object_set_new(row, "amount", json_of_money(money_of_fen(m->amount - m->shared)));
-        if (m->shared < m->amount) TRY(insert_by_day(came_in, json_incref(row)));
+    const struct loan_answer *a = loan->counted;
+    struct received_list      transfers = {0}, repayments = {0};
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (!is_sued_repayment(loan, e)) continue;
+        if (loan_entry_says(e, LOAN_CHANNEL, "减免")) suit->remitted += repaid_fen(e);
+        else insert_by_day(&repayments, money_of_repayment(loan, e, suit, pool), pool);
     }
-    json_array_foreach(transfers, i, row) TRY(insert_by_day(came_in, json_incref(row)));
-    json_array_foreach(came_in, i, row) json_object_del(row, "number");
-    return GZ_OK;
+    POOL_EACH(e, suit->entries)
+        if (judged_entry_counts(e, ENTRY_IS_TRANSFER))
+            insert_by_day(&transfers, money_of_transfer(e), pool);
+    struct told_money *entered = tell_money(transfers, pool), *told = tell_money(repayments, pool);
+    if (pool->has_failed) return;
+    same_money_find(entered, transfers.n, told, repayments.n);
+    for (size_t i = 0; i < repayments.n; i++) {
+        struct received_money share = repayments.all[i], rest = share;
+        share.amount = told[i].shared;
+        rest.amount -= share.amount;
+        if (share.amount > 0) POOL_APPEND(pool, transfers.all[told[i].transfer].booked, &share);
+        if (rest.amount > 0) insert_by_day(&suit->came_in, rest, pool);
+    }
+    POOL_EACH(m, transfers) insert_by_day(&suit->came_in, *m, pool);
 }
 
-int64_t judgment_money_unbooked(const json_t *judged)
+int64_t judgment_money_booked(const struct received_money *m)
 {
-    int64_t sum = 0;
-    JSON_EACH(row, json_object_get(judged, "came_in")) {
-        const json_t *booked = json_object_get(row, "booked");
-        if (booked != NULL) sum += judgment_fen(row, "amount");
-        JSON_EACH(share, booked) sum -= judgment_fen(share, "amount");
-    }
+    int64_t sum = m->is_transfer ? 0 : m->amount;
+    POOL_EACH(share, m->booked) sum += share->amount;
     return sum;
 }
 
-enum gz_err judgment_money_add(const struct judged_loan *loan, json_t *judged)
+json_t *received_list_encode(struct received_list list)
 {
-    DEFER(json_unref) json_t *transfers = json_array(), *repayments = json_array();
-    if (json_object_set_new(judged, "came_in", json_array()) != 0) return GZ_MEMORY;
-    TRY(list_repayments(loan, judged, repayments));
-    TRY(list_transfers(json_object_get(judged, "entries"), transfers));
-    return join_money(transfers, repayments, json_object_get(judged, "came_in"));
+    DEFER(json_unref) json_t *rows = json_array();
+    POOL_EACH(m, list) {
+        DEFER(json_unref) json_t *booked = json_array();
+        POOL_EACH(share, m->booked)
+            json_array_append_new(booked, JSON_OBJECT_OF(PUT("on", share->on),
+                                                         PUT("amount", money_of_fen(share->amount)),
+                                                         PUT("record", share->record)));
+        json_t *row = JSON_OBJECT_OF(
+            PUT("on", m->on), PUT("amount", money_of_fen(m->amount)), PUT("way", m->way),
+            PUT_IF(m->payer[0] != 0, "by", m->payer), PUT_IF(m->has_scan, "scan", m->record),
+            PUT_IF_ANY("seized_on", json_of_date_if_any(m->seized_on)), PUT("record", m->record),
+            PUT_IF(m->is_transfer, "booked", json_incref(booked)),
+            PUT_IF(!m->is_transfer, "principal", money_of_fen(m->principal)),
+            PUT_IF(m->apart[0] != 0, "apart", m->apart));
+        if (json_array_append_new(rows, row) != 0) return NULL;
+    }
+    return json_incref(rows);
 }

@@ -33,9 +33,10 @@ static int32_t find_bankruptcy(const struct loan_history *h, const char *party)
 static int32_t last_day_of_interest(const struct operative_part *part, struct deadline_force force)
 {
     const struct owed_terms *t = &part->terms;
-    if (part->interest_end == INTEREST_ENDS_AS_TERMS) return t->interest_until;
+    if (part->interest_end == UNTIL_PAID || part->interest_end == UNTIL_A_DAY)
+        return t->interest_until;
     if (force.on.year == 0) return 0;
-    if (part->interest_end == INTEREST_ENDS_IN_FORCE) return day_number(force.on);
+    if (part->interest_end == UNTIL_EFFECT) return day_number(force.on);
     return t->instalments_n > 0 ? t->instalments[t->instalments_n - 1].day
                                 : day_number(force.pay_by);
 }
@@ -80,7 +81,7 @@ static enum gz_err count_decision(const struct loan_history *h, struct debt_scop
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
     terms.pay_by = d->is_in_force ? day_number(d->pay_by) : OWED_NEVER;
     terms.interest_until = d->interest_until = last_day_of_interest(part, force);
-    d->basis = part->is_settlement ? DEBT_SETTLEMENT : DEBT_JUDGMENT;
+    d->basis = part->paper == DECIDED_BY_SETTLEMENT ? DEBT_SETTLEMENT : DEBT_JUDGMENT;
     d->sums = owed_debt_on(&terms, part->recoveries.all, part->recoveries.n, day_number(day));
     d->is_estimate = is_count_estimated(&terms, &d->sums, day_number(day));
     if (d->is_in_force) d->pay_by = date_of_days(d->sums.pay_by);

@@ -19,6 +19,10 @@ struct history_note {
     struct loan_sums overdue; /* by the contract on the history's day, less that day's payments */
     bool             is_sold, is_written_off;
 };
+struct received_list {
+    struct received_money *all; /* by day (judgment_money.h) */
+    size_t                 n;
+};
 struct history_suit {
     const char        *reference, *court, *case_number;
     const char        *state; /* the court's own code; "": no court has reported on the suit */
@@ -32,10 +36,14 @@ struct history_suit {
     bool               is_end_unknown; /* it is concluded, and nobody has said how */
 
     /* The rest is set for a decided suit that has a page (judgment.h). */
-    /* {"entries": judgment_entries.h, "came_in", "remitted": judgment_money.h, "lpr"?: as in the
-     * settings} */
-    json_t                *judged;
-    struct operative_part *part;          /* the one that holds, decoded; NULL: none is entered */
+    json_t *judged; /* as the cache stores it; the entries borrow its texts */
+    struct {
+        struct judged_entry *all; /* in the order of entering (judgment_entries.h) */
+        size_t               n;
+    } entries;
+    struct received_list   came_in;
+    int64_t                remitted;      /* the fen that the bank has waived (减免) */
+    struct operative_part *part;          /* the one that holds; NULL: none is entered */
     struct date            paid_on;       /* money has paid all, or the court has enforced all */
     struct date            part_due_on;   /* since then the operative part has not been entered */
     struct date            effect_due_on; /* of a settlement whose day of effect nobody has told */

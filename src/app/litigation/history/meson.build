@@ -10,5 +10,6 @@ app_sources += files(
   'loan_debt.c',
   'loan_history.c',
   'loan_history_people.c',
+  'operative_part.c',
   'suit_progress.c',
 )

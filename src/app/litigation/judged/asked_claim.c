@@ -3,72 +3,61 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/history/judgment.h"
-#include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
-#include "litigation/daily_interest.h"
 #include "store/litigation/motion_row.h"
-
-/* As a suit's result calls each, and as the elements of a filing do. */
-static const char *const asked_sums[][2] = {{"principal", "principal"},
-                                            {"interest", "term_interest"},
-                                            {"penalty", "penalty_interest"},
-                                            {"compound", "compound_interest"},
-                                            {"costs", "costs"}};
 
 static json_t *load_text(const struct buf *text)
 {
     return text->n == 0 ? NULL : json_loadb((const char *)text->p, text->n, 0, NULL);
 }
 
-static void set_asked_sum(json_t *asked, const char *name, const json_t *from, const char *member)
-{
-    json_object_set_new(asked, name, json_of_money(money_of_fen(judgment_fen(from, member))));
-}
-
 /* --- the suit --------------------------------------------------------------------------------- */
 
-/* A new reference; NULL: the suit does not say. */
-static json_t *weighted_rate(const json_t *notes, const char *sum, const char *member)
+/* Leaves `out` empty if the suit does not say. */
+static void weigh_rate(const json_t *notes, const char *sum, const char *member,
+                       char out[RATE_TEXT_SIZE])
 {
     exact   weighted = 0, whole = 0;
     int64_t rate = 0;
     char    text[RATE_TEXT_SIZE];
     JSON_EACH(note, notes) {
-        if (rate_decode(json_member_bytes(note, member), &rate) != GZ_OK) return NULL;
-        weighted += (exact)judgment_fen(note, sum) * rate;
-        whole += judgment_fen(note, sum);
+        const int64_t weight = money_fen(json_member_money(note, sum));
+        if (rate_decode(json_member_bytes(note, member), &rate) != GZ_OK) return;
+        weighted += (exact)weight * rate;
+        whole += weight;
     }
     if (whole > 0) rate = (int64_t)exact_round(weighted, whole);
-    return json_array_size(notes) == 0 ? NULL : json_string(rate_encode(rate, text));
+    if (json_array_size(notes) > 0)
+        (void)snprintf(out, RATE_TEXT_SIZE, "%s", rate_encode(rate, text));
 }
 
-static void ask_sums(const json_t *suit, json_t *asked)
+static void ask_sums(const json_t *suit, struct asked_claim *asked)
 {
     const json_t *result = json_object_get(suit, "result");
     const json_t *notes = json_object_get(result, "notes");
-    const int32_t cutoff = judgment_day(json_object_get(suit, "claim"), "cutoff");
-    const bool    is_365 = json_integer_value(json_path_get(suit, "claim/notes/0/day_base")) == 365;
-    for (size_t i = 0; i < COUNT_OF(asked_sums); i++)
-        set_asked_sum(asked, asked_sums[i][0], result, asked_sums[i][0]);
-    set_asked_sum(asked, "total", result, "total");
-    set_asked_sum(asked, "first_total", result, "total");
-    if (cutoff != 0)
-        json_object_set_new(asked, "counted_until", json_of_date(date_of_days(cutoff - 1)));
-    json_object_set_new(asked, "rate", weighted_rate(notes, "principal", "penalty_rate"));
-    json_object_set_new(asked, "compound_rate", weighted_rate(notes, "interest", "compound_rate"));
-    json_object_set_new(asked, "day_base", json_string(is_365 ? "365" : "360"));
+    const int32_t cutoff = day_number(json_member_date(json_object_get(suit, "claim"), "cutoff"));
+    asked->sums.principal = money_fen(json_member_money(result, "principal"));
+    asked->sums.interest = money_fen(json_member_money(result, "interest"));
+    asked->sums.penalty = money_fen(json_member_money(result, "penalty"));
+    asked->sums.compound = money_fen(json_member_money(result, "compound"));
+    asked->sums.costs = money_fen(json_member_money(result, "costs"));
+    asked->total = asked->first_total = money_fen(json_member_money(result, "total"));
+    if (cutoff != 0) asked->counted_until = date_of_days(cutoff - 1);
+    weigh_rate(notes, "principal", "penalty_rate", asked->rate);
+    weigh_rate(notes, "interest", "compound_rate", asked->compound_rate);
+    asked->day_base =
+        json_integer_value(json_path_get(suit, "claim/notes/0/day_base")) == 365 ? 365 : 360;
 }
 
-static enum gz_err ask_things(const json_t *suit, json_t *asked)
+static enum gz_err ask_things(const json_t *suit, struct pool *pool, struct asked_claim *asked)
 {
     DEFER(wiped_buf_fini) struct buf words = {0};
     const json_t                    *thing;
@@ -76,7 +65,7 @@ static enum gz_err ask_things(const json_t *suit, json_t *asked)
     json_array_foreach(json_object_get(suit, "collateral"), i, thing)
         TRY(buf_add_all(&words, i == 0 ? "原告对" : "、", json_member_str(thing, "object")));
     if (words.n > 0) TRY(buf_add_str(&words, "折价或者拍卖、变卖所得的价款优先受偿"));
-    json_member_set(asked, "other", buf_bytes(&words));
+    asked->other = pool_text(pool, buf_bytes(&words));
     return GZ_OK;
 }
 
@@ -107,20 +96,20 @@ static const json_t *defendant_of_party(const struct loan_history *history, cons
     return NULL;
 }
 
-static json_t *liable_as_asked(const struct loan_history *history, const char *reference,
-                               const json_t *suit)
+static void ask_liable(const struct loan_history *history, const char *reference,
+                       const json_t *suit, struct pool *pool, struct asked_claim *asked)
 {
-    json_t *list = json_array();
     POOL_EACH(party, history->parties) {
         if (!is_still_sued(history, reference, party->key)) continue;
-        const json_t *d = defendant_of_party(history, suit, party->key);
-        const char   *part = json_member_is(d, "role", "owner") ? "thing" : "debtor";
-        if (party->is_guarantor) part = party->mode == MODE_GENERAL ? "general" : "joint";
-        json_array_append_new(
-            list, json_pack("{s:s, s:s, s:s, s:s*}", "key", party->key, "name", party->name, "part",
-                            part, "max", json_string_value(json_path_get(d, "guarantee/max"))));
+        const json_t     *d = defendant_of_party(history, suit, party->key);
+        const char       *max = json_string_value(json_path_get(d, "guarantee/max"));
+        struct sued_party one = {party->key, party->name,
+                                 json_member_is(d, "role", "owner") ? LIABLE_THING : LIABLE_DEBTOR,
+                                 max == NULL ? NULL : pool_text(pool, bytes_str(max))};
+        if (party->is_guarantor)
+            one.liability = party->mode == MODE_GENERAL ? LIABLE_GENERAL : LIABLE_JOINT;
+        POOL_APPEND(pool, asked->liable, &one);
     }
-    return list;
 }
 
 /* --- what the court has got ------------------------------------------------------------------- */
@@ -128,22 +117,23 @@ static json_t *liable_as_asked(const struct loan_history *history, const char *r
 struct asking {
     const struct litigation *l;
     const struct suit       *suit;
-    json_t                  *asked;
+    struct asked_claim      *asked;
 };
 
 /* False: the line has no sums. */
-static bool ask_as_line(const json_t *line, json_t *asked)
+static bool ask_as_line(const json_t *line, struct asked_claim *asked)
 {
-    const json_t *elements = json_object_get(line, "elements");
-    int64_t       total = 0;
+    const json_t     *elements = json_object_get(line, "elements");
+    const struct date until = json_member_date(elements, "interest_until");
     if (json_object_get(elements, "principal") == NULL) return false;
-    for (size_t i = 0; i < COUNT_OF(asked_sums); i++) {
-        set_asked_sum(asked, asked_sums[i][0], elements, asked_sums[i][1]);
-        total += judgment_fen(elements, asked_sums[i][1]);
-    }
-    json_object_set_new(asked, "total", json_of_money(money_of_fen(total)));
-    json_object_set(asked, "counted_until", json_object_get(elements, "interest_until"));
-    json_object_del(asked, "is_unsure");
+    asked->sums.principal = money_fen(json_member_money(elements, "principal"));
+    asked->sums.interest = money_fen(json_member_money(elements, "term_interest"));
+    asked->sums.penalty = money_fen(json_member_money(elements, "penalty_interest"));
+    asked->sums.compound = money_fen(json_member_money(elements, "compound_interest"));
+    asked->sums.costs = money_fen(json_member_money(elements, "costs"));
+    asked->total = judged_total(asked->sums);
+    if (until.year != 0) asked->counted_until = until;
+    asked->is_unsure = false;
     return true;
 }
 
@@ -181,8 +171,7 @@ static enum gz_err ask_as_filed(void *ctx, const struct filing *f)
     if (e != GZ_MISSING) return e;
     TRY(filing_open_line(x->l->bank, x->l->db, f, &text));
     line = load_text(&text);
-    if (!ask_as_line(line, x->asked) && is_amendment)
-        json_object_set_new(x->asked, "is_unsure", json_true());
+    if (!ask_as_line(line, x->asked) && is_amendment) x->asked->is_unsure = true;
     return GZ_OK;
 }
 
@@ -196,39 +185,52 @@ static enum gz_err ask_as_at_counter(const struct asking *x)
         DEFER(json_unref) json_t *line = NULL;
         if (heads[i].state != MOTION_COUNTER || strcmp(heads[i].kind, "amendment") != 0) continue;
         TRY(open_motion_line(x, heads[i].reference, &line));
-        if (judgment_day(json_object_get(line, "elements"), "interest_until") >=
-            judgment_day(x->asked, "counted_until"))
+        if (day_number(json_member_date(json_object_get(line, "elements"), "interest_until")) >=
+            day_number(x->asked->counted_until))
             (void)ask_as_line(line, x->asked);
     }
     return GZ_OK;
 }
 
-static void ask_court_facts(const struct loan_history *history, const char *reference,
-                            json_t *asked)
-{
-    const struct loan_event *decided = suit_progress_last(history, reference, ON(DECIDED));
-    json_object_set_new(asked, "fee",
-                        json_of_money(loan_history_suit(history, reference)->fee.sum));
-    if (decided != NULL && decided->has_number)
-        json_object_set_new(asked, "days", json_sprintf("%d", decided->number));
-}
-
 enum gz_err asked_claim_read(const struct litigation *l, const struct suit *s,
-                             const struct loan_history *history, json_t **out)
+                             const struct loan_history *history, struct pool *pool,
+                             struct asked_claim *out)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
     DEFER(wiped_buf_fini) struct buf       text = {0};
     TRY(suit_text_open(l->bank, l->db, s, &text));
     DEFER(json_unref) json_t *suit = load_text(&text);
-    DEFER(json_unref)
-    json_t *asked = json_pack("{s:o}", "liable", liable_as_asked(history, s->reference, suit));
-    if (asked == NULL) return GZ_MEMORY;
-    ask_sums(suit, asked);
-    ask_court_facts(history, s->reference, asked);
-    TRY(ask_things(suit, asked));
-    struct asking x = {l, s, asked};
+    const struct loan_event  *decided = suit_progress_last(history, s->reference, ON(DECIDED));
+    *out = (struct asked_claim){
+        .sums.fee = money_fen(loan_history_suit(history, s->reference)->fee.sum),
+        .days = decided != NULL && decided->has_number ? decided->number : -1};
+    ask_liable(history, s->reference, suit, pool, out);
+    ask_sums(suit, out);
+    TRY(ask_things(suit, pool, out));
+    struct asking x = {l, s, out};
     TRY(filing_of_suit(l->db, s->id, ask_as_filed, &x));
     TRY(ask_as_at_counter(&x));
-    *out = json_incref(asked);
-    return GZ_OK;
+    return pool_check(pool);
+}
+
+json_t *asked_claim_encode(const struct asked_claim *a)
+{
+    json_t *liable = json_array();
+    POOL_EACH(one, a->liable)
+        json_array_append_new(liable, JSON_OBJECT_OF(PUT("name", one->name),
+                                                     PUT("part", liability_codes[one->liability]),
+                                                     PUT_IF(one->max != NULL, "max", one->max)));
+    return JSON_OBJECT_OF(
+        PUT("liable", liable), PUT("principal", money_of_fen(a->sums.principal)),
+        PUT("interest", money_of_fen(a->sums.interest)),
+        PUT("penalty", money_of_fen(a->sums.penalty)),
+        PUT("compound", money_of_fen(a->sums.compound)), PUT("costs", money_of_fen(a->sums.costs)),
+        PUT("total", money_of_fen(a->total)), PUT("first_total", money_of_fen(a->first_total)),
+        PUT_IF_ANY("counted_until", json_of_date_if_any(a->counted_until)),
+        PUT_IF(a->rate[0] != 0, "rate", a->rate),
+        PUT_IF(a->compound_rate[0] != 0, "compound_rate", a->compound_rate),
+        PUT("day_base", json_sprintf("%d", a->day_base)), PUT("fee", money_of_fen(a->sums.fee)),
+        PUT_IF(a->days >= 0, "days", json_sprintf("%d", a->days)),
+        PUT_IF(a->other[0] != 0, "other", a->other),
+        PUT_IF(a->is_unsure, "is_unsure", json_true()));
 }

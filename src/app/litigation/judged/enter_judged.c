@@ -3,23 +3,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/history/judgment.h"
-#include "app/litigation/history/judgment_entries.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/judged/read_part.h"
 #include "base/refusal.h"
-#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/evidence/audit.h"
 
 #define CHANGED_MEANWHILE "本项已被他人登记、更正或撤销：请刷新页面"
-
-static const json_t *entries_of_suit(const struct judged_suit *s)
-{
-    return json_object_get(loan_history_suit(s->history, s->reference)->judged, "entries");
-}
 
 /* --- recording -------------------------------------------------------------------------------- */
 
@@ -64,24 +55,25 @@ static enum gz_err record_judged(struct judged_entering *x, const json_t *entry,
 
 static enum gz_err record_part(struct judged_entering *x, json_t *entry)
 {
-    const bool    is_second = json_member_flag(x->suit.debt, "is_second");
-    const json_t *old = judgment_part(x->suit.history, x->suit.reference);
-    json_object_set_new(entry, "instance",
-                        json_string(is_second ? SECOND_INSTANCE : FIRST_INSTANCE));
-    json_object_set(entry, "day", json_object_get(x->suit.debt, "decided_on"));
+    const struct judged_debt  *debt = x->suit.debt;
+    const struct judged_entry *old = judgment_part(x->suit.history, x->suit.reference);
+    json_object_set_new(
+        entry, "instance",
+        json_string(part_instance_words[debt->is_second ? PART_OF_SECOND : PART_OF_FIRST]));
+    json_object_set_new(entry, "day", json_of_date(debt->decided_on));
     json_object_del(entry, "about");
-    json_object_set(entry, "about", json_object_get(old, "record"));
+    if (old != NULL) json_object_set_new(entry, "about", json_string(old->record));
     return record_judged(x, entry,
                          old == NULL
                              ? (struct judged_step){"part", "登记判项", "judgment_entered", x}
                              : (struct judged_step){"part", "更正判项", "judgment_corrected", x});
 }
 
-static enum gz_err enter_part(struct judged_entering *x, const char *paper, const json_t *said)
+static enum gz_err enter_part(struct judged_entering *x, enum decided_by paper, const json_t *said)
 {
-    DEFER(json_unref) json_t *entry = json_object();
-    const json_t             *old = judgment_part(x->suit.history, x->suit.reference);
-    if (!json_member_is(said, "replaces", json_member_str(old, "record")))
+    DEFER(json_unref) json_t  *entry = json_object();
+    const struct judged_entry *old = judgment_part(x->suit.history, x->suit.reference);
+    if (!json_member_is(said, "replaces", old == NULL ? "" : old->record))
         return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
     TRY(read_judged_part(&x->suit, paper, said, entry, x->why));
     return record_part(x, entry);
@@ -89,33 +81,31 @@ static enum gz_err enter_part(struct judged_entering *x, const char *paper, cons
 
 enum gz_err enter_judgment(struct judged_entering *x)
 {
-    return enter_part(x, JUDGMENT_PAPER, x->said);
+    return enter_part(x, DECIDED_BY_JUDGMENT, x->said);
 }
 
 enum gz_err enter_settlement(struct judged_entering *x)
 {
-    return enter_part(x, SETTLEMENT_PAPER, x->said);
+    return enter_part(x, DECIDED_BY_SETTLEMENT, x->said);
 }
 
 static bool is_judgment_due(const struct judged_suit *s)
 {
-    const char *paper = judgment_of(s->history, s->reference).paper;
-    return judgment_part(s->history, s->reference) == NULL && paper != NULL &&
-           strcmp(paper, JUDGMENT_PAPER) == 0;
+    return s->debt->part == NULL &&
+           judgment_of(s->history, s->reference).paper == DECIDED_BY_JUDGMENT;
 }
 
 bool judged_may_be_in_full(const struct judged_suit *s)
 {
-    const json_t *asked = json_object_get(s->debt, "asked");
+    const struct asked_claim *asked = &s->debt->asked;
     return is_judgment_due(s) && judgment_last_part(s->history, s->reference) == NULL &&
-           json_object_get(asked, "rate") != NULL && json_object_get(asked, "is_unsure") == NULL &&
-           json_object_get(asked, "counted_until") != NULL;
+           asked->rate[0] != 0 && !asked->is_unsure && asked->counted_until.year != 0;
 }
 
 bool judged_may_be_upheld(const struct judged_suit *s)
 {
     return is_judgment_due(s) && judgment_last_part(s->history, s->reference) != NULL &&
-           judgment_of(s->history, s->reference).is_second;
+           s->debt->is_second;
 }
 
 enum gz_err enter_judgment_in_full(struct judged_entering *x)
@@ -126,7 +116,7 @@ enum gz_err enter_judgment_in_full(struct judged_entering *x)
         return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
     JSON_EACH(field, form)
         json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
-    return enter_part(x, JUDGMENT_PAPER, said);
+    return enter_part(x, DECIDED_BY_JUDGMENT, said);
 }
 
 enum gz_err enter_judgment_upheld(struct judged_entering *x)
@@ -134,7 +124,7 @@ enum gz_err enter_judgment_upheld(struct judged_entering *x)
     if (!judged_may_be_upheld(&x->suit))
         return refuse(x->why, GZ_CONFLICT, "暂无待登记的二审判决：请刷新页面");
     DEFER(json_unref)
-    json_t *entry = json_deep_copy(judgment_last_part(x->suit.history, x->suit.reference));
+    json_t *entry = json_deep_copy(judgment_last_part(x->suit.history, x->suit.reference)->stored);
     json_object_set_new(entry, "reason", json_string("驳回上诉，维持原判"));
     return record_part(x, entry);
 }
@@ -152,35 +142,32 @@ static enum gz_err read_judged_entry(const struct judged_entering *x, judged_ask
     return GZ_OK;
 }
 
-/* members: those that tell one entry of this event from another. The list ends with NULL. */
-static bool is_entered_already(const struct judged_suit *s, const char *event, const json_t *entry,
-                               const char *const *members)
+static bool is_entered_already(const struct judged_suit *s, enum judged_entry_kind kind,
+                               const struct judged_entry *e)
 {
-    JSON_EACH(other, entries_of_suit(s)) {
-        bool is_same = judgment_entry_counts(other, event);
-        for (size_t k = 0; members[k] != NULL; k++)
-            is_same &= json_member_is(other, members[k], json_member_str(entry, members[k]));
-        if (is_same) return true;
-    }
+    POOL_EACH(other, s->debt->suit->entries)
+        if (judged_entry_counts(other, kind) && day_number(other->on) == day_number(e->on) &&
+            other->amount == e->amount && strcmp(other->voucher_no, e->voucher_no) == 0 &&
+            strcmp(other->party, e->party) == 0 && strcmp(other->lead, e->lead) == 0)
+            return true;
     return false;
 }
 
 enum gz_err enter_transfer(struct judged_entering *x)
 {
-    static const char *const  members[] = {"day", "amount", "voucher_no", "party.name", NULL};
     DEFER(json_unref) json_t *entry = NULL;
     const struct loan_event  *filed =
         suit_progress_last(x->suit.history, x->suit.reference, ON(FILED));
     TRY(read_judged_entry(x, judged_ask_transfer, &entry));
-    if (judgment_day(entry, "day") < loan_event_day(filed))
+    const struct judged_entry e = judged_entry_decode(entry, NULL);
+    if (day_number(e.on) < loan_event_day(filed))
         return refuse(x->why, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
-    const int32_t seized = judgment_day(entry, "seized_on");
-    if (seized != 0 && (seized < loan_event_day(filed) || seized > judgment_day(entry, "day")))
+    const int32_t seized = day_number(e.seized_on);
+    if (seized != 0 && (seized < loan_event_day(filed) || seized > day_number(e.on)))
         return refuse(x->why, GZ_MALFORMED,
                       "“划拨或成交裁定日”须在法院收件日与到账日之间：请对照裁定核对日期");
-    if (judgment_fen(entry, "amount") == 0)
-        return refuse(x->why, GZ_MALFORMED, "“金额”为 0：请填写到账金额");
-    if (is_entered_already(&x->suit, "transfer", entry, members))
+    if (e.amount == 0) return refuse(x->why, GZ_MALFORMED, "“金额”为 0：请填写到账金额");
+    if (is_entered_already(&x->suit, ENTRY_IS_TRANSFER, &e))
         return refuse(x->why, GZ_CONFLICT,
                       "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
     return record_judged(x, entry,
@@ -189,13 +176,11 @@ enum gz_err enter_transfer(struct judged_entering *x)
 
 enum gz_err enter_money_apart(struct judged_entering *x)
 {
-    const json_t *booked;
-    size_t        k;
-    JSON_EACH(row, json_object_get(x->suit.debt, "came_in"))
-        json_array_foreach(json_object_get(row, "booked"), k, booked) {
-            if (!json_member_is(booked, "record", json_member_str(x->said, "record"))) continue;
+    POOL_EACH(m, x->suit.debt->came_in)
+        POOL_EACH(booked, m->booked) {
+            if (!json_member_is(x->said, "record", booked->record)) continue;
             DEFER(json_unref)
-            json_t *entry = json_pack("{s:s}", "about", json_member_str(booked, "record"));
+            json_t *entry = json_pack("{s:s}", "about", booked->record);
             return record_judged(
                 x, entry,
                 (struct judged_step){"apart", "还款不是执行款", "repayment_set_apart", x});
@@ -207,10 +192,10 @@ enum gz_err enter_money_apart(struct judged_entering *x)
 
 enum gz_err enter_lead(struct judged_entering *x)
 {
-    static const char *const  members[] = {"party.name", "lead", NULL};
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judged_entry(x, judged_ask_lead, &entry));
-    if (is_entered_already(&x->suit, "lead", entry, members))
+    const struct judged_entry e = judged_entry_decode(entry, NULL);
+    if (is_entered_already(&x->suit, ENTRY_IS_LEAD, &e))
         return refuse(x->why, GZ_CONFLICT, "该线索已登记");
     return record_judged(x, entry, (struct judged_step){"lead", "登记财产线索", "lead_entered", x});
 }
@@ -219,11 +204,10 @@ enum gz_err take_back_judged(struct judged_entering *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judged_entry(x, judged_ask_reason, &entry));
-    JSON_EACH(old, entries_of_suit(&x->suit)) {
-        if (!json_member_is(old, "record", json_member_str(x->said, "record"))) continue;
-        if (!json_member_is(old, "state", "counts"))
-            return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
-        json_object_set(entry, "about", json_object_get(old, "record"));
+    POOL_EACH(old, x->suit.debt->suit->entries) {
+        if (!json_member_is(x->said, "record", old->record)) continue;
+        if (!old->counts) return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
+        json_object_set_new(entry, "about", json_string(old->record));
         return record_judged(
             x, entry, (struct judged_step){"taken_back", "撤销登记", "judged_entry_taken_back", x});
     }

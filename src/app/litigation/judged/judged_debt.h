@@ -1,44 +1,65 @@
 /* What a judgment or a settlement in court has given the bank, what has come in since, and what is
- * still owed under it (loan_debt.h), as JSON for pages and applications. Money is yuan as text.
- *
- *   paper decided_on    民事判决书 or 民事调解书, and its day; is_second: of the second instance
- *   is_entered          staff have entered its operative part (判项). Without that no sum may be
- *                       said to be judged, and given, is_less, liable, orders, owed, due are absent
- *   effective_on pay_by absent while it is not in force. With instalments, pay_by is the day of the
- *                       first that is not paid
- *   enforce_from        the first day for applying; before it is in force, if nobody appeals
- *   asked given         {"principal", "interest", "penalty", "compound", "costs", "total"}: as the
- *                       court last had the claim (asked_claim.h), and as it was judged; `given`
- *                       also has `fee`, which is not in its total, and `counted_until`
- *   is_less             less was given than asked, or somebody was freed
- *   liable              [{"key", "name", "part", "is_less", "max"?, "max_left"?, "bankrupt_on"?}].
- *                       part is debtor, joint, general, thing or none (enum liability); max_left is
- *                       what is left of his limit, once he has paid something
- *                       max_principal? limits principal alone; gone_on? is the day of his death
- *   is_sold?            the claim has been assigned, so the bank may not enforce it
- *   is_estimate?        the LPR of some days is not known, or is_penalty_open? is set: a settlement
- *                       was paid late, and the figures of its own penalty are not entered
- *   stopped_on?         the day of the borrower's bankruptcy, from which nothing bears interest
- *   orders              the operative part in sentences, less what was paid
- *   came_in recovered   the money since the filing, and its sum; remitted? (judgment_money.h)
- *   owed                on the day: {"principal", "interest", "delay", "costs", "total", "daily"};
- *                       delay is the doubled interest of 民诉法264, costs has the fee in it;
- *                       damages?, here and in `given`, is the 违约金
- *   due overpaid?       of that, what is overdue; what came in beyond all
- *   is_paid paid_on?    money has left nothing, or the court has enforced all. Then `unaccounted`
- *                       is what it has enforced and nobody has entered, if anything
- *   leads               [{"party", "says", "record"}]: what is known of property (财产线索) */
+ * still owed under it on one day (loan_debt.h). Sums are fen. A date in the year 0 is absent. */
 #pragma once
-#include <jansson.h>
+#include "app/litigation/history/judgment_money.h"
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/judged/asked_claim.h"
 
-#include "app/litigation/history/loan_history.h"
-#include "app/litigation/litigation.h"
-#include "base/date.h"
-#include "store/litigation/suit.h"
+struct judged_party {
+    struct liable_party judged;
+    const char         *name;
+    bool                is_less;       /* he is liable for less than was asked */
+    bool                has_paid_some; /* of his limit, so that limit_left is below it */
+    int64_t             limit_left;
+    struct date         gone_on, bankrupt_on; /* gone_on: he died, or it was deregistered */
+};
+static inline bool judged_has_paid_limit(const struct judged_party *p)
+{
+    return p->has_paid_some && p->limit_left == 0;
+}
 
-/* Outside of a transaction. *out: a new reference. GZ_MISSING: the suit has
- * not been decided on its merits. */
-enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s,
-                             const struct loan_history *history, struct date day, json_t **out);
-/* The sum of principal, interest, penalty, compound, damages and costs, in fen. */
-int64_t     judged_total(const json_t *sums);
+/* The debt in the parts that pages and applications name. */
+struct judged_owed {
+    int64_t principal, interest, damages /* 违约金 */, costs /* with the court's fee */;
+    int64_t delay; /* the doubled interest of 民诉法264 */
+    int64_t total, daily, due /* of the total, what is overdue */, overpaid;
+};
+
+struct judged_debt {
+    const struct history_suit *suit; /* NULL: nothing has been read */
+    struct date                day, decided_on;
+    enum decided_by            paper;     /* a judgment, unless it is known to be a settlement */
+    bool                       is_second; /* the second instance has decided */
+    struct asked_claim         asked;
+    struct loan_debt           counted;
+    struct date          enforce_from; /* before the decision is in force: if nobody appeals */
+    bool                 is_paid;      /* money has left nothing, or the court has enforced all */
+    struct received_list came_in;      /* from the filing up to the day */
+    int64_t              recovered;    /* the sum of came_in */
+
+    /* Until staff have entered the operative part (判项), no sum may be said to be judged, and the
+     * rest is empty. */
+    const struct operative_part *part;
+    bool                         is_less; /* less was given than asked, or somebody was freed */
+    bool               is_estimate;       /* an LPR or a settlement's own penalty is not known */
+    struct date        stopped_on;        /* the borrower's bankruptcy has stopped all interest */
+    struct judged_owed owed;
+    struct {
+        struct judged_party *all;
+        size_t               n;
+    } liable;
+    json_t     *orders; /* an array of sentences (judged_orders.h) */
+    struct pool pool;
+};
+void judged_debt_fini(struct judged_debt *d); /* for DEFER */
+
+/* Call this outside of a transaction, with *out zeroed. The debt borrows from the history.
+ * GZ_MISSING: the suit has not been decided on its merits. */
+enum gz_err           judged_debt_read(const struct litigation *l, const struct suit *s,
+                                       const struct loan_history *history, struct date day,
+                                       struct judged_debt *out);
+/* How much less the operative part gives than was asked. */
+static inline int64_t judged_shortfall(const struct judged_debt *d)
+{
+    return d->asked.total - judged_total(d->part->sums);
+}

@@ -4,37 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/judgment_money.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/judged/judged_debt.h"
-#include "app/litigation/judged/judged_orders.h"
-#include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/court_fee.h"
-
-static const char *const part_words[][2] = {{"debtor", "还款"},
-                                            {"joint", "连带责任"},
-                                            {"general", "一般保证"},
-                                            {"thing", "以担保财产为限"},
-                                            {"none", "不承担责任"}};
-
-const char *judged_part_words(const char *code)
-{
-    for (size_t i = 0; i < COUNT_OF(part_words); i++)
-        if (strcmp(part_words[i][0], code) == 0) return part_words[i][1];
-    return "";
-}
-
-const char *judged_part_code(const char *words)
-{
-    for (size_t i = 0; i < COUNT_OF(part_words); i++)
-        if (strcmp(part_words[i][1], words) == 0) return part_words[i][0];
-    return "";
-}
-
-/* --- forms ------------------------------------------------------------------------------------ */
 
 #define SUM        .type = TYPED_MONEY, .may_be_zero = true
 #define OPTIONAL   .is_optional = true
@@ -112,24 +86,28 @@ static void ask_dated_sums(struct form *form, struct form_field f, const json_t 
 }
 
 /* A suit that was taken over from the court may not say the contract's rates. */
-static void ask_interest(struct form *form, const json_t *asked, const json_t *known)
+static void ask_interest(struct form *form, const struct asked_claim *asked,
+                         const struct operative_part *last, const json_t *known)
 {
-    const bool  has_rates = json_object_get(asked, "rate") != NULL;
-    const char *runs = json_member_str(known, "runs");
-    ask_choice(form, FIELD("runs", .label = "后续利息"),
-               known == asked && has_rates ? RUNS_AS_CONTRACT : runs,
-               json_pack("[s*, s*, s, s]", has_rates ? RUNS_AS_CONTRACT : NULL,
-                         has_rates ? RUNS_AS_PENALTY : NULL, RUNS_AS_NAMED, RUNS_NOT));
-    const char *rate =
-        json_member_str(known, json_object_get(known, "rate_text") != NULL ? "rate_text" : "rate");
+    const char *const        *runs = later_interest_words, *const *ends = interest_end_words;
+    const bool                has_rates = asked->rate[0] != 0;
+    const enum later_interest usual = has_rates ? RUNS_AS_CONTRACT : RUNS_UNSAID;
+    const char               *rate = "";
+    if (last != NULL && last->runs == RUNS_AS_NAMED)
+        rate = last->rate_text[0] != 0 ? last->rate_text : last->rate;
+    ask_choice(form, FIELD("runs", .label = "后续利息"), runs[last != NULL ? last->runs : usual],
+               json_pack("[s*, s*, s, s]", has_rates ? runs[RUNS_AS_CONTRACT] : NULL,
+                         has_rates ? runs[RUNS_AS_PENALTY] : NULL, runs[RUNS_AS_NAMED],
+                         runs[RUNS_NOT]));
     ask_field(form,
               FIELD("rate", "另定利率", RATE, OPTIONAL,
                     .hint = "请照文书填写，如 4.35%、月利率16.1‰、日万分之五、LPR的1.5倍。"),
-              strcmp(runs, RUNS_AS_NAMED) == 0 ? rate : "");
+              rate);
     ask_choice(form,
                FIELD("runs_until", "后续利息计至", OPTIONAL, .hint = "不选的，计至实际清偿之日。"),
                json_member_str(known, "runs_until"),
-               json_pack("[s, s, s, s]", UNTIL_PAID, UNTIL_EFFECT, UNTIL_PAY_BY, UNTIL_A_DAY));
+               json_pack("[s, s, s, s]", ends[UNTIL_PAID], ends[UNTIL_EFFECT], ends[UNTIL_PAY_BY],
+                         ends[UNTIL_A_DAY]));
     ask_field(form, FIELD("runs_until_day", "指定日期", TYPED_ANY_DAY, OPTIONAL),
               json_member_str(known, "runs_until_day"));
     ask_dated_sums(
@@ -140,50 +118,54 @@ static void ask_interest(struct form *form, const json_t *asked, const json_t *k
         known);
 }
 
-static const json_t *find_liable(const json_t *known, const json_t *asked)
+/* Returns NULL if there is no earlier part, or if it does not name him. */
+static const struct liable_party *find_liable(const struct operative_part *last, const char *key)
 {
-    JSON_EACH(one, json_object_get(known, "liable"))
-        if (json_member_is(one, "key", json_member_str(asked, "key"))) return one;
-    return asked;
+    if (last == NULL) return NULL;
+    POOL_EACH(one, last->liable)
+        if (strcmp(one->key, key) == 0) return one;
+    return NULL;
 }
 
-static void ask_limits(struct form *form, const char *name, size_t number, const json_t *known)
+static void ask_limits(struct form *form, const struct sued_party *party, size_t number,
+                       const struct liable_party *own)
 {
     static const struct {
         const char *member, *label, *hint;
     } limits[] = {
         {"max", "最高额", NULL},
         {"max_principal", "本金最高额", "最高额仅限本金、利息和费用另计的，请改填此项。"}};
-    char key[40];
+    char        key[40], sum[MONEY_TEXT_SIZE];
+    const char *known[] = {own == NULL && party->max != NULL ? party->max : "", ""};
+    if (own != NULL && own->limit > 0)
+        known[own->is_principal_limit ? 1 : 0] = money_encode(money_of_fen(own->limit), sum);
     for (size_t i = 0; i < COUNT_OF(limits); i++) {
-        DEFER(json_unref) json_t *label = json_sprintf("%s的%s", name, limits[i].label);
+        DEFER(json_unref) json_t *label = json_sprintf("%s的%s", party->name, limits[i].label);
         (void)snprintf(key, sizeof key, "%s.%zu", limits[i].member, number);
         if (label == NULL) form->failure = GZ_MEMORY;
         else
             ask_field(form,
                       FIELD(key, json_string_value(label), SUM, OPTIONAL, .hint = limits[i].hint),
-                      json_member_str(known, limits[i].member));
+                      known[i]);
     }
 }
 
-static void ask_parties(struct form *form, const json_t *asked, const json_t *known)
+static void ask_parties(struct form *form, const struct asked_claim *asked,
+                        const struct operative_part *last)
 {
-    const json_t *party;
-    size_t        i;
-    char          key[32];
-    json_array_foreach(json_object_get(asked, "liable"), i, party) {
-        const json_t *own = find_liable(known, party);
-        const char   *name = json_member_str(party, "name");
-        const bool    is_owner = json_member_is(party, "part", "thing");
-        json_t       *choices = json_array();
-        for (size_t k = 0; k < COUNT_OF(part_words); k++)
-            if (strcmp(part_words[k][0], is_owner ? "general" : "thing") != 0)
-                json_array_append_new(choices, json_string(part_words[k][1]));
+    char key[32];
+    for (size_t i = 0; i < asked->liable.n; i++) {
+        const struct sued_party   *party = &asked->liable.all[i];
+        const struct liable_party *own = find_liable(last, party->key);
+        const enum liability       unfit =
+            party->liability == LIABLE_THING ? LIABLE_GENERAL : LIABLE_THING;
+        json_t *choices = json_array();
+        for (enum liability l = LIABLE_DEBTOR; l > LIABLE_UNNAMED; l--)
+            if (l != unfit) json_array_append_new(choices, json_string(liability_words[l]));
         (void)snprintf(key, sizeof key, "liable.%zu", i + 1);
-        ask_choice(form, FIELD(key, .label = name), judged_part_words(json_member_str(own, "part")),
-                   choices);
-        if (json_member_is(party, "part", "debtor")) continue;
-        ask_limits(form, name, i + 1, own);
+        ask_choice(form, FIELD(key, .label = party->name),
+                   liability_words[own != NULL ? own->liability : party->liability], choices);
+        if (party->liability != LIABLE_DEBTOR) ask_limits(form, party, i + 1, own);
     }
 }
 
@@ -204,9 +186,9 @@ static void ask_plan(struct form *form, const json_t *known)
 
 /* The court charged for the first claim or for the amended one, in full or by half. The nearest of
  * these four fees tells which. */
-static bool is_charged_in_full(const json_t *asked, int64_t charged)
+static bool is_charged_in_full(const struct asked_claim *asked, int64_t charged)
 {
-    const int64_t totals[] = {judgment_fen(asked, "first_total"), judgment_fen(asked, "total")};
+    const int64_t totals[] = {asked->first_total, asked->total};
     int64_t       off_full = INT64_MAX, off_half = INT64_MAX;
     for (size_t i = 0; i < COUNT_OF(totals); i++) {
         if (totals[i] <= 0) continue;
@@ -218,30 +200,29 @@ static bool is_charged_in_full(const json_t *asked, int64_t charged)
 }
 
 /* LAW 诉讼费用交纳办法#15, #16: a settlement or the simple procedure halves the fee, once. */
-static int64_t usual_fee(const struct judged_suit *s, const char *paper)
+static int64_t usual_fee(const struct judged_suit *s, enum decided_by paper)
 {
-    const json_t            *asked = json_object_get(s->debt, "asked");
-    const struct loan_event *accepted = suit_progress_last(s->history, s->reference, ON(ACCEPTED));
-    const int64_t            charged = judgment_fen(asked, "fee");
-    const bool               is_halved = strcmp(paper, SETTLEMENT_PAPER) == 0 ||
-                           loan_event_has(accepted, WAY_SIMPLE) ||
+    const struct asked_claim *asked = &s->debt->asked;
+    const struct loan_event  *accepted = suit_progress_last(s->history, s->reference, ON(ACCEPTED));
+    const int64_t             charged = asked->sums.fee;
+    const bool is_halved = paper == DECIDED_BY_SETTLEMENT || loan_event_has(accepted, WAY_SIMPLE) ||
                            loan_event_has(accepted, WAY_SMALL);
     return is_halved && is_charged_in_full(asked, charged) ? (charged + 1) / 2 : charged;
 }
 
-static void ask_part(struct form *form, const struct judged_suit *s, const char *paper)
+static void ask_part(struct form *form, const struct judged_suit *s, enum decided_by paper)
 {
-    const json_t             *asked = json_object_get(s->debt, "asked");
-    const json_t             *last = judgment_last_part(s->history, s->reference);
-    const json_t             *known = last != NULL ? last : asked;
-    DEFER(json_unref) json_t *sums = json_deep_copy(known);
-    if (last == NULL)
-        json_object_set_new(sums, "fee", json_of_money(money_of_fen(usual_fee(s, paper))));
-    ask_known(form, sum_fields, sums);
-    ask_interest(form, asked, known);
-    if (strcmp(paper, SETTLEMENT_PAPER) == 0) ask_plan(form, known);
+    const struct judged_entry   *entry = judgment_last_part(s->history, s->reference);
+    const struct operative_part *last = entry == NULL ? NULL : entry->part;
+    struct asked_claim           asked = s->debt->asked;
+    asked.sums.fee = usual_fee(s, paper);
+    DEFER(json_unref) json_t *in_full = asked_claim_encode(&asked);
+    const json_t             *known = entry != NULL ? entry->stored : in_full;
+    ask_known(form, sum_fields, known);
+    ask_interest(form, &asked, last, known);
+    if (paper == DECIDED_BY_SETTLEMENT) ask_plan(form, known);
     else ask_known(form, days_fields, known);
-    ask_parties(form, asked, known);
+    ask_parties(form, &asked, last);
     ask_known(form, text_fields, known);
     form_ask(form, &proof_field, NULL);
     if (judgment_part(s->history, s->reference) != NULL) judged_ask_reason(form, s);
@@ -249,24 +230,23 @@ static void ask_part(struct form *form, const struct judged_suit *s, const char 
 
 void judged_ask_judgment(struct form *form, const struct judged_suit *s)
 {
-    ask_part(form, s, JUDGMENT_PAPER);
+    ask_part(form, s, DECIDED_BY_JUDGMENT);
 }
 
 void judged_ask_settlement(struct form *form, const struct judged_suit *s)
 {
-    ask_part(form, s, SETTLEMENT_PAPER);
+    ask_part(form, s, DECIDED_BY_SETTLEMENT);
 }
 
 /* The names of who has to pay, as far as that is known. */
 static json_t *debtor_names(const struct judged_suit *s)
 {
-    const json_t *liable = json_object_get(s->debt, "liable"), *one;
-    json_t       *names = json_array();
-    size_t        i;
-    if (liable == NULL) liable = json_object_get(json_object_get(s->debt, "asked"), "liable");
-    json_array_foreach(liable, i, one)
-        if (!json_member_is(one, "part", "none"))
-            json_array_append(names, json_object_get(one, "name"));
+    json_t *names = json_array();
+    POOL_EACH(one, s->debt->liable)
+        if (one->judged.liability != LIABLE_NONE)
+            json_array_append_new(names, json_string(one->name));
+    if (s->debt->part != NULL) return names;
+    POOL_EACH(one, s->debt->asked.liable) json_array_append_new(names, json_string(one->name));
     return names;
 }
 

@@ -3,7 +3,7 @@
 #include <jansson.h>
 
 #include "app/form/form.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/judged/judged_debt.h"
 
 #define MONEY_FROM_COURT "法院执行款"
 enum { JUDGED_LINE_MAX = 500, JUDGED_LONG_MAX = 2000 /* characters */, JUDGED_DAYS_MAX = 1200 };
@@ -12,7 +12,7 @@ enum { JUDGED_LINE_MAX = 500, JUDGED_LONG_MAX = 2000 /* characters */, JUDGED_DA
 struct judged_suit {
     const char                *reference;
     const struct loan_history *history;
-    const json_t              *debt; /* judged_debt.h */
+    const struct judged_debt  *debt;
     struct date                today;
 };
 
@@ -31,6 +31,3 @@ json_t     *judged_form_json(judged_ask *ask, const struct judged_suit *s);
 /* Sets each answer in entry under its key. GZ_MALFORMED: *why names every wrong field. */
 enum gz_err judged_form_read(judged_ask *ask, const struct judged_suit *s, const json_t *said,
                              json_t *entry, struct buf *why);
-/* A party's part (judged_debt.h) as the form has it, and back. "": there is none such. */
-const char *judged_part_words(const char *code);
-const char *judged_part_code(const char *words);

@@ -4,26 +4,24 @@
 #include <string.h>
 
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/judged/judged_orders.h"
-#include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
-static enum gz_err check_part_days(const struct judged_suit *s, const json_t *entry,
+static enum gz_err check_part_days(const struct judged_suit *s, const struct operative_part *p,
                                    struct buf *why)
 {
-    const int32_t counted = judgment_day(entry, "counted_until");
-    const int32_t deducted = judgment_day(entry, "deducted_until");
-    const int32_t decided = judgment_day(s->debt, "decided_on");
+    const int32_t counted = p->terms.counted_until;
+    const int32_t deducted = p->named_deducted_until;
+    const int32_t decided = day_number(s->debt->decided_on);
     bool          is_lent = suit_progress_last(s->history, "", ON(LENT)) == NULL;
     POOL_EACH(e, s->history->events)
         is_lent |= e->kind == EVENT_LENT && loan_event_day(e) <= counted;
     if (!is_lent) return refuse(why, GZ_MALFORMED, "“计息截止日”早于放款日：请对照文书核对日期");
     /* A settlement may fix the interest up to its last instalment. */
-    if (counted > decided && json_member_is(entry, "paper", JUDGMENT_PAPER))
+    if (counted > decided && p->paper == DECIDED_BY_JUDGMENT)
         return refuse(why, GZ_MALFORMED,
                       "“计息截止日”晚于判决日：请对照文书核对日期；"
                       "利息计至此后某日的，请在“后续利息计至”中选择");
@@ -46,62 +44,63 @@ static json_t *words_of_rate(const struct judged_rate *rate, const char *typed)
 }
 
 /* The entry gets the rates themselves, so that no later draft changes what is owed. */
-static enum gz_err set_part_rates(const json_t *asked, json_t *entry, struct buf *why)
+static enum gz_err set_part_rates(const struct asked_claim *asked, const struct operative_part *p,
+                                  json_t *entry, struct buf *why)
 {
-    const bool         is_named = json_member_is(entry, "runs", RUNS_AS_NAMED);
-    const struct bytes typed = json_member_bytes(entry, "rate");
+    const bool         is_named = p->runs == RUNS_AS_NAMED;
+    const struct bytes typed = bytes_str(p->rate);
     struct judged_rate rate;
     char               text[RATE_TEXT_SIZE];
-    json_object_set(entry, "day_base", json_object_get(asked, "day_base"));
+    json_object_set_new(entry, "day_base", json_sprintf("%d", asked->day_base));
     if (!is_named && typed.n > 0)
         return refuse(why, GZ_MALFORMED,
                       "“另定利率”不适用：请删除，或将后续利息选为按另定的年利率");
-    if (json_member_is(entry, "runs", RUNS_AS_CONTRACT))
-        json_object_set(entry, "compound_rate", json_object_get(asked, "compound_rate"));
-    if (!is_named && !json_member_is(entry, "runs", RUNS_NOT))
-        json_object_set(entry, "rate", json_object_get(asked, "rate"));
+    if (p->runs == RUNS_AS_CONTRACT)
+        json_member_set(entry, "compound_rate", bytes_str(asked->compound_rate));
+    if (!is_named && p->runs != RUNS_NOT) json_member_set(entry, "rate", bytes_str(asked->rate));
     if (!is_named) return GZ_OK;
-    if (!judged_rate_decode(typed, judgment_day_base(entry), &rate))
+    if (!judged_rate_decode(typed, asked->day_base, &rate))
         return refuse(why, GZ_MALFORMED, "“另定利率”" RATE_ADVICE);
-    json_object_set_new(entry, "rate_text", words_of_rate(&rate, json_member_str(entry, "rate")));
+    json_object_set_new(entry, "rate_text", words_of_rate(&rate, p->rate));
     if (rate.term != LPR_NONE) json_object_del(entry, "rate");
     else json_object_set_new(entry, "rate", json_string(rate_encode(rate.fixed, text)));
     return GZ_OK;
 }
 
-static enum gz_err check_interest_end(json_t *entry, struct buf *why)
+static enum gz_err set_interest_end(const struct operative_part *p, json_t *entry, struct buf *why)
 {
-    const int32_t day = judgment_day(entry, "runs_until_day");
-    if (json_member_is(entry, "runs_until", UNTIL_PAID)) json_object_del(entry, "runs_until");
-    if (day != 0 && json_object_get(entry, "runs_until") == NULL)
-        json_object_set_new(entry, "runs_until", json_string(UNTIL_A_DAY));
-    if (json_member_is(entry, "runs", RUNS_NOT) && json_object_get(entry, "runs_until") != NULL)
+    const int32_t           day = p->terms.interest_until;
+    const enum interest_end end =
+        p->interest_end == UNTIL_PAID && day != 0 ? UNTIL_A_DAY : p->interest_end;
+    if (end == UNTIL_PAID) json_object_del(entry, "runs_until");
+    else json_object_set_new(entry, "runs_until", json_string(interest_end_words[end]));
+    if (p->runs == RUNS_NOT && end != UNTIL_PAID)
         return refuse(why, GZ_MALFORMED,
                       "“后续利息计至”不适用：不再计息的，请选择实际清偿之日，并删除指定日期");
-    if (json_member_is(entry, "runs_until", UNTIL_A_DAY) != (day != 0))
+    if ((end == UNTIL_A_DAY) != (day != 0))
         return refuse(why, GZ_MALFORMED,
                       "“指定日期”与“后续利息计至”不一致：计至指定日期的须填写，其他情形请留空");
-    if (day != 0 && day <= judgment_day(entry, "counted_until"))
+    if (day != 0 && day <= p->terms.counted_until)
         return refuse(why, GZ_MALFORMED, "“指定日期”须晚于计息截止日：请对照文书核对日期");
     return GZ_OK;
 }
 
 /* The paper's principal is what the repayments that it deducts have left. Before each of them the
  * principal was higher, though never above what was asked. Returns a new array. */
-static json_t *bases_before_repayments(const struct judged_suit *s, const json_t *entry)
+static json_t *bases_before_repayments(const struct judged_debt *d, const struct operative_part *p)
 {
-    const json_t *rows = json_object_get(s->debt, "came_in");
-    const int64_t asked = judgment_fen(json_object_get(s->debt, "asked"), "principal");
-    int64_t       base = judgment_fen(entry, "principal");
+    const int64_t asked = d->asked.sums.principal;
+    int64_t       base = p->sums.principal;
+    int32_t       earliest = 0;
     json_t       *bases = json_array();
-    for (size_t i = json_array_size(rows); i-- > 0 && base < asked;) {
-        const json_t *row = json_array_get(rows, i);
-        const int32_t eve = judgment_day(row, "on") - 1;
-        if (eve >= judgment_day(entry, "deducted_until") ||
-            eve <= judgment_day(entry, "counted_until") || judgment_fen(row, "principal") == 0)
+    for (size_t i = d->came_in.n; i-- > 0 && base < asked;) {
+        const struct received_money *m = &d->came_in.all[i];
+        const int32_t                eve = day_number(m->on) - 1;
+        if (eve >= p->named_deducted_until || eve <= p->terms.counted_until || m->principal == 0)
             continue;
-        base += judgment_fen(row, "principal");
-        if (judgment_day(json_array_get(bases, 0), "on") == eve) json_array_remove(bases, 0);
+        base += m->principal;
+        if (eve == earliest) json_array_remove(bases, 0);
+        earliest = eve;
         json_array_insert_new(bases, 0,
                               json_pack("{s:o, s:o}", "on", json_of_date(date_of_days(eve)),
                                         "amount",
@@ -110,78 +109,78 @@ static json_t *bases_before_repayments(const struct judged_suit *s, const json_t
     return bases;
 }
 
-static enum gz_err set_part_bases(const struct judged_suit *s, json_t *entry, struct buf *why)
+static enum gz_err set_part_bases(const struct judged_debt *d, const struct operative_part *p,
+                                  json_t *entry, struct buf *why)
 {
-    const bool    runs = !json_member_is(entry, "runs", RUNS_NOT);
-    int32_t       before = judgment_day(entry, "counted_until");
-    const json_t *row;
-    size_t        i;
-    if (runs && json_object_get(entry, "bases") == NULL)
-        json_object_set_new(entry, "bases", bases_before_repayments(s, entry));
-    if (json_array_size(json_object_get(entry, "bases")) == 0) json_object_del(entry, "bases");
-    json_array_foreach(json_object_get(entry, "bases"), i, row) {
-        if (!runs) return refuse(why, GZ_MALFORMED, "“分段计息”不适用：不再计息的，请删除");
-        if (i == OWED_BASES_MAX)
-            return refuse(why, GZ_MALFORMED, "“分段计息”段数过多：请对照文书填写");
-        if (judgment_day(row, "on") <= before)
+    int32_t before = p->terms.counted_until;
+    if (p->runs != RUNS_NOT && json_object_get(entry, "bases") == NULL)
+        json_object_set_new(entry, "bases", bases_before_repayments(d, p));
+    const size_t n = json_array_size(json_object_get(entry, "bases"));
+    if (n == 0) json_object_del(entry, "bases");
+    else if (p->runs == RUNS_NOT)
+        return refuse(why, GZ_MALFORMED, "“分段计息”不适用：不再计息的，请删除");
+    if (n > OWED_BASES_MAX) return refuse(why, GZ_MALFORMED, "“分段计息”段数过多：请对照文书填写");
+    for (size_t i = 0; i < p->terms.bases_n; i++) {
+        if (p->terms.bases[i].day <= before)
             return refuse(why, GZ_MALFORMED, "“分段计息”的日期须晚于计息截止日，并按先后填写");
-        before = judgment_day(row, "on");
+        before = p->terms.bases[i].day;
     }
     return GZ_OK;
 }
 
 /* LAW 调解规定#15: a settlement's own penalty excludes the doubled interest. */
-static enum gz_err set_late_penalty(json_t *entry, struct buf *why)
+static enum gz_err set_late_penalty(const struct asked_claim *asked, const struct operative_part *p,
+                                    json_t *entry, struct buf *why)
 {
-    const char        *typed = json_member_str(entry, "late_rate");
+    const char        *typed = p->late_rate;
     struct judged_rate rate;
-    if ((typed[0] != 0 || judgment_fen(entry, "late_sum") > 0) &&
-        !json_member_is(entry, "delay", DELAY_IS_REPLACED))
+    if ((typed[0] != 0 || p->terms.late.sum > 0) && p->terms.has_delay)
         return refuse(why, GZ_MALFORMED,
                       "“迟延履行加倍利息”不能与调解书的违约责任同时主张：请选择不计");
-    if (typed[0] == 0 && json_object_get(entry, "late_from") != NULL)
+    if (typed[0] == 0 && p->terms.late.from != 0)
         return refuse(why, GZ_MALFORMED, "“逾期利率”未填写：填写了逾期利息起算日的，请一并填写");
     if (typed[0] == 0) return GZ_OK;
-    if (!judged_rate_decode(bytes_str(typed), judgment_day_base(entry), &rate))
+    if (!judged_rate_decode(bytes_str(typed), asked->day_base, &rate))
         return refuse(why, GZ_MALFORMED, "“逾期利率”" RATE_ADVICE);
     json_object_set_new(entry, "late_rate", words_of_rate(&rate, typed));
     return GZ_OK;
 }
 
-static enum gz_err set_part_liable(const json_t *asked, json_t *entry, struct buf *why)
+static enum gz_err set_part_liable(const struct asked_claim *asked, const struct operative_part *p,
+                                   json_t *entry, struct buf *why)
 {
-    const json_t *party;
-    size_t        i;
-    char          key[40];
-    bool          has_any = false;
-    if (json_object_set_new(entry, "liable", json_array()) != 0) return GZ_MEMORY;
-    json_array_foreach(json_object_get(asked, "liable"), i, party) {
+    json_t *liable = json_array();
+    char    key[40];
+    bool    has_any = false;
+    if (json_object_set_new(entry, "liable", liable) != 0) return GZ_MEMORY;
+    for (size_t i = 0; i < asked->liable.n; i++) {
         (void)snprintf(key, sizeof key, "liable.%zu", i + 1);
-        const char *part = judged_part_code(json_member_str(entry, key));
-        const bool  is_free = strcmp(part, "none") == 0;
+        const enum liability liability = liability_of_words(json_member_str(entry, key));
         (void)snprintf(key, sizeof key, "max.%zu", i + 1);
-        const bool has_max = !is_free && judgment_fen(entry, key) > 0;
-        json_t    *max = has_max ? json_object_get(entry, key) : NULL;
+        const struct money max = json_member_money(entry, key);
         (void)snprintf(key, sizeof key, "max_principal.%zu", i + 1);
-        const bool has_principal = !is_free && judgment_fen(entry, key) > 0;
+        const struct money principal = json_member_money(entry, key);
+        const bool         is_liable = liability != LIABLE_NONE;
+        const bool         has_max = is_liable && money_fen(max) > 0,
+                   has_principal = is_liable && money_fen(principal) > 0;
         if (has_max && has_principal)
             return refuse(why, GZ_MALFORMED,
                           "同一被告的最高额和本金最高额只能填写一项：请对照文书删除另一项");
-        json_t *one = json_pack("{s:O, s:s, s:O*, s:O*}", "key", json_object_get(party, "key"),
-                                "part", part, "max", max, "max_principal",
-                                has_principal ? json_object_get(entry, key) : NULL);
-        if (json_array_append_new(json_object_get(entry, "liable"), one) != 0) return GZ_MEMORY;
-        has_any |= !is_free;
+        json_t *one = JSON_OBJECT_OF(
+            PUT("key", asked->liable.all[i].key), PUT("part", liability_codes[liability]),
+            PUT_IF(has_max, "max", max), PUT_IF(has_principal, "max_principal", principal));
+        if (json_array_append_new(liable, one) != 0) return GZ_MEMORY;
+        has_any |= is_liable;
     }
-    if (has_any || i == 0 || judged_total(entry) == 0) return GZ_OK;
+    if (has_any || asked->liable.n == 0 || judged_total(p->sums) == 0) return GZ_OK;
     return refuse(why, GZ_MALFORMED, "无任何被告承担责任：请求被全部驳回的，各项金额请填 0");
 }
 
 /* A record's text has one line. */
-static enum gz_err join_other_orders(json_t *entry)
+static enum gz_err join_other_orders(const struct operative_part *p, json_t *entry)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    struct bytes                     rest = json_member_bytes(entry, "other");
+    struct bytes                     rest = bytes_str(p->other);
     for (struct bytes line; form_next_line(&rest, &line);) {
         const size_t       mark = strlen("。");
         const struct bytes end = bytes_slice(line, line.n < mark ? 0 : line.n - mark, line.n);
@@ -196,47 +195,46 @@ static enum gz_err join_other_orders(json_t *entry)
 
 /* --- instalments ------------------------------------------------------------------------------ */
 
-static enum gz_err check_part_plan(const json_t *entry, struct buf *why)
+static enum gz_err check_part_plan(const struct operative_part *p, struct buf *why)
 {
-    const json_t *plan = json_object_get(entry, "instalments"), *row;
-    const int64_t total = judged_total(entry);
-    int64_t       sum = 0;
-    size_t        i;
-    if (plan == NULL) return GZ_OK;
-    json_array_foreach(plan, i, row) {
-        sum += judgment_fen(row, "amount");
-        if (i == 0 || judgment_day(json_array_get(plan, i - 1), "on") < judgment_day(row, "on"))
-            continue;
+    const struct dated_sums plan = p->instalments;
+    const int64_t           total = judged_total(p->sums);
+    int64_t                 sum = 0;
+    if (plan.n == 0) return GZ_OK;
+    for (size_t i = 0; i < plan.n; i++) {
+        sum += plan.all[i].amount;
+        if (i == 0 || plan.all[i - 1].day < plan.all[i].day) continue;
         return refusef(why, GZ_MALFORMED, "“分期”的第 %zu 期不晚于前一期：请按日期先后填写", i + 1);
     }
-    if (sum != total && sum != total + judgment_fen(entry, "fee")) {
+    if (sum != total && sum != total + p->sums.fee) {
         TRY(judged_say_yuan("“分期”合计", sum, why));
         TRY(judged_say_yuan("，不等于上述各项的合计", total, why));
         return refuse(why, GZ_MALFORMED, "（可含诉讼费）：请对照调解书核对");
     }
-    if (json_object_get(entry, "on_default") == NULL)
+    if (p->on_default[0] == 0)
         return refuse(why, GZ_MALFORMED, "“任一期未付”未选择：分期履行的，请对照调解书选择");
     return GZ_OK;
 }
 
-enum gz_err read_judged_part(const struct judged_suit *s, const char *paper, const json_t *said,
+enum gz_err read_judged_part(const struct judged_suit *s, enum decided_by paper, const json_t *said,
                              json_t *entry, struct buf *why)
 {
-    judged_ask *ask =
-        strcmp(paper, SETTLEMENT_PAPER) == 0 ? judged_ask_settlement : judged_ask_judgment;
-    const json_t *asked = json_object_get(s->debt, "asked");
-    json_object_set_new(entry, "paper", json_string(paper));
-    TRY(judged_form_read(ask, s, said, entry, why));
-    if (judgment_fen(entry, "principal") > judgment_fen(asked, "principal") &&
-        json_object_get(entry, "grounds") == NULL)
+    judged_ask *ask = paper == DECIDED_BY_SETTLEMENT ? judged_ask_settlement : judged_ask_judgment;
+    const struct asked_claim    *asked = &s->debt->asked;
+    DEFER(pool_fini) struct pool pool = {0};
+    DEFER(json_unref) json_t    *answers = json_pack("{s:s}", "paper", decided_by_words[paper]);
+    TRY(judged_form_read(ask, s, said, answers, why));
+    const struct operative_part p = operative_part_decode(answers, &pool);
+    TRY(json_object_update(entry, answers) == 0 ? pool_check(&pool) : GZ_MEMORY);
+    if (p.sums.principal > asked->sums.principal && p.grounds[0] == 0)
         return refuse(why, GZ_MALFORMED,
                       "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
-    TRY(check_part_days(s, entry, why));
-    TRY(set_part_rates(asked, entry, why));
-    TRY(check_interest_end(entry, why));
-    TRY(set_part_bases(s, entry, why));
-    TRY(set_late_penalty(entry, why));
-    TRY(set_part_liable(asked, entry, why));
-    TRY(join_other_orders(entry));
-    return check_part_plan(entry, why);
+    TRY(check_part_days(s, &p, why));
+    TRY(set_part_rates(asked, &p, entry, why));
+    TRY(set_interest_end(&p, entry, why));
+    TRY(set_part_bases(s->debt, &p, entry, why));
+    TRY(set_late_penalty(asked, &p, entry, why));
+    TRY(set_part_liable(asked, &p, entry, why));
+    TRY(join_other_orders(&p, entry));
+    return check_part_plan(&p, why);
 }

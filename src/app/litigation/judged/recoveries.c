@@ -17,24 +17,20 @@ static enum gz_err write_yuan(struct writing *w, const char *label, int64_t amou
     return write_value(w, label, buf_bytes(&text), style);
 }
 
-/* A row of `came_in` (judgment_money.h). Only a transfer has `booked`. */
-static enum gz_err write_recovery(struct writing *w, const json_t *row)
+static enum gz_err write_recovery(struct writing *w, const struct received_money *m)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    const json_t                    *booked = json_object_get(row, "booked"), *one;
-    const struct bytes               payer = json_member_bytes(row, "by");
-    int64_t                          in_books = 0;
-    size_t                           i;
-    json_array_foreach(booked, i, one) in_books += judgment_fen(one, "amount");
-    TRY(money_add_grouped(money_of_fen(judgment_fen(row, "amount")), &text));
+    const struct bytes               payer = bytes_str(m->payer);
+    const int64_t                    in_books = m->is_transfer ? judgment_money_booked(m) : 0;
+    TRY(money_add_grouped(money_of_fen(m->amount), &text));
     TRY(buf_add_str(&text, " 元　"));
-    TRY(printed_text_add_typed(w->fonts, json_member_bytes(row, "way"), &text));
+    TRY(printed_text_add_typed(w->fonts, bytes_str(m->way), &text));
     if (payer.n > 0) TRY(buf_add_str(&text, "，付款人"));
     TRY(printed_text_add_typed(w->fonts, payer, &text));
     if (in_books > 0) TRY(judged_say_yuan("，账面已记", in_books, &text));
-    else TRY(buf_add_str(&text, booked == NULL ? "，账面已记" : "，账面未记"));
-    TRY(buf_add_all(&text, "\n证据编号 ", json_member_str(row, "record")));
-    return write_value(w, json_member_str(row, "on"), buf_bytes(&text), PAGE_BODY);
+    else TRY(buf_add_str(&text, m->is_transfer ? "，账面未记" : "，账面已记"));
+    TRY(buf_add_all(&text, "\n证据编号 ", m->record));
+    return write_value(w, day_text(m->on).text, buf_bytes(&text), PAGE_BODY);
 }
 
 static enum gz_err write_recoveries(struct writing *w, const struct history_suit *suit,
@@ -49,10 +45,10 @@ static enum gz_err write_recoveries(struct writing *w, const struct history_suit
         "含账面未记的法院执行款；同一笔款项只计一次。"));
     TRY(printed_text_add_typed(w->fonts, bytes_str(suit->case_number), &number));
     if (number.n > 0) TRY(write_value(w, "案号", buf_bytes(&number), PAGE_BODY));
-    JSON_EACH(row, json_object_get(suit->judged, "came_in")) {
-        if (judgment_day(row, "on") > date_to_days(today)) continue;
-        sum += judgment_fen(row, "amount");
-        TRY(write_recovery(w, row));
+    POOL_EACH(m, suit->came_in) {
+        if (day_number(m->on) > day_number(today)) continue;
+        sum += m->amount;
+        TRY(write_recovery(w, m));
     }
     return write_yuan(w, "回款合计", sum, PAGE_STRONG);
 }
@@ -62,9 +58,10 @@ static enum gz_err write_debt(struct writing *w, const json_t *owed)
     TRY(write_heading(w, "当前欠款"));
     TRY(write_value(w, "截至", json_member_bytes(owed, "on"), PAGE_BODY));
     JSON_EACH(part, json_object_get(owed, "parts"))
-        TRY(write_yuan(w, json_member_str(part, "name"), judgment_fen(part, "amount"), PAGE_BODY));
+        TRY(write_yuan(w, json_member_str(part, "name"),
+                       money_fen(json_member_money(part, "amount")), PAGE_BODY));
     if (json_object_get(owed, "total") != NULL)
-        TRY(write_yuan(w, "欠款合计", judgment_fen(owed, "total"), PAGE_STRONG));
+        TRY(write_yuan(w, "欠款合计", money_fen(json_member_money(owed, "total")), PAGE_STRONG));
     return write_paragraph(w, PAGE_BODY, json_member_str(owed, "says"));
 }
 

@@ -212,8 +212,9 @@ static void set_suit_facts(const struct loan_history *h, const struct loan_debt 
     out->court = bytes_str(loan_history_suit(h, suit)->court);
     out->case_no = bytes_str(loan_history_suit(h, suit)->case_number);
     if (decided_suit(h) == NULL) return;
-    const char *paper = d->basis == DEBT_SETTLEMENT ? SETTLEMENT_PAPER : judgment_of(h, suit).paper;
-    out->paper = bytes_str(paper != NULL ? paper : "裁判文书");
+    const enum decided_by paper =
+        d->basis == DEBT_SETTLEMENT ? DECIDED_BY_SETTLEMENT : judgment_of(h, suit).paper;
+    out->paper = bytes_str(paper != DECIDED_BY_UNKNOWN ? decided_by_words[paper] : "裁判文书");
     out->is_in_force = d->is_in_force;
     out->is_enforcing = loan_event_is(
         suit_progress_last(h, suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)), ON(ENFORCEMENT));

@@ -6,7 +6,6 @@
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/json_ref.h"
 #include "host/turn.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/motion_row.h"
@@ -28,16 +27,14 @@ static int64_t reported_day(const struct litigation *l, struct time now)
 
 /* --- what the loan says ----------------------------------------------------------------------- */
 
-static enum gz_err sum_repaid_since(const struct loan_facts *f, const struct loan_claim *claim,
-                                    struct date day, int64_t *sum)
+static int64_t sum_repaid_since(const struct loan_facts *f, const struct loan_claim *claim,
+                                struct date day)
 {
-    DEFER(json_unref) json_t *money = json_object();
-    const struct judged_loan  loan = {f, &claim->counted, .since = day_number(day)};
-    TRY(judgment_money_add(&loan, money));
-    const json_t *rows = json_object_get(money, "came_in");
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        *sum += judgment_fen(json_array_get(rows, i), "amount");
-    return GZ_OK;
+    const struct judged_loan loan = {f, &claim->counted, .since = day_number(day)};
+    int64_t                  sum = 0;
+    for (size_t i = 0; i < claim->counted.entries_n; i++)
+        sum += judgment_money_repaid(&loan, &claim->counted.entries[i]);
+    return sum;
 }
 
 /* A plan divides the debt at the time of its offer, so every later repayment counts towards it. */
@@ -47,8 +44,8 @@ static enum gz_err count_plan_payments(struct checked_settlement *c, const struc
     int64_t                                  today = 0, paid = -money_fen(c->s.agreed_paid_before);
     if (c->s.agreed.number == 0 && c->debt.sums.total == 0) return GZ_OK;
     TRY(loan_claim_sort(f, &claim));
-    TRY(sum_repaid_since(f, &claim, c->today, &today));
-    if (c->s.agreed.number != 0) TRY(sum_repaid_since(f, &claim, c->s.agreed.made_on, &paid));
+    today += sum_repaid_since(f, &claim, c->today);
+    if (c->s.agreed.number != 0) paid += sum_repaid_since(f, &claim, c->s.agreed.made_on);
     c->paid_today = money_of_fen(today);
     c->s.paid = money_of_fen(paid > 0 ? paid : 0);
     return GZ_OK;

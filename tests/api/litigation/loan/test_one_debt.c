@@ -2,6 +2,7 @@
  * states the same one, and acts on the same stage. The loan's page is the reference, and is itself
  * compared with sums that the test keeps. */
 #include "api/litigation/loan/loan_view.h"
+#include "api/litigation/progress/judged_view.h"
 #include "api/litigation/suit/suit_view.h"
 #include "api/people/phone_operations.h"
 #include "app/evidence/print_records.h"
@@ -209,7 +210,9 @@ static void check_suit_page(struct life *l)
     EXPECT(l,
            json_equal(json_object_get(page, "progress"), json_path_get(l->page, "loan/progress")));
     if (!l->is_decided || l->is_sold) return;
-    assert_ok(judged_debt_read(&x->l, &x->suit, l->history, l->day, &course));
+    DEFER(judged_debt_fini) struct judged_debt debt = {0};
+    assert_ok(judged_debt_read(&x->l, &x->suit, l->history, l->day, &debt));
+    course = judged_view_json(&debt);
     expect_same(l, BY_COURSE, text_in(course, "owed/total"));
 }
 
@@ -368,17 +371,18 @@ static void repay_interest(struct life *l)
 static void enter_step(struct life *l, judged_ask                                *form_of_step,
                        enum gz_err (*step)(struct judged_entering *), const char *typed)
 {
-    struct sued               *x = l->x;
-    const struct permit        permit = account_permit(&x->officer, ACT_SUIT_ENTER);
-    DEFER(json_unref) json_t  *said = json_of_quoted(typed), *debt = NULL;
-    DEFER(buf_fini) struct buf why = {0};
-    const json_t              *field;
-    size_t                     i;
+    struct sued                               *x = l->x;
+    const struct permit                        permit = account_permit(&x->officer, ACT_SUIT_ENTER);
+    DEFER(json_unref) json_t                  *said = json_of_quoted(typed);
+    DEFER(judged_debt_fini) struct judged_debt debt = {0};
+    DEFER(buf_fini) struct buf                 why = {0};
+    const json_t                              *field;
+    size_t                                     i;
     read_loan_page(l);
     assert_ok(judged_debt_read(&x->l, &x->suit, l->history, l->day, &debt));
     struct judged_entering entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
-        .suit = {.history = l->history, .reference = "S", .debt = debt, .today = l->day},
+        .suit = {.history = l->history, .reference = "S", .debt = &debt, .today = l->day},
         .loan_id = x->suit.matter_id,
         .said = said,
         .why = &why};
@@ -389,14 +393,14 @@ static void enter_step(struct life *l, judged_ask                               
     if (step(&entering) != GZ_OK) fail_msg("%s: %.*s", typed, (int)why.n, (const char *)why.p);
 }
 
-static void recover_money(struct life *l, int64_t fen)
+static void recover_money(struct life *l, int64_t amount_fen)
 {
     char typed[128], sum[MONEY_TEXT_SIZE];
     (void)snprintf(typed, sizeof typed, "{'on':'%s','amount':'%s','way':'法院执行款'}", l->today,
-                   money_encode(money_of_fen(fen), sum));
+                   money_encode(money_of_fen(amount_fen), sum));
     enter_step(l, judged_ask_transfer, enter_transfer, typed);
-    l->paid_since += fen;
-    l->recovered += fen;
+    l->paid_since += amount_fen;
+    l->recovered += amount_fen;
 }
 
 static void bring_suit(struct life *l)

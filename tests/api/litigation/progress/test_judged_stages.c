@@ -23,7 +23,7 @@ static void assert_stages(struct judged_desk *d, enum role role, const char *exp
     read_debt(d);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(judged_stages_add(
-        &(struct judged_offer){{"S", d->history, d->debt, today}, &loan, &who, l.db}, stages));
+        &(struct judged_offer){{"S", d->history, &d->debt, today}, &loan, &who, l.db}, stages));
     json_array_foreach(stages, i, stage) {
         assert_ok(buf_add_all(&said, json_member_str(stage, "name"), " ",
                               json_member_str(stage, "state")));
@@ -89,7 +89,7 @@ static size_t count_remarks(struct judged_desk *d)
     const struct date   today = day_of_text(d->today);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(judged_stages_add(
-        &(struct judged_offer){{"S", d->history, d->debt, today}, &loan, &d->officer, l.db},
+        &(struct judged_offer){{"S", d->history, &d->debt, today}, &loan, &d->officer, l.db},
         stages));
     const json_t *judgment = json_array_get(stages, json_array_size(stages) - 1);
     return json_array_size(json_object_get(judgment, "says"));
@@ -104,7 +104,7 @@ static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void *
     event_list_add(&d.history->events,
                    (struct loan_event){EVENT_REFUNDED, {2025, 6, 20}, .suit = BYTES_LIT("S")});
     assert_int_equal(count_remarks(&d), 1);
-    json_object_set_new(json_object_get(d.debt, "given"), "fee", json_string("1230.00"));
+    d.debt.suit->part->sums.fee = 123000;
     assert_int_equal(count_remarks(&d), 0);
 }
 
@@ -112,7 +112,7 @@ static void assert_fee_in_form(struct judged_desk *d, judged_ask *ask, const cha
 {
     const json_t             *field;
     size_t                    i;
-    const struct judged_suit  s = {"S", d->history, d->debt, day_of_text(d->today)};
+    const struct judged_suit  s = {"S", d->history, &d->debt, day_of_text(d->today)};
     DEFER(json_unref) json_t *form = judged_form_json(ask, &s);
     json_array_foreach(form, i, field)
         if (json_member_is(field, "key", "fee")) break;
@@ -144,9 +144,9 @@ static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
                    "03-03") ",'docket':[" SIMPLY_JUDGED "]}");
     assert_offered_fee(&d, judged_ask_settlement, "1229.80");
     /* That also holds once the claim has been amended to less, or to nothing. */
-    json_member_set(json_object_get(d.debt, "asked"), "total", BYTES_LIT("40000.00"));
+    d.debt.asked.total = 4000000;
     assert_fee_in_form(&d, judged_ask_settlement, "1229.80");
-    json_member_set(json_object_get(d.debt, "asked"), "total", BYTES_LIT("0.00"));
+    d.debt.asked.total = 0;
     assert_fee_in_form(&d, judged_ask_settlement, "1229.80");
 }
 

@@ -474,12 +474,12 @@ static void enter_judged(struct sued *x, enum gz_err (*step)(struct judged_enter
     DEFER(json_unref) json_t *said = json_of_quoted(answers);
     loan_facts_fini((struct loan_facts *)m.facts);
     DEFER(loan_history_free) struct loan_history *history = (struct loan_history *)m.history;
-    DEFER(json_unref) json_t                     *debt = NULL;
+    DEFER(judged_debt_fini) struct judged_debt    debt = {0};
     DEFER(buf_fini) struct buf                    why = {0};
     assert_ok(judged_debt_read(&x->l, &x->suit, history, m.today, &debt));
     struct judged_entering entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
-        .suit = {.history = history, .reference = "S", .debt = debt, .today = m.today},
+        .suit = {.history = history, .reference = "S", .debt = &debt, .today = m.today},
         .loan_id = x->suit.matter_id,
         .said = said,
         .why = &why};

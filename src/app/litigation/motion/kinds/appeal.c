@@ -53,8 +53,8 @@ static const struct appealable *find_appealable(const struct motion_writing *d)
         return end->kind == EVENT_REFUSED     ? &appealables[1]
                : end->kind == EVENT_DISMISSED ? &appealables[2]
                                               : NULL;
-    const char *paper = judgment_of(d->m->history, d->m->suit->reference).paper;
-    if (paper != NULL && strcmp(paper, JUDGMENT_PAPER) == 0) return &appealables[0];
+    if (judgment_of(d->m->history, d->m->suit->reference).paper == DECIDED_BY_JUDGMENT)
+        return &appealables[0];
     const bool is_ruled = motion_last_event(d, appealables[3].events) != NULL;
     return is_ruled && !motion_suit_is_decided(d) ? &appealables[3] : NULL;
 }

@@ -18,6 +18,7 @@ void motion_writing_fini(struct motion_writing *d)
     json_t *owned[] = {d->form, d->values, d->basis, d->text, d->payments, d->found};
     for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
     court_file_fini(&d->file);
+    judged_debt_fini(&d->debt);
     *d = (struct motion_writing){0};
 }
 

@@ -7,6 +7,7 @@
  *   papers      kept_paper.h, each with slot, name and needs_seal
  *   line        what its filing has beside the papers; an item of evidence has its `id` */
 #pragma once
+#include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/motion/kinds/court_file.h"
 #include "app/form/form.h"
 #include "base/money.h"
@@ -22,6 +23,7 @@ struct motion_writing {
     json_t                   *form, *values, *basis, *text;
     json_t                   *payments; /* the repayments that count: [["2026-03-02", fen]] */
     json_t                   *found;    /* the kind's own, from asking to writing */
+    struct judged_debt        debt;     /* likewise, of an enforcement */
     struct buf               *why;
     bool                      is_misanswered;
 };

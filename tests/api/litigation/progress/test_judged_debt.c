@@ -1,6 +1,7 @@
 /* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. */
 #include "app/litigation/judged/judged_debt.h"
 
+#include "api/litigation/progress/judged_view.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/history/debt_json.h"
@@ -16,10 +17,11 @@
 static void assert_debt(struct judged_desk *d, const char *path, const char *text)
 {
     read_debt(d);
-    const json_t *value = json_path_get(d->debt, path);
-    const char   *own = json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
-                        : value == NULL        ? ""
-                                               : json_string_value(value);
+    DEFER(json_unref) json_t *debt = d->debt.suit == NULL ? NULL : judged_view_json(&d->debt);
+    const json_t             *value = json_path_get(debt, path);
+    const char *own = json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
+                      : value == NULL        ? ""
+                                             : json_string_value(value);
     if (own == NULL || strcmp(own, text) != 0) fail_msg("%s: %s, not %s", path, own, text);
 }
 
@@ -85,7 +87,7 @@ static void no_sum_is_judged_before_somebody_enters_it(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(ACCEPTED));
     read_debt(&d);
-    assert_null(d.debt);
+    assert_null(d.debt.suit);
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED));
     assert_debt(&d, "asked/total", "107980.00");
     assert_debt(&d, "owed/total", "");
@@ -223,7 +225,7 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
 static void a_settlement_falls_due_by_instalments(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
-    assert_debt(&d, "paper", SETTLEMENT_PAPER);
+    assert_debt(&d, "paper", "民事调解书");
     assert_refused(&d, enter_judgment_in_full, "{}", "逐项登记");
     assert_refused(&d, enter_settlement, PLAN("2025-06-30 50000"), "合计50,000.00元");
     assert_refused(&d, enter_settlement, PLAN("2025-06-30 1\\n下月 2"),
@@ -333,8 +335,7 @@ static void money_counts_once_and_ends_the_debt(void **state)
                    "一笔相同的款项");
     record_repayment(d.sued.loan, "2025-08-04", "44000.00", "540.00", "");
     assert_debt(&d, "recovered", "51000.00");
-    (void)snprintf(d.record, sizeof d.record, "%s",
-                   json_string_value(json_path_get(d.debt, "came_in/1/booked/0/record")));
+    (void)snprintf(d.record, sizeof d.record, "%s", d.debt.came_in.all[1].booked.all[0].record);
     take_step(&d, enter_money_apart, "{'record':true}");
     assert_debt(&d, "owed/total", "14900.00");
     assert_true(has_row(&d, "enforce"));
@@ -472,7 +473,7 @@ static void a_rate_is_taken_as_the_paper_writes_it(void **state)
                        cases[i][0]);
         take_step(&d, enter_judgment, typed);
         assert_debt(&d, "owed/daily", cases[i][2]);
-        assert_non_null(strstr(json_string_value(json_path_get(d.debt, "orders/1")), cases[i][1]));
+        assert_non_null(strstr(json_string_value(json_array_get(d.debt.orders, 1)), cases[i][1]));
     }
     assert_debt(&d, "owed/interest", "6025.83"); /* 80 days at 4.65 %, and one at 4.5 % */
     assert_debt(&d, "is_estimate", "");
@@ -496,11 +497,10 @@ static void the_settings_extend_the_table_of_the_lpr(void **state)
     assert_debt(&d, "is_estimate", "");
     assert_debt(&d, "owed/daily", "20.00");
     assert_letter_says(&d, "元。");
-    const int64_t later = judgment_fen(json_object_get(d.debt, "owed"), "interest");
+    const int64_t later = d.debt.owed.interest;
     d.today = "2080-02-10";
     assert_debt(&d, "owed/daily", "10.00");
-    assert_int_equal(later - judgment_fen(json_object_get(d.debt, "owed"), "interest"),
-                     10 * 1000 + 29 * 2000);
+    assert_int_equal(later - d.debt.owed.interest, 10 * 1000 + 29 * 2000);
     d.today = "2080-03-21"; /* the rate of 20 March is not known */
     assert_debt(&d, "is_estimate", "true");
     d.today = "2025-06-02"; /* the program's own table goes first */
@@ -532,7 +532,7 @@ static void a_part_of_the_released_version_keeps_its_sums(void **state)
         assert_debt(&d, cases[i][1], cases[i][2]);
         assert_debt(&d, "is_estimate", "");
         if (i == 2)
-            assert_non_null(strstr(json_string_value(json_path_get(d.debt, "orders/1")),
+            assert_non_null(strstr(json_string_value(json_array_get(d.debt.orders, 1)),
                                    "按年利率5.4%计算至实际清偿之日"));
     }
 }
@@ -594,8 +594,7 @@ static void a_late_settlement_is_not_paid_off(void **state)
     assert_debt(&d, "is_penalty_open", "true");
     assert_true(has_row(&d, "enforce"));
     assert_letter_says(&d, "违约责任尚未登记");
-    (void)snprintf(d.record, sizeof d.record, "%s",
-                   json_member_str(judgment_part(d.history, "S"), "record"));
+    (void)snprintf(d.record, sizeof d.record, "%s", judgment_part(d.history, "S")->record);
     take_step(&d, enter_settlement, LATE(AGAIN ",'late_rate':'12%','late_from':'2025-12-23'"));
     assert_debt(&d, "due", "7326.67");
     assert_debt(&d, "orders/0", "林晓岚支付调解书约定的逾期违约金（含逾期利息）7,326.67元。");
