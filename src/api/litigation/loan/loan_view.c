@@ -1,13 +1,10 @@
 #include "api/litigation/loan/loan_view.h"
 
-#include <string.h>
-
 #include "api/litigation/record_acts.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/draft/evidence_fixing.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/entered_events.h"
-#include "app/litigation/history/entered_form.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_stranger.h"
@@ -216,12 +213,12 @@ static json_t *people_json(const struct loan_facts *f)
 
 static json_t *awaited_statuses_json(struct db *db, const struct loan_facts *f)
 {
-    DEFER(json_unref) json_t *entries = NULL;
+    DEFER(entered_entries_fini) struct entered_entries entries = {0};
     if (entered_events_read(db, f, &entries) != GZ_OK) return NULL;
     json_t *list = json_array();
-    JSON_EACH(entry, entries)
-        if (entered_status(entry) != NULL && json_member_is(entry, "state", "waits"))
-            json_array_append_new(list, json_string(entered_status(entry)));
+    POOL_EACH(entry, entries)
+        if (entry->status != NULL && entry->state == ENTERED_WAITS)
+            json_array_append_new(list, json_string(entry->status));
     return list;
 }
 

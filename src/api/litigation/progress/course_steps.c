@@ -148,27 +148,26 @@ json_t *course_step_json(const struct course_source *s, const struct docket_entr
 
 /* --- from entries ----------------------------------------------------------------------------- */
 
-static void add_entered_step(const struct course_source *s, const json_t *entry, json_t *stages)
+static void add_entered_step(const struct course_source *s, const struct entered_entry *entry,
+                             json_t *stages)
 {
     DEFER(wiped_buf_fini) struct buf says = {0};
     const struct loan_deadlines     *loan = s->offer.loan;
-    const bool                       is_waiver = json_member_is(entry, "event", "waived");
-    const char                      *scan = json_member_str(entry, "scan");
-    if (!json_member_is(entry, "suit", s->reference) || !json_member_is(entry, "state", "counts") ||
-        json_member_is(entry, "event", "asked"))
+    const bool                       is_waiver = entry->kind == EVENT_WAIVED;
+    if (strcmp(entry->suit, s->reference) != 0 || entry->state != ENTERED_COUNTS ||
+        entry->kind == EVENT_ASKED)
         return;
-    const struct bytes code = json_member_bytes(entry, is_waiver ? "code" : "event");
+    const struct bytes code = bytes_str(is_waiver ? entry->code : entry->form->event);
     json_t            *papers = json_array();
     (void)(deadline_say_members(loan->history, entry, &says) == GZ_OK);
-    if (scan[0] != 0)
-        json_array_append_new(
-            papers, json_pack("{s:s, s:o}", "name", "证明材料", "href",
-                              json_sprintf("/api/suits/%s/evidence/%s", loan->facts.matter, scan)));
+    if (entry->scan[0] != 0)
+        json_array_append_new(papers, json_pack("{s:s, s:o}", "name", "证明材料", "href",
+                                                json_sprintf("/api/suits/%s/evidence/%s",
+                                                             loan->facts.matter, entry->scan)));
     json_t *step =
-        json_pack("{s:s, s:o, s:s, s:o, s:b}", "on", json_member_str(entry, "on"), "what",
+        json_pack("{s:s, s:o, s:s, s:o, s:b}", "on", day_text(entry->on).text, "what",
                   deadline_entry_title(entry), "says", "", "papers", papers, "is_entered", 1);
-    json_member_set(step, "says",
-                    is_waiver ? json_member_bytes(entry, "reason") : buf_bytes(&says));
+    json_member_set(step, "says", is_waiver ? bytes_str(entry->reason) : buf_bytes(&says));
     put_step(stages, stage_of_code(code), step);
 }
 
@@ -176,6 +175,6 @@ json_t *course_steps_json(const struct course_source *s)
 {
     json_t *stages = json_object();
     DOCKET_EACH(e, &s->docket) put_step(stages, stage_of_entry(s, e), course_step_json(s, e));
-    JSON_EACH(entry, s->offer.loan->entries) add_entered_step(s, entry, stages);
+    POOL_EACH(entry, s->offer.loan->entries) add_entered_step(s, entry, stages);
     return stages;
 }

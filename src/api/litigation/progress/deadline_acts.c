@@ -164,8 +164,9 @@ static json_t *carried_member(const struct loan_history *history, const json_t *
 
 /* known: members that are not asked for. NULL: the loan has nothing that it could be of. */
 static json_t *entering_act(const struct deadline_offer *o, const struct entered_form *form,
-                            const json_t *known, const json_t *old)
+                            const json_t *known, const struct entered_entry *corrected)
 {
+    const json_t *old = corrected == NULL ? NULL : corrected->members;
     DEFER(json_unref)
     json_t              *fields = json_array(), *with = json_pack("{s:s}", "event", form->event);
     struct entered_place at;
@@ -178,7 +179,7 @@ static json_t *entering_act(const struct deadline_offer *o, const struct entered
         if (list != NULL && json_array_size(list) == 0) return NULL;
     }
     add_proof_fields(form, old, fields);
-    json_object_set(with, "replaces", json_object_get(old, "record"));
+    if (corrected != NULL) json_member_set(with, "replaces", bytes_str(corrected->record));
     json_t *act = page_act_json(&(struct page_act){
         .key = form->event,
         .event = "enter",
@@ -337,15 +338,15 @@ json_t *deadline_acts_of_row(const struct deadline_offer *o, const json_t *row)
 
 /* --- of an entry ------------------------------------------------------------------------------ */
 
-static void add_answer(struct page_act a, const json_t *entry, json_t *acts)
+static void add_answer(struct page_act a, const struct entered_entry *entry, json_t *acts)
 {
-    a.with = json_pack("{s:s}", "record", json_member_str(entry, "record"));
+    a.with = json_pack("{s:s}", "record", entry->record);
     a.fields = a.is_main ? NULL : &reason_field;
     a.fields_n = !a.is_main;
     json_array_append_new(acts, page_act_json(&a));
 }
 
-json_t *deadline_acts_of_entry(const struct deadline_offer *o, const json_t *entry)
+json_t *deadline_acts_of_entry(const struct deadline_offer *o, const struct entered_entry *entry)
 {
     static const struct page_act confirm = {
         .key = "confirm",
@@ -355,12 +356,11 @@ json_t *deadline_acts_of_entry(const struct deadline_offer *o, const json_t *ent
     static const struct page_act back = {.key = "send_back", .name = "退回"};
     static const struct page_act undo = {
         .key = "take_back", .name = "撤销", .says = "原记录保留，不再计入期限。"};
-    const bool waits = strcmp(json_member_str(entry, "state"), "waits") == 0;
+    const bool waits = entry->state == ENTERED_WAITS;
     json_t    *acts = json_array();
-    const bool is_status = entered_status(entry) != NULL;
-    if (!waits && (is_status || !json_member_is(entry, "state", "counts"))) return acts;
-    if (waits && account_may(o->who, ACT_SUIT_CONFIRM) &&
-        strcmp(json_member_str(entry, "by"), o->who->name) != 0) {
+    const bool is_status = entry->status != NULL;
+    if (!waits && (is_status || entry->state != ENTERED_COUNTS)) return acts;
+    if (waits && account_may(o->who, ACT_SUIT_CONFIRM) && strcmp(entry->by, o->who->name) != 0) {
         struct page_act consent = confirm;
         if (is_status) consent.says = "同意后即登记该贷款状态并上链，不可删除。";
         add_answer(consent, entry, acts);
@@ -368,10 +368,9 @@ json_t *deadline_acts_of_entry(const struct deadline_offer *o, const json_t *ent
         return acts;
     }
     if (!account_may(o->who, ACT_SUIT_ENTER)) return acts;
-    DEFER(json_unref) json_t *known = json_pack("{s:O*}", "suit", json_object_get(entry, "suit"));
-    if (!is_status && !event_is_among(entry, "waived asked"))
-        json_array_append_new(
-            acts, entering_act(o, entered_form_of(json_member_str(entry, "event")), known, entry));
+    DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", entry->suit);
+    if (!is_status && entry->kind != EVENT_WAIVED && entry->kind != EVENT_ASKED)
+        json_array_append_new(acts, entering_act(o, entry->form, known, entry));
     add_answer(undo, entry, acts);
     return acts;
 }

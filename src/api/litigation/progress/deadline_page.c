@@ -97,8 +97,9 @@ static enum gz_err post_days(void *ctx, struct page_call *call, json_t **answer)
     TRY(record_act_file(call, "proof", &x.scan));
     TRY(step->run(&x));
     c.l->recorded(c.l->ctx);
-    const bool is_status =
-        entered_status(loan_deadlines_entry(&c.loan, json_member_str(x.entry, "about"))) != NULL;
+    const struct entered_entry *about =
+        loan_deadlines_entry(&c.loan, json_member_str(x.entry, "about"));
+    const bool is_status = about != NULL && about->status != NULL;
     *answer = json_pack("{s:s, s:s, s:O*}", "says", is_status ? step->status_done : step->done,
                         "record", x.record, "suit", json_object_get(x.entry, "suit"));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -113,7 +114,7 @@ static enum gz_err add_waiver(const struct litigation *l, const struct page_call
     /* A damaged loan has its row on the page of today, and must not hide the others' waivers. */
     if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);
-    const json_t *entry = loan_deadlines_entry(&loan, w->record);
+    const struct entered_entry *entry = loan_deadlines_entry(&loan, w->record);
     if (entry == NULL) return GZ_OK;
     json_t *shown =
         deadline_waiver_json(l->db, &(struct deadline_offer){&loan, &call->who, NULL}, entry);

@@ -81,11 +81,11 @@ void deadline_suits_ask_overruled(const struct deadline_offer *o, const char *re
                                   json_t *asks)
 {
     const struct loan_history *history = o->loan->history;
-    JSON_EACH(entry, o->loan->entries) {
-        if (!json_member_is(entry, "event", "abroad") ||
-            !json_member_is(entry, "suit", reference) || !json_member_is(entry, "state", "counts"))
+    POOL_EACH(entry, o->loan->entries) {
+        if (entry->kind != EVENT_ABROAD || entry->state != ENTERED_COUNTS ||
+            strcmp(entry->suit, reference) != 0)
             continue;
-        const char *key = json_member_str(entry, "party");
+        const char *key = json_member_str(entry->members, "party");
         if (!loan_event_is(suit_progress_domicile(history, bytes_str(reference), bytes_str(key)),
                            ON(MAINLAND)))
             continue;

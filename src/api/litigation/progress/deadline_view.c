@@ -89,28 +89,28 @@ static bool has_row(const json_t *rows, const char *code, const char *suit)
 
 /* --- what was entered ------------------------------------------------------------------------- */
 
-static json_t *person_json(struct db *db, const json_t *entry)
+static json_t *person_json(struct db *db, const char *account)
 {
     struct account a;
-    return json_string(account_get(db, json_member_bytes(entry, "by"), &a) == GZ_OK ? a.person
-                                                                                    : "");
+    return json_string(account_get(db, bytes_str(account), &a) == GZ_OK ? a.person : "");
 }
 
 /* Borrowed; NULL: the row has gone, or has begun anew since. */
-static const json_t *find_row_of(const json_t *rows, const json_t *entry)
+static const json_t *find_row_of(const json_t *rows, const struct entered_entry *entry)
 {
     for (size_t i = 0; i < json_array_size(rows); i++)
-        if (entered_event_is_of_row(entry, json_array_get(rows, i))) return json_array_get(rows, i);
+        if (entered_event_is_of_row(entry->members, json_array_get(rows, i)))
+            return json_array_get(rows, i);
     return NULL;
 }
 
-enum gz_err deadline_say_members(const struct loan_history *history, const json_t *entry,
-                                 struct buf *out)
+enum gz_err deadline_say_members(const struct loan_history  *history,
+                                 const struct entered_entry *entry, struct buf *out)
 {
-    struct bytes rest = bytes_str(entered_form_of(json_member_str(entry, "event"))->members);
+    struct bytes rest = bytes_str(entry->form->members);
     for (struct entered_place at; entered_next_place(&rest, &at);) {
         const char               *key = at.member->key;
-        DEFER(json_unref) json_t *words = entered_words(history, entry, at.member);
+        DEFER(json_unref) json_t *words = entered_words(history, entry->members, at.member);
         const bool                is_suit = strcmp(key, "suit") == 0;
         if (words == NULL && strcmp(key, "buyer") == 0)
             TRY(buf_add_all(out, out->n == 0 ? "" : "，", "未写明受让人"));
@@ -123,40 +123,41 @@ enum gz_err deadline_say_members(const struct loan_history *history, const json_
     return GZ_OK;
 }
 
-json_t *deadline_entry_title(const json_t *entry)
+json_t *deadline_entry_title(const struct entered_entry *entry)
 {
-    const char        *title = entered_form_of(json_member_str(entry, "event"))->title;
+    const char        *title = entry->form->title;
     enum deadline_code code;
-    return deadline_code_find(json_member_bytes(entry, "code"), &code)
+    return deadline_code_find(bytes_str(entry->code), &code)
                ? json_sprintf("%s：%s", title, deadline_wording(code)->kind)
                : json_string(title);
 }
 
-static json_t *entry_json(struct db *db, const struct deadline_offer *o, const json_t *entry)
+static json_t *entry_json(struct db *db, const struct deadline_offer *o,
+                          const struct entered_entry *entry)
 {
+    static const char *const states[] = {"counts", "replaced", "taken_back", "waits", "sent_back"};
     DEFER(wiped_buf_fini) struct buf says = {0}, misfit = {0};
     DEFER(json_unref) json_t        *read = NULL;
-    const json_t                    *answer = json_object_get(entry, "answer");
     if (deadline_say_members(o->loan->history, entry, &says) != GZ_OK) return NULL;
-    const bool fits = entered_read_stored(o->loan->history, entry, &read, &misfit) == GZ_OK;
+    const bool fits =
+        entered_read_stored(o->loan->history, entry->members, &read, &misfit) == GZ_OK;
     return JSON_OBJECT_OF(
-        PUT("record", json_member_shared(entry, "record")), PUT("on", json_member_str(entry, "on")),
+        PUT("record", entry->record), PUT("on", json_string(day_text(entry->on).text)),
         PUT("title", deadline_entry_title(entry)), PUT("says", buf_bytes(&says)),
-        PUT("state", json_member_shared(entry, "state")),
-        PUT_IF_ANY("reason", json_member_shared(entry, "reason")),
-        PUT("by", person_json(db, entry)), PUT_IF_ANY("scan", json_member_shared(entry, "scan")),
+        PUT("state", states[entry->state]), PUT_IF(entry->reason[0] != 0, "reason", entry->reason),
+        PUT("by", person_json(db, entry->by)), PUT_IF(entry->scan[0] != 0, "scan", entry->scan),
         PUT_IF_ANY("misfit", fits ? NULL : json_stringn((const char *)misfit.p, misfit.n)),
-        PUT_IF_ANY("answer", answer == NULL
-                                 ? NULL
-                                 : json_pack("{s:o, s:s}", "by", person_json(db, answer), "reason",
-                                             json_member_str(answer, "reason"))),
+        PUT_IF(entry->answered_by != NULL, "answer",
+               json_pack("{s:o, s:s}", "by", person_json(db, entry->answered_by), "reason",
+                         entry->answer_reason)),
         PUT("acts", deadline_acts_of_entry(o, entry)));
 }
 
-json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o, const json_t *entry)
+json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o,
+                             const struct entered_entry *entry)
 {
     const struct loan_history *history = o->loan->history;
-    const bool                 is_status = entered_status(entry) != NULL;
+    const bool                 is_status = entry->status != NULL;
     const json_t              *row = is_status ? NULL : find_row_of(o->loan->rows, entry);
     const struct known_sum     owed = debt_total(history, NULL, history->day);
     return json_pack("{s:s, s:s, s:o*, s:o, s:o*, s:b}", "loan", o->loan->facts.matter, "borrower",
@@ -267,7 +268,7 @@ static json_t *ends_json(const struct loan_history *history)
 json_t *deadline_view_json(struct db *db, const struct deadline_offer *o)
 {
     json_t *entered = json_array();
-    JSON_EACH(entry, o->loan->entries) json_array_append_new(entered, entry_json(db, o, entry));
+    POOL_EACH(entry, o->loan->entries) json_array_append_new(entered, entry_json(db, o, entry));
     return json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "loan", o->loan->facts.matter, "rows",
                      rows_json(db, o), "asks", questions_json(o), "ends",
                      ends_json(o->loan->history), "suits", deadline_suits_json(db, o->loan),

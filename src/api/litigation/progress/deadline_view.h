@@ -5,13 +5,14 @@
 #include "app/litigation/history/loan_history.h"
 
 /* The result is the schema LoanDays of the pages' description. */
-json_t *deadline_view_json(struct db *db, const struct deadline_offer *o);
+json_t     *deadline_view_json(struct db *db, const struct deadline_offer *o);
 /* Waiver: one of the loan's entries that waits for a reviewer. */
-json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o, const json_t *entry);
+json_t     *deadline_waiver_json(struct db *db, const struct deadline_offer *o,
+                                 const struct entered_entry *entry);
 /* What an entry is called, and appended what it says: "谁收到 本行，付款期限 2026-04-07". */
-json_t *deadline_entry_title(const json_t *entry);
-enum gz_err deadline_say_members(const struct loan_history *history, const json_t *entry,
-                                 struct buf *out);
+json_t     *deadline_entry_title(const struct entered_entry *entry);
+enum gz_err deadline_say_members(const struct loan_history  *history,
+                                 const struct entered_entry *entry, struct buf *out);
 /* Afterwards: the bank's rights if the suit were withdrawn today. */
 enum gz_err deadline_withdrawn_json(const struct loan_deadlines *loan, const char *suit,
                                     json_t **out);

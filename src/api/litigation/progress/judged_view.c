@@ -21,14 +21,15 @@ static json_t *liable_json(const struct judged_debt *d)
     json_t *list = json_array();
     POOL_EACH(one, d->liable) {
         const struct liable_party *as = &one->judged;
-        json_t                    *row = JSON_OBJECT_OF(
-                               PUT("part", liability_codes[as->liability]),
-                               PUT_FEN_IF_ANY(as->is_principal_limit ? "max_principal" : "max", as->limit),
-                               PUT("name", one->name), PUT_IF_ANY("gone_on", json_of_date_if_any(one->gone_on)),
-                               PUT("is_less", one->is_less),
-                               PUT_IF(one->has_paid_some, "max_left", money_of_fen(one->limit_left)),
-                               PUT_IF_ANY("bankrupt_on", json_of_date_if_any(one->bankrupt_on)));
-        json_array_append_new(list, row);
+        json_array_append_new(
+            list,
+            JSON_OBJECT_OF(
+                PUT("part", liability_codes[as->liability]),
+                PUT_FEN_IF_ANY(as->is_principal_limit ? "max_principal" : "max", as->limit),
+                PUT("name", one->name), PUT_IF_ANY("gone_on", json_of_date_if_any(one->gone_on)),
+                PUT("is_less", one->is_less),
+                PUT_IF(one->has_paid_some, "max_left", money_of_fen(one->limit_left)),
+                PUT_IF_ANY("bankrupt_on", json_of_date_if_any(one->bankrupt_on))));
     }
     return list;
 }
@@ -47,10 +48,11 @@ static json_t *leads_json(const struct history_suit *suit)
 static json_t *part_members(const struct judged_debt *d)
 {
     const struct judged_owed *o = &d->owed;
-    json_t                   *owed = JSON_OBJECT_OF(
-                          PUT_FEN_IF_ANY("damages", o->damages), PUT_FEN("principal", o->principal),
-                          PUT_FEN("interest", o->interest), PUT_FEN("delay", o->delay), PUT_FEN("costs", o->costs),
-                          PUT_FEN("total", o->total), PUT_FEN("daily", o->daily));
+
+    json_t *owed = JSON_OBJECT_OF(
+        PUT_FEN_IF_ANY("damages", o->damages), PUT_FEN("principal", o->principal),
+        PUT_FEN("interest", o->interest), PUT_FEN("delay", o->delay), PUT_FEN("costs", o->costs),
+        PUT_FEN("total", o->total), PUT_FEN("daily", o->daily));
     return JSON_OBJECT_OF(PUT_IF(d->is_estimate, "is_estimate", json_true()),
                           PUT_IF(d->counted.sums.is_penalty_open, "is_penalty_open", json_true()),
                           PUT_IF_ANY("stopped_on", json_of_date_if_any(d->stopped_on)),
@@ -63,17 +65,18 @@ static json_t *part_members(const struct judged_debt *d)
 json_t *judged_view_json(const struct judged_debt *d)
 {
     const struct loan_debt *c = &d->counted;
-    json_t                 *debt = JSON_OBJECT_OF(
-                        PUT("paper", decided_by_words[d->paper]), PUT("decided_on", d->decided_on),
-                        PUT("is_second", d->is_second), PUT("is_entered", (bool)(d->part != NULL)),
-                        PUT("asked", asked_claim_encode(&d->asked)), PUT_FEN_IF_ANY("unaccounted", c->unaccounted),
-                        PUT("came_in", received_list_encode(d->came_in)), PUT_FEN("recovered", d->recovered),
-                        PUT_FEN_IF_ANY("remitted", d->suit->remitted), PUT("leads", leads_json(d->suit)),
-                        PUT_IF(c->is_in_force, "effective_on", c->effective_on),
-                        PUT_IF(c->is_in_force, "pay_by", c->pay_by),
-                        PUT_IF_ANY("enforce_from", json_of_date_if_any(d->enforce_from)),
-                        PUT("is_paid", d->is_paid), PUT_IF(d->is_paid, "paid_on", date_of_days(c->sums.paid_on)),
-                        PUT_IF(c->is_sold, "is_sold", json_true()));
+
+    json_t *debt = JSON_OBJECT_OF(
+        PUT("paper", decided_by_words[d->paper]), PUT("decided_on", d->decided_on),
+        PUT("is_second", d->is_second), PUT("is_entered", (bool)(d->part != NULL)),
+        PUT("asked", asked_claim_encode(&d->asked)), PUT_FEN_IF_ANY("unaccounted", c->unaccounted),
+        PUT("came_in", received_list_encode(d->came_in)), PUT_FEN("recovered", d->recovered),
+        PUT_FEN_IF_ANY("remitted", d->suit->remitted), PUT("leads", leads_json(d->suit)),
+        PUT_IF(c->is_in_force, "effective_on", c->effective_on),
+        PUT_IF(c->is_in_force, "pay_by", c->pay_by),
+        PUT_IF_ANY("enforce_from", json_of_date_if_any(d->enforce_from)),
+        PUT("is_paid", d->is_paid), PUT_IF(d->is_paid, "paid_on", date_of_days(c->sums.paid_on)),
+        PUT_IF(c->is_sold, "is_sold", json_true()));
     if (d->part == NULL || json_object_update_new(debt, part_members(d)) == 0) return debt;
     json_decref(debt);
     return NULL;

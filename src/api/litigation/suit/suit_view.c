@@ -306,13 +306,13 @@ static enum gz_err set_change_task(const struct litigation *l, const struct suit
 /* A court's site may never tell the number, so that an officer enters it from the notice. */
 static enum gz_err set_entered_number(struct db *db, const struct suit_view *v, json_t *filed)
 {
-    DEFER(json_unref) json_t *entries = NULL;
+    DEFER(entered_entries_fini) struct entered_entries entries = {0};
     if (filed == NULL || json_object_get(filed, "case_number") != NULL) return GZ_OK;
     const enum gz_err e = entered_events_read(db, &v->facts, &entries);
-    JSON_EACH(entry, entries)
-        if (json_member_is(entry, "suit", v->s.reference) &&
-            json_member_is(entry, "event", "accepted") && json_member_is(entry, "state", "counts"))
-            json_member_set(filed, "case_number", json_member_bytes(entry, "case_no"));
+    POOL_EACH(entry, entries)
+        if (entry->kind == EVENT_ACCEPTED && entry->state == ENTERED_COUNTS &&
+            strcmp(entry->suit, v->s.reference) == 0)
+            json_member_set(filed, "case_number", bytes_str(entry->case_no));
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
 

@@ -6,43 +6,29 @@
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/litigation/loan_news.h"
-
-#define JUDGED_EVENTS "decided effective"
-
-static bool has_entered(const json_t *entries, const char *suit, const char *events)
-{
-    JSON_EACH(entry, entries)
-        if (json_member_is(entry, "suit", suit) && json_member_is(entry, "state", "counts") &&
-            event_is_among(entry, events))
-            return true;
-    return false;
-}
-
-static void set_entered_number(const json_t *entries, const char *suit, json_t *to)
-{
-    JSON_EACH(entry, entries)
-        if (json_member_is(entry, "suit", suit) && json_member_is(entry, "state", "counts") &&
-            json_member_bytes(entry, "case_no").n > 0)
-            json_member_set(to, "entered_case_number", json_member_bytes(entry, "case_no"));
-}
 
 static enum gz_err find_entered_end(const struct litigation *l, const struct suit *s,
                                     const struct matter *m, json_t *to)
 {
-    DEFER(loan_facts_fini) struct loan_facts      f = {0};
-    DEFER(json_unref) json_t                     *entries = NULL;
-    DEFER(loan_history_free) struct loan_history *history = NULL;
+    DEFER(loan_facts_fini) struct loan_facts           f = {0};
+    DEFER(entered_entries_fini) struct entered_entries entries = {0};
+    DEFER(loan_history_free) struct loan_history      *history = NULL;
+    const uint64_t                                     judged = ON(DECIDED) | ON(EFFECTIVE);
     TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(m->handle), &f));
     TRY(entered_events_read(l->db, &f, &entries));
-    set_entered_number(entries, s->reference, to);
-    if (!has_entered(entries, s->reference, JUDGED_EVENTS " " SUIT_ENDS)) return GZ_OK;
+    uint64_t entered = 0;
+    POOL_EACH(e, entries) {
+        if (e->state != ENTERED_COUNTS || strcmp(e->suit, s->reference) != 0) continue;
+        entered |= UINT64_C(1) << e->kind;
+        json_member_set(to, "entered_case_number", bytes_str(e->case_no));
+    }
+    if ((entered & (judged | ON_SUIT_ENDS)) == 0) return GZ_OK;
     TRY(loan_history_count(l, &f, date_in_beijing(clock_now()), &history));
     const struct loan_event *end = suit_progress_end(history, s->reference);
-    if (end == NULL && has_entered(entries, s->reference, JUDGED_EVENTS))
-        end = suit_progress_last(history, s->reference, ON(DECIDED) | ON(EFFECTIVE));
+    if (end == NULL && (entered & judged) != 0)
+        end = suit_progress_last(history, s->reference, judged);
     if (end != NULL) json_member_set(to, "entered_end", bytes_str(event_shapes[end->kind].name));
     return GZ_OK;
 }

@@ -5,8 +5,6 @@
 
 #include "app/litigation/deadline/check_entered.h"
 #include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/entered_events.h"
-#include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
@@ -106,8 +104,7 @@ json_t *entered_unfiled_suit(struct db *db, const struct loan_deadlines *loan)
 static json_t *new_reference(const struct loan_deadlines *loan)
 {
     size_t n = 1;
-    for (size_t i = 0; i < json_array_size(loan->entries); i++)
-        n += event_is_among(json_array_get(loan->entries, i), "filed");
+    POOL_EACH(e, loan->entries) n += e->kind == EVENT_FILED;
     return json_sprintf(ENTERED_SUIT_FRONT "%.6s-%zu", loan->facts.matter, n);
 }
 
@@ -120,13 +117,14 @@ static void name_suit(const struct loan_history *history, json_t *typed)
             json_object_set_new(typed, "suit", json_string(suit->reference));
 }
 
-static enum gz_err complete_filing(const struct event_entering *x, const json_t *old, json_t *typed)
+static enum gz_err complete_filing(const struct event_entering *x, const struct entered_entry *old,
+                                   json_t *typed)
 {
     const char               *said = json_member_str(typed, "suit");
     DEFER(json_unref) json_t *unfiled = entered_unfiled_suit(x->by.db, x->loan);
     if (json_object_get(typed, "parties") == NULL)
         json_object_set_new(typed, "parties", entered_all_words(x->loan->history, ENTERED_PARTY));
-    if (old != NULL) json_object_set(typed, "suit", json_object_get(old, "suit"));
+    if (old != NULL) json_member_set(typed, "suit", bytes_str(old->suit));
     else if (said[0] == 0 && unfiled != NULL) json_object_set(typed, "suit", unfiled);
     else if (said[0] == 0 || strcmp(said, ENTERED_OTHER_SUIT) == 0)
         json_object_set_new(typed, "suit", new_reference(x->loan));
@@ -137,13 +135,13 @@ static enum gz_err complete_filing(const struct event_entering *x, const json_t 
 }
 
 /* Copies the history's events, leaving out that of the entry. entry may be NULL. */
-static enum gz_err copy_other_events(const struct loan_history *history, const json_t *entry,
-                                     struct event_list *out)
+static enum gz_err copy_other_events(const struct loan_history  *history,
+                                     const struct entered_entry *entry, struct event_list *out)
 {
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *read = NULL;
     struct loan_event          own = {.kind = EVENT_UNKNOWN};
-    if (entry != NULL && entered_read_stored(history, entry, &read, &why) == GZ_OK)
+    if (entry != NULL && entered_read_stored(history, entry->members, &read, &why) == GZ_OK)
         own = entered_event_of(read, &out->pool);
     POOL_EACH(e, history->events) {
         if (loan_events_are_equal(e, &own)) own.kind = EVENT_UNKNOWN;
@@ -153,21 +151,20 @@ static enum gz_err copy_other_events(const struct loan_history *history, const j
 }
 
 static enum gz_err find_standing(const struct event_entering *x, const char *member,
-                                 const json_t **out)
+                                 const struct entered_entry **out)
 {
     *out = loan_deadlines_entry(x->loan, json_member_str(x->said, member));
     if (*out == NULL) return refuse(x->why, GZ_MALFORMED, "该笔贷款未登记过该条记录：请刷新页面");
-    const char *state = json_member_str(*out, "state");
-    return strcmp(state, "counts") == 0 || strcmp(state, "waits") == 0
+    return (*out)->state == ENTERED_COUNTS || (*out)->state == ENTERED_WAITS
                ? GZ_OK
                : refuse(x->why, GZ_CONFLICT, "该条记录已更正、撤销或退回：请刷新页面");
 }
 
 static enum gz_err check_proof(const struct event_entering *x, const struct entered_form *form,
-                               const json_t *old)
+                               const struct entered_entry *old)
 {
     if (old != NULL) TRY(need_reason(x));
-    if (x->scan.n > 0 || json_object_get(old, "scan") != NULL) return GZ_OK;
+    if (x->scan.n > 0 || (old != NULL && old->scan[0] != 0)) return GZ_OK;
     if (form->needs_scan)
         return refuse(x->why, GZ_MALFORMED,
                       "“证明材料”未上传：该事项关系到权利是否存续，请上传扫描件");
@@ -188,23 +185,26 @@ static enum gz_err check_counted(const struct event_entering *x, const struct lo
 }
 
 /* A payment notes the fee that it covers, and a correction keeps that sum (entered_events.c). */
-static void note_asked_fee(const struct loan_history *history, const json_t *old, json_t *entry)
+static void note_asked_fee(const struct loan_history *history, const struct entered_entry *old,
+                           json_t *entry)
 {
-    const struct known_sum fee = loan_history_suit(history, json_member_str(entry, "suit"))->fee;
-    if (!event_is_among(entry, "fee_paid") || money_fen(fee.sum) == 0) return;
-    if (json_equal(json_object_get(old, "suit"), json_object_get(entry, "suit")))
-        json_object_set(entry, "fee_asked", json_object_get(old, "fee_asked"));
-    else json_object_set_new(entry, "fee_asked", json_of_money(fee.sum));
+    const char        *suit = json_member_str(entry, "suit");
+    const struct money asked = loan_history_suit(history, suit)->fee.sum;
+    const bool         is_kept = old != NULL && strcmp(old->suit, suit) == 0;
+    if (money_fen(asked) != 0 && (!is_kept || old->fee_asked.is_known))
+        json_object_set_new(entry, "fee_asked",
+                            json_of_money(is_kept ? old->fee_asked.sum : asked));
 }
 
 enum gz_err enter_event(struct event_entering *x)
 {
-    DEFER(json_unref) json_t *typed = json_deep_copy(x->said);
-    const json_t             *old = NULL;
-    if (event_is_among(typed, "waived asked") || entered_status(typed) != NULL)
+    DEFER(json_unref) json_t   *typed = json_deep_copy(x->said);
+    const struct entered_entry *old = NULL;
+    const enum event_kind       kind = event_kind_of(json_member_bytes(typed, "event"));
+    if (kind == EVENT_WAIVED || kind == EVENT_ASKED || entered_status(typed) != NULL)
         json_object_del(typed, "event");
     if (json_object_get(typed, "replaces") != NULL) TRY(find_standing(x, "replaces", &old));
-    if (old != NULL && !event_is_among(old, json_member_str(typed, "event")))
+    if (old != NULL && !json_member_is(typed, "event", old->form->event))
         return refuse(x->why, GZ_MALFORMED, "更正不能改变事项类型：请撤销该条后另行登记");
     DEFER(event_list_fini) struct event_list others = {0};
     TRY(copy_other_events(x->loan->history, old, &others));
@@ -212,14 +212,14 @@ enum gz_err enter_event(struct event_entering *x)
     without_old.events = others;
     const struct loan_history *history = &without_old;
     name_suit(history, typed);
-    if (event_is_among(typed, "filed")) TRY(complete_filing(x, old, typed));
+    if (kind == EVENT_FILED) TRY(complete_filing(x, old, typed));
     TRY(entered_read(history, typed, &x->entry, x->why));
-    const struct entered_form *form = entered_form_of(json_member_str(x->entry, "event"));
+    const struct entered_form *form = entered_form_of(event_shapes[kind].name);
     TRY(entered_check(history, x->entry, x->loan->today, x->why));
     TRY(check_proof(x, form, old));
     TRY(check_counted(x, history));
-    json_object_set(x->entry, "about", json_object_get(old, "record"));
-    note_asked_fee(history, old, x->entry);
+    if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
+    if (kind == EVENT_FEE_PAID) note_asked_fee(history, old, x->entry);
     return record_step(x, (struct recorded_step){.action = old == NULL ? "suit_event_entered"
                                                                        : "suit_event_corrected",
                                                  .title = form->title});
@@ -227,51 +227,51 @@ enum gz_err enter_event(struct event_entering *x)
 
 /* --- about an entry --------------------------------------------------------------------------- */
 
-static enum gz_err begin_answer(struct event_entering *x, const char *event, const json_t **about)
+static enum gz_err begin_answer(struct event_entering *x, const char *event,
+                                const struct entered_entry **about)
 {
     TRY(find_standing(x, "record", about));
-    x->entry = json_pack("{s:s, s:O}", "event", event, "about", json_object_get(*about, "record"));
+    x->entry = json_pack("{s:s, s:s}", "event", event, "about", (*about)->record);
     return x->entry == NULL ? GZ_MEMORY : entered_read_reason(x->said, x->entry, x->why);
 }
 
-static bool has_sequel(const struct loan_deadlines *loan, const json_t *filed)
+static bool has_sequel(const struct loan_deadlines *loan, const struct entered_entry *filed)
 {
-    JSON_EACH(entry, loan->entries)
-        if (!event_is_among(entry, "filed asked waived") &&
-            strcmp(json_member_str(entry, "state"), "counts") == 0 &&
-            json_equal(json_object_get(entry, "suit"), json_object_get(filed, "suit")))
+    POOL_EACH(e, loan->entries)
+        if (e->kind != EVENT_FILED && e->kind != EVENT_ASKED && e->kind != EVENT_WAIVED &&
+            e->state == ENTERED_COUNTS && e->suit[0] != 0 && strcmp(e->suit, filed->suit) == 0)
             return true;
     return false;
 }
 
 enum gz_err take_back_event(struct event_entering *x)
 {
-    struct recorded_step step = {.action = "suit_event_taken_back", .title = "撤销登记"};
-    const json_t        *old;
+    struct recorded_step        step = {.action = "suit_event_taken_back", .title = "撤销登记"};
+    const struct entered_entry *old;
     TRY(begin_answer(x, "taken_back", &old));
     TRY(need_reason(x));
-    if (event_is_among(old, "filed") && has_sequel(x->loan, old))
+    if (old->kind == EVENT_FILED && has_sequel(x->loan, old))
         return refuse(x->why, GZ_CONFLICT,
                       "本案仍登记有后续事项：请先撤销后续事项；仅填写有误的，请更正");
-    if (entered_status(old) != NULL && !json_member_is(old, "state", "waits"))
+    if (old->status != NULL && old->state != ENTERED_WAITS)
         return refuse(x->why, GZ_CONFLICT,
                       "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
-    if (!event_is_among(old, "waived") && entered_status(old) == NULL) return record_step(x, step);
-    TRY(waiver_get(x->by.db, json_member_bytes(old, "record"), &step.waiver));
+    if (old->kind != EVENT_WAIVED && old->status == NULL) return record_step(x, step);
+    TRY(waiver_get(x->by.db, bytes_str(old->record), &step.waiver));
     step.to = WAIVER_TAKEN_BACK;
     return record_step(x, step);
 }
 
 /* The status record is made only now, so nothing that reads a loan needs to know of reviews. */
-static enum gz_err review_status(struct event_entering *x, const json_t *asked,
+static enum gz_err review_status(struct event_entering *x, const struct entered_entry *asked,
                                  struct recorded_step step)
 {
     const bool is_confirmed = step.to == WAIVER_CONFIRMED;
     DEFER(json_unref)
     json_t *fields =
-        json_pack("{s:s, s:O, s:O*, s:O*}", "status", entered_status(asked), "occurred_at",
-                  json_object_get(asked, "on"), "party.name", json_object_get(asked, "buyer"),
-                  "notified_on", json_object_get(asked, "until"));
+        json_pack("{s:s, s:o, s:O*, s:O*}", "status", asked->status, "occurred_at",
+                  json_of_date(asked->on), "party.name", json_object_get(asked->members, "buyer"),
+                  "notified_on", json_object_get(asked->members, "until"));
     const struct entered_addition status = {
         .loan_id = x->loan->facts.matter_id, .kind = "loan.status", .fields = fields};
     if (fields == NULL) return GZ_MEMORY;
@@ -284,16 +284,16 @@ static enum gz_err review_status(struct event_entering *x, const json_t *asked,
 static enum gz_err review_waiver(struct event_entering *x, const char *event,
                                  struct recorded_step step)
 {
-    const json_t *asked;
+    const struct entered_entry *asked;
     TRY(begin_answer(x, event, &asked));
-    if (strcmp(json_member_str(asked, "state"), "waits") != 0)
+    if (asked->state != ENTERED_WAITS)
         return refuse(x->why, GZ_CONFLICT, "该条记录不是待复核状态：请刷新页面");
-    TRY(waiver_get(x->by.db, json_member_bytes(asked, "record"), &step.waiver));
+    TRY(waiver_get(x->by.db, bytes_str(asked->record), &step.waiver));
     if (permit_is_same_person(x->by.permit, &(struct thing){.did = step.waiver.asked_by}))
         return refuse(x->why, GZ_DENIED, "本人提出的申请须由另一人复核");
     if (step.to == WAIVER_SENT_BACK) TRY(need_reason(x));
     step.waiver.state = WAIVER_WAITS;
-    return entered_status(asked) != NULL ? review_status(x, asked, step) : record_step(x, step);
+    return asked->status != NULL ? review_status(x, asked, step) : record_step(x, step);
 }
 
 enum gz_err confirm_waiver(struct event_entering *x)
@@ -314,17 +314,16 @@ enum gz_err send_back_waiver(struct event_entering *x)
 
 enum gz_err ask_for_status(struct event_entering *x)
 {
-    char today[DATE_TEXT_SIZE];
+    const int32_t today = day_number(x->loan->today);
     TRY(entered_read(x->loan->history, x->said, &x->entry, x->why));
     const char *status = entered_status(x->entry);
     assert(status != NULL);
-    (void)date_encode(x->loan->today, today);
-    if (strcmp(json_member_str(x->entry, "on"), today) > 0)
+    if (day_number(json_member_date(x->entry, "on")) > today)
         return refuse(x->why, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
-    if (strcmp(json_member_str(x->entry, "until"), today) > 0)
+    if (day_number(json_member_date(x->entry, "until")) > today)
         return refuse(x->why, GZ_MALFORMED, "“转让通知送达日”晚于今日：请在送达后补填");
-    JSON_EACH(other, x->loan->entries)
-        if (entered_status(other) == status && json_member_is(other, "state", "waits"))
+    POOL_EACH(other, x->loan->entries)
+        if (other->status == status && other->state == ENTERED_WAITS)
             return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
     return record_step(x, (struct recorded_step){
                               .action = "loan_status_asked", .title = status, .to = WAIVER_WAITS});

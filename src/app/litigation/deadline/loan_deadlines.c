@@ -2,18 +2,15 @@
 
 #include <string.h>
 
-#include "app/litigation/history/entered_events.h"
 #include "app/litigation/deadline/deadline_rows.h"
-#include "app/litigation/history/loan_history.h"
 #include "app/loan/loan_reach.h"
-#include "host/json_member.h"
 #include "store/evidence/matter.h"
 
 void loan_deadlines_fini(struct loan_deadlines *d)
 {
     loan_facts_fini(&d->facts);
     loan_history_free(&d->history);
-    json_decref(d->entries);
+    entered_entries_fini(&d->entries);
     json_decref(d->rows);
     *d = (struct loan_deadlines){0};
 }
@@ -34,10 +31,9 @@ enum gz_err loan_deadlines_read(const struct litigation *l, const struct permit 
     return GZ_OK;
 }
 
-const json_t *loan_deadlines_entry(const struct loan_deadlines *d, const char *record)
+const struct entered_entry *loan_deadlines_entry(const struct loan_deadlines *d, const char *record)
 {
-    for (size_t i = 0; i < json_array_size(d->entries); i++)
-        if (strcmp(json_member_str(json_array_get(d->entries, i), "record"), record) == 0)
-            return json_array_get(d->entries, i);
+    POOL_EACH(e, d->entries)
+        if (strcmp(e->record, record) == 0) return e;
     return NULL;
 }

@@ -132,17 +132,18 @@ enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_
     if (!at->has_decision || now->part == NULL || his == NULL) return GZ_OK;
     const bool is_freed = his->judged.liability == LIABLE_NONE;
     const bool has_limit = his->judged.limit > 0 && !his->judged.is_principal_limit;
-    json_t    *judged = JSON_OBJECT_OF(
-           PUT("part", liability_codes[his->judged.liability]),
-           PUT("limit", has_limit ? json_of_money(money_of_fen(his->judged.limit)) : json_null()),
-           PUT_IF(his->has_paid_some, "limit_left", money_of_fen(his->limit_left)),
-           PUT("total", money_of_fen(judged_total(now->part->sums))),
-           PUT("asked",
+
+    json_t *judged = JSON_OBJECT_OF(
+        PUT("part", liability_codes[his->judged.liability]),
+        PUT("limit", has_limit ? json_of_money(money_of_fen(his->judged.limit)) : json_null()),
+        PUT_IF(his->has_paid_some, "limit_left", money_of_fen(his->limit_left)),
+        PUT("total", money_of_fen(judged_total(now->part->sums))),
+        PUT("asked",
             now->asked.is_unsure ? json_null() : json_of_money(money_of_fen(now->asked.total))),
-           PUT("fee", money_of_fen(now->part->sums.fee)),
-           PUT("pay_by", now->counted.is_in_force ? json_of_date(now->counted.pay_by) : json_null()),
-           PUT_IF(!is_freed && now->suit->remitted > 0, "remitted",
-                  money_of_fen(now->suit->remitted)));
+        PUT("fee", money_of_fen(now->part->sums.fee)),
+        PUT("pay_by", now->counted.is_in_force ? json_of_date(now->counted.pay_by) : json_null()),
+        PUT_IF(!is_freed && now->suit->remitted > 0, "remitted",
+               money_of_fen(now->suit->remitted)));
     json_t *members =
         JSON_OBJECT_OF(PUT("judged", judged),
                        PUT("payments", is_freed ? json_array() : payments_that_came_in(now)));

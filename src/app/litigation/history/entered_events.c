@@ -3,10 +3,8 @@
 #include <string.h>
 
 #include "app/evidence/enter_record.h"
-#include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/history_json.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "base/time.h"
 #include "base/wiped_buf.h"
@@ -16,71 +14,93 @@
 
 /* --- from records ----------------------------------------------------------------------------- */
 
-static json_t *entry_of_record(const struct voucher_record *r)
+void entered_entries_fini(struct entered_entries *list)
 {
-    static const char *const others[][2] = {{"event", "event"},
-                                            {"reason", "reason"},
-                                            {"about", "about"},
-                                            {"by", "collected_by"},
-                                            {"fee_asked", "fee_asked"}};
-    json_t                  *entry = json_pack("{s:s}", "state", "counts");
-    struct time              at;
-    for (const struct entered_member *m = entered_members; m < entered_members + entered_members_n;
-         m++)
-        json_member_set(entry, m->key, voucher_recorded(r, bytes_str(m->field)));
-    for (size_t i = 0; i < COUNT_OF(others); i++)
-        json_member_set(entry, others[i][0], voucher_recorded(r, bytes_str(others[i][1])));
-    if (time_decode(json_member_bytes(entry, "on"), &at) == GZ_OK)
-        json_object_set_new(entry, "on", json_of_date(date_in_beijing(at)));
-    json_member_set(entry, "record", r->id);
-    json_member_set(entry, "first", r->id);
-    if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) json_member_set(entry, "scan", r->id);
-    return entry;
+    json_decref(list->texts);
+    pool_fini(&list->pool);
 }
 
-/* The place of the newest entry that stands for this record; the size of the list: none. */
-static size_t find_newest(const json_t *entries, const char *record)
+/* A record that answers an entry has no form. */
+static struct entered_entry decode_record(const struct voucher_record *r,
+                                          struct entered_entries      *list)
 {
-    const json_t *entry, *first = NULL;
-    size_t        i, found = json_array_size(entries);
-    json_array_foreach(entries, i, entry) {
-        if (json_member_is(entry, "record", record)) first = json_object_get(entry, "first");
-        if (json_equal(json_object_get(entry, "first"), first)) found = i;
-    }
+    const struct bytes event = voucher_recorded(r, BYTES_LIT("event"));
+    const char        *record = pool_text(&list->pool, r->id);
+    json_t            *members = json_object();
+    struct time        at;
+    for (const struct entered_member *m = entered_members; m < entered_members + entered_members_n;
+         m++)
+        json_member_set(members, m->key, voucher_recorded(r, bytes_str(m->field)));
+    json_member_set(members, "event", event);
+    json_member_set(members, "reason", voucher_recorded(r, BYTES_LIT("reason")));
+    if (time_decode(json_member_bytes(members, "on"), &at) == GZ_OK)
+        json_object_set_new(members, "on", json_of_date(date_in_beijing(at)));
+    struct entered_entry e = {
+        .form = entered_form_of(json_member_str(members, "event")),
+        .kind = event_kind_of(event),
+        .status = entered_status(members),
+        .on = json_member_date(members, "on"),
+        .record = record,
+        .first = record,
+        .scan = voucher_recorded(r, BYTES_LIT("proof")).n > 0 ? record : "",
+        .by = pool_text(&list->pool, voucher_recorded(r, BYTES_LIT("collected_by"))),
+        .reason = json_member_str(members, "reason"),
+        .suit = json_member_str(members, "suit"),
+        .code = json_member_str(members, "code"),
+        .case_no = json_member_str(members, "case_no"),
+        .members = members};
+    e.fee_asked.is_known =
+        money_decode(voucher_recorded(r, BYTES_LIT("fee_asked")), &e.fee_asked.sum) == GZ_OK;
+    list->pool.has_failed |= json_array_append_new(list->texts, members) != 0;
+    return e;
+}
+
+/* The newest entry that stands for this record, or NULL. */
+static struct entered_entry *find_newest(const struct entered_entries *list, struct bytes record)
+{
+    struct entered_entry *found = NULL;
+    POOL_EACH(e, *list)
+        if (bytes_eq(bytes_str(e->record), record) ||
+            (found != NULL && strcmp(e->first, found->first) == 0))
+            found = e;
     return found;
 }
 
 /* A correction keeps the place of the first entry, since the order within a day counts. */
-static enum gz_err take_entry(json_t *entries, json_t *entry)
+static enum gz_err take_record(const struct voucher_record *r, struct entered_entries *list)
 {
-    const size_t at = find_newest(entries, json_member_str(entry, "about"));
-    json_t      *earlier = json_array_get(entries, at);
-    const bool   is_answer = entered_form_of(json_member_str(entry, "event")) == NULL;
-    if (earlier == NULL)
-        return is_answer || json_array_append(entries, entry) == 0 ? GZ_OK : GZ_MEMORY;
-    if (is_answer) {
-        if (json_member_is(entry, "event", "taken_back"))
-            json_object_set_new(earlier, "state", json_string("taken_back"));
-        return json_object_set(earlier, "answer", entry) == 0 ? GZ_OK : GZ_MEMORY;
+    struct entered_entry  e = decode_record(r, list);
+    struct entered_entry *earlier = find_newest(list, voucher_recorded(r, BYTES_LIT("about")));
+    const size_t          at = earlier == NULL ? list->n : (size_t)(earlier - list->all) + 1;
+    TRY(pool_check(&list->pool));
+    if (earlier != NULL && e.form == NULL) {
+        if (json_member_is(e.members, "event", "taken_back")) earlier->state = ENTERED_TAKEN_BACK;
+        earlier->answered_by = e.by;
+        earlier->answer_reason = e.reason;
+    } else if (earlier != NULL) {
+        earlier->state = ENTERED_REPLACED;
+        e.first = earlier->first;
+        if (e.scan[0] == 0) e.scan = earlier->scan;
     }
-    json_object_set_new(earlier, "state", json_string("replaced"));
-    json_object_set(entry, "first", json_object_get(earlier, "first"));
-    if (json_object_get(entry, "scan") == NULL)
-        json_object_set(entry, "scan", json_object_get(earlier, "scan"));
-    return json_array_insert(entries, at + 1, entry) == 0 ? GZ_OK : GZ_MEMORY;
+    if (e.form == NULL) return GZ_OK;
+    POOL_APPEND(&list->pool, *list, &e);
+    TRY(pool_check(&list->pool));
+    memmove(&list->all[at + 1], &list->all[at], (list->n - 1 - at) * sizeof e);
+    list->all[at] = e;
+    return GZ_OK;
 }
 
-static enum gz_err set_waiver_state(struct db *db, json_t *entry)
+static enum gz_err set_waiver_state(struct db *db, struct entered_entry *entry)
 {
-    static const char *const names[] = {[WAIVER_WAITS] = "waits",
-                                        [WAIVER_CONFIRMED] = "counts",
-                                        [WAIVER_SENT_BACK] = "sent_back",
-                                        [WAIVER_TAKEN_BACK] = "taken_back"};
-    struct waiver            w = {.state = WAIVER_SENT_BACK};
-    const enum gz_err        e = waiver_get(db, json_member_bytes(entry, "record"), &w);
+    static const enum entered_state states[] = {[WAIVER_WAITS] = ENTERED_WAITS,
+                                                [WAIVER_CONFIRMED] = ENTERED_COUNTS,
+                                                [WAIVER_SENT_BACK] = ENTERED_SENT_BACK,
+                                                [WAIVER_TAKEN_BACK] = ENTERED_TAKEN_BACK};
+    struct waiver                   w = {.state = WAIVER_SENT_BACK};
+    const enum gz_err               e = waiver_get(db, bytes_str(entry->record), &w);
     if (e != GZ_MISSING) TRY(e);
-    return json_object_set_new(entry, "state", json_string(names[w.state])) == 0 ? GZ_OK
-                                                                                 : GZ_MEMORY;
+    entry->state = states[w.state];
+    return GZ_OK;
 }
 
 /* One that a system has sent has passed none of the checks of day, proof and person. */
@@ -89,20 +109,17 @@ static bool is_entered_here(const struct loan_facts *f, const struct voucher_rec
     return record_holds(f, r, ENTERED_KIND) && bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE));
 }
 
-enum gz_err entered_events_read(struct db *db, const struct loan_facts *f, json_t **out)
+enum gz_err entered_events_read(struct db *db, const struct loan_facts *f,
+                                struct entered_entries *out)
 {
-    DEFER(json_unref) json_t *entries = json_array();
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        if (!is_entered_here(f, &f->rows.records[i])) continue;
-        DEFER(json_unref) json_t *entry = entry_of_record(&f->rows.records[i]);
-        TRY(take_entry(entries, entry));
-    }
-    for (size_t i = 0; i < json_array_size(entries); i++)
-        if (json_member_is(json_array_get(entries, i), "event", "waived") ||
-            entered_status(json_array_get(entries, i)) != NULL)
-            TRY(set_waiver_state(db, json_array_get(entries, i)));
-    *out = json_incref(entries);
-    return entries == NULL ? GZ_MEMORY : GZ_OK;
+    DEFER(entered_entries_fini) struct entered_entries list = {.texts = json_array()};
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (is_entered_here(f, &f->rows.records[i])) TRY(take_record(&f->rows.records[i], &list));
+    POOL_EACH(e, list)
+        if (e->kind == EVENT_WAIVED || e->status != NULL) TRY(set_waiver_state(db, e));
+    *out = list;
+    list = (struct entered_entries){0};
+    return GZ_OK;
 }
 
 /* --- into a history --------------------------------------------------------------------------- */
@@ -147,20 +164,18 @@ static void note_suit(const json_t *entry, struct loan_history *history)
 
 /* An entered payment covers the fee that the court asked for at that time. Once the court asks for
  * more, as after an amendment, the fee is only partly paid and its deadline is open again. */
-static bool is_outgrown_payment(const json_t *recorded, const struct loan_history *history)
+static bool is_outgrown_payment(const struct entered_entry *e, const struct loan_history *history)
 {
-    const struct history_suit *suit = loan_history_suit(history, json_member_str(recorded, "suit"));
-    struct money               covered;
-    return money_decode(json_member_bytes(recorded, "fee_asked"), &covered) == GZ_OK &&
-           money_cmp(covered, suit->fee.sum) < 0;
+    return e->fee_asked.is_known &&
+           money_cmp(e->fee_asked.sum, loan_history_suit(history, e->suit)->fee.sum) < 0;
 }
 
-static enum gz_err join_entry(const json_t *recorded, struct loan_history *history)
+static enum gz_err join_entry(const struct entered_entry *recorded, struct loan_history *history)
 {
     DEFER(wiped_buf_fini) struct buf why = {0};
     DEFER(pool_fini) struct pool     scratch = {0};
     DEFER(json_unref) json_t        *entry = NULL;
-    const enum gz_err                e = entered_read_stored(history, recorded, &entry, &why);
+    const enum gz_err e = entered_read_stored(history, recorded->members, &entry, &why);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
     const struct loan_event event = entered_event_of(entry, &scratch);
     TRY(pool_check(&scratch));
@@ -169,7 +184,7 @@ static enum gz_err join_entry(const json_t *recorded, struct loan_history *histo
     if (event.kind == EVENT_ABROAD &&
         suit_progress_domicile(history, event.suit, event.party) != NULL)
         return GZ_OK;
-    const bool is_remark = event.kind == EVENT_ASKED || json_member_is(recorded, "state", "waits");
+    const bool         is_remark = event.kind == EVENT_ASKED || recorded->state == ENTERED_WAITS;
     struct event_list *list = is_remark ? &history->remarks : &history->events;
     note_suit(entry, history);
     event_list_insert(list, place_among(list, &event), event);
@@ -179,14 +194,13 @@ static enum gz_err join_entry(const json_t *recorded, struct loan_history *histo
 enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
                                struct loan_history *history)
 {
-    DEFER(json_unref) json_t *entries = NULL;
+    DEFER(entered_entries_fini) struct entered_entries entries = {0};
     TRY(entered_events_read(db, f, &entries));
-    JSON_EACH(entry, entries) {
-        const bool waits = json_member_is(entry, "state", "waits");
-        if (!waits && !json_member_is(entry, "state", "counts")) continue;
-        if (is_outgrown_payment(entry, history)) continue;
-        if (entered_status(entry) == NULL) TRY(join_entry(entry, history));
-        else if (waits) TRY(date_decode(json_member_bytes(entry, "on"), &history->unreviewed_on));
+    POOL_EACH(e, entries) {
+        const bool waits = e->state == ENTERED_WAITS;
+        if ((!waits && e->state != ENTERED_COUNTS) || is_outgrown_payment(e, history)) continue;
+        if (e->status == NULL) TRY(join_entry(e, history));
+        else if (waits) history->unreviewed_on = e->on;
     }
     return GZ_OK;
 }

@@ -5,21 +5,39 @@
  * it; `confirmed` and `sent_back` are a reviewer's word on a `waived`. Corrections of single fields
  * are not applied, since none of the checks of an entry has seen them. */
 #pragma once
-#include <jansson.h>
+#include "app/litigation/history/entered_form.h"
 
-#include "app/litigation/history/loan_history.h"
-#include "app/loan/loan_facts.h"
-#include "base/date.h"
-
-/* *out: a new array, a correction behind what it corrects. Each has what its record says, as
- * members of an entry (entered_form.h), and
- *
- *   record first   its evidence number, and that of the first entry which it corrects
- *   by             the account of who has entered it
- *   scan?          the evidence number of the record that has its proof
- *   state          counts, replaced, taken_back; of a waiver also waits, sent_back
- *   answer?        {"by", "reason"?} of who has taken back, confirmed or sent back */
-enum gz_err       entered_events_read(struct db *db, const struct loan_facts *f, json_t **out);
+/* Only a waiver or a status waits for a reviewer, or is sent back by him. */
+enum entered_state {
+    ENTERED_COUNTS,
+    ENTERED_REPLACED,
+    ENTERED_TAKEN_BACK,
+    ENTERED_WAITS,
+    ENTERED_SENT_BACK
+};
+/* An absent text is "". */
+struct entered_entry {
+    const struct entered_form *form;
+    enum event_kind            kind;
+    const char                *status; /* the loan's status that it asks for, or NULL */
+    enum entered_state         state;
+    struct date                on;
+    const char      *record, *first; /* evidence numbers: its own, and that of the original */
+    const char      *scan;           /* the number of the record that has its proof */
+    const char      *by /* an account */, *reason, *suit, *code, *case_no;
+    struct known_sum fee_asked; /* what the court asked for when a payment was entered */
+    const char      *answered_by /* NULL: nobody has taken back or reviewed it */, *answer_reason;
+    const json_t    *members; /* the answers to its form (entered_form.h) */
+};
+struct entered_entries {
+    struct entered_entry *all; /* a correction follows what it corrects */
+    size_t                n;
+    json_t               *texts; /* owns what the entries point to */
+    struct pool           pool;
+};
+void              entered_entries_fini(struct entered_entries *list); /* for DEFER */
+enum gz_err       entered_events_read(struct db *db, const struct loan_facts *f,
+                                      struct entered_entries *out);
 /* Adds the loan's entries to its history: their events, remarks, and what they say of suits. An
  * entry that no longer fits the loan, such as one about a party who has left it, adds nothing. */
 enum gz_err       entered_events_add(struct db *db, const struct loan_facts *f,

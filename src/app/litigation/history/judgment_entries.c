@@ -6,46 +6,14 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 
+// clang-format off
 static const char *const entry_texts[] = {
-    "event",
-    "title",
-    "suit",
-    "paper",
-    "instance",
-    "principal",
-    "interest",
-    "penalty",
-    "compound",
-    "costs",
-    "fee",
-    "counted_until",
-    "deducted_until",
-    "runs",
-    "rate",
-    "compound_rate",
-    "day_base",
-    "days",
-    "on_default",
-    "delay",
-    "other",
-    "grounds",
-    "day",
-    "amount",
-    "way",
-    "voucher_no",
-    "party.name",
-    "lead",
-    "about",
-    "reason",
-    "damages",
-    "rate_text",
-    "runs_until",
-    "runs_until_day",
-    "late_sum",
-    "late_rate",
-    "late_from",
-    "seized_on",
-};
+    "event", "title", "suit", "paper", "instance", "principal", "interest", "penalty", "compound",
+    "costs", "fee", "counted_until", "deducted_until", "runs", "rate", "compound_rate", "day_base",
+    "days", "on_default", "delay", "other", "grounds", "day", "amount", "way", "voucher_no",
+    "party.name", "lead", "about", "reason", "damages", "rate_text", "runs_until",
+    "runs_until_day", "late_sum", "late_rate", "late_from", "seized_on"};
+// clang-format on
 /* A record has each as JSON in a text. */
 static const char *const entry_lists[] = {"liable", "instalments", "bases"};
 

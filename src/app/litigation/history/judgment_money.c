@@ -51,14 +51,15 @@ static struct received_money money_of_repayment(const struct judged_loan  *loan,
 {
     const struct voucher_record *r = &loan->facts->rows.records[e->place];
     const struct bytes           channel = loan_entry_text(e, LOAN_CHANNEL);
-    struct received_money        m = {.on = date_of_days(e->day),
-                                      .amount = repaid_fen(e),
-                                      .way = channel.n == 0 ? "还款" : pool_text(pool, channel),
-                                      .payer = pool_text(pool, loan_fact(loan->facts, r, "party.name")),
-                                      .number = pool_text(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
-                                      .record = pool_text(pool, r->id),
-                                      .principal = loan_entry_number(e, LOAN_PRINCIPAL),
-                                      .apart = ""};
+
+    struct received_money m = {.on = date_of_days(e->day),
+                               .amount = repaid_fen(e),
+                               .way = channel.n == 0 ? "还款" : pool_text(pool, channel),
+                               .payer = pool_text(pool, loan_fact(loan->facts, r, "party.name")),
+                               .number = pool_text(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
+                               .record = pool_text(pool, r->id),
+                               .principal = loan_entry_number(e, LOAN_PRINCIPAL),
+                               .apart = ""};
     POOL_EACH(entry, suit->entries)
         if (judged_entry_counts(entry, ENTRY_IS_APART) && strcmp(entry->about, m.record) == 0)
             m.apart = entry->record;

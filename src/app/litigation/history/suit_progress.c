@@ -5,22 +5,9 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
-#include "host/json_member.h"
 
 const char suit_progress_stop[] = "本案已进入二审：二审中撤回起诉后不能再起诉（民诉解释第336条），"
                                   "因此不能在此撤诉。如需了结，请申请二审法院出具调解书";
-
-bool event_is_among(const json_t *entry, const char *names)
-{
-    const char  *name = json_member_str(entry, "event");
-    const size_t n = strlen(name);
-    for (const char *at = names; *at != 0; at += strspn(at, " ")) {
-        const size_t length = strcspn(at, " ");
-        if (length == n && strncmp(at, name, n) == 0) return true;
-        at += length;
-    }
-    return false;
-}
 
 const struct loan_event *suit_progress_last(const struct loan_history *history, const char *suit,
                                             uint64_t kinds)

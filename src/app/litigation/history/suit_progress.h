@@ -1,6 +1,5 @@
 /* What the events of a loan's history (loan_history.h) say of one of its suits. */
 #pragma once
-#include <jansson.h>
 #include <stdbool.h>
 
 #include "app/litigation/history/loan_history.h"
@@ -9,8 +8,6 @@
 #define SUIT_ENDS "returned refused withdrawn deemed_withdrawn dismissed"
 extern const char suit_progress_stop[]; /* why none is withdrawn in the second instance */
 
-/* Whether an entry (entered_form.h) has one of these event names, which are separated by blanks. */
-bool                     event_is_among(const json_t *entry, const char *names);
 /* The suit's latest event of these kinds (ON); with the suit "", the loan's own. NULL: none. */
 const struct loan_event *suit_progress_last(const struct loan_history *history, const char *suit,
                                             uint64_t kinds);

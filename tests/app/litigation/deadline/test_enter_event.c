@@ -115,7 +115,7 @@ static void what_cannot_have_happened_is_refused(void **state)
                    say_as(&d, &d.officer, enter_event, "{'event':'obstacle','on':'2026-03-01'}"),
                    "信息来源");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
-    assert_int_equal(json_array_size(days.entries), 2);
+    assert_int_equal(days.entries.n, 2);
 }
 
 static void blanks_and_unseen_characters_are_no_reason(void **state)
@@ -158,8 +158,8 @@ static void a_wrong_entry_is_corrected_or_taken_back(void **state)
     assert_ok(say_as(&d, &d.officer, take_back_event, "{'reason':'是另一笔贷款的'}"));
     assert_row(&d, "limitation", "last", "2027-06-03");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
-    assert_string_equal(json_member_str(json_array_get(days.entries, 0), "state"), "replaced");
-    assert_string_equal(json_member_str(json_array_get(days.entries, 1), "state"), "taken_back");
+    assert_int_equal(days.entries.all[0].state, ENTERED_REPLACED);
+    assert_int_equal(days.entries.all[1].state, ENTERED_TAKEN_BACK);
 }
 
 static void a_filing_stays_before_what_followed_it(void **state)

@@ -1,7 +1,6 @@
 /* 申请执行, and its resumption. LAW 民事诉讼法#247 #250 民诉解释#517 */
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/history_json.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
