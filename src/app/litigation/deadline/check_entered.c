@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"
@@ -85,18 +84,10 @@ static enum gz_err check_course(const struct entry_check *x)
     return GZ_OK;
 }
 
-enum gz_err entered_check(const struct loan_history *history, const json_t *entry,
+enum gz_err entered_check(const struct loan_history *history, const struct loan_event *event,
                           struct date today, struct buf *why)
 {
-    DEFER(pool_fini) struct pool scratch = {0};
-    const struct loan_event      event = entered_event_of(entry, &scratch);
-    const struct entry_check     x = {history, &event, why};
-    TRY(pool_check(&scratch));
+    const struct entry_check x = {history, event, why};
     TRY(check_days(&x, today));
-    TRY(check_course(&x));
-    if (json_object_get(entry, "case_no") != NULL) return GZ_OK; /* the number may be new */
-    POOL_EACH(known, history->events)
-        if (loan_events_are_equal(known, &event))
-            return refuse(x.why, GZ_CONFLICT, "该记录已存在，无需重复登记");
-    return GZ_OK;
+    return check_course(&x);
 }

@@ -172,14 +172,22 @@ static enum gz_err check_proof(const struct event_entering *x, const struct ente
     return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：无文书的，请在说明中写明信息来源");
 }
 
-/* Refuses an entry after which the loan's deadlines could no longer be counted. */
-static enum gz_err check_counted(const struct event_entering *x, const struct loan_history *history)
+static enum gz_err check_new(const struct event_entering *x, const struct loan_history *history,
+                             const struct loan_event *event)
 {
-    DEFER(pool_fini) struct pool scratch = {0};
-    DEFER(json_unref) json_t    *rows = NULL;
-    const struct loan_event      more = entered_event_of(x->entry, &scratch);
-    TRY(pool_check(&scratch));
-    const enum gz_err e = deadline_rows_of(history, x->loan->today, &more, &rows);
+    if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK; /* the number may be new */
+    POOL_EACH(known, history->events)
+        if (loan_events_are_equal(known, event))
+            return refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记");
+    return GZ_OK;
+}
+
+/* Refuses an entry after which the loan's deadlines could no longer be counted. */
+static enum gz_err check_counted(const struct event_entering *x, const struct loan_history *history,
+                                 const struct loan_event *event)
+{
+    DEFER(json_unref) json_t *rows = NULL;
+    const enum gz_err         e = deadline_rows_of(history, x->loan->today, event, &rows);
     if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
     return refuse(x->why, e, "登记该条后将无法计算期限：请核对各项内容");
 }
@@ -215,9 +223,12 @@ enum gz_err enter_event(struct event_entering *x)
     if (kind == EVENT_FILED) TRY(complete_filing(x, old, typed));
     TRY(entered_read(history, typed, &x->entry, x->why));
     const struct entered_form *form = entered_form_of(event_shapes[kind].name);
-    TRY(entered_check(history, x->entry, x->loan->today, x->why));
+    const struct loan_event    event = entered_event_of(x->entry, &others.pool);
+    TRY(pool_check(&others.pool));
+    TRY(entered_check(history, &event, x->loan->today, x->why));
+    TRY(check_new(x, history, &event));
     TRY(check_proof(x, form, old));
-    TRY(check_counted(x, history));
+    TRY(check_counted(x, history, &event));
     if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
     if (kind == EVENT_FEE_PAID) note_asked_fee(history, old, x->entry);
     return record_step(x, (struct recorded_step){.action = old == NULL ? "suit_event_entered"

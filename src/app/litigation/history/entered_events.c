@@ -124,13 +124,6 @@ enum gz_err entered_events_read(struct db *db, const struct loan_facts *f,
 
 /* --- into a history --------------------------------------------------------------------------- */
 
-struct loan_event entered_event_of(const json_t *entry, struct pool *pool)
-{
-    DEFER(json_unref) json_t *event = entered_event(entry);
-    pool->has_failed |= event == NULL;
-    return loan_event_decode(event, pool);
-}
-
 /* Staff may enter the steps of one day in any order. Returns the place at which the event stands
  * before those of its suit and day that can only follow it. */
 static size_t place_among(const struct event_list *events, const struct loan_event *e)

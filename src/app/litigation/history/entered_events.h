@@ -35,15 +35,13 @@ struct entered_entries {
     json_t               *texts; /* owns what the entries point to */
     struct pool           pool;
 };
-void              entered_entries_fini(struct entered_entries *list); /* for DEFER */
-enum gz_err       entered_events_read(struct db *db, const struct loan_facts *f,
-                                      struct entered_entries *out);
+void        entered_entries_fini(struct entered_entries *list); /* for DEFER */
+enum gz_err entered_events_read(struct db *db, const struct loan_facts *f,
+                                struct entered_entries *out);
 /* Adds the loan's entries to its history: their events, remarks, and what they say of suits. An
  * entry that no longer fits the loan, such as one about a party who has left it, adds nothing. */
-enum gz_err       entered_events_add(struct db *db, const struct loan_facts *f,
-                                     struct loan_history *history);
-/* The event of an entry that entered_read has returned. Its names are copied into the pool. */
-struct loan_event entered_event_of(const json_t *entry, struct pool *pool);
+enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
+                               struct loan_history *history);
 
 /* What tells a row of last days from others, or names one: code, and note, party, suit and thing
  * where it has them. A new object. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "app/form/form.h"
+#include "app/litigation/history/history_json.h"
 #include "base/refusal.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -387,12 +388,13 @@ static json_t *event_value(const struct entered_member *m, const char *text)
     return json_string(text);
 }
 
-json_t *entered_event(const json_t *entry)
+struct loan_event entered_event_of(const json_t *entry, struct pool *pool)
 {
-    json_t *event = json_pack("{s:s}", "event", json_member_str(entry, "event"));
+    DEFER(json_unref) json_t *event = json_pack("{s:s}", "event", json_member_str(entry, "event"));
     for (const struct entered_member *m = entered_members; m < entered_members + entered_members_n;
          m++)
         if (!m->is_told_only && json_object_get(entry, m->key) != NULL)
             json_object_set_new(event, m->key, event_value(m, json_member_str(entry, m->key)));
-    return event;
+    pool->has_failed |= event == NULL;
+    return loan_event_decode(event, pool);
 }

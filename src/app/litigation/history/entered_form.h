@@ -73,14 +73,14 @@ enum gz_err entered_read_stored(const struct loan_history *history, const json_t
                                 json_t **out, struct buf *why);
 /* Its `reason` alone, where there is one. */
 enum gz_err entered_read_reason(const json_t *typed, json_t *entry, struct buf *why);
-/* As the list of last days reads it. A new reference. */
-json_t     *entered_event(const json_t *entry);
+/* The event of an entry that entered_read has returned. Its names are copied into the pool. */
+struct loan_event entered_event_of(const json_t *entry, struct pool *pool);
 /* A member as people read and type it. A new reference; NULL: the entry lacks it. */
-json_t     *entered_words(const struct loan_history *history, const json_t *entry,
-                          const struct entered_member *m);
+json_t           *entered_words(const struct loan_history *history, const json_t *entry,
+                                const struct entered_member *m);
 /* All parties, notes or things of the loan, likewise. A new array. */
-json_t     *entered_choices(const struct loan_history *history, enum entered_type type);
+json_t           *entered_choices(const struct loan_history *history, enum entered_type type);
 /* The same in one text, as a list is typed. */
-json_t     *entered_all_words(const struct loan_history *history, enum entered_type type);
+json_t           *entered_all_words(const struct loan_history *history, enum entered_type type);
 /* A party by his name, and where another has the same, by the end of his number too. */
-json_t     *entered_party_words(const struct loan_history *history, const char *key);
+json_t           *entered_party_words(const struct loan_history *history, const char *key);
