@@ -1,5 +1,6 @@
 #include "app/court_status.h"
 
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 
@@ -10,13 +11,14 @@ void court_status_fini(struct court_status *s)
     *s = (struct court_status){0};
 }
 
-static struct court_fee decode_fee(const json_t *fee)
+static struct court_fee decode_fee(json_t *fee)
 {
     return (struct court_fee){.is_charged = fee != NULL,
                               .amount = json_member_money(fee, "amount"),
                               .paid = json_member_money(fee, "paid"),
                               .due_by = json_member_date(fee, "due_by"),
-                              .payment_code = json_member_str(fee, "payment_code")};
+                              .payment_code = json_member_str(fee, "payment_code"),
+                              .stored = fee};
 }
 
 static struct court_supplement decode_supplement(const json_t *asked)
@@ -29,15 +31,21 @@ static struct court_supplement decode_supplement(const json_t *asked)
 
 enum gz_err court_status_decode(json_t *stored, const json_t *roll, struct court_status *out)
 {
-    struct court_status s = {.court = json_member_str(stored, "court"),
+    const json_t       *site = json_object_get(stored, "site");
+    struct court_status s = {.state_name = json_member_str(stored, "state"),
+                             .site = {site != NULL, json_member_flag(site, "unseen")},
+                             .court = json_member_str(stored, "court"),
                              .case_number = json_member_str(stored, "case_number"),
                              .receipt = json_member_str(stored, "receipt"),
                              .accept_by = json_member_date(stored, "accept_by"),
                              .fee = decode_fee(json_object_get(stored, "fee")),
                              .supplement =
                                  decode_supplement(json_object_get(stored, "supplement"))};
-    if (time_decode(json_member_bytes(stored, "received_at"), &s.received_at) != GZ_OK)
-        s.received_at = (struct time){0};
+    const struct bytes  received = json_member_bytes(stored, "received_at");
+    if (time_decode(received, &s.received_at) == GZ_OK)
+        s.received_on = date_in_beijing(s.received_at);
+    else (void)(date_decode(received, &s.received_on) == GZ_OK);
+    if (!date_is_real(s.received_on)) s.received_on = (struct date){0};
     TRY(case_course_decode(stored, roll, &s.course));
     s.stored = json_incref(stored);
     *out = s;
@@ -55,4 +63,32 @@ struct money court_fee_open(const struct court_fee *fee)
 {
     struct money open;
     return money_subtract(fee->amount, fee->paid, &open) == GZ_OK ? open : money_of_fen(0);
+}
+
+struct money court_status_open_fee(const struct court_status *s)
+{
+    return court_status_is_dismissed(s) ? money_of_fen(0) : court_fee_open(&s->fee);
+}
+
+bool court_status_is_dismissed(const struct court_status *s)
+{
+    return docket_last(&s->course.docket, DOCKET_BIT(DISMISSED), 0) != NULL;
+}
+
+bool court_status_is_given_back(const struct court_status *s)
+{
+    return s->course.state != 0 && !court_state_is_pending(s->course.state);
+}
+
+const char *court_status_clerk_words(const struct court_status *s)
+{
+    const struct docket_entry *asked =
+        docket_last(&s->course.docket, DOCKET_BIT(SUPPLEMENT_DUE), 0);
+    return s->supplement.is_asked && asked != NULL ? asked->text : "";
+}
+
+bool court_status_asks_only_seal(const struct court_status *s)
+{
+    return json_array_size(s->supplement.reasons) == 1 &&
+           json_member_is(json_array_get(s->supplement.reasons, 0), "code", "signature_missing");
 }

@@ -2,8 +2,8 @@
  * database. No docket may be refused, the deadline calculator must accept the events that come of
  * it, and every entry that stands must appear on the page. */
 #include "api/litigation/progress/course_steps.h"
+#include "app/court_status.h"
 #include "app/docket.h"
-#include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/hand_in_again.h"
 #include "app/litigation/filing/party_days.h"
@@ -66,9 +66,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     DEFER(json_unref) json_t *status = json_loadb((const char *)data, size, 0, NULL);
     if (!json_is_object(status)) return 0;
-    (void)filing_is_dismissed(status);
+    struct court_status told;
+    require(court_status_decode(status, NULL, &told) == GZ_OK);
+    require(money_fen(court_status_open_fee(&told)) == 0 || !court_status_is_dismissed(&told));
     (void)docket_has_lost(status, status);
-    require(asked_supplement_words(status) != NULL);
+    require(court_status_clerk_words(&told) != NULL);
+    court_status_fini(&told);
 
     require(docket_drop_struck(status) == GZ_OK);
     DEFER(json_unref) json_t                  *held = hold_suit(status);

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "litigation/case_stage.h"
+#include "litigation/case/case_stage.h"
 #include "check.h"
 
 static const struct date today = {2026, 12, 21}; /* a Monday */
@@ -115,8 +115,9 @@ static void nothing_waits(void **state)
 static const char *stage_suit(enum filing_state filing, const char *court, bool owes,
                               bool is_supplement)
 {
-    const struct case_progress p = {filing, is_supplement, bytes_str(court), owes, false};
-    return case_stage_name(case_stage_of(&p));
+    struct filed_facts f = {filing, is_supplement, 0, owes, false};
+    (void)(court_state_of(court, &f.court_state) == GZ_OK);
+    return case_stage_name(case_stage_of(case_progress_of(&f)));
 }
 
 static void the_court_says_how_far_a_case_is(void **state)

@@ -43,32 +43,44 @@ static json_t *status_json(const struct litigation *l, const struct suit *s)
                           PUT("approved_ms", s->approved_ms), PUT("note", s->note));
 }
 
-static enum gz_err open_suit_json(const struct litigation *l, const struct suit *s, json_t **out)
+static enum gz_err find_changes(const struct litigation *l, struct loaded_suit *s,
+                                struct suit_changes *out)
 {
-    DEFER(buf_fini) struct buf text = {0};
-    const enum gz_err          e = suit_text_open(l->bank, l->db, s, &text);
-    if (e == GZ_OK) *out = json_loadb((const char *)text.p, text.n, 0, NULL);
-    if (text.p != NULL) explicit_bzero(text.p, text.n);
-    return e == GZ_OK && *out == NULL ? GZ_CORRUPT : e;
+    return s->row->state == SUIT_DROPPED ? GZ_OK : suit_changes_find(l, s, out);
 }
 
-static enum gz_err set_changes(const struct litigation *l, const struct suit *s, json_t *to)
+static enum gz_err set_changes(const struct suit_changes *c, json_t *to)
 {
-    DEFER(suit_changes_fini) struct suit_changes c = {0};
-    if (s->state == SUIT_DROPPED) return GZ_OK;
-    TRY(suit_changes_find(l, s, &c));
-    if (c.borrower != NULL) json_object_set(to, "borrower", c.borrower);
-    return suit_changes_set(&c, to);
+    if (c->borrower != NULL) json_object_set(to, "borrower", c->borrower);
+    return suit_changes_set(c, to);
 }
 
-enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, json_t **out)
+void case_check_fini(struct case_check *c)
 {
-    DEFER(json_unref) json_t *suit = NULL;
-    TRY(open_suit_json(l, s, &suit));
-    json_t *brief = json_object();
-    if (brief == NULL) return GZ_MEMORY;
-    suit_set_summary(brief, suit);
-    *out = brief;
+    suit_findings_fini(&c->findings);
+    suit_changes_fini(&c->changes);
+}
+
+enum gz_err case_check_read(const struct litigation *l, struct loaded_suit *s,
+                            struct case_check *out)
+{
+    TRY(right_findings_renew(l, s, date_in_beijing(clock_now()), &out->findings));
+    TRY(suit_check_stored(s, &out->findings));
+    return find_changes(l, s, &out->changes);
+}
+
+enum gz_err case_checked_json(const struct litigation *l, struct loaded_suit *s,
+                              const struct case_check *c, json_t **out)
+{
+    DEFER(json_unref) json_t *answer = status_json(l, s->row);
+    json_t                   *suit;
+    TRY(loaded_suit_json(s, &suit));
+    suit_set_summary(answer, suit);
+    json_object_set(answer, "findings", c->findings.list);
+    json_object_set(answer, "suit", suit);
+    TRY(set_changes(&c->changes, answer));
+    if (l->has_court) TRY(platform_capabilities_set_warnings(l->db, answer));
+    *out = json_incref(answer);
     return GZ_OK;
 }
 
@@ -80,39 +92,31 @@ static enum gz_err add_paper(void *ctx, const char *name, struct bytes pdf)
     return json_array_append_new(ctx, paper) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err set_papers(const struct litigation *l, const json_t *suit, json_t *to)
+static enum gz_err set_papers(const struct litigation *l, struct loaded_suit *s, json_t *to)
 {
     DEFER(suit_close) struct opened_suit *opened = NULL;
     json_t                               *papers = json_array();
-    char                                 *text = json_dumps(suit, JSON_COMPACT);
+    struct bytes                          text;
     json_object_set_new(to, "papers", papers);
-    if (text == NULL) return GZ_MEMORY;
-    enum gz_err e = suit_open(bytes_str(text), &opened);
+    TRY(loaded_suit_text(s, &text));
+    enum gz_err e = suit_open(text, &opened);
     if (e == GZ_OK) e = suit_papers_each(opened, l->fonts, add_paper, papers);
-    suit_close(&opened);
-    free(text);
     return e == GZ_MALFORMED ? GZ_OK : e; /* its findings say what it lacks */
 }
 
 enum gz_err case_show_json(const struct litigation *l, struct bytes reference, bool with_papers,
                            json_t **out, struct buf *why)
 {
-    DEFER(suit_fini) struct suit                   s = {0};
-    DEFER(json_unref) json_t                      *suit = NULL;
-    DEFER(suit_findings_fini) struct suit_findings f = {0};
-    const enum gz_err                              e = suit_get(l->db, reference, &s);
+    DEFER(suit_fini) struct suit               s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, &s);
+    DEFER(case_check_fini) struct case_check   check = {0};
+    DEFER(json_unref) json_t                  *answer = NULL;
+    const enum gz_err                          e = suit_get(l->db, reference, &s);
     if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在");
     TRY(e);
-    TRY(open_suit_json(l, &s, &suit));
-    TRY(right_findings_renew(l, &s, date_in_beijing(clock_now()), &f));
-    TRY(suit_check_rules(suit, false, &f));
-    DEFER(json_unref) json_t *answer = status_json(l, &s);
-    suit_set_summary(answer, suit);
-    json_object_set(answer, "findings", f.list);
-    json_object_set(answer, "suit", suit);
-    TRY(set_changes(l, &s, answer));
-    if (l->has_court) TRY(platform_capabilities_set_warnings(l->db, answer));
-    if (with_papers) TRY(set_papers(l, suit, answer));
+    TRY(case_check_read(l, &loaded, &check));
+    TRY(case_checked_json(l, &loaded, &check, &answer));
+    if (with_papers) TRY(set_papers(l, &loaded, answer));
     *out = json_incref(answer);
     return GZ_OK;
 }
@@ -189,12 +193,14 @@ struct listing {
 
 static enum gz_err add_suit(void *ctx, const struct suit *s)
 {
-    struct listing           *x = ctx;
-    DEFER(json_unref) json_t *suit = NULL;
-    json_t                   *row = status_json(x->l, s);
-    enum gz_err               e = open_suit_json(x->l, s, &suit);
+    struct listing                              *x = ctx;
+    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_of(x->l->bank, x->l->db, s);
+    DEFER(suit_changes_fini) struct suit_changes changes = {0};
+    json_t                                      *suit, *row = status_json(x->l, s);
+    enum gz_err                                  e = loaded_suit_json(&loaded, &suit);
     if (e == GZ_OK) suit_set_summary(row, suit);
-    if (e == GZ_OK) e = set_changes(x->l, s, row);
+    if (e == GZ_OK) e = find_changes(x->l, &loaded, &changes);
+    if (e == GZ_OK) e = set_changes(&changes, row);
     json_array_append_new(x->rows, row);
     return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
 }

@@ -1,12 +1,22 @@
 /* Suits as JSON: the answers of case_route.h. New references. */
 #pragma once
+#include "app/litigation/correction/suit_changes.h"
 #include "app/litigation/litigation.h"
-#include "store/litigation/suit.h"
 #include "store/people/account.h"
 
-/* Who is sued, on which contract, for how much: {"contract_no","borrower","total","court"}.
- * GZ_ERASED: the loan was destroyed by order. */
-enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, json_t **out);
+/* What is wrong with a stored suit today. */
+struct case_check {
+    struct suit_findings findings;
+    struct suit_changes  changes; /* since its draft */
+};
+void        case_check_fini(struct case_check *c); /* for DEFER */
+/* GZ_ERASED: the loan was destroyed by order. */
+enum gz_err case_check_read(const struct litigation *l, struct loaded_suit *s,
+                            struct case_check *out);
+/* The answer of case_show_json, without papers, for a caller that has read the suit. */
+enum gz_err case_checked_json(const struct litigation *l, struct loaded_suit *s,
+                              const struct case_check *c, json_t **out);
+
 enum gz_err case_list_json(const struct litigation *l, json_t **out);
 enum gz_err case_show_json(const struct litigation *l, struct bytes reference, bool with_papers,
                            json_t **out, struct buf *why);

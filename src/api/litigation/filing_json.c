@@ -4,6 +4,7 @@
 #include "app/litigation/filing/filing_label.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/site_news.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
@@ -36,11 +37,10 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
     return change_task_set(&change, task);
 }
 
-static enum gz_err add_filing(void *ctx, const struct filing *f)
+static enum gz_err add_filing(const struct filing_listing *x, const struct filing *f)
 {
-    const struct filing_listing *x = ctx;
-    DEFER(json_unref) json_t    *tasks = json_array();
-    const char                  *label;
+    DEFER(json_unref) json_t *tasks = json_array();
+    const char               *label;
     TRY(filing_label(x->db, f, &label));
     TRY(filing_todo_list(x->db, f->id, add_task, tasks));
     json_t *row = JSON_OBJECT_OF(PUT("reference", f->reference), PUT("kind", f->kind),
@@ -53,10 +53,12 @@ static enum gz_err add_filing(void *ctx, const struct filing *f)
 
 static enum gz_err add_filed_suit(void *ctx, const struct suit *s)
 {
-    const struct filing_listing *x = ctx;
-    DEFER(json_unref) json_t    *filings = json_array();
-    struct filing_listing        inner = {x->db, filings};
-    TRY(filing_of_suit(x->db, s->id, add_filing, &inner));
+    const struct filing_listing                 *x = ctx;
+    DEFER(json_unref) json_t                    *filings = json_array();
+    DEFER(suit_filings_fini) struct suit_filings all = {0};
+    const struct filing_listing                  inner = {x->db, filings};
+    TRY(suit_filings_list(x->db, s->id, &all));
+    POOL_EACH(f, all) TRY(add_filing(&inner, &f->row));
     if (json_array_size(filings) == 0) return GZ_OK;
     json_t *row = json_pack("{s:s, s:O}", "reference", s->reference, "filings", filings);
     return json_array_append_new(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
@@ -65,12 +67,12 @@ static enum gz_err add_filed_suit(void *ctx, const struct suit *s)
 /* Court's words on it are all that is known here. */
 static enum gz_err add_found(void *ctx, const struct found_filing *f)
 {
-    DEFER(json_unref) json_t *status = json_of_text(buf_bytes(&f->status));
-    const char               *state = json_string_value(json_object_get(status, "state"));
-    json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:I, s:O}", "reference", f->reference, "task",
+    DEFER(court_status_fini) struct court_status status = {0};
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
+    json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:I, s:O?}", "reference", f->reference, "task",
                             found_state_name(f->state), "words", found_state_label(f->state),
-                            "label", state == NULL ? "" : court_state_label_of(state), "found_ms",
-                            (json_int_t)f->found_ms, "status", status);
+                            "label", court_state_label(status.course.state), "found_ms",
+                            (json_int_t)f->found_ms, "status", status.stored);
     return json_array_append_new(ctx, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -142,10 +144,11 @@ static enum gz_err add_court_paper(void *ctx, const struct court_paper *p)
 /* A court that had lost the filing may have signed another one; the first proves the day. */
 static enum gz_err add_later_receipt(const struct filing *f, json_t *list)
 {
-    DEFER(json_unref) json_t *status = json_of_text(buf_bytes(&f->status));
-    const char               *later = json_string_value(json_object_get(status, "receipt"));
-    if (later == NULL || bytes_eq(bytes_str(later), buf_bytes(&f->receipt))) return GZ_OK;
-    return add_paper(list, f->reference, "receipt-2.txt", bytes_str(later));
+    DEFER(court_status_fini) struct court_status status = {0};
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
+    const struct bytes later = bytes_str(status.receipt);
+    if (later.n == 0 || bytes_eq(later, buf_bytes(&f->receipt))) return GZ_OK;
+    return add_paper(list, f->reference, "receipt-2.txt", later);
 }
 
 static enum gz_err add_papers_of(const struct bank *bank, struct db *db, const char *reference,
@@ -179,6 +182,7 @@ enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *a
 static enum gz_err add_changes(const struct litigation *l, const json_t *filing)
 {
     DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_of(l->bank, l->db, &s);
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     const json_t                                *tasks = json_object_get(filing, "tasks");
     for (size_t i = 0; i < json_array_size(tasks); i++) {
@@ -187,7 +191,7 @@ static enum gz_err add_changes(const struct litigation *l, const json_t *filing)
         if (filing_task_named(bytes_str(name)) != FILING_TASK_CHANGED) continue;
         TRY(suit_get(l->db, bytes_str(json_string_value(json_object_get(filing, "reference"))),
                      &s));
-        const enum gz_err e = changed_filing_changes(l, &s, &c);
+        const enum gz_err e = changed_filing_changes(l, &loaded, &c);
         return e == GZ_OK ? suit_changes_set(&c, task) : e == GZ_ERASED ? GZ_OK : e;
     }
     return GZ_OK;

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "api/page_act.h"
-#include "app/litigation/board/case_row.h"
+#include "app/litigation/board/suit_standing.h"
 #include "app/litigation/filing/seal_sheets.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -124,8 +124,8 @@ static enum gz_err add_paper(const struct seal_row *r, const struct paper_seal *
 
 static bool is_seal_asked(const struct suit_standing *s)
 {
-    const json_t *reasons = case_reasons_of(s->status);
-    for (size_t i = 0; s->stage == CASE_SUPPLEMENT && i < json_array_size(reasons); i++)
+    const json_t *reasons = s->status->supplement.reasons;
+    for (size_t i = 0; s->progress.stage == STAGE_SUPPLEMENT && i < json_array_size(reasons); i++)
         if (strcmp(json_member_str(json_array_get(reasons, i), "code"), "signature_missing") == 0)
             return true;
     return false;
@@ -182,13 +182,14 @@ static json_t *borrower_of(const struct suit_seals *s)
 
 enum gz_err seal_suit_json(const struct seal_view *v, const struct suit *s, json_t **out)
 {
-    DEFER(suit_seals_fini) struct suit_seals       seals = {0};
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    DEFER(json_unref) json_t                      *papers = json_array();
-    const enum gz_err                              e = suit_seals_read(v->l, s, &seals);
+    DEFER(suit_seals_fini) struct suit_seals   seals = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(v->l->bank, v->l->db, s);
+    struct suit_standing                       at;
+    DEFER(json_unref) json_t                  *papers = json_array();
+    const enum gz_err                          e = suit_seals_read(v->l, s, &seals);
     if (e == GZ_MALFORMED) seals.n = seals.open_n = 0;
     else TRY(e);
-    TRY(suit_standing_get(v->l->db, s->id, &at));
+    TRY(suit_standing_read(&loaded, &at));
     struct seal_row r = {.v = v,
                          .seals = &seals,
                          .is_past = s->state == SUIT_APPROVED || s->state == SUIT_DROPPED,
@@ -244,8 +245,9 @@ enum gz_err seal_json_add_files(const struct litigation *l, const struct suit *s
 
 enum gz_err seal_check_in_hand(const struct litigation *l, const struct suit *s, struct buf *why)
 {
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    TRY(suit_standing_get(l->db, s->id, &at));
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, s);
+    struct suit_standing                       at;
+    TRY(suit_standing_read(&loaded, &at));
     if (!at.is_filed || suit_has_papers_in_hand(s, &at)) return GZ_OK;
     return refuse(why, GZ_CONFLICT, "这些文书已提交法院：请在法院要求补正时再盖章");
 }

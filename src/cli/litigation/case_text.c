@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/filing/asked_supplement.h"
+#include "app/court_status.h"
 #include "host/json_value.h"
 
 bool case_is_stopped(const json_t *answer)
@@ -154,8 +154,10 @@ static void print_filing(const json_t *f)
         if (json_object_get(t, "reason") != NULL)
             printf("    按原内容继续的理由，待复核人确认：%s\n", json_member_str(t, "reason"));
     }
-    print_defects(json_object_get(json_object_get(status, "supplement"), "reasons"));
-    const char *words = asked_supplement_words(status);
+    DEFER(court_status_fini) struct court_status told = {0};
+    if (court_status_decode((json_t *)(uintptr_t)status, NULL, &told) != GZ_OK) return;
+    print_defects(told.supplement.reasons);
+    const char *words = court_status_clerk_words(&told);
     if (words[0] != 0) printf("    法院意见：%s\n", words);
 }
 

@@ -110,6 +110,15 @@ enum gz_err filing_set(struct db *db, const struct filing *f)
     return changed == 1 ? GZ_OK : GZ_MISSING;
 }
 
+enum filing_kind filing_kind_of(const struct filing *f)
+{
+    static const char *const names[FILING_OF_OTHER] = {"first_instance", "supplement", "amendment",
+                                                       "withdrawal"};
+    enum filing_kind         kind = FILING_OF_SUIT;
+    while (kind < FILING_OF_OTHER && strcmp(f->kind, names[kind]) != 0) kind++;
+    return kind;
+}
+
 enum gz_err filing_get(struct db *db, struct bytes reference, struct filing *out)
 {
     DB_FIRST_ROW(q, db, "SELECT " COLUMNS " FROM filing WHERE reference = ?", reference);

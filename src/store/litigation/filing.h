@@ -31,10 +31,19 @@ static inline bool filing_is_unsent(const struct filing *f)
 {
     return f->context.state != FILING_FILED && f->context.fence_s == 0 && f->receipt.n == 0;
 }
-/* Is it the suit itself, or a supplement of it? All others ask something about a suit. */
+/* The kinds that the bank's code tells apart. All but the first two ask something about a suit. */
+enum filing_kind {
+    FILING_OF_SUIT,
+    FILING_OF_SUPPLEMENT,
+    FILING_OF_AMENDMENT,
+    FILING_OF_WITHDRAWAL,
+    FILING_OF_OTHER
+};
+enum filing_kind   filing_kind_of(const struct filing *f);
+/* Whether it is the suit itself or a supplement of it. */
 static inline bool filing_has_suit_papers(const struct filing *f)
 {
-    return strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0;
+    return filing_kind_of(f) <= FILING_OF_SUPPLEMENT;
 }
 
 /* In a transaction; id is filled. GZ_CONFLICT: the reference is taken. */
@@ -45,7 +54,7 @@ enum gz_err filing_get(struct db *db, struct bytes reference, struct filing *out
 enum gz_err filing_get_id(struct db *db, int64_t id, struct filing *out);          /* GZ_MISSING */
 
 typedef enum gz_err (*filing_visitor)(void *ctx, const struct filing *f);
-/* Of a suit, oldest first. */
+/* Of a suit, oldest first. Use loaded_suit.h, which calls this. */
 enum gz_err filing_of_suit(struct db *db, int64_t suit_id, filing_visitor visit, void *ctx);
 /* In this state, oldest first. */
 enum gz_err filing_in_state(struct db *db, enum filing_state s, filing_visitor visit, void *ctx);

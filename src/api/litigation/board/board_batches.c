@@ -38,7 +38,7 @@ enum gz_err board_batches_add(struct board_batches *b, const struct kept_suit *s
     const struct kept_case *c = &s->now;
     struct board_batch     *batch = find_batch(b, c->batch);
     if (batch == NULL) return GZ_MEMORY;
-    batch->n[c->stage]++;
+    batch->n[case_stage_of(c->progress)]++;
     if (batch->handed_in_s == 0 || (c->handed_in_s > 0 && c->handed_in_s < batch->handed_in_s))
         batch->handed_in_s = c->handed_in_s;
     if (s->court != NULL && !has_text(batch->courts, s->court))

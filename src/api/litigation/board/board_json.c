@@ -158,12 +158,11 @@ static enum gz_err add_paper(void *ctx, const struct court_paper *p)
                      is_certificate ? "回执的存证证书" : case_label_of(c->d->rules, p->slot));
 }
 
-static enum gz_err add_filing(void *ctx, const struct filing *f)
+static enum gz_err add_filing(struct case_detail *d, const struct filing *f)
 {
-    struct case_detail *d = ctx;
-    struct paper_count  papers = {d, 0};
+    struct paper_count papers = {d, 0};
     d->filing = f->reference;
-    d->kind = strcmp(f->kind, "first_instance") == 0 ? "" : case_label_of(d->rules, f->kind);
+    d->kind = filing_kind_of(f) == FILING_OF_SUIT ? "" : case_label_of(d->rules, f->kind);
     TRY(filing_todo_list(d->l->db, f->id, add_task, d));
     if (f->receipt.n > 0) TRY(put_paper(d, 0, "receipt.txt", "收件回执"));
     return court_paper_list(d->l->db, f->id, add_paper, &papers);
@@ -186,16 +185,17 @@ static void set_hearing(const struct docket_entry *e, json_t *row)
 }
 
 /* held: held_suit.h, or NULL. */
-static json_t *docket_json(const json_t *rules, const json_t *status, const json_t *held)
+static json_t *docket_json(const json_t *rules, const struct court_status *status,
+                           const json_t *held)
 {
-    DEFER(docket_fini) struct docket d = {0};
-    if (docket_decode(status, &d) != GZ_OK) return NULL;
-    json_t *list = json_array();
-    for (size_t i = d.all_n; i-- > 0;) {
-        const struct docket_entry *e = &d.all[i];
-        const json_t              *roll = held_suit_roll(held, docket_stored(status, e));
+    const struct docket *d = &status->course.docket;
+    json_t              *list = json_array();
+    for (size_t i = d->all_n; i-- > 0;) {
+        const struct docket_entry *e = &d->all[i];
+        const json_t              *roll = held_suit_roll(held, docket_stored(status->stored, e));
         const char                *words = docket_entry_words(json_object_get(rules, "labels"), e);
-        json_t *says = docket_entry_details(status, e, json_object_get(roll, "participants"));
+        json_t                    *says =
+            docket_entry_details(status->stored, e, json_object_get(roll, "participants"));
 
         json_t *row = json_pack("{s:o, s:s+, s:o}", "on", json_of_date_or_null(e->at_day), "what",
                                 words, docket_struck_mark(e), "says", says);
@@ -210,8 +210,8 @@ static json_t *docket_json(const json_t *rules, const json_t *status, const json
 
 static bool can_ask(const json_t *rules, const struct suit_standing *s, const char *kind)
 {
-    return court_rules_have_kind(rules, kind) && s->is_filed && s->status != NULL &&
-           !s->is_withdrawing && s->stage < CASE_CONCLUDED && s->stage != CASE_STOPPED;
+    return court_rules_have_kind(rules, kind) && s->is_filed && s->status->stored != NULL &&
+           !s->is_withdrawing && !case_progress_is_over(s->progress);
 }
 
 /* Each act is one that the server would take now from this person. */
@@ -227,7 +227,7 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
     if (may_file && is_lost) json_array_append_new(acts, json_string("resend"));
     if (may_file && can_file && !is_lost)
         json_array_append_new(
-            acts, json_string(s->stage == CASE_SUPPLEMENT && s->is_filed ? "supplement" : "file"));
+            acts, json_string(s->progress.stage == STAGE_SUPPLEMENT ? "supplement" : "file"));
     if (account_may(who, ACT_SUIT_WITHDRAW) && can_ask(rules, s, "withdrawal"))
         json_array_append_new(acts, json_string("withdraw"));
     if (account_may(who, ACT_SUIT_WITHDRAW) && can_ask(rules, s, "amendment") &&
@@ -239,8 +239,8 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
 /* A site takes no request to withdraw, and does not tell of the ruling. */
 static bool is_withdrawn_by_hand(const struct suit_standing *s, const struct account *who)
 {
-    return json_object_get(s->status, "site") != NULL && s->stage < CASE_CONCLUDED &&
-           s->stage != CASE_STOPPED && account_may(who, ACT_TASK_DONE);
+    return s->status->site.is_used && !case_progress_is_over(s->progress) &&
+           account_may(who, ACT_TASK_DONE);
 }
 
 /* Tasks that no button ends, and of which the stage says nothing, go before the stage. */
@@ -250,12 +250,14 @@ static const char *guide_of_stage(const struct suit_standing *s)
                                              FILING_TASK_STUCK, FILING_TASK_UNKNOWN_STATE};
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
         if ((s->told & 1u << tasks[i]) != 0) return filing_task_sentence(tasks[i]);
-    if (s->stage == CASE_UNKNOWN) return "正在向法院查询，不会重复提交。查询结果将在此显示。";
-    if (s->stage == CASE_SENDING) return "正在提交法院，收件后将出具回执。";
-    if (s->stage == CASE_REVIEW && s->told == 0) return "待法院审查决定，暂无需操作。";
-    if (s->stage == CASE_FEE && json_object_get(s->status, "site") != NULL)
+    if (s->progress.delivery == FILING_UNKNOWN)
+        return "正在向法院查询，不会重复提交。查询结果将在此显示。";
+    if (case_progress_is_sending(s->progress)) return "正在提交法院，收件后将出具回执。";
+    if (s->progress.stage == STAGE_RECEIVED && s->told == 0) return "待法院审查决定，暂无需操作。";
+    if (s->progress.stage == STAGE_FEE && s->status->site.is_used)
         return "请凭缴款码在银行柜面或网银缴费。法院网站不通知到账：缴费后请办结该待办。";
-    if (s->stage == CASE_FEE) return "请凭缴款码在银行柜面或网银缴费，到账后法院将通知本系统。";
+    if (s->progress.stage == STAGE_FEE)
+        return "请凭缴款码在银行柜面或网银缴费，到账后法院将通知本系统。";
     return "";
 }
 
@@ -285,7 +287,7 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
 }
 
 static enum gz_err detail_json(const struct litigation *l, const struct account *who,
-                               const struct board_case *c, json_t **out)
+                               struct board_case *c, json_t **out)
 {
     DEFER(json_unref) json_t *rules = NULL, *held = NULL;
     DEFER(json_unref) json_t *defects = json_array();
@@ -293,13 +295,14 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     DEFER(json_unref) json_t *papers = json_array();
     struct case_detail        d = {
                .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
-    const json_t *status = c->standing.status;
-    json_t       *fee = json_object_get(status, "fee");
+    const struct court_status *status = c->standing.status;
+    const struct suit_filings *filings;
     TRY(case_rules_read(l->db, &rules));
-    if (status != NULL) TRY(held_suit_read(l->bank, l->db, c->suit, &held));
+    if (status->stored != NULL) TRY(held_suit_read(l->bank, l->db, c->suit, &held));
     d.rules = rules;
-    add_defects(&d, case_reasons_of(status));
-    TRY(filing_of_suit(l->db, c->suit->id, add_filing, &d));
+    add_defects(&d, status->supplement.reasons);
+    TRY(loaded_suit_filings(&c->loaded, &filings));
+    POOL_EACH(f, *filings) TRY(add_filing(&d, &f->row));
     const struct case_row row = {c->suit->reference, &c->standing, c->brief, c->total,
                                  c->changes.rows != NULL};
     DEFER(json_unref)
@@ -307,8 +310,8 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
         PUT("case", case_row_json(rules, &row)), PUT("defects", json_incref(defects)),
         PUT("tasks", json_incref(tasks)), PUT("papers", json_incref(papers)),
         PUT("docket", docket_json(rules, status, held)), PUT("acts", acts_json(rules, c, who)),
-        PUT("guide", guide_of(c, who)), PUT_OR_NULL("payment", json_incref(fee)),
-        PUT_OR_NULL("case_number", json_member_shared(status, "case_number")));
+        PUT("guide", guide_of(c, who)), PUT_OR_NULL("payment", json_incref(status->fee.stored)),
+        PUT("case_number", json_of_bytes_or_null(bytes_str(status->case_number))));
     if (detail == NULL) return GZ_MEMORY;
     if (is_withdrawn_by_hand(&c->standing, who))
         json_object_set_new(detail, "can_enter_withdrawal", json_true());
@@ -364,19 +367,21 @@ enum gz_err board_paper(const struct board_view *v, struct bytes filing, uint64_
 enum gz_err board_withdrawal(const struct board_view *v, struct bytes reference,
                              struct bytes reason, struct buf *content, struct buf *why)
 {
-    DEFER(suit_fini) struct suit                   s = {0};
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    DEFER(wiped_buf_fini) struct buf               text = {0};
-    DEFER(suit_close) struct opened_suit          *opened = NULL;
+    DEFER(suit_fini) struct suit               s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(v->l->bank, v->l->db, &s);
+    const struct suit_filings                 *filings;
+    struct bytes                               text;
+    DEFER(suit_close) struct opened_suit      *opened = NULL;
     TRY(board_admit(v, reference, why));
     if (!fact_has_word(BYTES_LIT("paid settled other"), reason))
         return refuse(why, GZ_MALFORMED, "未选择撤诉理由：请选择后再打印");
     TRY(suit_get(v->l->db, reference, &s));
-    TRY(suit_standing_get(v->l->db, s.id, &at));
-    TRY(suit_text_open(v->l->bank, v->l->db, &s, &text));
-    TRY(suit_open(buf_bytes(&text), &opened));
+    TRY(loaded_suit_filings(&loaded, &filings));
+    TRY(loaded_suit_text(&loaded, &text));
+    TRY(suit_open(text, &opened));
     const struct motion_facts w = {.reason = reason,
-                                   .case_number = json_member_bytes(at.status, "case_number"),
+                                   .case_number =
+                                       bytes_str(filings->first_instance->status.case_number),
                                    .asked_on = date_in_beijing(clock_now())};
     const enum gz_err         e = suit_withdrawal_pdf(opened, &w, v->l->fonts, content);
     if (e == GZ_MALFORMED)

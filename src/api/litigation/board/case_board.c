@@ -2,9 +2,7 @@
 
 #include <string.h>
 
-#include "api/litigation/case_json.h"
 #include "app/litigation/suit/amended_claim.h"
-#include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/suit_demands.h"
@@ -14,7 +12,7 @@
 
 void board_case_fini(struct board_case *c)
 {
-    suit_standing_fini(&c->standing);
+    loaded_suit_fini(&c->loaded);
     json_decref(c->brief);
     suit_changes_fini(&c->changes);
 }
@@ -44,58 +42,62 @@ enum gz_err board_admit_filing(const struct board_view *v, struct bytes filing, 
 enum gz_err board_case_read(const struct board_view *v, struct board_case *c)
 {
     TRY(loan_admit(v->l->bank, v->l->db, v->permit, c->suit->matter_id));
-    TRY(suit_standing_get(v->l->db, c->suit->id, &c->standing));
-    TRY(case_brief_json(v->l, c->suit, &c->brief));
-    TRY(amended_claim_set(v->l, c->suit, c->brief));
+    json_t *suit;
+    c->loaded = loaded_suit_of(v->l->bank, v->l->db, c->suit);
+    TRY(suit_standing_read(&c->loaded, &c->standing));
+    TRY(loaded_suit_json(&c->loaded, &suit));
+    c->brief = json_object();
+    if (c->brief == NULL) return GZ_MEMORY;
+    suit_set_summary(c->brief, suit);
+    TRY(amended_claim_set(&c->loaded, c->brief));
     (void)(money_decode(json_member_bytes(c->brief, "total"), &c->total) == GZ_OK);
     if (suit_has_papers_in_hand(c->suit, &c->standing))
-        TRY(suit_changes_find(v->l, c->suit, &c->changes));
+        TRY(suit_changes_find(v->l, &c->loaded, &c->changes));
     suit_board_set_known(v->board, c->suit->id, c->brief);
     suit_standing_take_ruling(&c->standing, c->brief);
     return GZ_OK;
 }
 
 /* What a task is about stays on view while newer papers are drafted. */
-static enum gz_err set_changes(const struct litigation *l, const struct board_case *c, json_t *to)
+static enum gz_err set_changes(const struct litigation *l, struct board_case *c, json_t *to)
 {
     DEFER(suit_changes_fini) struct suit_changes told = {0};
     if (c->changes.rows != NULL) return suit_changes_set(&c->changes, to);
-    TRY(changed_filing_changes(l, c->suit, &told));
+    TRY(changed_filing_changes(l, &c->loaded, &told));
     return suit_changes_set(&told, to);
 }
 
 /* What staff have answered, in the order of the court's reasons; null where nobody has. */
-static enum gz_err set_replies(const struct litigation *l, const struct suit *s, json_t *to)
+static enum gz_err set_replies(const struct litigation *l, struct loaded_suit *s, json_t *to)
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
-    json_t                                      *list = json_array(), *asked;
-    size_t                                       i;
+    json_t                                      *list = json_array();
     json_object_set_new(to, "replies", list);
-    TRY(suit_demands_read(l, s->matter_id, s, &d));
-    json_array_foreach(d.asked, i, asked) {
-        const json_t *answer = json_object_get(asked, "answer");
-        if (strcmp(json_member_str(asked, "from"), "court") != 0) continue;
-        json_array_append_new(list, answer == NULL ? json_null() : demand_answer_for_court(answer));
+    TRY(suit_demands_read(l, s->row->matter_id, s, &d));
+    POOL_EACH(asked, d.asked) {
+        if (asked->from != DEMAND_FROM_COURT) continue;
+        json_array_append_new(list, asked->answer.is_given ? demand_answer_for_court(&asked->answer)
+                                                           : json_null());
     }
     return GZ_OK;
 }
 
 /* The clerk's own words, and what new papers would bring to each request. */
-static enum gz_err set_asked(const struct litigation *l, const struct board_case *c, json_t *to)
+static enum gz_err set_asked(const struct litigation *l, struct board_case *c, json_t *to)
 {
     const struct suit_standing *s = &c->standing;
-    const char                 *words = asked_supplement_words(s->status);
+    const char                 *words = court_status_clerk_words(s->status);
     json_t                     *answers = NULL;
-    if (s->stage != CASE_SUPPLEMENT || !s->is_filed) return GZ_OK;
+    if (s->progress.stage != STAGE_SUPPLEMENT) return GZ_OK;
     if (words[0] != 0) json_object_set_new(to, "clerk_says", json_string(words));
-    TRY(set_replies(l, c->suit, to));
+    TRY(set_replies(l, &c->loaded, to));
     if ((hash_eq(c->suit->content, s->papers) && !s->has_new_seal) || c->changes.rows != NULL)
         return GZ_OK;
     TRY(suit_supplement_answers(l, bytes_str(c->suit->reference), &answers));
     return answers == NULL || json_object_set_new(to, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err board_case_set_news(const struct litigation *l, const struct board_case *c, json_t *to)
+enum gz_err board_case_set_news(const struct litigation *l, struct board_case *c, json_t *to)
 {
     TRY(set_changes(l, c, to));
     return set_asked(l, c, to);

@@ -18,9 +18,10 @@ enum gz_err board_admit(const struct board_view *v, struct bytes reference, stru
 enum gz_err board_admit_filing(const struct board_view *v, struct bytes filing, struct buf *why);
 
 struct board_case {
-    const struct suit   *suit; /* without what is sealed */
+    const struct suit   *suit;
+    struct loaded_suit   loaded;
     struct suit_standing standing;
-    json_t              *brief; /* case_brief_json */
+    json_t              *brief; /* see suit_set_summary */
     struct money         total;
     struct suit_changes  changes; /* of one whose papers may still be approved or handed in */
 };
@@ -30,4 +31,4 @@ void        board_case_fini(struct board_case *c); /* for DEFER */
 enum gz_err board_case_read(const struct board_view *v, struct board_case *c);
 /* What only the page of one case has time for, each where there is some: "changes" and
  * "is_settled" (suit_changes.h); of a request to supplement "clerk_says" and "answers". */
-enum gz_err board_case_set_news(const struct litigation *l, const struct board_case *c, json_t *to);
+enum gz_err board_case_set_news(const struct litigation *l, struct board_case *c, json_t *to);

@@ -80,16 +80,18 @@ static enum gz_err add_shown_paper(void *list, const char *name, const struct pa
 }
 
 /* With what people had mended when it was drafted. */
-static enum gz_err set_shown_papers(const struct litigation *l, const struct suit *s, json_t *to)
+static enum gz_err set_shown_papers(struct loaded_suit *s, json_t *to)
 {
-    DEFER(wiped_buf_fini) struct buf      text = {0};
-    DEFER(suit_close) struct opened_suit *opened = NULL;
-    DEFER(json_unref) json_t             *list = json_array(), *mended = NULL;
-    TRY(suit_text_open(l->bank, l->db, s, &text));
-    TRY(suit_open(buf_bytes(&text), &opened));
+    DEFER(suit_close) struct opened_suit          *opened = NULL;
+    DEFER(suit_mendings_fini) struct suit_mendings mended = {0};
+    DEFER(json_unref) json_t                      *list = json_array();
+    struct bytes                                   text;
+    TRY(loaded_suit_text(s, &text));
+    TRY(suit_open(text, &opened));
     TRY(suit_rows_each(opened, add_shown_paper, list));
-    TRY(suit_differences_open(l->bank, l->db, s, &mended));
-    if (json_object_set(to, "differences", mended) != 0) return GZ_MEMORY;
+    TRY(loaded_suit_mendings(s, &mended));
+    json_t *rows = mended.rows == NULL ? json_array() : json_incref(mended.rows);
+    if (json_object_set_new(to, "differences", rows) != 0) return GZ_MEMORY;
     return json_object_set(to, "papers", list) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -97,12 +99,13 @@ static enum gz_err set_shown_papers(const struct litigation *l, const struct sui
  * draft is shown as a first one. */
 static enum gz_err set_former(const struct litigation *l, const struct suit *s, json_t *to)
 {
-    DEFER(suit_fini) struct suit former = {0};
-    enum gz_err                  e = suit_get_former(l->db, s, &former);
+    DEFER(suit_fini) struct suit               former = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, &former);
+    enum gz_err                                e = suit_get_former(l->db, s, &former);
     DEFER(json_unref)
     json_t *shown = json_pack("{s:I, s:b}", "version", (json_int_t)former.version, "was_returned",
                               former.state == SUIT_RETURNED);
-    if (e == GZ_OK) e = set_shown_papers(l, &former, shown);
+    if (e == GZ_OK) e = set_shown_papers(&loaded, shown);
     if (e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);
     return json_object_set(to, "former", shown) == 0 ? GZ_OK : GZ_MEMORY;
@@ -124,7 +127,7 @@ static enum gz_err get_review(void *ctx, struct page_call *call, json_t **answer
     TRY(suit_view_json(l, &call->who, &v, &page));
     DEFER(json_unref) json_t *shown = json_pack("{s:o}", "page", page);
     TRY(suit_now_set(l, call, &v, page));
-    TRY(set_shown_papers(l, &v.s, shown));
+    TRY(set_shown_papers(&v.loaded, shown));
     TRY(set_former(l, &v.s, shown));
     *answer = json_incref(shown);
     return GZ_OK;

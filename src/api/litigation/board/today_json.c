@@ -17,7 +17,7 @@ struct today {
     int64_t              since_s; /* yesterday 0:00 in Beijing */
     struct day_list      tasks;
     struct board_batches batches;
-    size_t               stages[CASE_STAGES_N];
+    size_t               sending, unknown; /* suits whose papers have not arrived for certain */
     size_t               news[CASE_NEWS_N], approved, handed_in;
 };
 static void today_fini(struct today *t)
@@ -34,7 +34,8 @@ static enum gz_err add_case(void *ctx, const struct kept_suit *s)
     t->approved += s->head.approved_ms / 1000 >= t->since_s;
     if (!c->is_counted) return GZ_OK;
     if (!c->day.is_filed) return GZ_OK;
-    t->stages[c->stage]++;
+    t->sending += case_progress_is_sending(c->progress);
+    t->unknown += c->progress.delivery == FILING_UNKNOWN;
     t->handed_in += c->handed_in_s >= t->since_s;
     for (size_t i = 0; i < CASE_NEWS_N; i++) t->news[i] += c->news_s[i] >= t->since_s;
     return board_batches_add(&t->batches, s);
@@ -129,7 +130,7 @@ static void add_job(json_t *jobs, const char *name, json_t *says, uint64_t done,
 
 static json_t *jobs_json(const struct today *t)
 {
-    const size_t sending = t->stages[CASE_SENDING], unknown = t->stages[CASE_UNKNOWN];
+    const size_t sending = t->sending, unknown = t->unknown;
     json_t      *jobs = json_array();
     if (sending > 0)
         add_job(jobs, "向法院提交", json_sprintf("%zu 件提交中，法院收件后将出具回执", sending), 0,

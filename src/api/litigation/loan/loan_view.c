@@ -55,12 +55,13 @@ static void set_debt_and_stage(const struct litigation *l, const struct loan_fac
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     DEFER(suit_fini) struct suit                  s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit    loaded = loaded_suit_of(l->bank, l->db, &s);
     if (loan_history_count(l, f, today, &history) != GZ_OK) return;
     json_t *owed = debt_full_json(history, NULL, today);
     if (json_member_flag(owed, "is_sold")) set_sale(f, history, owed);
     json_object_set_new(row, "owed", owed);
     if (suit_of_matter(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING)
-        (void)(suit_stage_set(l->db, &s, history, today, row) == GZ_OK);
+        (void)(suit_stage_set(&loaded, history, today, row) == GZ_OK);
 }
 
 json_t *loan_row_json(const struct litigation *l, const struct loan_facts *f, bool is_whole,

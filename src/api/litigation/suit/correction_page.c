@@ -357,7 +357,7 @@ enum gz_err correction_page_json(const struct litigation *l, const struct page_c
                                  const struct suit_view *v, json_t **out)
 {
     DEFER(json_unref)
-    json_t *drafted = v->s.id == 0 ? NULL : suit_evidence_all(json_object_get(v->row, "suit"));
+    json_t *drafted = v->s.id == 0 ? NULL : suit_evidence_all(v->suit);
     DEFER(correction_page_fini)
     struct correction_page p = {.may_correct = account_may(&call->who, ACT_SUIT_MEND),
                                 .drafted = drafted};

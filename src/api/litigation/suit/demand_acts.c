@@ -361,24 +361,22 @@ json_t *demand_changes_meant(const char *words, json_t *unnamed, json_t *all)
     return json_incref(json_array_size(any) > 0 ? any : all);
 }
 
-static void offer_by_words(const struct demand_place *p, const json_t *asked, json_t *acts)
+static void offer_by_words(const struct demand_place *p, const struct demand *asked, json_t *acts)
 {
-    const bool is_courts = strcmp(json_member_str(asked, "from"), "court") == 0;
+    const bool is_courts = asked->from == DEMAND_FROM_COURT;
     for (size_t i = 0; i < COUNT_OF(ways_of_words); i++) {
-        const bool is_said = speaks_of(json_member_str(asked, "words"), i) ||
-                             speaks_of(json_member_str(asked, "says"), i);
+        const bool is_said = speaks_of(asked->words, i) || speaks_of(asked->says, i);
         if (is_said && (is_courts || done_way_named(bytes_str(ways_of_words[i].ways)) == NULL))
             (void)demand_acts_add(p, ways_of_words[i].ways, acts);
     }
     if (json_array_size(acts) == 0) (void)demand_acts_add(p, "evidence view:parties", acts);
 }
 
-void demand_acts_of_asked(const struct demand_place *p, const json_t *asked, json_t *acts)
+void demand_acts_of_asked(const struct demand_place *p, const struct demand *asked, json_t *acts)
 {
     const char *ways = NULL;
     for (size_t i = 0; i < COUNT_OF(ways_of_reasons); i++)
-        if (strcmp(json_member_str(asked, "code"), ways_of_reasons[i][0]) == 0)
-            ways = ways_of_reasons[i][1];
+        if (strcmp(asked->code, ways_of_reasons[i][0]) == 0) ways = ways_of_reasons[i][1];
     if (ways != NULL) (void)demand_acts_add(p, ways, acts);
     else offer_by_words(p, asked, acts);
     add_act(acts, &(struct page_act){.key = "mended",

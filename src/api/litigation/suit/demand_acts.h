@@ -18,6 +18,7 @@
  *   draft, wait     a new draft ends it; it ends by itself */
 #pragma once
 #include "app/litigation/correction/next_draft.h"
+#include "app/litigation/filing/suit_demands.h"
 
 struct demand_place {
     const struct next_draft *mended; /* NULL: the loan cannot be composed */
@@ -29,8 +30,8 @@ struct demand_place {
 };
 /* Each appends to acts. False: one of the words is no way. */
 bool demand_acts_add(const struct demand_place *p, const char *ways, json_t *acts);
-/* asked: a row of suit_demands.h. They end with 已经改好了. */
-void demand_acts_of_asked(const struct demand_place *p, const json_t *asked, json_t *acts);
+/* The acts end with 确认已修改. */
+void demand_acts_of_asked(const struct demand_place *p, const struct demand *asked, json_t *acts);
 /* 不改，说明理由. reader: who will read it. known: what was said before, or NULL. */
 void demand_acts_explain(const char *key, const char *reader, const char *known, json_t *acts);
 /* 放弃起诉. */

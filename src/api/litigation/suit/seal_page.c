@@ -116,7 +116,7 @@ static enum gz_err answer_seals(const struct seal_call *c, json_t *rows, int64_t
 /* ctx: a buffer of the suits' ids. */
 static enum gz_err note_waiting(void *ctx, const struct kept_suit *s)
 {
-    const bool is_wanted = s->now.stage == CASE_SUPPLEMENT || s->now.stage == CASE_UNSENT;
+    const bool is_wanted = case_progress_wants_papers(s->now.progress);
     if (s->head.state != SUIT_APPROVED || !s->now.is_counted || s->is_changed) return GZ_OK;
     if (s->now.day.is_filed && !is_wanted) return GZ_OK;
     return buf_add(ctx, (struct bytes){(const uint8_t *)&s->head.id, sizeof s->head.id});

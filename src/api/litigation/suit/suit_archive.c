@@ -227,9 +227,8 @@ static enum gz_err archive_court_paper(void *ctx, const struct court_paper *p)
     return archive_file(a, e, &content);
 }
 
-static enum gz_err archive_filing(void *ctx, const struct filing *f)
+static enum gz_err archive_filing(struct suit_archive *a, const struct filing *f)
 {
-    struct suit_archive             *a = ctx;
     DEFER(wiped_buf_fini) struct buf text = {0}, receipt = {0};
     const struct archive_entry       e = {
               .folder = "法院文书", .name = BYTES_LIT("收件回执.txt"), .note = f->reference};
@@ -261,11 +260,12 @@ static enum gz_err pack_archive(const struct suit_archive *a, struct buf *out)
     return e;
 }
 
-enum gz_err suit_archive_write(const struct litigation *l, const struct suit_view *v,
-                               struct bytes stamp, struct buf *out)
+enum gz_err suit_archive_write(const struct litigation *l, struct suit_view *v, struct bytes stamp,
+                               struct buf *out)
 {
     DEFER(suit_archive_fini) struct suit_archive a = {.l = l, .view = v};
     DEFER(buf_fini) struct buf                   title = {0};
+    const struct suit_filings                   *filings;
     TRY(buf_add_all(&title, "案件材料目录（", v->s.reference, "）"));
     const struct spreadsheet_head head = {.title = buf_bytes(&title),
                                           .stamp = stamp,
@@ -278,7 +278,8 @@ enum gz_err suit_archive_write(const struct litigation *l, const struct suit_vie
     TRY(spreadsheet_begin(&head, &a.index));
     TRY(archive_draft(&a));
     TRY(motions_of_suit(l, &v->s, archive_motion, &a));
-    TRY(filing_of_suit(l->db, v->s.id, archive_filing, &a));
+    TRY(loaded_suit_filings(&v->loaded, &filings));
+    POOL_EACH(f, *filings) TRY(archive_filing(&a, &f->row));
     TRY(archive_entered_papers(&a));
     return pack_archive(&a, out);
 }

@@ -4,5 +4,5 @@
 #include "api/litigation/suit/suit_view.h"
 
 /* Appends the ZIP. GZ_LIMIT: the files exceed PRINT_SIZE_MAX. */
-enum gz_err suit_archive_write(const struct litigation *l, const struct suit_view *v,
-                               struct bytes stamp, struct buf *out);
+enum gz_err suit_archive_write(const struct litigation *l, struct suit_view *v, struct bytes stamp,
+                               struct buf *out);

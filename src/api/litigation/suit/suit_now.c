@@ -5,11 +5,9 @@
 
 #include "api/litigation/suit/demand_acts.h"
 #include "api/page_act.h"
-#include "app/litigation/board/suit_standing.h"
 #include "app/litigation/correction/suit_changes.h"
 #include "app/litigation/draft/check_suit.h"
 #include "app/litigation/draft/contract_signature.h"
-#include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/suit_demands.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/notice/delivered_call.h"
@@ -17,7 +15,6 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_of.h"
-#include "host/json_path.h"
 #include "host/json_ref.h"
 
 enum { REASON_MAX = 1500 }; /* bytes; of one about a finding DECISION_MAX */
@@ -25,25 +22,25 @@ enum { REASON_MAX = 1500 }; /* bytes; of one about a finding DECISION_MAX */
 struct now {
     const struct litigation *l;
     const struct page_call  *call;
-    const struct suit_view  *v;
-    struct suit_standing     at;
-    struct suit_demands      demands;
-    struct screened_loan     today;     /* what a new draft would meet; empty where none is made */
-    json_t                  *decisions; /* reasons of the draft in hand that hold of it too */
-    json_t                  *changes;   /* since the draft, that no answer has */
-    bool                     is_at_court; /* it has the suit, and waits for nothing from the bank */
-    bool                     is_waiting;  /* for better papers, and nobody has approved any yet */
-    bool                     is_outdated, is_settled;
-    bool                     wants_draft; /* that is the next step */
-    struct next_draft        mended;
-    bool                     has_mended;
-    json_t                  *list;   /* of demands, as the page gets them */
-    size_t                   open_n; /* of those, that hold up a draft */
+    struct suit_view        *v;
+
+    struct suit_demands  demands;
+    struct screened_loan today;       /* what a new draft would meet; empty where none is made */
+    json_t              *decisions;   /* reasons of the draft in hand that hold of it too */
+    json_t              *changes;     /* since the draft, that no answer has */
+    bool                 is_at_court; /* it has the suit, and waits for nothing from the bank */
+    bool                 is_waiting;  /* for better papers, and nobody has approved any yet */
+    bool                 is_outdated, is_settled;
+    bool                 wants_draft; /* that is the next step */
+    struct next_draft    mended;
+    bool                 has_mended;
+    json_t              *list;   /* of demands, as the page gets them */
+    size_t               open_n; /* of those, that hold up a draft */
 };
 
 static void now_fini(struct now *n)
 {
-    suit_standing_fini(&n->at);
+
     suit_demands_fini(&n->demands);
     screened_loan_fini(&n->today);
     next_draft_fini(&n->mended);
@@ -54,7 +51,7 @@ static void now_fini(struct now *n)
 
 static const json_t *own_findings(const struct now *n)
 {
-    return json_object_get(n->v->row, "findings");
+    return n->v->check.findings.list;
 }
 
 static size_t count_stops(const json_t *findings)
@@ -79,7 +76,7 @@ static void keep_decisions(struct now *n)
         json_t *reason = json_object_get(row, "decision");
         /* What is answered on the page is the later word, and a draft takes it in by itself. */
         if (reason == NULL ||
-            finding_demand_answer(&n->demands, n->today.findings.list, row) != NULL)
+            finding_demand_answer(&n->demands, n->today.findings.list, row).is_given)
             continue;
         DEFER(json_unref) json_t *then = finding_demand_words(own_findings(n), row);
         DEFER(json_unref) json_t *today = finding_demand_words(n->today.findings.list, row);
@@ -109,25 +106,25 @@ static enum gz_err screen_today(struct now *n)
 /* A court that misses nothing but the seal is answered by it. */
 static void answer_by_seal(struct now *n)
 {
-    json_t *asked = json_array_get(n->demands.asked, 0);
-    if (n->at.has_new_seal && asked_supplement_is_of_seal(n->at.status) &&
-        json_object_get(asked, "answer") == NULL)
-        json_object_set_new(asked, "answer", json_pack("{s:s}", "did", "已盖章。"));
+    if (n->demands.asked.n == 0 || n->demands.asked.all[0].answer.is_given) return;
+    if (n->v->at.has_new_seal && court_status_asks_only_seal(n->v->at.status))
+        n->demands.asked.all[0].answer =
+            (struct demand_answer){.is_given = true, .did = "已盖章。"};
 }
 
 static enum gz_err now_read(struct now *n)
 {
     const struct suit *s = &n->v->s;
-    if (s->id != 0) TRY(suit_standing_get(n->l->db, s->id, &n->at));
-    TRY(suit_demands_read(n->l, n->v->facts.matter_id, s, &n->demands));
-    const bool wants_papers = suit_wants_new_papers(&n->at);
-    const bool is_over = n->at.stage >= CASE_CONCLUDED || n->at.stage == CASE_STOPPED;
-    n->is_at_court = n->at.is_filed && !wants_papers && s->state != SUIT_DROPPED;
-    n->is_waiting = wants_papers && !suit_has_answering_papers(s, &n->at);
-    n->is_outdated = json_object_get(n->v->row, "changes") != NULL && !(n->at.is_filed && is_over);
-    n->is_settled = n->is_outdated && json_member_flag(n->v->row, "is_settled");
+
+    TRY(suit_demands_read(n->l, n->v->facts.matter_id, &n->v->loaded, &n->demands));
+    const bool wants_papers = suit_wants_new_papers(&n->v->at);
+
+    n->is_at_court = n->v->at.is_filed && !wants_papers && s->state != SUIT_DROPPED;
+    n->is_waiting = wants_papers && !suit_has_answering_papers(s, &n->v->at);
+    n->is_outdated = n->v->check.changes.rows != NULL && !case_progress_is_over(n->v->at.progress);
+    n->is_settled = n->is_outdated && n->v->check.changes.is_settled;
     n->decisions = json_object();
-    if (!is_in_hand(n)) json_array_clear(n->demands.asked);
+    if (!is_in_hand(n)) n->demands.asked.n = 0;
     if (!n->is_waiting) answer_by_seal(n);
     n->wants_draft = is_in_hand(n) && !n->is_settled &&
                      (s->id == 0 || s->state == SUIT_RETURNED || n->is_outdated ||
@@ -135,7 +132,7 @@ static enum gz_err now_read(struct now *n)
                       count_stops(own_findings(n)) > 0 || suit_demands_are_ahead(&n->demands, s));
     if (n->wants_draft || (is_in_hand(n) && account_may(&n->call->who, ACT_SUIT_DRAFT)))
         TRY(screen_today(n));
-    n->changes = suit_demands_unnamed(&n->demands, s, json_object_get(n->v->row, "changes"));
+    n->changes = suit_demands_unnamed(&n->demands, s, n->v->check.changes.rows);
     return GZ_OK;
 }
 
@@ -155,14 +152,13 @@ static struct demand_place place_of(const struct now *n, const json_t *suit, con
                                  .key = key};
 }
 
-static json_t *answer_json(const json_t *answer)
+static json_t *answer_json(const struct demand_answer *answer)
 {
     char              at[TIME_TEXT_SIZE];
-    const struct time then = {.s = json_member_int(answer, "at_ms") / 1000};
-    if (answer == NULL) return NULL;
-    return json_pack("{s:O*, s:O*, s:O*, s:O*, s:s*}", "why", json_object_get(answer, "why"), "did",
-                     json_object_get(answer, "did"), "changes", json_object_get(answer, "changes"),
-                     "by", json_object_get(answer, "by"), "at",
+    const struct time then = {.s = answer->at_ms / 1000};
+    if (!answer->is_given) return NULL;
+    return json_pack("{s:s*, s:s*, s:O*, s:s*, s:s*}", "why", answer->why, "did", answer->did,
+                     "changes", answer->changes, "by", answer->by, "at",
                      then.s == 0 ? NULL : time_encode(then, BEIJING_MINUTES, at));
 }
 
@@ -181,28 +177,25 @@ static void add_undo(const char *key, json_t *acts)
     json_array_append_new(acts, page_act_json(&a));
 }
 
-static void add_asked(struct now *n, const json_t *asked)
+static void add_asked(struct now *n, const struct demand *asked)
 {
-    const char               *key = json_member_str(asked, "key");
-    const char               *from = json_member_str(asked, "from");
-    const json_t             *answer = json_object_get(asked, "answer");
-    const struct demand_place p = place_of(n, n->today.suit, key);
-    const char               *why = json_string_value(json_object_get(answer, "why"));
-    json_t                   *acts = json_array();
+    const struct demand_answer *answer = &asked->answer;
+    const struct demand_place   p = place_of(n, n->today.suit, asked->key);
+    const char                 *asker = asked->from == DEMAND_FROM_COURT ? "法院" : "复核人";
+    json_t                     *acts = json_array();
     /* The lines of a return are closed once the draft that answers them is made. */
-    const bool is_closed = strcmp(from, "reviewer") == 0 && n->v->s.state != SUIT_RETURNED;
-    if (answer == NULL) demand_acts_of_asked(&p, asked, acts);
-    if (answer == NULL || (why != NULL && !is_closed))
-        demand_acts_explain(key, strcmp(from, "court") == 0 ? "法院" : "复核人", why, acts);
-    if (json_object_get(answer, "by") != NULL && !is_closed) add_undo(key, acts);
-    n->open_n += answer == NULL;
-    json_array_append_new(n->list,
-                          JSON_OBJECT_OF(PUT("key", key), PUT("from", from),
-                                         PUT("code", json_member_shared(asked, "code")),
-                                         PUT("words", json_member_shared(asked, "words")),
-                                         PUT("says", json_member_shared(asked, "says")),
-                                         PUT("grade", "stop"), PUT("acts", acts_for_him(n, acts)),
-                                         PUT_IF_ANY("answer", answer_json(answer))));
+    const bool is_closed = asked->from == DEMAND_FROM_REVIEWER && n->v->s.state != SUIT_RETURNED;
+    if (!answer->is_given) demand_acts_of_asked(&p, asked, acts);
+    if (!answer->is_given || (answer->why != NULL && !is_closed))
+        demand_acts_explain(asked->key, asker, answer->why, acts);
+    if (answer->by != NULL && !is_closed) add_undo(asked->key, acts);
+    n->open_n += !answer->is_given;
+    json_array_append_new(
+        n->list, JSON_OBJECT_OF(
+                     PUT("key", asked->key), PUT("from", demand_source_name(asked->from)),
+                     PUT("code", asked->code), PUT("words", asked->words), PUT("says", asked->says),
+                     PUT("grade", "stop"), PUT("acts", acts_for_him(n, acts)),
+                     PUT_IF_ANY("answer", answer_json(answer))));
 }
 
 /* "请补填：被告类型" says nothing of whom. */
@@ -276,6 +269,17 @@ static struct delivered_call call_behind_finding(const struct now *n, const json
     return call;
 }
 
+/* The answer that gave a finding's decision, which may be NULL. Only its reason is known if the
+ * decision came with a draft. */
+static struct demand_answer answer_behind(const struct now *n, const json_t *findings,
+                                          const json_t *finding, const char *decision)
+{
+    if (decision == NULL) return (struct demand_answer){0};
+    const struct demand_answer given = finding_demand_answer(&n->demands, findings, finding);
+    if (given.why != NULL && strcmp(given.why, decision) == 0) return given;
+    return (struct demand_answer){.is_given = true, .why = decision};
+}
+
 /* Of the draft in hand, or of today's screening. Only the latter's hold up a new draft: whether new
  * evidence does shows when it is linked. */
 static void add_finding(struct now *n, const json_t *suit, const json_t *findings, size_t at)
@@ -287,17 +291,16 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
     const bool    has_reason = decision != NULL || json_member_flag(f, "can_decide");
     if (has_reason && !is_first_of_its_code(findings, at)) return;
     DEFER(json_unref) json_t *key = has_reason ? finding_demand_key(f) : key_of_row(f, is_todays);
-    DEFER(json_unref) json_t *bare = decision == NULL ? NULL : json_pack("{s:O}", "why", decision);
-    const json_t             *given = finding_demand_answer(&n->demands, findings, f);
-    struct demand_place       p = place_of(n, suit, json_string_value(key));
-    json_t                   *acts = json_array();
+
+    struct demand_place p = place_of(n, suit, json_string_value(key));
+    json_t             *acts = json_array();
     p.finding = f;
     const struct delivered_call call = call_behind_finding(n, f);
     if (decision == NULL && !call.is_waiting)
         (void)demand_acts_add(&p, finding_row(finding_of(f))->ways, acts);
     if (has_reason && is_todays)
         demand_acts_explain(p.key, "复核人", json_string_value(decision), acts);
-    if (!json_equal(json_object_get(given, "why"), decision)) given = bare;
+    const struct demand_answer given = answer_behind(n, findings, f, json_string_value(decision));
     n->open_n += is_stop && is_todays;
     json_array_append_new(
         n->list, JSON_OBJECT_OF(PUT("key", json_incref(key)), PUT("from", "screening"),
@@ -307,7 +310,7 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
                                 PUT("says", call.says != NULL ? call.says : says_of_finding(f)),
                                 PUT("grade", is_stop || decision != NULL ? "stop" : "notice"),
                                 PUT("acts", acts_for_him(n, acts)),
-                                PUT_IF_ANY("answer", answer_json(given))));
+                                PUT_IF_ANY("answer", answer_json(&given))));
 }
 
 static bool is_of_evidence(const json_t *finding)
@@ -329,17 +332,16 @@ static void add_findings(struct now *n, enum finding_level level)
     json_array_foreach(own_findings(n), i, row)
         if (n->v->s.id != 0 && finding_level_of(row) == level &&
             (!n->wants_draft || is_of_evidence(row)))
-            add_finding(n, json_object_get(n->v->row, "suit"), own_findings(n), i);
+            add_finding(n, n->v->suit, own_findings(n), i);
 }
 
 /* Money that belongs to another loan is no reason for a new draft. */
 static void add_new_records(struct now *n)
 {
-    const json_t *records = json_object_get(n->v->row, "new_records"), *record;
-    size_t        i;
+
     if (json_array_size(n->changes) == 0 || !is_in_hand(n)) return;
     DEFER(json_unref) json_t *ids = json_array();
-    json_array_foreach(records, i, record)
+    JSON_EACH(record, n->v->check.changes.records)
         if (json_member_is(record, "kind", "loan.repayment") ||
             json_member_is(record, "kind", "loan.repayment_plan"))
             json_array_append(ids, json_object_get(record, "id"));
@@ -359,14 +361,13 @@ static enum gz_err list_demands(struct now *n)
 {
     n->list = json_array();
     if (!is_in_hand(n)) return GZ_OK;
-    if (n->wants_draft ||
-        json_array_size(own_findings(n)) + json_array_size(n->demands.asked) > 0) {
+    if (n->wants_draft || json_array_size(own_findings(n)) + n->demands.asked.n > 0) {
         const enum gz_err e =
             next_draft_open(n->l, n->v->facts.matter, date_in_beijing(n->call->now), &n->mended);
         if (e == GZ_MEMORY || e == GZ_IO) return e;
         n->has_mended = e == GZ_OK;
     }
-    JSON_EACH(asked, n->demands.asked) add_asked(n, asked);
+    POOL_EACH(asked, n->demands.asked) add_asked(n, asked);
     add_findings(n, FINDING_STOP);
     add_new_records(n);
     add_findings(n, FINDING_NOTICE);
@@ -391,19 +392,20 @@ static json_t *fixed_json(const struct now *n)
 
 /* --- title and acts --------------------------------------------------------------------------- */
 
-static size_t count_asked(const struct now *n, const char *from)
+static size_t count_asked(const struct now *n, enum demand_source from)
 {
     size_t count = 0;
-    for (size_t i = 0; i < json_array_size(n->demands.asked); i++)
-        count += strcmp(json_member_str(json_array_get(n->demands.asked, i), "from"), from) == 0;
+    POOL_EACH(asked, n->demands.asked) count += asked->from == from;
     return count;
 }
 
 static json_t *title_of_asked(const struct now *n)
 {
     const bool   is_returned = n->v->s.state == SUIT_RETURNED;
-    const bool   is_taken = n->at.stage == CASE_SUPPLEMENT;
-    const size_t asked = count_asked(n, is_returned ? "reviewer" : is_taken ? "court" : "intake");
+    const bool   is_taken = n->v->at.progress.stage == STAGE_SUPPLEMENT;
+    const size_t asked = count_asked(n, is_returned ? DEMAND_FROM_REVIEWER
+                                        : is_taken  ? DEMAND_FROM_COURT
+                                                    : DEMAND_FROM_INTAKE);
     const size_t open = suit_demands_open(&n->demands);
     const char  *front = is_returned ? "复核人已退回，须修改"
                          : is_taken  ? "法院要求补正"
@@ -414,18 +416,13 @@ static json_t *title_of_asked(const struct now *n)
                          : json_sprintf("%s %zu 项，已答复 %zu 项", front, asked, asked - open);
 }
 
-static bool is_reviewer(const json_t *page)
-{
-    return json_string_length(json_path_get(page, "refused/approve")) == 0;
-}
-
-static json_t *title_of(const struct now *n, const json_t *page)
+static json_t *title_of(const struct now *n)
 {
     const struct suit       *s = &n->v->s;
     const unsigned long long version = s->version;
     const size_t             stops = count_stops(own_findings(n));
     if (s->state == SUIT_DROPPED)
-        return json_string(n->at.status != NULL ? "本案已结束" : "本案已放弃起诉");
+        return json_string(n->v->at.status->stored != NULL ? "本案已结束" : "本案已放弃起诉");
     if (n->is_settled) return json_string("起草后记录有变更，已无逾期未还款项");
     if (n->is_at_court) return json_string("提交法院后记录有变更");
     if (s->id == 0)
@@ -437,42 +434,41 @@ static json_t *title_of(const struct now *n, const json_t *page)
     if (stops > 0) return json_sprintf("第 %llu 版有 %zu 处待处理", version, stops);
     if (n->wants_draft) return json_sprintf("第 %llu 版起草后答复有变更，须重新提交复核", version);
     if (s->state == SUIT_DRAFTED)
-        return json_sprintf(is_reviewer(page) ? "第 %llu 版待您复核" : "第 %llu 版待另一人复核",
-                            version);
-    return json_string(n->at.is_filed ? "修改后的材料已复核，可以提交补正"
-                                      : "复核已通过，可以提交法院");
+        return json_sprintf(
+            n->v->may.approve.is_given ? "第 %llu 版待您复核" : "第 %llu 版待另一人复核", version);
+    return json_string(n->v->at.is_filed ? "修改后的材料已复核，可以提交补正"
+                                         : "复核已通过，可以提交法院");
 }
 
 static const char *says_without_task(const struct now *n)
 {
-    const enum motion_state *state = n->at.motions.state;
+    const enum motion_state *state = n->v->at.motions.state;
     if (motion_state_is_at_court(state[MOTION_AMENDMENT]) ||
         motion_state_is_at_court(state[MOTION_EVIDENCE]))
         return "以下为与最初起诉材料的对比。已提交法院的申请和补充证据见“案件进展”。";
     return "起诉材料仍为原内容。如需告知法院，请起草申请书或补充证据清单。";
 }
 
-static const char *says_of(const struct now *n, const json_t *page)
+static const char *says_of(const struct now *n)
 {
-    const json_t      *refused = json_object_get(page, "refused");
-    const json_t      *task = json_path_get(page, "change_task/words");
+
     const struct suit *s = &n->v->s;
     if (s->state == SUIT_DROPPED) return s->note;
-    if (n->is_at_court) return task != NULL ? json_string_value(task) : says_without_task(n);
+    if (n->is_at_court)
+        return n->v->task.from != 0 ? change_remedy(n->v->task.reasons) : says_without_task(n);
     if (n->is_settled)
-        return n->at.is_filed ? "不能继续起诉：请复核人撤诉。" : "不能继续起诉：请放弃起诉。";
-    if (n->wants_draft && json_member_str(refused, "draft")[0] != 0)
-        return "由经办人处理后重新提交复核。";
+        return n->v->at.is_filed ? "不能继续起诉：请复核人撤诉。" : "不能继续起诉：请放弃起诉。";
+    if (n->wants_draft && !n->v->may.draft.is_given) return "由经办人处理后重新提交复核。";
     if (s->state == SUIT_RETURNED) return "请逐项修改或说明理由，再提交复核。";
     if (n->wants_draft && n->is_waiting)
-        return n->at.stage == CASE_SUPPLEMENT
+        return n->v->at.progress.stage == STAGE_SUPPLEMENT
                    ? "请逐项修改或说明理由；经另一人复核后，连同补正说明一次提交。"
                    : "请逐项修改，经另一人复核后再提交。";
     if (n->is_outdated) return "重新起草前，不能复核或提交。";
     if (n->wants_draft) return "";
     if (s->state == SUIT_DRAFTED)
-        return is_reviewer(page) ? "查看文书后方可批准。" : json_member_str(refused, "approve");
-    return json_member_str(refused, "file");
+        return n->v->may.approve.is_given ? "查看文书后方可批准。" : n->v->may.approve.why_not;
+    return n->v->may.file.why_not;
 }
 
 static void add_draft_act(const struct now *n, json_t *acts)
@@ -509,7 +505,7 @@ static void add_review_acts(const struct now *n, json_t *acts)
 
 static void add_filing_acts(const struct now *n, json_t *acts)
 {
-    const bool            is_supplement = n->at.is_filed && n->at.stage == CASE_SUPPLEMENT;
+    const bool            is_supplement = n->v->at.progress.stage == STAGE_SUPPLEMENT;
     const struct page_act file = {
         .key = "file", .name = is_supplement ? "提交补正材料" : "提交法院", .is_main = true};
     json_array_append_new(acts, page_act_json(&file));
@@ -520,7 +516,7 @@ static void add_filing_acts(const struct now *n, json_t *acts)
 
 static void add_motion_act(const struct now *n, enum motion_kind kind, json_t *acts)
 {
-    const enum motion_state state = motion_progress_in_hand(&n->at.motions, kind);
+    const enum motion_state state = motion_progress_in_hand(&n->v->at.motions, kind);
     const char             *title = motion_kind_title(kind), *reference = n->v->s.reference;
     DEFER(json_unref)
     json_t *name = state == 0 ? json_sprintf("起草%s", title)
@@ -535,13 +531,6 @@ static void add_motion_act(const struct now *n, enum motion_kind kind, json_t *a
     json_array_append_new(acts, page_act_json(&a));
 }
 
-static bool has_change_reason(const json_t *task, const char *name)
-{
-    JSON_EACH(reason, json_object_get(task, "since"))
-        if (strcmp(json_string_value(reason), name) == 0) return true;
-    return false;
-}
-
 /* The buyer applies to take the bank's place, so the bank drafts no motion. It records how the
  * court was told on the board of filings. */
 static void add_substitution_act(const struct now *n, json_t *acts)
@@ -554,37 +543,34 @@ static void add_substitution_act(const struct now *n, json_t *acts)
 
 /* The court is told by a motion; why it need not be told is said on the board of filings. What
  * people have mended makes no task, and is offered until the court has a motion of its kind. */
-static void add_motion_acts(const struct now *n, const json_t *page, json_t *acts)
+static void add_motion_acts(const struct now *n, json_t *acts)
 {
     bool is_wanted[MOTION_KINDS] = {0};
     JSON_EACH(change, n->changes) {
         const enum motion_kind kind =
             json_member_is(change, "topic", "evidence") ? MOTION_EVIDENCE : MOTION_AMENDMENT;
-        is_wanted[kind] = !n->is_settled && !motion_state_is_at_court(n->at.motions.state[kind]);
+        is_wanted[kind] = !n->is_settled && !motion_state_is_at_court(n->v->at.motions.state[kind]);
     }
-    if (json_object_get(page, "change_task") != NULL)
+    if (n->v->task.from != 0)
         is_wanted[n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT] = true;
-    if (!n->is_settled && has_change_reason(json_object_get(page, "change_task"), "sold"))
+    if (!n->is_settled && n->v->task.from != 0 && (n->v->task.reasons & CHANGE_SOLD) != 0)
         add_substitution_act(n, acts);
     for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++)
         if (is_wanted[kind]) add_motion_act(n, kind, acts);
 }
 
-static json_t *acts_of(const struct now *n, const json_t *page)
+static json_t *acts_of(const struct now *n)
 {
-    const json_t      *refused = json_object_get(page, "refused");
+
     const struct suit *s = &n->v->s;
     json_t            *acts = json_array();
-    if (s->state == SUIT_DRAFTED && is_reviewer(page)) add_review_acts(n, acts);
-    if (is_in_hand(n) && !n->wants_draft && json_member_str(refused, "file")[0] == 0)
-        add_filing_acts(n, acts);
-    if (is_in_hand(n) && !n->is_settled && json_member_str(refused, "draft")[0] == 0)
-        add_draft_act(n, acts);
-    if (is_in_hand(n) && s->id != 0 && json_member_str(refused, "drop")[0] == 0 &&
-        !(n->at.is_filed && n->at.stage == CASE_SUPPLEMENT))
+    if (s->state == SUIT_DRAFTED && n->v->may.approve.is_given) add_review_acts(n, acts);
+    if (is_in_hand(n) && !n->wants_draft && n->v->may.file.is_given) add_filing_acts(n, acts);
+    if (is_in_hand(n) && !n->is_settled && n->v->may.draft.is_given) add_draft_act(n, acts);
+    if (is_in_hand(n) && s->id != 0 && n->v->may.drop.is_given &&
+        n->v->at.progress.stage != STAGE_SUPPLEMENT)
         demand_acts_drop(n->is_settled, acts);
-    if (n->is_at_court && account_may(&n->call->who, ACT_SUIT_DRAFT))
-        add_motion_acts(n, page, acts);
+    if (n->is_at_court && account_may(&n->call->who, ACT_SUIT_DRAFT)) add_motion_acts(n, acts);
     const bool is_dropped = s->state == SUIT_DROPPED;
     DEFER(json_unref)
     json_t               *to = is_dropped ? json_sprintf("/suits/%s", n->v->facts.matter)
@@ -593,20 +579,20 @@ static json_t *acts_of(const struct now *n, const json_t *page)
                                 .name = is_dropped ? "查看该笔贷款现状" : "查看法院办理情况",
                                 .to = json_string_value(to),
                                 .is_main = n->is_at_court && json_array_size(acts) == 0};
-    if (is_dropped || n->at.is_filed) json_array_append_new(acts, page_act_json(&on));
+    if (is_dropped || n->v->at.is_filed) json_array_append_new(acts, page_act_json(&on));
     return acts;
 }
 
 /* A person has said that the loan goes another way. */
-static json_t *ended_json(const struct now *n, const json_t *end)
+static json_t *ended_json(const struct now *n, const struct demand_answer *end)
 {
     const struct demand_place p = place_of(n, NULL, DEMAND_END);
     json_t                   *acts = json_array();
     if (may_mend(n)) (void)demand_acts_add(&p, finding_row(FINDING_SCREEN_ENDED)->ways, acts);
     return json_pack(
         "{s:o, s:o, s:[], s:[], s:[], s:o}", "title",
-        json_sprintf("该笔贷款不在本系统起诉：%s", json_member_str(end, "did")), "says",
-        json_sprintf("%s（%s）", json_member_str(end, "why"), json_member_str(end, "by")),
+        json_sprintf("该笔贷款不在本系统起诉：%s", end->did == NULL ? "" : end->did), "says",
+        json_sprintf("%s（%s）", end->why == NULL ? "" : end->why, end->by == NULL ? "" : end->by),
         "demands", "changes", "fixed", "acts", acts);
 }
 
@@ -619,25 +605,23 @@ static bool is_handed_in_at_counter(const struct now *n)
 }
 
 enum gz_err suit_now_set(const struct litigation *l, const struct page_call *call,
-                         const struct suit_view *v, json_t *page)
+                         struct suit_view *v, json_t *page)
 {
     DEFER(now_fini) struct now n = {.l = l, .call = call, .v = v};
     TRY(now_read(&n));
     const bool is_at_counter = is_handed_in_at_counter(&n);
     if (is_at_counter) json_object_set_new(page, "is_at_counter", json_true());
     if ((n.is_at_court || is_at_counter) && !n.is_outdated) return GZ_OK;
-    const json_t *end = is_in_hand(&n) ? json_object_get(n.demands.answers, DEMAND_END) : NULL;
-    if (end != NULL)
-        return json_object_set_new(page, "now", ended_json(&n, end)) == 0 ? GZ_OK : GZ_MEMORY;
+    const struct demand_answer end = suit_demands_answer(&n.demands, DEMAND_END);
+    if (is_in_hand(&n) && end.is_given)
+        return json_object_set_new(page, "now", ended_json(&n, &end)) == 0 ? GZ_OK : GZ_MEMORY;
     TRY(list_demands(&n));
-    json_t *due = n.is_at_court ? json_path_get(page, "change_task/due_on")
-                                : json_path_get(n.at.status, "supplement/due_by");
-    json_t *now =
-        json_pack("{s:o, s:s, s:O*, s:O, s:O, s:o, s:o}", "title", title_of(&n, page), "says",
-                  says_of(&n, page), "due", json_is_string(due) ? due : NULL, "demands", n.list,
-                  "changes", n.changes, "fixed", fixed_json(&n), "acts", acts_of(&n, page));
+    const struct date due = n.is_at_court ? v->task.due : v->at.status->supplement.due_by;
+    json_t *now = json_pack("{s:o, s:s, s:o*, s:O, s:O, s:o, s:o}", "title", title_of(&n), "says",
+                            says_of(&n), "due", json_of_date_if_any(due), "demands", n.list,
+                            "changes", n.changes, "fixed", fixed_json(&n), "acts", acts_of(&n));
     if (v->s.state == SUIT_APPROVED && is_in_hand(&n) && !n.is_outdated &&
-        (!n.wants_draft || asked_supplement_is_of_seal(n.at.status)))
+        (!n.wants_draft || court_status_asks_only_seal(v->at.status)))
         json_object_set_new(now, "may_seal", json_true());
     if (n.today.facts.rows.unpublished > 0) json_object_set_new(now, "is_unsigned", json_true());
     return json_object_set_new(page, "now", now) == 0 ? GZ_OK : GZ_MEMORY;
@@ -645,110 +629,117 @@ enum gz_err suit_now_set(const struct litigation *l, const struct page_call *cal
 
 /* --- answering -------------------------------------------------------------------------------- */
 
-static json_t *find_asked(const struct now *n, const json_t *key)
+/* What the page has sent, and the answer that is stored for it. */
+struct answering {
+    struct page_call *call;
+    const char       *act, *key;
+    json_t           *answer;
+};
+
+static const struct demand *find_asked(const struct now *n, const char *key)
 {
-    for (size_t i = 0; i < json_array_size(n->demands.asked); i++)
-        if (json_equal(json_object_get(json_array_get(n->demands.asked, i), "key"), key))
-            return json_array_get(n->demands.asked, i);
+    POOL_EACH(asked, n->demands.asked)
+        if (strcmp(asked->key, key) == 0) return asked;
     return NULL;
 }
 
 /* The words of a finding that a person may decide. A new reference; NULL: there is none. */
-static json_t *find_decidable(const struct now *n, const json_t *key)
+static json_t *find_decidable(const struct now *n, const char *key)
 {
     JSON_EACH(row, n->today.findings.list) {
         DEFER(json_unref) json_t *own = finding_demand_key(row);
-        if (json_equal(own, key) && json_member_flag(row, "can_decide"))
+        if (own != NULL && strcmp(json_string_value(own), key) == 0 &&
+            json_member_flag(row, "can_decide"))
             return finding_demand_words(n->today.findings.list, row);
     }
     return NULL;
 }
 
-static enum gz_err set_reason(struct page_call *call, size_t max, json_t *answer)
+static enum gz_err set_reason(const struct answering *a, size_t max)
 {
-    json_object_set_new(answer, "why", demand_line(json_member_bytes(call->body, "why")));
-    const size_t n = json_member_bytes(answer, "why").n;
+    json_t      *why = demand_line(json_member_bytes(a->call->body, "why"));
+    const size_t n = json_string_length(why);
+    json_object_set_new(a->answer, "why", why);
     if (n > 0 && n <= max) return GZ_OK;
-    return refusef(&call->why, GZ_MALFORMED, "请填写理由，最多 %zu 个字", max / 3);
+    return refusef(&a->call->why, GZ_MALFORMED, "请填写理由，最多 %zu 个字", max / 3);
 }
 
-static enum gz_err set_done(struct page_call *call, json_t *answer)
+static enum gz_err set_done(const struct answering *a)
 {
-    const struct bytes way = json_member_bytes(call->body, "way");
+    const struct bytes way = json_member_bytes(a->call->body, "way");
     const char        *did = demand_way_done(way);
-    const bool         is_end = strcmp(json_member_str(answer, "key"), DEMAND_END) == 0;
+    const bool         is_end = strcmp(a->key, DEMAND_END) == 0;
     if (did == NULL || is_end != bytes_starts(way, BYTES_LIT("end:")))
-        return refuse(&call->why, GZ_MALFORMED, "不支持该处理方式：请刷新页面");
-    if (json_object_set(answer, "way", json_object_get(call->body, "way")) != 0) return GZ_MEMORY;
-    return json_object_set_new(answer, "did", json_string(did)) == 0 ? GZ_OK : GZ_MEMORY;
+        return refuse(&a->call->why, GZ_MALFORMED, "不支持该处理方式：请刷新页面");
+    if (json_object_set_new(a->answer, "way", json_of_bytes(way)) != 0) return GZ_MEMORY;
+    return json_object_set_new(a->answer, "did", json_string(did)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err set_amended(const struct now *n, struct page_call *call, json_t *answer)
+static enum gz_err set_amended(const struct now *n, const struct answering *a,
+                               const struct demand *asked)
 {
-    DEFER(suit_changes_fini) struct suit_changes c = {0};
-    TRY(suit_changes_find(n->l, &n->v->s, &c));
-    if (c.amended == NULL)
+    json_t *amended = n->v->check.changes.amended;
+    if (amended == NULL)
         return refuse(
-            &call->why, GZ_CONFLICT,
+            &a->call->why, GZ_CONFLICT,
             "本版本之后尚无新的修改（还款等新增记录不计）：请先修改，或点击“不修改，说明理由”");
-    DEFER(json_unref) json_t *left = suit_demands_unnamed(&n->demands, &n->v->s, c.amended);
-    json_t *named = demand_changes_meant(json_member_str(answer, "words"), left, c.amended);
-    return json_object_set_new(answer, "changes", named) == 0 ? GZ_OK : GZ_MEMORY;
+    DEFER(json_unref) json_t *left = suit_demands_unnamed(&n->demands, &n->v->s, amended);
+    json_t                   *named = demand_changes_meant(asked->words, left, amended);
+    return json_object_set_new(a->answer, "changes", named) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err answer_asked(const struct now *n, struct page_call *call, const json_t *asked,
-                                json_t *answer)
+static enum gz_err answer_asked(const struct now *n, const struct answering *a,
+                                const struct demand *asked)
 {
-    const char *act = json_member_str(call->body, "act");
-    json_object_set(answer, "words", json_object_get(asked, "words"));
-    if (strcmp(act, "explain") == 0) return set_reason(call, REASON_MAX, answer);
-    if (strcmp(act, "again") == 0 && strcmp(json_member_str(asked, "from"), "court") == 0)
-        return set_done(call, answer);
-    if (strcmp(act, "mended") != 0)
-        return refuse(&call->why, GZ_MALFORMED, "本项不支持该答复方式：请刷新页面");
-    return set_amended(n, call, answer);
+    json_object_set_new(a->answer, "words", json_string(asked->words));
+    if (strcmp(a->act, "explain") == 0) return set_reason(a, REASON_MAX);
+    if (strcmp(a->act, "again") == 0 && asked->from == DEMAND_FROM_COURT) return set_done(a);
+    if (strcmp(a->act, "mended") != 0)
+        return refuse(&a->call->why, GZ_MALFORMED, "本项不支持该答复方式：请刷新页面");
+    return set_amended(n, a, asked);
 }
 
-static enum gz_err make_answer(const struct now *n, struct page_call *call, json_t *answer)
+static enum gz_err make_answer(const struct now *n, struct answering *a)
 {
-    const char   *act = json_member_str(call->body, "act");
-    const json_t *key = json_object_get(answer, "key"), *asked = find_asked(n, key);
-    if (strcmp(act, "end") == 0 && n->v->s.id == 0) {
-        json_object_set_new(answer, "key", json_string(DEMAND_END));
-        json_object_set_new(answer, "words", json_string(""));
-        TRY(set_done(call, answer));
-        return set_reason(call, REASON_MAX, answer);
+    const bool is_end = strcmp(a->act, "end") == 0 && n->v->s.id == 0;
+    if (is_end) a->key = DEMAND_END;
+    if (json_object_set_new(a->answer, "key", json_string(a->key)) != 0) return GZ_MEMORY;
+    if (is_end) {
+        json_object_set_new(a->answer, "words", json_string(""));
+        TRY(set_done(a));
+        return set_reason(a, REASON_MAX);
     }
-    if (strcmp(act, "undo") == 0 &&
-        json_object_get(n->demands.answers, json_member_str(answer, "key")) != NULL)
+    if (strcmp(a->act, "undo") == 0 && suit_demands_answer(&n->demands, a->key).is_given)
         return GZ_OK;
-    if (asked != NULL) return answer_asked(n, call, asked, answer);
-    if (strcmp(act, "explain") != 0 ||
-        json_object_set_new(answer, "words", find_decidable(n, key)) != 0)
-        return refuse(&call->why, GZ_CONFLICT, "本项已不存在，或不支持该答复方式：请刷新页面");
-    return set_reason(call, DECISION_MAX, answer);
+    const struct demand *asked = find_asked(n, a->key);
+    if (asked != NULL) return answer_asked(n, a, asked);
+    if (strcmp(a->act, "explain") != 0 ||
+        json_object_set_new(a->answer, "words", find_decidable(n, a->key)) != 0)
+        return refuse(&a->call->why, GZ_CONFLICT, "本项已不存在，或不支持该答复方式：请刷新页面");
+    return set_reason(a, DECISION_MAX);
 }
 
-enum gz_err suit_now_answer(const struct litigation *l, struct page_call *call,
-                            const struct suit_view *v)
+enum gz_err suit_now_answer(const struct litigation *l, struct page_call *call, struct suit_view *v)
 {
     DEFER(now_fini) struct now n = {.l = l, .call = call, .v = v};
     DEFER(json_unref)
-    json_t *answer = json_pack("{s:s}", "key", json_member_str(call->body, "demand"));
+    json_t          *answer = json_object();
+    struct answering a = {call, json_member_str(call->body, "act"),
+                          json_member_str(call->body, "demand"), answer};
     TRY(now_read(&n));
-    TRY(make_answer(&n, call, answer));
+    TRY(make_answer(&n, &a));
     return demand_answer_give(l, &call->who, v->facts.matter_id, answer, call->now);
 }
 
 enum gz_err suit_now_check_draft(const struct litigation *l, struct page_call *call,
-                                 const struct suit_view *v)
+                                 struct suit_view *v)
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
     if (strcmp(json_member_str(call->body, "act"), "draft") != 0) return GZ_OK;
-    if (v->s.id == 0 || v->s.state == SUIT_DRAFTED || json_object_get(v->row, "changes") != NULL ||
+    if (v->s.id == 0 || v->s.state == SUIT_DRAFTED || v->check.changes.rows != NULL ||
         json_object_size(json_object_get(call->body, "answers")) > 0)
         return GZ_OK;
-    TRY(suit_demands_read(l, v->facts.matter_id, &v->s, &d));
+    TRY(suit_demands_read(l, v->facts.matter_id, &v->loaded, &d));
     if (suit_demands_open(&d) == 0) return GZ_OK;
     return refusef(&call->why, GZ_CONFLICT,
                    "尚有 %zu 项未答复，新版本将与原版本相同：请逐项修改，或点击“不修改，说明理由”",

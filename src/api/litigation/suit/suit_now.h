@@ -4,14 +4,15 @@
 #include "api/litigation/suit/suit_view.h"
 #include "api/page_site.h"
 
-/* page: as of suit_view_json. It gets the member "now", unless nothing waits for the bank. */
+/* Call it after suit_view_json. It sets the page's member "now", unless nothing waits for the bank.
+ */
 enum gz_err suit_now_set(const struct litigation *l, const struct page_call *call,
-                         const struct suit_view *v, json_t *page);
+                         struct suit_view *v, json_t *page);
 /* The body of the call answers a demand. GZ_MALFORMED; GZ_CONFLICT: nobody asks that any more, or
  * nothing was mended. call->why says which. */
 enum gz_err suit_now_answer(const struct litigation *l, struct page_call *call,
-                            const struct suit_view *v);
+                            struct suit_view *v);
 /* GZ_CONFLICT: a new draft would be the one that was given back, with a demand unanswered.
  * Only the page's act is asked that: other callers of the route know no demands. */
 enum gz_err suit_now_check_draft(const struct litigation *l, struct page_call *call,
-                                 const struct suit_view *v);
+                                 struct suit_view *v);

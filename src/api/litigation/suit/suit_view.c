@@ -1,21 +1,17 @@
 #include "api/litigation/suit/suit_view.h"
 
-#include <stdlib.h>
-#include <string.h>
+#include <stdio.h>
 
-#include "api/litigation/case_json.h"
 #include "app/docket.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/board/suit_stage.h"
-#include "app/litigation/board/suit_standing.h"
 #include "app/litigation/brought/collected_facts.h"
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/draft/check_suit.h"
 #include "app/litigation/draft/screen_loan.h"
 #include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/draft/suit_sources.h"
-#include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/history/debt_json.h"
@@ -26,23 +22,27 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "core/json.h"
 #include "document/complaint_docx.h"
 #include "document/paper_page.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "host/json_value.h"
 #include "litigation/working_day.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
 #include "store/litigation/court_feed.h"
-#include "store/litigation/filing.h"
 
 void suit_view_fini(struct suit_view *v)
 {
+    loaded_suit_fini(&v->loaded);
     suit_fini(&v->s);
     loan_facts_fini(&v->facts);
-    json_decref(v->row);
+    json_decref(v->suit);
+    case_check_fini(&v->check);
     *v = (struct suit_view){0};
 }
 
@@ -72,11 +72,9 @@ static enum gz_err screen_view(const struct litigation *l, const char *handle, s
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     TRY(loan_screen(l, false, bytes_str(handle), NULL, date_in_beijing(now), &s, why));
     if (s.suit != NULL) TRY(suit_check_rules(s.suit, true, &s.findings));
-    v->row = json_pack("{s:s, s:s, s:s, s:i, s:s, s:O?, s:O?}", "reference", "", "state", "none",
-                       "label", "尚未起草", "version", 0, "note", "", "findings", s.findings.list,
-                       "suit", s.suit);
-    if (v->row == NULL) return GZ_MEMORY;
-    if (s.suit != NULL) suit_set_summary(v->row, s.suit);
+    v->suit = s.suit == NULL ? json_null() : json_incref(s.suit);
+    v->check.findings = s.findings;
+    s.findings = (struct suit_findings){0};
     v->facts = s.facts;
     s.facts = (struct loan_facts){0};
     return GZ_OK;
@@ -90,23 +88,26 @@ static enum gz_err read_view(const struct litigation *l, const char *handle, str
         loan_facts_read(l->bank, l->db, false, bytes_str(handle), &v->facts, &sentence);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
-    return case_show_json(l, bytes_str(v->s.reference), false, &v->row, why);
+    json_t *suit;
+    TRY(loaded_suit_json(&v->loaded, &suit));
+    v->suit = json_incref(suit);
+    return case_check_read(l, &v->loaded, &v->check);
 }
 
 enum gz_err suit_view_open(const struct litigation *l, const struct permit *permit, struct bytes id,
                            struct time now, struct suit_view *out, struct buf *why)
 {
-    DEFER(suit_view_fini) struct suit_view v = {.today = date_in_beijing(now)};
-    struct matter                          m;
-    enum gz_err                            e = find_suit(l->db, id, &v.s, &m);
+    struct matter m;
+    out->today = date_in_beijing(now);
+    out->loaded = loaded_suit_of(l->bank, l->db, &out->s);
+    enum gz_err e = find_suit(l->db, id, &out->s, &m);
     /* Of a destroyed loan there is only to tell that it was. */
     if (e == GZ_OK && !matter_is_erased(&m)) e = loan_admit(l->bank, l->db, permit, m.id);
     if (e == GZ_MISSING) (void)buf_add_str(why, "案件不存在，或属于其他支行");
     TRY(e);
-    TRY(v.s.id == 0 ? screen_view(l, m.handle, now, &v, why) : read_view(l, m.handle, &v, why));
-    *out = v;
-    v = (struct suit_view){0};
-    return GZ_OK;
+    TRY(out->s.id == 0 ? screen_view(l, m.handle, now, out, why)
+                       : read_view(l, m.handle, out, why));
+    return suit_standing_read(&out->loaded, &out->at);
 }
 
 bool suit_view_has_record(const struct suit_view *v, struct bytes id)
@@ -122,7 +123,7 @@ bool suit_view_has_record(const struct suit_view *v, struct bytes id)
  * minus. */
 static enum gz_err set_sums(const struct suit_view *v, json_t *page)
 {
-    const json_t *result = json_object_get(json_object_get(v->row, "suit"), "result");
+    const json_t *result = json_object_get(v->suit, "result");
     const json_t *steps = json_object_get(result, "steps");
     json_t       *sums = json_object();
     json_object_set_new(page, "sums", sums);
@@ -183,131 +184,115 @@ static enum gz_err add_act(void *ctx, int64_t id, const struct audit *a)
     return json_array_append_new(x->list, event) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-struct docket_listing {
-    const json_t *labels;
-    json_t       *list;
-};
-
-static enum gz_err add_docket(void *ctx, const struct filing *f)
+/* Only the suit's own docket is shown: "accepted" on a supplement says that it was taken. */
+static enum gz_err add_docket(const struct court_status *status, const json_t *labels, json_t *list)
 {
-    const struct docket_listing *x = ctx;
-    /* What became of a supplement is no news of the suit: "accepted" says that it was taken. */
-    if (strcmp(f->kind, "first_instance") != 0) return GZ_OK;
-    DEFER(json_unref)
-    json_t *status =
-        f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    DEFER(docket_fini) struct docket d = {0};
-    TRY(docket_decode(status, &d));
-    for (const struct docket_entry *e = d.all; e < d.all + d.all_n; e++) {
+    const struct docket *d = &status->course.docket;
+    for (size_t i = 0; i < d->all_n; i++) {
+        const struct docket_entry *e = &d->all[i];
         /* This list shows when an entry was recorded, which is not the time of the hearing. */
-        const char *words =
-            e->code == DOCKET_HEARING ? "排定开庭" : docket_entry_words(x->labels, e);
+        const char *words = e->code == DOCKET_HEARING ? "排定开庭" : docket_entry_words(labels, e);
         if (words[0] == 0) continue;
         json_t *event = json_pack("{s:O, s:s+, s:s, s:s}", "at",
-                                  json_object_get(docket_stored(status, e), "at"), "what", words,
-                                  docket_struck_mark(e), "tone", "", "by", "法院");
-        if (json_array_append_new(x->list, event) != 0) return GZ_MEMORY;
+                                  json_object_get(docket_stored(status->stored, e), "at"), "what",
+                                  words, docket_struck_mark(e), "tone", "", "by", "法院");
+        if (json_array_append_new(list, event) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
 }
 
-static enum gz_err add_court_history(struct db *db, int64_t suit_id, json_t *list)
+static enum gz_err add_court_history(struct db *db, const struct court_status *status, json_t *list)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));
     DEFER(json_unref)
     json_t *rules =
         feed.policy.n == 0 ? NULL : json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
-    struct docket_listing x = {json_object_get(rules, "labels"), list};
-    return filing_of_suit(db, suit_id, add_docket, &x);
+    return add_docket(status, json_object_get(rules, "labels"), list);
 }
 
 static enum gz_err set_history(const struct litigation *l, const struct suit_view *v, json_t *page)
 {
     json_t *list = NULL;
-    TRY(suit_loan_history(&v->facts, json_object_get(v->row, "suit"), &list));
+    TRY(suit_loan_history(&v->facts, v->suit, &list));
     json_object_set_new(page, "history", list);
     struct act_listing x = {l->db, v->s.reference, list};
     if (v->s.id == 0) return GZ_OK;
     TRY(audit_list_matter(l->db, bytes_str(v->facts.matter), add_act, &x));
-    return add_court_history(l->db, v->s.id, list);
+    return add_court_history(l->db, v->at.status, list);
 }
 
 /* --- what he may do --------------------------------------------------------------------------- */
 
 static const char outdated[] = "起草后记录有变更：重新起草前，不能复核或提交。";
 
-static bool is_waiting_for_papers(const struct suit_view *v, const struct suit_standing *at)
+static bool is_waiting_for_papers(const struct suit_view *v)
 {
-    return suit_wants_new_papers(at) && !suit_has_new_papers(&v->s, at);
-}
-
-static bool is_outdated(const struct suit_view *v)
-{
-    return json_object_get(v->row, "changes") != NULL;
+    return suit_wants_new_papers(&v->at) && !suit_has_new_papers(&v->s, &v->at);
 }
 
 /* The court, which asked for better papers, is not given the same again. */
-static const char *why_not_file(const struct account *who, const struct suit_view *v,
-                                const struct suit_standing *at)
+static const char *why_not_file(const struct account *who, const struct suit_view *v)
 {
     if (v->s.state != SUIT_APPROVED) return "复核通过后方可提交";
-    if (is_outdated(v)) return outdated;
-    if (is_waiting_for_papers(v, at))
+    if (v->check.changes.rows != NULL) return outdated;
+    if (is_waiting_for_papers(v))
         return "请先按法院所列事项修改并重新起草，经另一人复核后再提交补正。";
     return account_may(who, ACT_SUIT_FILE) ? "" : "由经办人提交。";
 }
 
-/* Each act with the reason why it is not his to do, or "". */
-static enum gz_err set_acts(const struct litigation *l, const struct account *who,
-                            const struct suit_view *v, json_t *page)
+/* An empty sentence refuses nothing. */
+static struct suit_permission permit_unless(struct bytes why_not)
 {
-    static const struct {
-        const char   *name;
-        enum suit_act act;
-    } acts[] = {{"approve", SUIT_APPROVE}, {"return", SUIT_RETURN}, {"drop", SUIT_DROP}};
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    if (v->s.id != 0) TRY(suit_standing_get(l->db, v->s.id, &at));
-    json_t *list = json_object();
-    json_object_set_new(page, "refused", list);
-    for (size_t i = 0; i < COUNT_OF(acts); i++) {
-        DEFER(buf_fini) struct buf why = {0};
-        if (v->s.id == 0) (void)buf_add_str(&why, "尚未起草");
-        else (void)suit_may_review(who, acts[i].act, &v->s, &why);
-        if (why.n == 0 && acts[i].act == SUIT_APPROVE && is_outdated(v))
-            (void)buf_add_str(&why, outdated);
-        json_object_set_new(list, acts[i].name, json_of_bytes(buf_bytes(&why)));
-    }
-    json_object_set_new(list, "draft",
-                        json_string(account_may(who, ACT_SUIT_DRAFT) ? "" : "由经办人起草。"));
-    json_object_set_new(list, "file", json_string(why_not_file(who, v, &at)));
-    if (at.is_filed)
-        json_object_set_new(json_object_get(page, "filed"), "is_waiting",
-                            json_boolean(is_waiting_for_papers(v, &at)));
-    const char *words = asked_supplement_words(at.status);
-    if (at.is_filed && at.stage == CASE_SUPPLEMENT && words[0] != 0)
-        json_object_set_new(page, "clerk_says", json_string(words));
-    return GZ_OK;
+    struct suit_permission p = {.is_given = why_not.n == 0};
+    if (!p.is_given)
+        (void)snprintf(p.why_not, sizeof p.why_not, "%.*s", (int)why_not.n,
+                       (const char *)why_not.p);
+    return p;
 }
 
-/* The page may be quicker than the thread that tells. */
-static enum gz_err set_change_task(const struct litigation *l, const struct suit_view *v,
-                                   json_t *page)
+static struct suit_permission may_review(const struct account *who, const struct suit_view *v,
+                                         enum suit_act act)
 {
-    struct change_task t;
-    if (!is_outdated(v)) return GZ_OK;
-    TRY(changed_filing_tell(l, &v->s));
-    TRY(changed_filing_task(l->db, &v->s, &t));
-    if (t.from == 0) return GZ_OK;
-    json_object_set_new(page, "change_task", json_object());
-    return change_task_set(&t, json_object_get(page, "change_task"));
+    DEFER(buf_fini) struct buf why = {0};
+    if (v->s.id == 0) return permit_unless(BYTES_LIT("尚未起草"));
+    (void)suit_may_review(who, act, &v->s, &why);
+    const bool is_outdated = act == SUIT_APPROVE && v->check.changes.rows != NULL;
+    return permit_unless(why.n == 0 && is_outdated ? bytes_str(outdated) : buf_bytes(&why));
+}
+
+static void find_permissions(const struct account *who, struct suit_view *v)
+{
+    v->may.approve = may_review(who, v, SUIT_APPROVE);
+    v->may.give_back = may_review(who, v, SUIT_RETURN);
+    v->may.drop = may_review(who, v, SUIT_DROP);
+    v->may.draft =
+        permit_unless(bytes_str(account_may(who, ACT_SUIT_DRAFT) ? "" : "由经办人起草。"));
+    v->may.file = permit_unless(bytes_str(why_not_file(who, v)));
+}
+
+static json_t *refused_json(const struct suit_view *v)
+{
+    return JSON_OBJECT_OF(PUT("approve", v->may.approve.why_not),
+                          PUT("return", v->may.give_back.why_not), PUT("drop", v->may.drop.why_not),
+                          PUT("draft", v->may.draft.why_not), PUT("file", v->may.file.why_not));
+}
+
+/* The page may be quicker than the thread that tells. Telling may hold back papers, so the standing
+ * is read again. */
+static enum gz_err find_change_task(const struct litigation *l, struct suit_view *v)
+{
+    if (v->check.changes.rows == NULL) return GZ_OK;
+    loaded_suit_forget_filings(&v->loaded);
+    TRY(changed_filing_tell_found(l, &v->loaded, NULL));
+    TRY(suit_standing_read(&v->loaded, &v->at));
+    return changed_filing_task(l->db, &v->s, &v->task);
 }
 
 /* A court's site may never tell the number, so that an officer enters it from the notice. */
 static enum gz_err set_entered_number(struct db *db, const struct suit_view *v, json_t *filed)
 {
     DEFER(entered_entries_fini) struct entered_entries entries = {0};
-    if (filed == NULL || json_object_get(filed, "case_number") != NULL) return GZ_OK;
     const enum gz_err e = entered_events_read(db, &v->facts, &entries);
     POOL_EACH(entry, entries)
         if (entry->kind == EVENT_ACCEPTED && entry->state == ENTERED_COUNTS &&
@@ -316,8 +301,21 @@ static enum gz_err set_entered_number(struct db *db, const struct suit_view *v, 
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
 
+static enum gz_err set_filed(struct suit_view *v, json_t *page)
+{
+    const struct suit_filings *filings;
+    TRY(loaded_suit_filings(&v->loaded, &filings));
+    if (filings->n == 0) return GZ_OK;
+    json_t *filed = suit_filed_json(filings, &v->at);
+    if (json_object_set_new(page, "filed", filed) != 0) return GZ_MEMORY;
+    if (v->at.status->case_number[0] == 0) TRY(set_entered_number(v->loaded.db, v, filed));
+    if (v->at.is_filed)
+        json_object_set_new(filed, "is_waiting", json_boolean(is_waiting_for_papers(v)));
+    return GZ_OK;
+}
+
 /* The suit's own sums are those of its draft. A loan that cannot be counted keeps its page. */
-static enum gz_err set_standing(const struct litigation *l, const struct suit_view *v, json_t *page)
+static enum gz_err set_standing(const struct litigation *l, struct suit_view *v, json_t *page)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     const bool        has_all_records = v->s.id != 0 && v->facts.rows.unpublished == 0;
@@ -325,35 +323,53 @@ static enum gz_err set_standing(const struct litigation *l, const struct suit_vi
                               ? loan_history_count(l, &v->facts, v->today, &history)
                               : loan_history_read(l, v->facts.matter_id, v->today, &history);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
-    if (v->s.id != 0) TRY(suit_stage_set(l->db, &v->s, history, v->today, page));
+    if (v->s.id != 0) TRY(suit_stage_set(&v->loaded, history, v->today, page));
     json_t *owed = debt_full_json(history, v->s.id == 0 ? NULL : v->s.reference, v->today);
     return json_object_set_new(page, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err suit_view_json(const struct litigation *l, const struct account *who,
-                           const struct suit_view *v, json_t **out)
+static enum gz_err begin_page(const struct litigation *l, struct suit_view *v, json_t **out)
 {
-    DEFER(json_unref) json_t *page = json_copy(v->row);
-    json_t                   *suit = json_object_get(page, "suit"), *evidence, *balances;
+    if (v->s.id != 0) return case_checked_json(l, &v->loaded, &v->check, out);
+    *out = json_pack("{s:s, s:s, s:s, s:i, s:s, s:O?, s:O}", "reference", "", "state", "none",
+                     "label", "尚未起草", "version", 0, "note", "", "findings",
+                     v->check.findings.list, "suit", v->suit);
+    if (*out == NULL) return GZ_MEMORY;
+    suit_set_summary(*out, v->suit);
+    return GZ_OK;
+}
+
+enum gz_err suit_view_json(const struct litigation *l, const struct account *who,
+                           struct suit_view *v, json_t **out)
+{
+    DEFER(json_unref) json_t *page = NULL;
+    json_t                   *suit = v->suit, *evidence, *balances;
     struct money              daily;
-    if (page == NULL) return GZ_MEMORY;
+    TRY(find_change_task(l, v));
+    find_permissions(who, v);
+    TRY(begin_page(l, v, &page));
     json_object_set_new(page, "id", json_string(v->facts.matter));
     DEFER(json_unref) json_t *items = suit_evidence_all(suit);
     TRY(suit_evidence_times(l, &v->facts, items, &evidence));
     json_object_set_new(page, "evidence", evidence);
     TRY(suit_balances(&v->facts, suit, &balances));
     json_object_set_new(page, "balances", balances);
-    TRY(set_change_task(l, v, page));
-    if (v->s.id != 0) TRY(suit_set_filed(l->db, v->s.id, page));
-    TRY(set_entered_number(l->db, v, json_object_get(page, "filed")));
+    if (v->task.from != 0) {
+        json_t *task = json_object();
+        if (json_object_set_new(page, "change_task", task) != 0) return GZ_MEMORY;
+        TRY(change_task_set(&v->task, task));
+    }
+    TRY(set_filed(v, page));
     TRY(set_sums(v, page));
     TRY(set_standing(l, v, page));
-    if (suit != NULL && claim_daily(suit, &daily) == GZ_OK)
+    if (claim_daily(suit, &daily) == GZ_OK)
         json_object_set_new(page, "daily", json_of_money(daily));
-    if (suit != NULL && claim_daily_all(suit, &daily) == GZ_OK)
+    if (claim_daily_all(suit, &daily) == GZ_OK)
         json_object_set_new(page, "daily_all", json_of_money(daily));
     TRY(set_history(l, v, page));
-    TRY(set_acts(l, who, v, page));
+    json_object_set_new(page, "refused", refused_json(v));
+    if (v->at.progress.stage == STAGE_SUPPLEMENT)
+        json_member_set(page, "clerk_says", bytes_str(court_status_clerk_words(v->at.status)));
     *out = json_incref(page);
     return GZ_OK;
 }
@@ -361,21 +377,18 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
 /* --- papers ----------------------------------------------------------------------------------- */
 
 /* Opens the text for the papers. GZ_MALFORMED: it lacks too much for any. Evidence is linked when a
- * suit is drafted: a look beforehand goes without. */
-static enum gz_err open_text(const struct suit_view *v, char **text, struct opened_suit **out)
+ * suit is drafted, so a preview goes without it; *preview then holds its text. */
+static enum gz_err open_text(struct suit_view *v, struct buf *preview, struct opened_suit **out)
 {
-    json_t *suit = json_object_get(v->row, "suit");
-    if (!json_is_object(suit)) return GZ_MALFORMED;
-    DEFER(json_unref)
-    json_t *shown = v->s.id != 0 ? json_incref(suit) : suit_without_evidence(suit);
-    *text = shown == NULL ? NULL : json_dumps(shown, JSON_COMPACT);
-    return *text == NULL ? GZ_MEMORY : suit_open(bytes_str(*text), out);
-}
-
-static void wipe_text(char **text)
-{
-    if (*text != NULL) explicit_bzero(*text, strlen(*text));
-    free(*text);
+    struct bytes text;
+    if (!json_is_object(v->suit)) return GZ_MALFORMED;
+    if (v->s.id != 0) {
+        TRY(loaded_suit_text(&v->loaded, &text));
+        return suit_open(text, out);
+    }
+    DEFER(json_unref) json_t *bare = suit_without_evidence(v->suit);
+    TRY(json_add_text(bare, preview));
+    return suit_open(buf_bytes(preview), out);
 }
 
 struct paper_listing {
@@ -391,16 +404,16 @@ static enum gz_err list_paper(void *ctx, const char *name, const struct paper *p
     return buf_add_byte(x->out, '}');
 }
 
-enum gz_err suit_view_papers(const struct litigation *l, const struct suit_view *v, struct buf *out)
+enum gz_err suit_view_papers(const struct litigation *l, struct suit_view *v, struct buf *out)
 {
-    DEFER(wipe_text) char                *text = NULL;
+    DEFER(wiped_buf_fini) struct buf      text = {0};
     DEFER(suit_close) struct opened_suit *opened = NULL;
     DEFER(json_unref) json_t             *sources = NULL, *collected = NULL;
     struct paper_listing                  x = {out, 0};
-    TRY(suit_sources(&v->facts, json_object_get(v->row, "suit"), &sources));
+    TRY(suit_sources(&v->facts, v->suit, &sources));
     TRY(loan_collected(l, &v->facts, &collected));
-    TRY(collected_add_sources(collected, json_object_get(v->row, "suit"), sources));
-    TRY(corrected_suit_sources(&v->facts, collected, json_object_get(v->row, "suit"), sources));
+    TRY(collected_add_sources(collected, v->suit, sources));
+    TRY(corrected_suit_sources(&v->facts, collected, v->suit, sources));
     TRY(buf_add_str(out, "{\"papers\":["));
     const size_t begin = out->n;
     enum gz_err  e = open_text(v, &text, &opened);
@@ -430,10 +443,10 @@ static enum gz_err print_chosen(void *ctx, const char *name, const struct paper 
     return is_docx ? complaint_docx(p, x->out) : paper_pdf(x->fonts, p, x->out);
 }
 
-enum gz_err suit_view_file(const struct litigation *l, const struct suit_view *v, struct bytes name,
+enum gz_err suit_view_file(const struct litigation *l, struct suit_view *v, struct bytes name,
                            struct buf *out)
 {
-    DEFER(wipe_text) char                *text = NULL;
+    DEFER(wiped_buf_fini) struct buf      text = {0};
     DEFER(suit_close) struct opened_suit *opened = NULL;
     struct paper_choice                   x = {l->fonts, name, out, false};
     enum gz_err                           e = open_text(v, &text, &opened);

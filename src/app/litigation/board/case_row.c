@@ -2,8 +2,7 @@
 
 #include <string.h>
 
-#include "app/docket.h"
-#include "app/litigation/board/board_value.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/court_correction.h"
@@ -29,11 +28,6 @@ const char *case_label_of(const json_t *rules, const char *code)
     return code == NULL ? "" : court_state_label_of(code); /* of a court that has no interface */
 }
 
-json_t *case_reasons_of(const json_t *status)
-{
-    return json_object_get(json_object_get(status, "supplement"), "reasons");
-}
-
 static json_t *says_reasons(const json_t *rules, const json_t *reasons)
 {
     DEFER(buf_fini) struct buf text = {0};
@@ -52,72 +46,63 @@ static bool is_in_own_words(const json_t *reasons)
     return code != NULL && strcmp(code, "site") == 0;
 }
 
-static bool has_entry(const json_t *status, uint64_t codes)
-{
-    DEFER(docket_fini) struct docket d = {0};
-    return docket_decode(status, &d) == GZ_OK && docket_last(&d, codes, 0) != NULL;
-}
-
 /* The case number, or else in a few words what the case waits for. */
 static json_t *says_of(const json_t *rules, const struct suit_standing *s)
 {
-    const char *state = json_string_value(json_object_get(s->status, "state"));
-    json_t     *number = json_object_get(s->status, "case_number");
+    const struct court_status *status = s->status;
+    const json_t              *reasons = status->supplement.reasons;
+    const enum suit_stage      stage = s->progress.stage;
     if (!s->is_filed) return json_string("复核通过，待提交");
-    if (s->ruling != NULL && s->stage != CASE_CONCLUDED) return json_string(s->ruling);
-    if (s->is_withdrawing && s->stage < CASE_CONCLUDED)
+    if (s->ruling != NULL && stage != STAGE_UNRECORDED) return json_string(s->ruling);
+    if (s->is_withdrawing && stage != STAGE_UNRECORDED && stage != STAGE_WITHDRAWN)
         return json_string("撤诉申请已提交，待法院办理");
-    switch (s->stage) {
-    case CASE_UNSENT: return json_string("法院未收件，点击查看原因");
-    case CASE_SUPPLEMENT:
-        return is_in_own_words(case_reasons_of(s->status))
-                   ? json_string("点击查看补正要求")
-                   : says_reasons(rules, case_reasons_of(s->status));
-    case CASE_UNKNOWN: return json_string("正在向法院查询，不会重复提交");
-    case CASE_SENDING: return json_string("正在提交法院");
-    case CASE_REVIEW:
+    if (s->progress.delivery == FILING_HELD) return json_string("法院未收件，点击查看原因");
+    if (s->progress.delivery == FILING_UNKNOWN) return json_string("正在向法院查询，不会重复提交");
+    if (case_progress_is_sending(s->progress)) return json_string("正在提交法院");
+    switch (stage) {
+    case STAGE_SUPPLEMENT:
+        return is_in_own_words(reasons) ? json_string("点击查看补正要求")
+                                        : says_reasons(rules, reasons);
+    case STAGE_RECEIVED:
         if (s->change_due.year != 0) return json_string("记录有变更，点击查看处理方法");
-        return json_string(has_entry(s->status, DOCKET_BIT(APPROVED)) ? "已同意立案，待分配案号"
-                                                                      : "待法院审查");
-    case CASE_STOPPED:
-    case CASE_WITHDRAWN:
-        if (has_entry(s->status, DOCKET_BIT(DISMISSED))) return json_string(DISMISSED_WORDS);
-        return json_string(state == NULL ? "未提交至法院" : case_label_of(rules, state));
-    case CASE_FEE:
-    case CASE_FILED:
-    case CASE_CONCLUDED:
-    case CASE_STAGES_N: break;
+        return json_string(docket_last(&status->course.docket, DOCKET_BIT(APPROVED), 0) != NULL
+                               ? "已同意立案，待分配案号"
+                               : "待法院审查");
+    case STAGE_REJECTED:
+    case STAGE_WITHDRAWN:
+        if (court_status_is_dismissed(status)) return json_string(DISMISSED_WORDS);
+        return json_string(status->state_name[0] == 0 ? "未提交至法院"
+                                                      : case_label_of(rules, status->state_name));
+    default: return json_string(status->case_number);
     }
-    return number == NULL ? json_string("") : json_incref(number);
 }
 
 /* The day until which the bank has to act. */
 static struct date own_deadline(const struct suit_standing *s)
 {
     if (s->ruling != NULL) return (struct date){0};
-    if (s->stage == CASE_FEE) return board_date(json_object_get(s->status, "fee"), "due_by");
-    const struct date asked = board_date(json_object_get(s->status, "supplement"), "due_by");
-    return asked.year != 0 || s->stage == CASE_UNSENT ? asked : s->change_due;
+    if (s->progress.stage == STAGE_FEE) return s->status->fee.due_by;
+    const struct date asked = s->status->supplement.due_by;
+    return asked.year != 0 || s->progress.delivery == FILING_HELD ? asked : s->change_due;
 }
 
 json_t *case_row_json(const json_t *rules, const struct case_row *c)
 {
     const struct suit_standing *s = c->standing;
-    const json_t               *fee = json_object_get(s->status, "fee");
-    const char                 *stage = s->is_filed ? case_stage_name(s->stage) : "ready";
-    json_t *row = json_pack("{s:s, s:s, s:s, s:o, s:o, s:o, s:o}", "reference", c->reference,
-                            "batch", s->batch, "stage", stage, "says", says_of(rules, s), "total",
-                            json_of_money(c->total), "fee_open", json_of_money(s->fee), "due_on",
-                            json_of_date_or_null(own_deadline(s)));
-    json_object_set_new(row, "received_on",
-                        json_of_date_or_null(board_date(s->status, "received_at")));
-    json_object_set_new(row, "review_by", json_of_date_or_null(board_date(s->status, "accept_by")));
+    const char *stage = s->is_filed ? case_stage_name(case_stage_of(s->progress)) : "ready";
+    json_t     *row = JSON_OBJECT_OF(PUT("reference", c->reference), PUT("batch", s->batch),
+                                     PUT("stage", stage), PUT("says", says_of(rules, s)),
+                                     PUT("total", c->total), PUT("fee_open", s->fee),
+                                     PUT("due_on", json_of_date_or_null(own_deadline(s))),
+                                     PUT("received_on", json_of_date_or_null(s->status->received_on)),
+                                     PUT("review_by", json_of_date_or_null(s->status->accept_by)));
     json_object_set_new(row, "has_task", json_boolean(s->told != 0));
     if (!s->is_filed && c->is_changed) {
         json_object_set_new(row, "says", json_string("起草后记录有变更，不能提交"));
         json_object_set_new(row, "is_changed", json_true());
     }
-    if (fee != NULL) json_object_set(row, "fee", json_object_get(fee, "amount"));
+    if (s->status->fee.is_charged)
+        json_object_set_new(row, "fee", json_of_money(s->status->fee.amount));
     static const char *const members[] = {"borrower", "contract_no", "court"};
     for (size_t i = 0; i < COUNT_OF(members); i++) {
         json_t *v = json_object_get(c->brief, members[i]);

@@ -8,8 +8,6 @@
 enum gz_err case_rules_read(struct db *db, json_t **out);
 /* What the rules call this code, which may be NULL. Borrowed from them, or static. */
 const char *case_label_of(const json_t *rules, const char *code);
-/* What a court's status asks to be supplemented; NULL: nothing. Borrowed. */
-json_t     *case_reasons_of(const json_t *status);
 
 struct case_row {
     const char                 *reference;

@@ -106,7 +106,7 @@ enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s)
                           .suit_id = s->head.id,
                           .drafter = s->head.drafted_by,
                           .state = c->day,
-                          .stage = c->stage,
+                          .progress = c->progress,
                           .motions = c->motions,
                           .tasks = tasks_of_anybody(c, l->today),
                           .first_duty = duty_list_size(l)};

@@ -10,9 +10,9 @@
 
 /* A suit's own work. */
 struct duty_work {
-    int64_t         loan_id, suit_id, drafter;
-    struct day_case state; /* as this person sees it, with the last days that it has to keep */
-    enum case_stage stage;
+    int64_t              loan_id, suit_id, drafter;
+    struct day_case      state; /* as this person sees it, with the last days that it has to keep */
+    struct case_progress progress;
     struct motion_progress motions;
     uint32_t tasks, his_tasks; /* 1 << enum day_task_kind: anybody's; a reviewer's turn */
     size_t   first_duty;       /* its tasks follow from there */

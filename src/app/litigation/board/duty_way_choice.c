@@ -50,7 +50,7 @@ static const struct duty_way *way_of_suing(struct duty_list *l, struct day_row *
     const struct duty_way *way = take_papers(r);
     const size_t           n = l->unsued.n / sizeof(struct unsued_loan);
     if (way != NULL) return way;
-    if (r->has_page && r->work->state.is_filed && r->work->stage == CASE_SENDING)
+    if (r->has_page && r->work->state.is_filed && case_progress_is_sending(r->work->progress))
         return duty_way_named(WAY_SENDING);
     struct unsued_loan *loan =
         n == 0 ? NULL : bsearch(&r->duty.loan_id, l->unsued.p, n, sizeof *loan, by_id);
@@ -83,7 +83,7 @@ static const struct duty_way *way_of_supplement(struct day_row *r)
     const struct duty_way *papers = take_papers(r);
     r->work->state.supplement_due = r->duty.on;
     if (papers != NULL) return papers;
-    if (r->work->stage == CASE_SENDING || r->work->stage == CASE_REVIEW)
+    if (case_progress_is_sending(r->work->progress) || r->work->progress.stage == STAGE_RECEIVED)
         return duty_way_named(WAY_SUPPLEMENTED);
     return asked != NULL ? asked : duty_way_of_task(DAY_SUPPLEMENT);
 }

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/docket.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
 #include "base/time.h"
@@ -97,21 +96,21 @@ const char *const case_news_codes[CASE_NEWS_N] = {
 #undef CASE_NEWS_CODE
 };
 
-static void note_news(const json_t *entry, int64_t news_s[CASE_NEWS_N])
+static void note_news(const struct docket_entry *e, int64_t news_s[CASE_NEWS_N])
 {
-    const struct docket_entry e = docket_entry_decode(entry);
     for (size_t i = 0; i < CASE_NEWS_N; i++)
-        if (strcmp(e.code_name, case_news_codes[i]) == 0 && e.at.s > news_s[i]) news_s[i] = e.at.s;
+        if (strcmp(e->code_name, case_news_codes[i]) == 0 && e->at.s > news_s[i])
+            news_s[i] = e->at.s;
 }
 
 static struct kept_case case_of(const struct kept_suit *s, const struct case_row *row)
 {
     const struct suit_standing *at = row->standing;
-    const json_t               *docket = json_object_get(at->status, "docket");
+    const struct docket        *docket = &at->status->course.docket;
     struct kept_case            c = {.is_counted = s->head.state != SUIT_DROPPED || at->is_filed,
                                      .reason_by = at->reason_by,
-                                     .stage = at->stage,
-                                     .is_at_court = at->status != NULL,
+                                     .progress = at->progress,
+                                     .is_at_court = at->status->stored != NULL,
                                      .motions = at->motions,
                                      .handed_in_s = at->handed_in_s};
     c.day = (struct day_case){.reference = bytes_str(s->reference),
@@ -119,7 +118,7 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
                               .lacks_facts = s->lacks_facts,
                               .is_changed = row->is_changed,
                               .is_filed = at->is_filed,
-                              .is_unknown = at->is_filed && at->stage == CASE_UNKNOWN,
+                              .is_unknown = at->progress.delivery == FILING_UNKNOWN,
                               .told = at->told,
                               .drafted_on = board_day(s->head.drafted_ms / 1000),
                               .approved_on = board_day(s->head.approved_ms / 1000),
@@ -130,8 +129,7 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
     if (at->motion_review_ms != 0) c.day.motion_review_on = board_day(at->motion_review_ms / 1000);
     if (at->motion_work_ms != 0) c.day.motion_work_on = board_day(at->motion_work_ms / 1000);
     memcpy(c.batch, at->batch, sizeof c.batch);
-    for (size_t i = 0; i < json_array_size(docket); i++)
-        note_news(json_array_get(docket, i), c.news_s);
+    for (size_t i = 0; i < docket->all_n; i++) note_news(&docket->all[i], c.news_s);
     return c;
 }
 
@@ -154,9 +152,11 @@ static void set_days(const struct kept_suit *s, const struct kept_case *c, json_
 static enum gz_err read_case(const struct kept_suit *s, struct db *db, const json_t *rules,
                              struct kept_case *out, char **text)
 {
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    struct suit_standing                         at;
     if (s->brief == NULL || s->state == NULL || s->head.state == SUIT_DRAFTING) return GZ_OK;
-    const enum gz_err e = suit_standing_get(db, s->head.id, &at);
+    enum gz_err e = suit_filings_load(db, s->head.id, &filings);
+    if (e == GZ_OK) e = suit_standing_of(db, &filings, &at);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     DEFER(json_unref) json_t *brief = kept_suit_brief(s);
     if (brief == NULL) return GZ_MEMORY;

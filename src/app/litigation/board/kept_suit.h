@@ -5,7 +5,7 @@
 
 #include "app/litigation/board/row_motion.h"
 #include "app/litigation/board/suit_stage.h"
-#include "litigation/case_stage.h"
+#include "litigation/case/case_stage.h"
 #include "litigation/day_task.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/suit.h"
@@ -35,10 +35,10 @@ struct kept_case {
     bool            is_counted; /* false: given up before a court had it, or it cannot be read */
     struct day_case day;        /* but for is_own, has_reason and last days */
     int64_t         reason_by;  /* as of its standing; this and the following where it is filed */
-    enum case_stage stage;
-    int64_t         handed_in_s;
-    int64_t         news_s[CASE_NEWS_N]; /* when each happened last; 0: never */
-    bool            is_at_court;         /* a court has reported on it */
+    struct case_progress   progress;
+    int64_t                handed_in_s;
+    int64_t                news_s[CASE_NEWS_N]; /* when each happened last; 0: never */
+    bool                   is_at_court;         /* a court has reported on it */
     struct stage_filing    filing;
     struct motion_progress motions;
     char                   batch[FILING_BATCH_MAX + 1];

@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/suit/suit_text.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { DRAWN = REVIEW_GREATEST | REVIEW_CHANCE };
 
@@ -37,17 +37,17 @@ struct review_queue {
     uint64_t                openings; /* of papers; an opened draft is always listed */
 };
 
-enum gz_err review_marks_of(const struct litigation *l, const struct suit *s,
-                            const struct suit_findings *findings, unsigned *out)
+enum gz_err review_marks_of(struct loaded_suit *s, const struct suit_findings *findings,
+                            unsigned *out)
 {
-    DEFER(suit_fini) struct suit former = {0};
-    DEFER(json_unref) json_t    *mended = NULL;
-    const enum gz_err            e = suit_get_former(l->db, s, &former);
+    DEFER(suit_fini) struct suit                   former = {0};
+    DEFER(suit_mendings_fini) struct suit_mendings mended = {0};
+    const enum gz_err                              e = suit_get_former(s->db, s->row, &former);
     if (e != GZ_MISSING) TRY(e);
     unsigned marks = e == GZ_OK ? REVIEW_AGAIN : 0;
-    TRY(suit_differences_open(l->bank, l->db, s, &mended));
-    for (size_t i = 0; i < json_array_size(mended); i++) {
-        const char *topic = json_member_str(json_array_get(mended, i), "topic");
+    TRY(loaded_suit_mendings(s, &mended));
+    JSON_EACH(row, mended.rows) {
+        const char *topic = json_member_str(row, "topic");
         marks |= strcmp(topic, "own") == 0 ? REVIEW_OWN_TEXT : REVIEW_MENDED;
     }
     for (size_t i = 0; i < json_array_size(findings->list); i++) {

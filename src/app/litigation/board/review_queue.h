@@ -7,6 +7,7 @@
 #pragma once
 #include "app/litigation/board/suit_board.h"
 #include "app/litigation/litigation.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit_findings.h"
 #include "store/people/account.h"
 
@@ -32,8 +33,8 @@ enum review_mark {
 };
 
 /* Those that follow from the draft itself. findings: all of it, of its screening and its papers. */
-enum gz_err review_marks_of(const struct litigation *l, const struct suit *s,
-                            const struct suit_findings *findings, unsigned *out);
+enum gz_err review_marks_of(struct loaded_suit *s, const struct suit_findings *findings,
+                            unsigned *out);
 
 struct review_queue;
 /* board: the caller's. */

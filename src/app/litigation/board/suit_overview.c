@@ -7,7 +7,6 @@
 #include "app/litigation/board/entered_end.h"
 #include "app/litigation/board/listed_name.h"
 #include "app/litigation/board/review_queue.h"
-#include "app/litigation/board/suit_standing.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/draft/check_suit.h"
@@ -24,6 +23,7 @@
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "host/json_value.h"
@@ -31,7 +31,6 @@
 #include "litigation/suit_claim.h"
 #include "litigation/working_day.h"
 #include "store/evidence/matter.h"
-#include "store/litigation/filing.h"
 #include "store/litigation/suit.h"
 
 /* --- sealing ---------------------------------------------------------------------------------- */
@@ -193,57 +192,32 @@ enum gz_err overview_of_screening(const struct litigation *l, struct date today,
 
 /* --- a suit ----------------------------------------------------------------------------------- */
 
-static const char *court_label(struct bytes state)
+/* The state that the court has told of the suit's own filing; 0 while it has not taken that. What
+ * follows the filing, such as a supplement, does not count. */
+static enum court_state state_at_court(const struct suit_filings *filings)
 {
-    for (int i = COURT_RECEIVED; i <= COURT_DEEMED_WITHDRAWN; i++)
-        if (bytes_eq(state, bytes_str(court_state_name((enum court_state)i))))
-            return court_state_label((enum court_state)i);
-    return NULL;
+    const struct loaded_filing *f = filings->n == 0 ? &no_filing : &filings->all[0];
+    return f->row.context.state == FILING_FILED ? f->status.course.state : 0;
 }
 
-/* The suit's own filing says how it stands; what follows it, such as a supplement, does not. */
-static enum gz_err note_filing(void *ctx, const struct filing *f)
+json_t *suit_filed_json(const struct suit_filings *filings, const struct suit_standing *at)
 {
-    json_t *row = ctx;
-    if (json_object_get(row, "filed") != NULL) return GZ_OK;
-    DEFER(json_unref)
-    json_t *status =
-        f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    const struct bytes state = json_member_bytes(status, "state");
-    const char        *label = court_label(state);
-    const bool         is_there = f->context.state == FILING_FILED && label != NULL;
-    json_t            *filed =
-        json_pack("{s:s%, s:s}", "state",
-                  is_there ? (const char *)state.p : filing_state_name(f->context.state),
-                  is_there ? state.n : strlen(filing_state_name(f->context.state)), "label",
-                  is_there ? label : filing_state_label(f->context.state));
-    json_t *number = json_object_get(status, "case_number");
-    if (number != NULL) json_object_set(filed, "case_number", number);
-    return json_object_set_new(row, "filed", filed) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to)
-{
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    TRY(filing_of_suit(db, suit_id, note_filing, to));
-    json_t *filed = json_object_get(to, "filed");
-    if (filed == NULL) return GZ_OK;
-    TRY(suit_standing_get(db, suit_id, &at));
-    suit_standing_take_ruling(&at, to);
-    return json_object_set_new(filed, "stage", json_string(case_stage_name(at.stage))) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    if (filings->n == 0) return NULL;
+    const enum court_state  state = state_at_court(filings);
+    const enum filing_state delivery = filings->all[0].row.context.state;
+    const char             *number = filings->all[0].status.case_number;
+    return JSON_OBJECT_OF(
+        PUT("state", state != 0 ? court_state_name(state) : filing_state_name(delivery)),
+        PUT("label", state != 0 ? court_state_label(state) : filing_state_label(delivery)),
+        PUT_IF(number[0] != 0, "case_number", number),
+        PUT("stage", case_stage_name(case_stage_of(at->progress))));
 }
 
 /* Rights run out until a court has the suit, and again once it has given it back. */
-static bool is_at_court(const json_t *row)
+static bool is_at_court(const struct suit_filings *filings, const json_t *row)
 {
-    static const char *const states[] = {"received", "supplement_due", "accepted", "concluded"};
-    const struct bytes       state = json_member_bytes(json_object_get(row, "filed"), "state");
-    if (fact_has_word(BYTES_LIT(SUIT_ENDS), json_member_bytes(row, "entered_end"))) return false;
-    for (size_t i = 0; i < COUNT_OF(states); i++)
-        if (bytes_eq(state, bytes_str(states[i]))) return true;
-    return false;
+    return court_state_is_pending(state_at_court(filings)) &&
+           !fact_has_word(BYTES_LIT(SUIT_ENDS), json_member_bytes(row, "entered_end"));
 }
 
 static enum gz_err set_suit_expiry(const struct litigation *l, const struct suit *s, json_t *row)
@@ -273,7 +247,7 @@ static enum gz_err set_facts(const struct litigation *l, const struct matter *m,
 }
 
 /* People look for a borrower by the name that he has now. */
-static enum gz_err set_changed(const struct litigation *l, const struct suit *s, json_t *row)
+static enum gz_err set_changed(const struct litigation *l, struct loaded_suit *s, json_t *row)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     TRY(suit_changes_find(l, s, &c));
@@ -283,46 +257,52 @@ static enum gz_err set_changed(const struct litigation *l, const struct suit *s,
 }
 
 /* Only a new draft waits for approval, so no other is judged. */
-static enum gz_err set_judged(const struct litigation *l, const struct suit *s, const json_t *suit,
+static enum gz_err set_judged(const struct litigation *l, struct loaded_suit *s, const json_t *suit,
                               json_t *row)
 {
     DEFER(suit_findings_fini) struct suit_findings f = {0};
     unsigned                                       marks = 0;
-    if (s->state != SUIT_DRAFTED) return GZ_OK;
+    if (s->row->state != SUIT_DRAFTED) return GZ_OK;
     TRY(right_findings_renew(l, s, date_in_beijing(clock_now()), &f));
-    TRY(suit_check_rules(suit, false, &f));
+    TRY(suit_check_stored(s, &f));
     if (f.stops > 0) json_object_set_new(row, "lacks_facts", json_true());
-    TRY(review_marks_of(l, s, &f, &marks));
+    TRY(review_marks_of(s, &f, &marks));
     if (json_object_get(suit, "supplement") != NULL) marks |= REVIEW_OWN_TEXT;
-    json_t *review = json_pack("{s:I, s:i}", "version", (json_int_t)s->version, "marks", marks);
+    json_t *review =
+        json_pack("{s:I, s:i}", "version", (json_int_t)s->row->version, "marks", marks);
     return json_object_set_new(row, "review", review) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err open_suit(const struct litigation *l, const struct suit *s, json_t **out)
+static enum gz_err open_suit(struct loaded_suit *s, json_t **out)
 {
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    DEFER(buf_fini) struct buf             text = {0};
-    TRY(suit_text_open(l->bank, l->db, s, &text));
-    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
-    explicit_bzero(text.p, text.n);
-    return *out == NULL ? GZ_CORRUPT : GZ_OK;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(s->bank->gate);
+    return loaded_suit_json(s, out);
 }
 
 static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
                              const struct suit *s, struct overview *o)
 {
-    DEFER(json_unref) json_t *row = json_object();
-    DEFER(json_unref) json_t *suit = NULL;
-    TRY(open_suit(l, s, &suit));
+    DEFER(json_unref) json_t                  *row = json_object();
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, s);
+    const struct suit_filings                 *filings;
+    struct suit_standing                       at;
+    json_t                                    *suit;
+    TRY(open_suit(&loaded, &suit));
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
-    TRY(amended_claim_set(l, s, row));
+    TRY(amended_claim_set(&loaded, row));
     TRY(set_facts(l, m, row));
-    TRY(set_judged(l, s, suit, row));
-    TRY(set_changed(l, s, row));
+    TRY(set_judged(l, &loaded, suit, row));
+    TRY(set_changed(l, &loaded, row));
     TRY(entered_end_set(l, s, m, row));
-    TRY(suit_set_filed(l->db, s->id, row));
-    if (!is_at_court(row)) TRY(set_suit_expiry(l, s, row));
+    /* The filings may have changed while the loan was read. */
+    loaded_suit_forget_filings(&loaded);
+    TRY(loaded_suit_filings(&loaded, &filings));
+    TRY(suit_standing_of(l->db, filings, &at));
+    suit_standing_take_ruling(&at, row);
+    if (filings->n > 0 && json_object_set_new(row, "filed", suit_filed_json(filings, &at)) != 0)
+        return GZ_MEMORY;
+    if (!is_at_court(filings, row)) TRY(set_suit_expiry(l, s, row));
     return overview_seal(l->bank, l->db, row, NULL, o);
 }
 

@@ -1,13 +1,14 @@
 /* What a list shows of a loan in default and of a suit (store/litigation/overview.h): made of the
  * records by a screening or of the suit's text, sealed, and opened again. */
 #pragma once
+#include "app/litigation/board/suit_standing.h"
 #include "app/litigation/draft/screen_loan.h"
 #include "app/litigation/history/loan_history.h"
 #include "store/litigation/overview.h"
 
-/* How it stands at the court, or on its way there: "filed":{"state","label","stage","case_number"},
- * stage as on the board of filings. Nothing where it was never filed. */
-enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to);
+/* The member "filed": how the suit stands at the court, or on its way there. It is
+ * {"state","label","stage","case_number"?}. A new reference; NULL: the suit was never filed. */
+json_t *suit_filed_json(const struct suit_filings *filings, const struct suit_standing *at);
 
 /* Seals into o->sealed what a list shows of this loan, to whose findings it adds those of papers.
  * by which the right that ends first is told; may be NULL. */

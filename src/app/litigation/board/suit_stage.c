@@ -109,10 +109,10 @@ enum gz_err suit_stage_facts(const struct loan_history *h, const char *reference
 
 struct stage_filing suit_stage_filing(const struct suit_standing *at)
 {
-    return (struct stage_filing){.is_given_up = at->is_filed && at->stage == CASE_WITHDRAWN,
+    return (struct stage_filing){.is_given_up = at->progress.stage == STAGE_WITHDRAWN,
                                  .is_supplement_sent =
-                                     at->stage == CASE_REVIEW &&
-                                     json_member_is(at->status, "state", "supplement_due")};
+                                     at->progress.stage == STAGE_RECEIVED &&
+                                     at->status->course.state == COURT_SUPPLEMENT_DUE};
 }
 
 enum suit_stage suit_stage_of(struct case_bank_facts facts, enum suit_state draft,
@@ -126,24 +126,30 @@ enum suit_stage suit_stage_of(struct case_bank_facts facts, enum suit_state draf
     return standing.stage;
 }
 
+static enum gz_err find_stage(struct loaded_suit *s, const char *reference,
+                              const struct loan_history *h, struct date day, enum suit_stage *out)
+{
+    struct suit_standing   at = {.status = &no_filing.status};
+    struct case_bank_facts facts;
+    TRY(suit_stage_facts(h, reference, day, &facts));
+    if (!facts.steps.is_accepted) TRY(suit_standing_read(s, &at));
+    *out = suit_stage_of(facts, s->row->state, suit_stage_filing(&at), day);
+    return GZ_OK;
+}
+
 enum gz_err suit_stage_read(struct db *db, const struct suit *s, const char *reference,
                             const struct loan_history *h, struct date day,
                             struct case_standing *out)
 {
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    struct case_bank_facts                         facts;
-    TRY(suit_stage_facts(h, reference, day, &facts));
-    if (s->id != 0 && !facts.steps.is_accepted) TRY(suit_standing_get(db, s->id, &at));
-    *out = (struct case_standing){.stage =
-                                      suit_stage_of(facts, s->state, suit_stage_filing(&at), day)};
-    return GZ_OK;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = {.db = db, .row = s};
+    *out = (struct case_standing){0};
+    return find_stage(&loaded, reference, h, day, &out->stage);
 }
 
-enum gz_err suit_stage_set(struct db *db, const struct suit *s, const struct loan_history *h,
-                           struct date day, json_t *page)
+enum gz_err suit_stage_set(struct loaded_suit *s, const struct loan_history *h, struct date day,
+                           json_t *page)
 {
-    struct case_standing standing;
-    TRY(suit_stage_read(db, s, s->reference, h, day, &standing));
-    return json_object_set_new(page, "progress", suit_stage_json(standing.stage)) == 0 ? GZ_OK
-                                                                                       : GZ_MEMORY;
+    enum suit_stage stage;
+    TRY(find_stage(s, s->row->reference, h, day, &stage));
+    return json_object_set_new(page, "progress", suit_stage_json(stage)) == 0 ? GZ_OK : GZ_MEMORY;
 }

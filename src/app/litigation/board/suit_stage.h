@@ -10,9 +10,9 @@
 enum gz_err suit_stage_read(struct db *db, const struct suit *s, const char *reference,
                             const struct loan_history *h, struct date day,
                             struct case_standing *out);
-/* Sets the member "progress" of a page to the stage of this stored suit. */
-enum gz_err suit_stage_set(struct db *db, const struct suit *s, const struct loan_history *h,
-                           struct date day, json_t *page);
+/* The same for a loaded suit. It sets the member "progress" of a page. */
+enum gz_err suit_stage_set(struct loaded_suit *s, const struct loan_history *h, struct date day,
+                           json_t *page);
 
 /* Lists hold the two sources of a stage apart, because they change at different times. The first
  * is what the loan's history says of the suit on this day; it leaves `draft` unset. */

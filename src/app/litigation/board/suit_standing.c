@@ -3,10 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/docket.h"
-#include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/change_task.h"
-#include "app/litigation/filing/filing_news.h"
 #include "app/litigation/history/entered_form.h"
 #include "base/time.h"
 #include "host/json_member.h"
@@ -14,15 +11,10 @@
 #include "store/litigation/motion_row.h"
 #include "store/litigation/sealed_part.h"
 
-void suit_standing_fini(struct suit_standing *s)
-{
-    json_decref(s->status);
-}
-
 struct standing_reader {
     struct db            *db;
     struct suit_standing *out;
-    struct case_progress  progress;
+    struct filed_facts    filed;
     int64_t               mended_s; /* when the last supplement went */
     struct buf            motions;  /* struct motion_head */
     uint32_t              passed;   /* tasks of the filing at hand that are not the suit's */
@@ -73,30 +65,19 @@ static enum gz_err note_task(void *ctx, const struct filing_todo *t)
     return GZ_OK;
 }
 
-static void note_suit(struct suit_standing *s, const struct filing *f)
+static enum gz_err note_filing(struct standing_reader *r, const struct loaded_filing *f)
 {
-    (void)snprintf(s->batch, sizeof s->batch, "%s", f->batch);
-    s->handed_in_s = f->context.sent_s;
-    if (f->status.n > 0) s->status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-}
-
-static enum gz_err note_filing(void *ctx, const struct filing *f)
-{
-    struct standing_reader *r = ctx;
-    const bool              is_suit = strcmp(f->kind, "first_instance") == 0;
-    r->passed = is_of_motion(r, f) ? MOTIONS_OWN_TASKS : 0;
-    TRY(filing_todo_list(r->db, f->id, note_task, r));
-    if (strcmp(f->kind, "withdrawal") == 0) {
+    const struct filing_context *sending = &f->row.context;
+    r->passed = is_of_motion(r, &f->row) ? MOTIONS_OWN_TASKS : 0;
+    TRY(filing_todo_list(r->db, f->row.id, note_task, r));
+    if (f->kind == FILING_OF_WITHDRAWAL)
         r->out->is_withdrawing =
-            f->context.state != FILING_DROPPED && !filing_court_says(f, BYTES_LIT("refused"));
-        return GZ_OK;
-    }
-    if (!filing_has_suit_papers(f)) return GZ_OK;
-    if (is_suit) note_suit(r->out, f);
-    r->out->papers = f->approved;
-    r->progress.filing = f->context.state;
-    r->progress.is_supplement = !is_suit;
-    r->mended_s = is_suit ? 0 : f->context.sent_s;
+            sending->state != FILING_DROPPED && f->status.course.state != COURT_REFUSED;
+    if (!filing_has_suit_papers(&f->row)) return GZ_OK;
+    r->out->papers = f->row.approved;
+    r->filed.filing = sending->state;
+    r->filed.is_supplement = f->kind == FILING_OF_SUPPLEMENT;
+    r->mended_s = r->filed.is_supplement ? sending->sent_s : 0;
     return GZ_OK;
 }
 
@@ -104,46 +85,61 @@ static enum gz_err note_filing(void *ctx, const struct filing *f)
  * "supplement_due" until its next change. */
 static bool is_answered(const struct standing_reader *r)
 {
-    DEFER(docket_fini) struct docket d = {0};
-    if (r->progress.filing != FILING_FILED || docket_decode(r->out->status, &d) != GZ_OK)
-        return false;
-    const struct docket_entry *asked = docket_last(&d, DOCKET_BIT(SUPPLEMENT_DUE), 0);
-    return r->mended_s > (asked == NULL ? 0 : asked->at.s);
+    const struct docket_entry *asked =
+        docket_last(&r->out->status->course.docket, DOCKET_BIT(SUPPLEMENT_DUE), 0);
+    return r->filed.filing == FILING_FILED && r->mended_s > (asked == NULL ? 0 : asked->at.s);
 }
 
-enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out)
+enum gz_err suit_standing_of(struct db *db, const struct suit_filings *filings,
+                             struct suit_standing *out)
 {
-    DEFER(suit_standing_fini) struct suit_standing     s = {0};
+    const struct loaded_filing *first = filings->first_instance;
+    struct suit_standing        s = {.status = &first->status,
+                                     .handed_in_s = first->row.context.sent_s,
+                                     .fee = court_status_open_fee(&first->status)};
+
     DEFER(standing_reader_fini) struct standing_reader r = {.db = db, .out = &s};
-    TRY(motion_heads_of_suit(db, suit_id, &r.motions));
+    (void)snprintf(s.batch, sizeof s.batch, "%s", first->row.batch);
+    if (filings->suit_id != 0) TRY(motion_heads_of_suit(db, filings->suit_id, &r.motions));
     note_motions(&r);
     s.motions = motion_progress_of(&r.motions);
-    TRY(filing_of_suit(db, suit_id, note_filing, &r));
-    const char *state = json_string_value(json_object_get(s.status, "state"));
-    s.is_filed = r.progress.filing != 0;
-    s.fee = filing_open_fee(s.status);
-    r.progress.court_state = bytes_str(state == NULL ? "" : state);
-    if (bytes_eq(r.progress.court_state, bytes_str("supplement_due")) && is_answered(&r))
-        r.progress.court_state = bytes_str("received");
-    r.progress.is_fee_open = money_fen(s.fee) > 0;
-    r.progress.is_dismissed = filing_is_dismissed(s.status);
-    s.stage = case_stage_of(&r.progress);
-    if (suit_wants_new_papers(&s)) TRY(sealed_parts_have_new(db, suit_id, &s.has_new_seal));
+    POOL_EACH(f, *filings) TRY(note_filing(&r, f));
+    s.is_filed = r.filed.filing != 0;
+    r.filed.court_state = s.status->course.state;
+    if (r.filed.court_state == COURT_SUPPLEMENT_DUE && is_answered(&r))
+        r.filed.court_state = COURT_RECEIVED;
+    r.filed.is_fee_open = money_fen(s.fee) > 0;
+    r.filed.is_dismissed = court_status_is_dismissed(s.status);
+    s.progress = case_progress_of(&r.filed);
+    if (suit_wants_new_papers(&s))
+        TRY(sealed_parts_have_new(db, filings->suit_id, &s.has_new_seal));
     *out = s;
-    s.status = NULL;
     return GZ_OK;
+}
+
+enum gz_err suit_standing_read(struct loaded_suit *s, struct suit_standing *out)
+{
+    const struct suit_filings *filings;
+    TRY(loaded_suit_filings(s, &filings));
+    return suit_standing_of(s->db, filings, out);
+}
+
+static enum suit_stage stage_after_ruling(enum event_kind ruling)
+{
+    if (ruling == EVENT_WITHDRAWN || ruling == EVENT_DEEMED_WITHDRAWN) return STAGE_WITHDRAWN;
+    return ruling == EVENT_DECIDED || ruling == EVENT_EFFECTIVE ? STAGE_UNRECORDED : STAGE_REJECTED;
 }
 
 void suit_standing_take_ruling(struct suit_standing *s, const json_t *brief)
 {
     const char                *event = json_member_str(brief, "entered_end");
     const struct entered_form *form = entered_form_of(event);
-    if (form == NULL || !s->is_filed || s->stage == CASE_STOPPED || s->stage == CASE_WITHDRAWN)
+    if (form == NULL || !s->is_filed || s->progress.stage == STAGE_REJECTED ||
+        s->progress.stage == STAGE_WITHDRAWN)
         return;
     s->ruling = form->title;
-    s->stage = strstr(event, "withdrawn") != NULL                                 ? CASE_WITHDRAWN
-               : strcmp(event, "decided") == 0 || strcmp(event, "effective") == 0 ? CASE_CONCLUDED
-                                                                                  : CASE_STOPPED;
+    s->progress =
+        (struct case_progress){FILING_FILED, stage_after_ruling(event_kind_of(bytes_str(event)))};
     s->change_due = (struct date){0};
     s->told &= ~(1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE |
                  1u << FILING_TASK_CHANGED | 1u << FILING_TASK_RESPONSE_DUE);
@@ -151,7 +147,7 @@ void suit_standing_take_ruling(struct suit_standing *s, const json_t *brief)
 
 bool suit_wants_new_papers(const struct suit_standing *s)
 {
-    return s->is_filed && (s->stage == CASE_SUPPLEMENT || s->stage == CASE_UNSENT);
+    return case_progress_wants_papers(s->progress);
 }
 
 bool suit_has_new_papers(const struct suit *s, const struct suit_standing *at)
@@ -162,8 +158,8 @@ bool suit_has_new_papers(const struct suit *s, const struct suit_standing *at)
 bool suit_has_answering_papers(const struct suit *s, const struct suit_standing *at)
 {
     return suit_has_new_papers(s, at) &&
-           (!hash_eq(s->content, at->papers) || at->stage != CASE_SUPPLEMENT ||
-            asked_supplement_is_of_seal(at->status));
+           (!hash_eq(s->content, at->papers) || at->progress.stage != STAGE_SUPPLEMENT ||
+            court_status_asks_only_seal(at->status));
 }
 
 bool suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at)

@@ -4,33 +4,34 @@
 #include <jansson.h>
 
 #include "app/litigation/board/row_motion.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "base/date.h"
 #include "base/money.h"
-#include "litigation/case_stage.h"
-#include "store/litigation/filing.h"
-#include "store/litigation/suit.h"
+#include "litigation/case/case_stage.h"
 
 struct suit_standing {
-    bool                   is_filed; /* else nothing below says anything */
-    enum case_stage        stage;
-    int64_t                handed_in_s; /* when the suit was last sent; 0: not yet */
-    char                   batch[FILING_BATCH_MAX + 1];
-    struct hash            papers; /* SM3 of the suit whose papers went there last */
-    const char            *ruling; /* the words for an end that staff have entered; else NULL */
-    bool                   has_new_seal;   /* it wants new papers, and one was sealed since */
-    bool                   is_withdrawing; /* a request to withdraw it is under way or there */
-    json_t                *status;         /* the court's newest on the suit; NULL: none */
-    struct money           fee;            /* of it, what is not paid */
-    uint32_t               told;           /* 1 << enum filing_task: what waits for a person */
-    int64_t                told_ms;        /* since when; 0: nothing does */
-    struct date            change_due;     /* of FILING_TASK_CHANGED, as the next */
-    int64_t                reason_by;      /* whose reason waits for a reviewer; 0: none does */
+    bool                       is_filed; /* else nothing below says anything */
+    struct case_progress       progress;
+    int64_t                    handed_in_s; /* when the suit was last sent; 0: not yet */
+    char                       batch[FILING_BATCH_MAX + 1];
+    struct hash                papers; /* SM3 of the suit whose papers went there last */
+    const char                *ruling; /* the words for an end that staff have entered; else NULL */
+    bool                       has_new_seal;   /* it wants new papers, and one was sealed since */
+    bool                       is_withdrawing; /* a request to withdraw it is under way or there */
+    const struct court_status *status;         /* the court's newest on the suit; never NULL */
+    struct money               fee;            /* of it, what is not paid */
+    uint32_t                   told;           /* 1 << enum filing_task: what waits for a person */
+    int64_t                    told_ms;        /* since when; 0: nothing does */
+    struct date                change_due;     /* of FILING_TASK_CHANGED, as the next */
+    int64_t                    reason_by;      /* whose reason waits for a reviewer; 0: none does */
     /* Since when a motion waits for a reviewer, and one for its officer; 0: none does. */
-    int64_t                motion_review_ms, motion_work_ms;
-    struct motion_progress motions;
+    int64_t                    motion_review_ms, motion_work_ms;
+    struct motion_progress     motions;
 };
-void        suit_standing_fini(struct suit_standing *s); /* for DEFER */
-enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out);
+/* *out borrows from the filings, which suit_filings_load has read. */
+enum gz_err suit_standing_of(struct db *db, const struct suit_filings *filings,
+                             struct suit_standing *out);
+enum gz_err suit_standing_read(struct loaded_suit *s, struct suit_standing *out);
 /* A ruling that came on paper has ended the suit, whatever the court's platform still says. brief:
  * its overview, with what entered_end.h sets. */
 void        suit_standing_take_ruling(struct suit_standing *s, const json_t *brief);

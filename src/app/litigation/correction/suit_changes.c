@@ -14,7 +14,6 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -24,7 +23,6 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/evidence/matter.h"
-#include "store/litigation/filing.h"
 #include "store/litigation/loan_mending.h"
 #include "store/litigation/loan_news.h"
 
@@ -44,7 +42,7 @@ void suit_changes_fini(struct suit_changes *c)
 /* The inputs that the earlier and the current composition of the suit share. */
 struct recounting {
     const struct litigation *l;
-    const struct suit       *suit;
+    struct loaded_suit      *suit;
     struct matter            matter;
     struct date              cutoff, today;
     json_t                  *draft, *kept; /* the draft, and its kept calculation or NULL */
@@ -56,7 +54,7 @@ struct recounting {
 };
 static void recounting_fini(struct recounting *x)
 {
-    json_decref(x->draft);
+
     json_decref(x->kept);
     json_decref(x->corrections);
 }
@@ -190,7 +188,7 @@ static enum gz_err find_undecided(const struct recounting *x, const struct loan_
                                   struct suit_changes *out)
 {
     DEFER(suit_findings_fini) struct suit_findings decided = {0};
-    TRY(suit_decided_open(x->l->bank, x->l->db, x->suit, &decided));
+    TRY(loaded_suit_decided(x->suit, &decided));
     for (const struct loan_finding *f = a->findings; f < a->findings + a->findings_n; f++)
         if (loan_finding_is_new(f, &(struct loan_earlier){0}) && !is_decided(&decided, f->code))
             TRY(add_stop(f, out));
@@ -312,25 +310,26 @@ static enum gz_err compare_states(const struct recounting *x, uint64_t seq,
  * is also checked if other matters were joined to its loan. */
 static enum gz_err doubt_draft(struct recounting *x, const struct loan_news *news)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    const bool                       has_same_terms =
+    const struct suit_filings *filings;
+    const bool                 has_same_terms =
         x->kept != NULL && suit_settings_take_terms(x->l->settings, x->kept);
-    if (has_same_terms || x->suit->state == SUIT_DROPPED) return GZ_OK;
-    const enum gz_err e = filing_get(x->l->db, bytes_str(x->suit->reference), &f);
-    x->is_doubted = filing_is_unsent(&f) || (x->kept == NULL && news->is_joined);
-    return e == GZ_MISSING ? GZ_OK : e;
+    if (has_same_terms || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
+    TRY(loaded_suit_filings(x->suit, &filings));
+    x->is_doubted =
+        filing_is_unsent(&filings->first_instance->row) || (x->kept == NULL && news->is_joined);
+    return GZ_OK;
 }
 
 /* An earlier version did not look for failed identity checks and returned notices. Its drafts are
  * screened for them until they are sent to a court. */
 static enum gz_err notice_unscreened(struct recounting *x)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    const bool is_screened = json_object_del(x->kept, ADVERSE_SCREENED_MEMBER) == 0;
-    if (is_screened || x->suit->state == SUIT_DROPPED) return GZ_OK;
-    const enum gz_err e = filing_get(x->l->db, bytes_str(x->suit->reference), &f);
-    x->is_unscreened = filing_is_unsent(&f);
-    return e == GZ_MISSING ? GZ_OK : e;
+    const struct suit_filings *filings;
+    const bool                 is_screened = json_object_del(x->kept, ADVERSE_SCREENED_MEMBER) == 0;
+    if (is_screened || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
+    TRY(loaded_suit_filings(x->suit, &filings));
+    x->is_unscreened = filing_is_unsent(&filings->first_instance->row);
+    return GZ_OK;
 }
 
 static enum gz_err screen_older_draft(const struct recounting *x, struct suit_changes *out)
@@ -344,22 +343,20 @@ static enum gz_err screen_older_draft(const struct recounting *x, struct suit_ch
  * address does not outdate papers that a court has, unless the court has asked for a supplement. */
 static enum gz_err find_older_settings(struct recounting *x)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    const size_t                     number = suit_settings_take_number(x->kept);
-    if (number >= settings_number(x->l->settings) || x->suit->state == SUIT_DROPPED) return GZ_OK;
-    const enum gz_err e = filing_get(x->l->db, bytes_str(x->suit->reference), &f);
-    DEFER(json_unref)
-    json_t *status = f.status.n == 0 ? NULL : json_loadb((char *)f.status.p, f.status.n, 0, NULL);
-    if (filing_is_unsent(&f) || strcmp(json_member_str(status, "state"), "supplement_due") == 0)
+    const struct suit_filings *filings;
+    const size_t               number = suit_settings_take_number(x->kept);
+    if (number >= settings_number(x->l->settings) || x->suit->row->state == SUIT_DROPPED)
+        return GZ_OK;
+    TRY(loaded_suit_filings(x->suit, &filings));
+    if (filing_is_unsent(&filings->first_instance->row) ||
+        filings->first_instance->status.course.state == COURT_SUPPLEMENT_DUE)
         x->older_settings = settings_shelf_at(x->l->shelf, number);
-    return e == GZ_MISSING ? GZ_OK : e;
+    return GZ_OK;
 }
 
 static enum gz_err open_draft(const struct suit *s, struct recounting *x)
 {
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(suit_text_open(x->l->bank, x->l->db, s, &text));
-    x->draft = json_loadb((const char *)text.p, text.n, 0, NULL);
+    TRY(loaded_suit_json(x->suit, &x->draft));
     const char *cutoff = json_string_value(json_path_get(x->draft, "claim/cutoff"));
     if (cutoff == NULL || suit_is_taken_over(x->draft)) return GZ_MISSING;
     TRY(date_decode(bytes_str(cutoff), &x->cutoff));
@@ -369,22 +366,22 @@ static enum gz_err open_draft(const struct suit *s, struct recounting *x)
     return matter_get_id(x->l->db, s->matter_id, &x->matter);
 }
 
-static enum gz_err find_changes(const struct litigation *l, const struct suit *s, uint64_t seq,
+static enum gz_err find_changes(const struct litigation *l, struct loaded_suit *s, uint64_t seq,
                                 bool is_since_draft, struct suit_changes *out)
 {
     DEFER(recounting_fini)
     struct recounting x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     struct loan_news                             news;
-    TRY(loan_news_behind(l->db, s->matter_id, seq, &news));
+    TRY(loan_news_behind(l->db, s->row->matter_id, seq, &news));
     *out = (struct suit_changes){.seq = news.seq == 0 ? seq : news.seq};
-    if (is_since_draft) TRY(suit_counted_open(l->bank, l->db, s, &x.kept));
+    if (is_since_draft) TRY(loaded_suit_counted(s, &x.kept));
     if (is_since_draft) TRY(doubt_draft(&x, &news));
     if (is_since_draft) TRY(find_older_settings(&x));
     if (is_since_draft) TRY(notice_unscreened(&x));
     const bool may_differ = news.seq != 0 || x.is_doubted || x.older_settings != NULL;
     if (seq == 0 || (!may_differ && !x.is_unscreened)) return GZ_OK;
-    enum gz_err e = open_draft(s, &x);
+    enum gz_err e = open_draft(s->row, &x);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     c = (struct suit_changes){.rows = json_array(), .records = json_array(), .seq = out->seq};
     e = may_differ ? compare_states(&x, seq, &c) : screen_older_draft(&x, &c);
@@ -400,19 +397,20 @@ static enum gz_err find_changes(const struct litigation *l, const struct suit *s
 
 /* Returns the story of the corrections that the draft does not include. If the draft did not store
  * its last correction, these are the ones made after the draft. */
-static enum gz_err read_corrected_since(const struct litigation *l, const struct suit *s,
+static enum gz_err read_corrected_since(const struct litigation *l, struct loaded_suit *s,
                                         json_t **rows)
 {
-    DEFER(json_unref) json_t *kept = NULL, *corrections = NULL;
-    int64_t                   last = 0;
-    TRY(loan_mending_last(l->db, s->matter_id, &last));
-    if (last != 0) TRY(suit_mended_open(l->bank, l->db, s, &kept));
-    const int64_t seen = json_member_int(kept, "last");
-    if (last <= seen) return GZ_OK;
-    TRY(suit_corrections_read(l->bank, l->db, s->matter_id, &corrections));
-    while (json_integer_value(json_path_get(corrections, "0/id")) <= seen)
+    DEFER(suit_mendings_fini) struct suit_mendings kept = {0};
+    DEFER(json_unref) json_t                      *corrections = NULL;
+    int64_t                                        last = 0;
+    TRY(loan_mending_last(l->db, s->row->matter_id, &last));
+    if (last != 0) TRY(loaded_suit_mendings(s, &kept));
+    if (last <= kept.last) return GZ_OK;
+    TRY(suit_corrections_read(l->bank, l->db, s->row->matter_id, &corrections));
+    while (json_integer_value(json_path_get(corrections, "0/id")) <= kept.last)
         if (json_array_remove(corrections, 0) != 0) break;
-    return correction_story(l->db, NULL, corrections, kept == NULL ? s->drafted_ms : 0, rows);
+    return correction_story(l->db, NULL, corrections, kept.stored == NULL ? s->row->drafted_ms : 0,
+                            rows);
 }
 
 static json_t *shown_or_none(const json_t *row, const char *member)
@@ -421,7 +419,7 @@ static json_t *shown_or_none(const json_t *row, const char *member)
     return json_string(text[0] == 0 ? "（无）" : text);
 }
 
-static enum gz_err add_corrected(const struct litigation *l, const struct suit *s,
+static enum gz_err add_corrected(const struct litigation *l, struct loaded_suit *s,
                                  struct suit_changes *out)
 {
     DEFER(json_unref) json_t *story = NULL;
@@ -441,16 +439,6 @@ static enum gz_err add_corrected(const struct litigation *l, const struct suit *
     return GZ_OK;
 }
 
-enum gz_err suit_seen_seq(const struct litigation *l, const struct suit *s, uint64_t *out)
-{
-    struct loan_news then;
-    TRY(suit_seen_open(l->bank, l->db, s, out));
-    if (*out != 0) return GZ_OK;
-    TRY(loan_news_until(l->db, s->matter_id, s->drafted_ms, &then));
-    *out = then.seq;
-    return GZ_OK;
-}
-
 /* Discards the changes if a court has decided. Nothing can be amended or withdrawn then, and
  * payments count against the judgment. */
 static enum gz_err forget_if_judged(const struct litigation *l, const struct suit *s,
@@ -466,23 +454,23 @@ static enum gz_err forget_if_judged(const struct litigation *l, const struct sui
     return GZ_OK;
 }
 
-enum gz_err suit_changes_find(const struct litigation *l, const struct suit *s,
+enum gz_err suit_changes_find(const struct litigation *l, struct loaded_suit *s,
                               struct suit_changes *out)
 {
     uint64_t seen = 0;
-    TRY(suit_seen_seq(l, s, &seen));
+    TRY(loaded_suit_seen_seq(s, &seen));
     TRY(find_changes(l, s, seen, true, out));
     TRY(add_corrected(l, s, out));
-    return forget_if_judged(l, s, out);
+    return forget_if_judged(l, s->row, out);
 }
 
-enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,
+enum gz_err suit_changes_since(const struct litigation *l, struct loaded_suit *s, uint64_t seq,
                                struct suit_changes *out)
 {
     uint64_t seen = 0;
-    TRY(suit_seen_seq(l, s, &seen));
+    TRY(loaded_suit_seen_seq(s, &seen));
     TRY(find_changes(l, s, seq, seq == seen, out));
-    return forget_if_judged(l, s, out);
+    return forget_if_judged(l, s->row, out);
 }
 
 /* --- reporting the changes -------------------------------------------------------------------- */

@@ -4,6 +4,7 @@
  * If no record has arrived, the loan is not read. */
 #pragma once
 #include "app/litigation/litigation.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "litigation/change_reason.h"
 #include "store/litigation/suit.h"
 
@@ -20,15 +21,12 @@ struct suit_changes {
 };
 void suit_changes_fini(struct suit_changes *c); /* for DEFER */
 
-/* Returns the seq of the newest record that the draft saw. Older drafts did not store it; for them
- * it is the newest record received before the draft was stored. */
-enum gz_err suit_seen_seq(const struct litigation *l, const struct suit *s, uint64_t *out);
 /* suit_changes_find reports the records and the corrections since the draft; suit_changes_since
  * reports only the records after seq. Records never outdate a suit that is decided or that was
  * taken over from the court's list. Call both outside a transaction. */
-enum gz_err suit_changes_find(const struct litigation *l, const struct suit *s,
+enum gz_err suit_changes_find(const struct litigation *l, struct loaded_suit *s,
                               struct suit_changes *out);
-enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,
+enum gz_err suit_changes_since(const struct litigation *l, struct loaded_suit *s, uint64_t seq,
                                struct suit_changes *out);
 /* If there are changes, sets "changes" (the rows), "since", "new_records" and "is_settled" in
  * `to`. */

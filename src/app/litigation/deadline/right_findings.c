@@ -6,14 +6,12 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/input_value.h"
-#include "store/litigation/filing.h"
 
 static const struct right_rule {
     const char  *code, *state; /* of a row */
@@ -168,30 +166,17 @@ static bool is_about_a_right(const json_t *finding)
     return false;
 }
 
-struct handing {
-    struct hash content;
-    bool        is_handed_in;
-};
-
-static enum gz_err note_handing(void *ctx, const struct filing *f)
+/* *out is borrowed. It stays NULL where the suit's rights are asked no more. */
+static enum gz_err open_suit_in_hand(struct loaded_suit *s, json_t **out)
 {
-    struct handing *h = ctx;
-    h->is_handed_in |= hash_eq(f->approved, h->content) && !filing_is_unsent(f);
-    return GZ_OK;
-}
-
-/* *out stays NULL where its rights are asked no more. */
-static enum gz_err open_suit_in_hand(const struct litigation *l, const struct suit *s, json_t **out)
-{
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    struct handing                   handing = {s->content, false};
-    TRY(filing_of_suit(l->db, s->id, note_handing, &handing));
-    if (handing.is_handed_in || s->state == SUIT_DROPPED || s->state == SUIT_DRAFTING) return GZ_OK;
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    TRY(suit_text_open(l->bank, l->db, s, &text));
-    DEFER(json_unref) json_t *suit = json_loadb((const char *)text.p, text.n, 0, NULL);
-    if (suit == NULL) return GZ_CORRUPT;
-    if (!suit_is_taken_over(suit)) *out = json_incref(suit);
+    const struct suit_filings *filings;
+    json_t                    *suit;
+    TRY(loaded_suit_filings(s, &filings));
+    POOL_EACH(f, *filings)
+        if (hash_eq(f->row.approved, s->row->content) && !filing_is_unsent(&f->row)) return GZ_OK;
+    if (s->row->state == SUIT_DROPPED || s->row->state == SUIT_DRAFTING) return GZ_OK;
+    TRY(loaded_suit_json(s, &suit));
+    if (!suit_is_taken_over(suit)) *out = suit;
     return GZ_OK;
 }
 
@@ -207,14 +192,15 @@ static void carry_reason(const json_t *kept, json_t *todays, struct suit_finding
     }
 }
 
-enum gz_err right_findings_renew(const struct litigation *l, const struct suit *s,
+enum gz_err right_findings_renew(const struct litigation *l, struct loaded_suit *s,
                                  struct date today, struct suit_findings *out)
 {
     DEFER(suit_findings_fini) struct suit_findings kept = {0};
     DEFER(loan_history_free) struct loan_history  *history = NULL;
-    DEFER(json_unref) json_t                      *suit = NULL, *others = json_array();
-    TRY(suit_decided_open(l->bank, l->db, s, &kept));
-    TRY(open_suit_in_hand(l, s, &suit));
+    DEFER(json_unref) json_t                      *others = json_array();
+    json_t                                        *suit = NULL;
+    TRY(loaded_suit_decided(s, &kept));
+    TRY(open_suit_in_hand(s, &suit));
     if (suit == NULL) return suit_findings_add_kept(out, kept.list);
     for (size_t i = 0; i < json_array_size(kept.list); i++) {
         json_t *row = json_array_get(kept.list, i);
@@ -222,7 +208,7 @@ enum gz_err right_findings_renew(const struct litigation *l, const struct suit *
     }
     TRY(suit_findings_add_kept(out, others));
     const size_t first = json_array_size(out->list);
-    TRY(loan_history_read(l, s->matter_id, today, &history));
+    TRY(loan_history_read(l, s->row->matter_id, today, &history));
     TRY(right_findings_add(history, suit, today, out));
     for (size_t i = first; i < json_array_size(out->list); i++)
         carry_reason(kept.list, json_array_get(out->list, i), out);

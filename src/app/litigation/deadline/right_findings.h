@@ -4,6 +4,7 @@
 #pragma once
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/litigation.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit_findings.h"
 #include "store/litigation/suit.h"
 
@@ -18,7 +19,7 @@ enum gz_err right_findings_add(const struct loan_history *history, const json_t 
 /* Adds the findings that a draft has kept (suit_decided_open), those about rights as they are
  * today. A person's reason holds as long as its finding says the same. Papers that have left for a
  * court, and a suit that was given up, keep what they had. Outside of a transaction. */
-enum gz_err right_findings_renew(const struct litigation *l, const struct suit *s,
+enum gz_err right_findings_renew(const struct litigation *l, struct loaded_suit *s,
                                  struct date today, struct suit_findings *out);
 /* GZ_CONFLICT: a right is over and nobody has given a reason; *why says which, and what to do. */
 enum gz_err right_findings_refuse(const struct suit_findings *f, struct buf *why);

@@ -33,6 +33,7 @@ static enum gz_err judge_text(struct bytes text, bool without_proof, struct suit
 {
     DEFER(suit_close) struct opened_suit *suit = NULL;
     const struct suit_defects            *defects;
+    if (f->list == NULL) f->list = json_array();
     TRY(suit_open(text, &suit));
     TRY(suit_defects_of(suit, &defects));
     for (const struct suit_defect *d = defects->first; d != NULL; d = d->next) {
@@ -69,8 +70,18 @@ enum gz_err suit_check_rules(const json_t *suit, bool without_proof, struct suit
     DEFER(json_unref) json_t *bare = without_proof ? suit_without_evidence(suit) : NULL;
     char                     *text = json_dumps(without_proof ? bare : suit, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    if (f->list == NULL) f->list = json_array();
+
     const enum gz_err e = judge_text(bytes_str(text), without_proof, f);
     free(text);
     return e;
+}
+
+enum gz_err suit_check_stored(struct loaded_suit *s, struct suit_findings *f)
+{
+    json_t      *suit;
+    struct bytes text;
+    TRY(loaded_suit_json(s, &suit));
+    if (suit_is_taken_over(suit)) return suit_findings_add(f, FINDING_DRAFT_TAKEN_OVER, NULL);
+    TRY(loaded_suit_text(s, &text));
+    return judge_text(text, false, f);
 }

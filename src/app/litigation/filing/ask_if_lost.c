@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "store/litigation/site_filing.h"
 #include "store/litigation/suit.h"
 
@@ -28,18 +29,6 @@ enum gz_err filing_ask_if_lost(struct court_client *c, struct db *db, const stru
     return db_commit(db);
 }
 
-struct filing_ids {
-    size_t  n;
-    int64_t list[ASKED_MAX];
-};
-
-static enum gz_err note_filing_id(void *ctx, const struct filing *f)
-{
-    struct filing_ids *ids = ctx;
-    if (ids->n < ASKED_MAX) ids->list[ids->n++] = f->id;
-    return GZ_OK;
-}
-
 /* GZ_BUSY: the court gave no certain answer. */
 static enum gz_err ask_about_filing(struct court_client *c, struct db *db, int64_t id)
 {
@@ -59,14 +48,14 @@ enum gz_err suit_file_if_lost(const struct litigation *l, const struct court *co
 {
     DEFER(suit_fini) struct suit                  s = {0};
     DEFER(court_client_close) struct court_client c = {0};
-    struct filing_ids                             ids = {0};
+    DEFER(suit_filings_fini) struct suit_filings  filings = {0};
     enum gz_err                                   asked = GZ_OK;
     bool                                          is_again = false;
     TRY(suit_get(l->db, reference, &s));
-    TRY(filing_of_suit(l->db, s.id, note_filing_id, &ids));
+    TRY(suit_filings_list(l->db, s.id, &filings));
     TRY(court_client_open(court, &c));
-    for (size_t i = 0; i < ids.n && asked == GZ_OK; i++)
-        asked = ask_about_filing(&c, l->db, ids.list[i]);
+    for (size_t i = 0; i < filings.n && i < ASKED_MAX && asked == GZ_OK; i++)
+        asked = ask_about_filing(&c, l->db, filings.all[i].row.id);
     if (asked != GZ_BUSY) TRY(asked);
     TRY(suit_hand_in_again(l, by, s.id, &is_again));
     if (is_again) {

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/docket.h"
 #include "app/litigation/filing/filing_line.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -12,22 +11,6 @@ static const char *text_at(const json_t *object, const char *path)
 {
     const char *text = json_string_value(json_path_get(object, path));
     return text == NULL ? "" : text;
-}
-
-const char *asked_supplement_words(const json_t *status)
-{
-    DEFER(docket_fini) struct docket d = {0};
-    if (json_object_get(status, "supplement") == NULL || docket_decode(status, &d) != GZ_OK)
-        return "";
-    const struct docket_entry *asked = docket_last(&d, DOCKET_BIT(SUPPLEMENT_DUE), 0);
-    return asked == NULL ? "" : asked->text;
-}
-
-bool asked_supplement_is_of_seal(const json_t *status)
-{
-    const json_t *reasons = json_path_get(status, "supplement/reasons");
-    return json_array_size(reasons) == 1 &&
-           strcmp(text_at(reasons, "0/code"), "signature_missing") == 0;
 }
 
 /* --- which papers are asked for --------------------------------------------------------------- */
@@ -103,14 +86,14 @@ static bool is_superseded(const json_t *had, const json_t *whole, const json_t *
 
 static bool goes_with_supplement(const struct asked_supplement *a, const char *member, size_t place)
 {
-    const json_t *reasons = json_path_get(a->status, "supplement/reasons");
+    const json_t *reasons = a->status->supplement.reasons;
     const json_t *had = json_object_get(a->had, member), *whole = json_object_get(a->whole, member);
     const json_t *file = json_array_get(whole, place);
     for (size_t i = 0; i < json_array_size(reasons); i++)
         if (asks_for_file(a, json_array_get(reasons, i), member, place)) return true;
     return !has_digest(had, file) || (strcmp(member, "documents") == 0 &&
                                       (is_superseded(had, whole, file) ||
-                                       names_document(asked_supplement_words(a->status), file)));
+                                       names_document(court_status_clerk_words(a->status), file)));
 }
 
 static const char *const file_members[] = {"documents", "evidence"};
@@ -165,7 +148,7 @@ static enum answer answer_to_reason(const struct asked_supplement *a, const json
 
 json_t *asked_supplement_answers(const struct asked_supplement *a)
 {
-    const json_t *reasons = json_path_get(a->status, "supplement/reasons");
+    const json_t *reasons = a->status->supplement.reasons;
     json_t       *list = json_array();
     for (size_t i = 0; i < json_array_size(reasons); i++) {
         const json_t     *reason = json_array_get(reasons, i);

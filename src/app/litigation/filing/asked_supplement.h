@@ -5,20 +5,17 @@
 #include <jansson.h>
 #include <stdbool.h>
 
+#include "app/court_status.h"
 #include "base/err.h"
 
 struct asked_supplement {
-    const json_t *status; /* the court's newest of the suit */
-    const json_t *rules;  /* its rules of receiving; NULL: it has only a site */
-    const json_t *had;    /* what it has of the suit so far (filing_merge) */
-    const json_t *whole;  /* the approved papers as a first filing would have them */
+    const struct court_status *status; /* the court's newest of the suit */
+    const json_t              *rules;  /* its rules of receiving; NULL: it has only a site */
+    const json_t              *had;    /* what it has of the suit so far (filing_merge) */
+    const json_t              *whole;  /* the approved papers as a first filing would have them */
 };
 /* The members of the supplement, without reference and kind. A new reference; NULL: no memory. */
-json_t     *asked_supplement_members(const struct asked_supplement *a);
+json_t *asked_supplement_members(const struct asked_supplement *a);
 /* [{"code","asked","answer": "new" | "same" | "none" | "unknown","says"}], one for each reason of
  * the court, in its order. A new reference; NULL: no memory. */
-json_t     *asked_supplement_answers(const struct asked_supplement *a);
-/* What the clerk has written beside the reasons of the request that is open; "": nothing. */
-const char *asked_supplement_words(const json_t *status);
-/* Does that request ask for nothing but a seal? Then the papers need no new draft. */
-bool        asked_supplement_is_of_seal(const json_t *status);
+json_t *asked_supplement_answers(const struct asked_supplement *a);

@@ -9,13 +9,13 @@
 
 /* Holds, tells what nobody was told yet, and ends a task that is over. Outside of a transaction. */
 enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s);
-/* The same for a caller that has just called suit_changes_find. Its result is mostly the one that
- * is needed, and the loan is then not compared again. */
-enum gz_err changed_filing_tell_found(const struct litigation *l, const struct suit *s,
+/* The same for a loaded suit, whose filings it may read again. `found` is NULL, or what
+ * suit_changes_find has just returned; the loan is then mostly not compared again. */
+enum gz_err changed_filing_tell_found(const struct litigation *l, struct loaded_suit *s,
                                       const struct suit_changes *found);
 /* The suit's task, and what it is about; nothing where it has none. */
 enum gz_err changed_filing_task(struct db *db, const struct suit *s, struct change_task *out);
-enum gz_err changed_filing_changes(const struct litigation *l, const struct suit *s,
+enum gz_err changed_filing_changes(const struct litigation *l, struct loaded_suit *s,
                                    struct suit_changes *out);
 
 /* What an amendment tells the court: changes of these reasons, up to the record of this seq. A task

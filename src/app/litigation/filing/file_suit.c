@@ -18,6 +18,7 @@
 #include "app/litigation/filing/suit_demands.h"
 #include "app/litigation/filing/upload_files.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/verify_evidence.h"
 #include "base/beijing.h"
@@ -38,53 +39,49 @@ static const char nothing_new[] = "无新材料可补交：请先修改材料并
 
 /* --- what a court has already ----------------------------------------------------------------- */
 
-/* The filings of one suit, as they stand. */
-struct suit_filings {
-    const struct litigation *l;
-    size_t                   n;
-    json_t                  *file;   /* members and papers that the court has of all of them */
-    struct filing            first;  /* the suit itself; id 0: none */
-    struct filing            newest; /* the suit or its last supplement */
-    struct filing            withdrawal, amendment; /* the last of each; id 0: none */
+/* The filings of one suit, as they stand. Each pointer is &no_filing if there is none. */
+struct filed_papers {
+    const struct litigation    *l;
+    struct loaded_suit          suit;
+    size_t                      n;
+    json_t                     *file;   /* members and papers that the court has of all of them */
+    const struct loaded_filing *first;  /* the suit itself */
+    const struct loaded_filing *newest; /* the suit or its last supplement */
+    const struct loaded_filing *withdrawal, *amendment; /* the last of each */
 };
-static void suit_filings_fini(struct suit_filings *f)
+static void filed_papers_fini(struct filed_papers *f)
 {
     json_decref(f->file);
-    filing_fini(&f->first);
-    filing_fini(&f->newest);
-    filing_fini(&f->withdrawal);
-    filing_fini(&f->amendment);
+    loaded_suit_fini(&f->suit);
 }
 
-static enum gz_err note_filing(void *ctx, const struct filing *f)
+static enum gz_err merge_line(const struct filed_papers *x, const struct filing *f)
 {
-    struct suit_filings *x = ctx;
-    const bool           is_suit = strcmp(f->kind, "first_instance") == 0;
-    x->n++;
-    if (strcmp(f->kind, "withdrawal") == 0) return filing_get_id(x->l->db, f->id, &x->withdrawal);
-    if (strcmp(f->kind, "amendment") == 0) return filing_get_id(x->l->db, f->id, &x->amendment);
-    if (!filing_has_suit_papers(f)) return GZ_OK;
-    if (is_suit) TRY(filing_get_id(x->l->db, f->id, &x->first));
-    return filing_get_id(x->l->db, f->id, &x->newest);
-}
-
-static enum gz_err merge_line(void *ctx, const struct filing *f)
-{
-    struct suit_filings       *x = ctx;
     DEFER(buf_fini) struct buf line = {0};
-    if (f->context.state != FILING_FILED || !filing_has_suit_papers(f)) return GZ_OK;
+    if (f->context.state != FILING_FILED) return GZ_OK;
     TRY(filing_open_line(x->l->bank, x->l->db, f, &line));
     DEFER(json_unref) json_t *said = json_loadb((const char *)line.p, line.n, 0, NULL);
     return said == NULL ? GZ_CORRUPT : filing_merge(x->file, said);
 }
 
-static enum gz_err read_filings(const struct litigation *l, int64_t suit_id,
-                                struct suit_filings *out)
+static enum gz_err read_filings(const struct litigation *l, const struct suit *s,
+                                struct filed_papers *out)
 {
-    out->l = l;
-    out->file = json_object();
-    TRY(filing_of_suit(l->db, suit_id, note_filing, out));
-    return filing_of_suit(l->db, suit_id, merge_line, out);
+    const struct suit_filings *filings;
+    *out = (struct filed_papers){
+        .l = l, .suit = loaded_suit_of(l->bank, l->db, s), .file = json_object()};
+    TRY(loaded_suit_filings(&out->suit, &filings));
+    out->n = filings->n;
+    out->first = filings->first_instance;
+    out->newest = out->withdrawal = out->amendment = &no_filing;
+    POOL_EACH(f, *filings) {
+        if (f->kind == FILING_OF_WITHDRAWAL) out->withdrawal = f;
+        if (f->kind == FILING_OF_AMENDMENT) out->amendment = f;
+        if (!filing_has_suit_papers(&f->row)) continue;
+        out->newest = f;
+        TRY(merge_line(out, &f->row));
+    }
+    return GZ_OK;
 }
 
 /* --- what goes there -------------------------------------------------------------------------- */
@@ -142,38 +139,22 @@ enum gz_err filing_check_sizes(const struct litigation *l, const struct filing_p
     return GZ_OK;
 }
 
-/* The court's request, and what it is answered with. */
-struct supplement_request {
-    json_t                 *status, *rules;
-    struct asked_supplement asked;
-};
-static void supplement_request_fini(struct supplement_request *r)
-{
-    json_decref(r->status);
-    json_decref(r->rules);
-}
-
-static enum gz_err read_request(const struct suit_filings *has, const json_t *whole,
-                                struct supplement_request *out)
+/* *out is a new reference, or NULL if the court has only a site. */
+static enum gz_err read_rules(struct db *db, json_t **out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
-    const struct buf                        *status = &has->first.status;
-    TRY(court_feed_get(has->l->db, &feed));
-    if (status->n > 0) out->status = json_loadb((const char *)status->p, status->n, 0, NULL);
-    if (feed.policy.n > 0)
-        out->rules = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
-    out->asked = (struct asked_supplement){out->status, out->rules, has->file, whole};
+    TRY(court_feed_get(db, &feed));
+    if (feed.policy.n > 0) *out = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
     return GZ_OK;
 }
 
 /* An older platform refuses a member that it does not know, so its request must say that it takes
  * replies. Every court gets them in the paper 补正说明 too. */
-static enum gz_err add_replies(const struct litigation *l, const struct suit *s,
-                               const json_t *status, json_t *supplement)
+static enum gz_err add_replies(struct filed_papers *has, json_t *supplement)
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
-    if (!json_member_flag(json_object_get(status, "supplement"), "takes_replies")) return GZ_OK;
-    TRY(suit_demands_read(l, s->matter_id, s, &d));
+    if (!has->first->status.supplement.takes_replies) return GZ_OK;
+    TRY(suit_demands_read(has->l, has->suit.row->matter_id, &has->suit, &d));
     if (json_array_size(d.replies) == 0 || d.has_other_replies) return GZ_OK;
     return json_object_set_new(supplement, "replies", suit_demands_replies_by_code(&d)) == 0
                ? GZ_OK
@@ -181,14 +162,15 @@ static enum gz_err add_replies(const struct litigation *l, const struct suit *s,
 }
 
 /* What the court does not have or has asked for, about the suit that it has. */
-static enum gz_err make_supplement(const struct suit_filings *has, const struct suit *s,
+static enum gz_err make_supplement(struct filed_papers *has, const struct suit *s,
                                    const struct filing *f, struct filing_parcel *p, struct buf *why)
 {
-    DEFER(supplement_request_fini) struct supplement_request request = {0};
-    TRY(read_request(has, p->filing, &request));
-    DEFER(json_unref) json_t *added = asked_supplement_members(&request.asked);
+    DEFER(json_unref) json_t *rules = NULL;
+    TRY(read_rules(has->l->db, &rules));
+    const struct asked_supplement asked = {&has->first->status, rules, has->file, p->filing};
+    DEFER(json_unref) json_t     *added = asked_supplement_members(&asked);
     if (json_object_size(added) == 0) return refuse(why, GZ_CONFLICT, nothing_new);
-    TRY(add_replies(has->l, s, request.status, added));
+    TRY(add_replies(has, added));
     json_t *line =
         json_pack("{s:s, s:s, s:O, s:s}", "reference", f->reference, "kind", "supplement", "court",
                   json_object_get(p->filing, "court"), "about", s->reference);
@@ -213,12 +195,12 @@ static void site_sending_fini(struct site_sending *s)
 }
 
 /* A suit goes on the way on which it began. */
-static enum gz_err check_way(const struct litigation *l, const struct suit_filings *has,
+static enum gz_err check_way(const struct litigation *l, const struct filed_papers *has,
                              struct site_sending *site, struct buf *why)
 {
     struct site_filing s;
-    if (has->first.id == 0) return GZ_OK;
-    const enum gz_err e = site_filing_get(l->db, has->first.id, &s);
+    if (has->first->row.id == 0) return GZ_OK;
+    const enum gz_err e = site_filing_get(l->db, has->first->row.id, &s);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (site != NULL) site->first = s;
     if ((e == GZ_OK) == (site != NULL)) return GZ_OK;
@@ -328,7 +310,7 @@ static enum gz_err add_filing(const struct litigation *l, const struct account *
     f->filed_by = by->id;
     TRY(filing_add(l->db, f));
     TRY(filing_put_files(l->db, f, p));
-    return strcmp(f->kind, "first_instance") == 0 ? hold_loan(l, by, f) : GZ_OK;
+    return filing_kind_of(f) == FILING_OF_SUIT ? hold_loan(l, by, f) : GZ_OK;
 }
 
 /* Other bytes under the same reference, if the machine lets them in. */
@@ -440,38 +422,38 @@ static enum gz_err name_batch(struct filing *f, struct filing_parcel *p, struct 
 /* --- acts ------------------------------------------------------------------------------------- */
 
 /* Whoever asks twice changes nothing. */
-static bool is_on_its_way(const struct suit_filings *has, const struct suit *s)
+static bool is_on_its_way(const struct filed_papers *has, const struct suit *s)
 {
-    const enum filing_state state = has->newest.context.state;
-    return has->newest.id != 0 && hash_eq(has->newest.approved, s->content) &&
+    const enum filing_state state = has->newest->row.context.state;
+    return has->newest->row.id != 0 && hash_eq(has->newest->row.approved, s->content) &&
            (state == FILING_READY || state == FILING_SENT || state == FILING_UNKNOWN);
 }
 
 /* Which filing the approved papers belong to now: a new one, or one that the court has not taken.
  */
-static enum gz_err choose_filing(const struct suit_filings *has, const struct suit *s,
+static enum gz_err choose_filing(const struct filed_papers *has, const struct suit *s,
                                  struct filing *f, struct buf *why)
 {
-    if (has->first.id == 0) return name_filing(f, s, "first_instance", "", 0);
-    const enum filing_state state = has->newest.context.state;
-    const bool              is_suit = has->newest.id == has->first.id;
+    if (has->first->row.id == 0) return name_filing(f, s, "first_instance", "", 0);
+    const enum filing_state state = has->newest->row.context.state;
+    const bool              is_suit = has->newest->row.id == has->first->row.id;
     if (state != FILING_FILED && (is_suit || state != FILING_DROPPED)) {
-        TRY(name_filing(f, s, has->newest.kind, "", 0));
-        (void)snprintf(f->reference, sizeof f->reference, "%s", has->newest.reference);
-        f->id = has->newest.id;
+        TRY(name_filing(f, s, has->newest->row.kind, "", 0));
+        (void)snprintf(f->reference, sizeof f->reference, "%s", has->newest->row.reference);
+        f->id = has->newest->row.id;
         return GZ_OK;
     }
-    if (filing_court_says(&has->first, BYTES_LIT("returned refused withdrawn deemed_withdrawn")))
+    if (court_status_is_given_back(&has->first->status))
         return refuse(why, GZ_CONFLICT,
                       "本案在法院已了结：如需重新起诉，请先放弃本案，再为该笔贷款重新起草");
-    if (!filing_court_says(&has->first, BYTES_LIT("supplement_due")))
+    if (has->first->status.course.state != COURT_SUPPLEMENT_DUE)
         return refuse(why, GZ_CONFLICT, filing_task_sentence(FILING_TASK_USE_SUPPLEMENT));
     return name_filing(f, s, "supplement", "B", has->n);
 }
 
 /* A right may have ended since the approval. One that has only become doubtful holds nothing up,
  * since every day counts then. */
-static enum gz_err check_rights(const struct litigation *l, const struct suit *s, struct buf *why)
+static enum gz_err check_rights(const struct litigation *l, struct loaded_suit *s, struct buf *why)
 {
     DEFER(suit_findings_fini) struct suit_findings f = {0};
     TRY(right_findings_renew(l, s, date_in_beijing(clock_now()), &f));
@@ -483,7 +465,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
                              struct buf *why)
 {
     DEFER(suit_fini) struct suit                   s = {0};
-    DEFER(suit_filings_fini) struct suit_filings   has = {0};
+    DEFER(filed_papers_fini) struct filed_papers   has = {0};
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
     TRY(find_suit(l, reference, &s, why));
@@ -492,18 +474,18 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     if (site == NULL) TRY(suit_hand_in_again(l, by, s.id, &is_again));
     if (is_again) return GZ_OK;
     TRY(check_approved(l, &s, why));
-    TRY(read_filings(l, s.id, &has));
-    if (has.first.context.state != FILING_FILED) TRY(suit_progress_check_unfiled(l, &s, why));
+    TRY(read_filings(l, &s, &has));
+    if (has.first->row.context.state != FILING_FILED) TRY(suit_progress_check_unfiled(l, &s, why));
     TRY(check_way(l, &has, site, why));
     if (is_on_its_way(&has, &s)) return GZ_OK;
     TRY(choose_filing(&has, &s, &f, why));
-    struct approved_papers approved = {.suit = &s, .first_id = has.first.id};
+    struct approved_papers approved = {.suit = &s, .first_id = has.first->row.id};
     TRY(suit_check_fresh(l, by, &s, &approved.seq, why));
-    TRY(check_rights(l, &s, why));
+    TRY(check_rights(l, &has.suit, why));
     TRY(suit_seal_for_filing(l, by, &s, why));
     f.approved = s.content;
     TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));
-    if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p, why));
+    if (filing_kind_of(&f) == FILING_OF_SUPPLEMENT) TRY(make_supplement(&has, &s, &f, &p, why));
     else if (site == NULL) TRY(filing_check_sizes(l, &p, why));
     if (site != NULL) TRY(keep_named_papers(p.filing, &site->parcel, why));
     TRY(name_batch(&f, &p, batch, why));
@@ -565,27 +547,27 @@ static const struct request_row {
 };
 
 /* A new filing, or the last one of its kind where the court has not taken that. */
-static enum gz_err choose_request(const struct suit_filings *has, const struct suit *s,
+static enum gz_err choose_request(const struct filed_papers *has, const struct suit *s,
                                   enum suit_request what, struct filing *f, struct buf *why)
 {
-    const struct request_row *r = &requests[what];
-    const struct filing      *last = what == SUIT_WITHDRAWAL ? &has->withdrawal : &has->amendment;
-    struct site_filing        on_site;
-    if (site_filing_get(has->l->db, has->first.id, &on_site) == GZ_OK)
+    const struct request_row   *r = &requests[what];
+    const struct loaded_filing *last = what == SUIT_WITHDRAWAL ? has->withdrawal : has->amendment;
+    struct site_filing          on_site;
+    if (site_filing_get(has->l->db, has->first->row.id, &on_site) == GZ_OK)
         return refuse(why, GZ_CONFLICT, advice_on_page(r->on_site));
-    if (has->first.context.state != FILING_FILED)
+    if (has->first->row.context.state != FILING_FILED)
         return refuse(why, GZ_CONFLICT, advice_on_page(r->not_there));
-    const bool is_there = last->context.state == FILING_FILED;
-    if (what == SUIT_WITHDRAWAL && is_there && !filing_court_says(last, BYTES_LIT("refused")))
+    const bool is_there = last->row.context.state == FILING_FILED;
+    if (what == SUIT_WITHDRAWAL && is_there && last->status.course.state != COURT_REFUSED)
         return refuse(why, GZ_CONFLICT, "撤诉申请已提交：请等待法院办理");
     TRY(name_filing(f, s, r->kind, r->mark, has->n));
-    if (last->id == 0 || is_there || last->context.state == FILING_DROPPED) return GZ_OK;
+    if (last->row.id == 0 || is_there || last->row.context.state == FILING_DROPPED) return GZ_OK;
     bool is_of_motion = false;
-    TRY(motion_row_exists(has->l->db, bytes_str(last->reference), &is_of_motion));
+    TRY(motion_row_exists(has->l->db, bytes_str(last->row.reference), &is_of_motion));
     if (is_of_motion)
         return refuse(why, GZ_CONFLICT, "已有一份同类申请在办理中：请先在案件页办结或放弃该申请");
-    f->id = last->id;
-    (void)snprintf(f->reference, sizeof f->reference, "%s", last->reference);
+    f->id = last->row.id;
+    (void)snprintf(f->reference, sizeof f->reference, "%s", last->row.reference);
     return GZ_OK;
 }
 
@@ -595,14 +577,14 @@ enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
 {
     const struct request_row                      *r = &requests[request.what];
     DEFER(suit_fini) struct suit                   s = {0};
-    DEFER(suit_filings_fini) struct suit_filings   has = {0};
+    DEFER(filed_papers_fini) struct filed_papers   has = {0};
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
     if (!bytes_starts(request.pdf, BYTES_LIT("%PDF-")))
         return refuse(why, GZ_MALFORMED, advice_on_page(r->no_paper));
     TRY(find_suit(l, reference, &s, why));
     TRY(filings_wait_known(l, why));
-    TRY(read_filings(l, s.id, &has));
+    TRY(read_filings(l, &s, &has));
     TRY(choose_request(&has, &s, request.what, &f, why));
     if (request.what == SUIT_WITHDRAWAL) TRY(suit_progress_check_withdrawal(l, &s, why));
     p.filing = json_pack("{s:s, s:s, s:O, s:s}", "reference", f.reference, "kind", f.kind, "court",
@@ -611,8 +593,8 @@ enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
     f.approved = hash_of(SUITE_GM, request.pdf);
     TRY(filing_parcel_add_paper(&p, r->slot, r->name, request.pdf));
     TRY(filing_seal(l->bank, l->db, &f, &p));
-    return store_filing(l, by, &(struct approved_papers){.first_id = has.first.id}, &f, &p, NULL,
-                        why);
+    return store_filing(l, by, &(struct approved_papers){.first_id = has.first->row.id}, &f, &p,
+                        NULL, why);
 }
 
 enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_free, struct buf *why)
@@ -622,8 +604,9 @@ enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_fr
     *is_free = true;
     if (e == GZ_MISSING) return GZ_OK; /* it never went to a court */
     TRY(e);
-    if (filing_court_says(&f, BYTES_LIT("returned refused withdrawn deemed_withdrawn")))
-        return GZ_OK;
+    DEFER(court_status_fini) struct court_status status = {0};
+    TRY(court_status_parse(buf_bytes(&f.status), NULL, &status));
+    if (court_status_is_given_back(&status)) return GZ_OK;
     return filing_give_up(db, &f, is_free, why);
 }
 
@@ -643,21 +626,22 @@ enum gz_err filing_give_up(struct db *db, struct filing *f, bool *is_free, struc
 enum gz_err suit_supplement_answers(const struct litigation *l, struct bytes reference,
                                     json_t **answers)
 {
-    DEFER(suit_fini) struct suit                             s = {0};
-    DEFER(suit_filings_fini) struct suit_filings             has = {0};
-    DEFER(filing_parcel_fini) struct filing_parcel           p = {0};
-    DEFER(site_sending_fini) struct site_sending             site = {0};
-    DEFER(supplement_request_fini) struct supplement_request request = {0};
-    DEFER(buf_fini) struct buf                               why = {0};
+    DEFER(suit_fini) struct suit                   s = {0};
+    DEFER(filed_papers_fini) struct filed_papers   has = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel p = {0};
+    DEFER(site_sending_fini) struct site_sending   site = {0};
+    DEFER(json_unref) json_t                      *rules = NULL;
+    DEFER(buf_fini) struct buf                     why = {0};
     *answers = NULL;
     enum gz_err e = suit_get(l->db, reference, &s);
-    if (e == GZ_OK) e = read_filings(l, s.id, &has);
-    if (e == GZ_OK && filing_court_says(&has.first, BYTES_LIT("supplement_due"))) {
-        e = site_filing_get(l->db, has.first.id, &site.first) == GZ_OK
+    if (e == GZ_OK) e = read_filings(l, &s, &has);
+    if (e == GZ_OK && has.first->status.course.state == COURT_SUPPLEMENT_DUE) {
+        e = site_filing_get(l->db, has.first->row.id, &site.first) == GZ_OK
                 ? make_site_parcel(l, &s, &site, &p, &why)
                 : make_parcel(l, &s, &p, &why);
-        if (e == GZ_OK) e = read_request(&has, p.filing, &request);
-        if (e == GZ_OK) *answers = asked_supplement_answers(&request.asked);
+        if (e == GZ_OK) e = read_rules(l->db, &rules);
+        const struct asked_supplement asked = {&has.first->status, rules, has.file, p.filing};
+        if (e == GZ_OK) *answers = asked_supplement_answers(&asked);
     }
     return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK; /* whoever hands it in is told the others */
 }
@@ -722,8 +706,9 @@ enum gz_err suit_check_filing(const struct litigation *l, const struct court *co
     DEFER(court_client_close) struct court_client  c = {0};
     DEFER(json_unref) json_t                      *found = NULL;
     DEFER(suit_changes_fini) struct suit_changes   changes = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit     loaded = loaded_suit_of(l->bank, l->db, &s);
     TRY(find_suit(l, reference, &s, why));
-    TRY(suit_changes_find(l, &s, &changes));
+    TRY(suit_changes_find(l, &loaded, &changes));
     TRY(suit_changes_refuse(&changes, why));
     TRY(make_parcel(l, &s, &p, why));
     TRY(court_client_open(court, &c));

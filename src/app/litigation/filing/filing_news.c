@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/court_status.h"
 #include "app/docket.h"
 #include "app/litigation/filing/hand_in_again.h"
 #include "app/litigation/filing/response_task.h"
@@ -58,7 +59,7 @@ static enum gz_err tell_person(struct db *db, const struct filing *f, enum filin
  * was asked, and it goes on. */
 static enum filing_task task_for(const struct filing *f, enum filing_task told)
 {
-    const bool is_suit = strcmp(f->kind, "first_instance") == 0;
+    const bool is_suit = filing_kind_of(f) == FILING_OF_SUIT;
     return told == FILING_TASK_REFUSED && !is_suit ? FILING_TASK_REQUEST_REFUSED : told;
 }
 
@@ -120,38 +121,6 @@ enum gz_err filing_tell(struct db *db, int64_t id, struct filing_event e, const 
 
 /* --- statuses --------------------------------------------------------------------------------- */
 
-bool filing_court_says(const struct filing *f, struct bytes words)
-{
-    DEFER(json_unref)
-    json_t *status =
-        f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    const struct bytes state = json_member_bytes(status, "state");
-    return state.n > 0 && fact_has_word(words, state);
-}
-
-bool filing_is_dismissed(const json_t *status)
-{
-    DEFER(docket_fini) struct docket d = {0};
-    return docket_decode(status, &d) == GZ_OK && docket_last(&d, DOCKET_BIT(DISMISSED), 0) != NULL;
-}
-
-struct money filing_open_fee(const json_t *status)
-{
-    const json_t *fee = json_object_get(status, "fee");
-    struct money  due = {0}, paid = {0}, left = {0};
-    if (filing_is_dismissed(status)) return left; /* such a case costs no fee */
-    if (fee == NULL || money_decode(json_member_bytes(fee, "amount"), &due) != GZ_OK) return left;
-    (void)(money_decode(json_member_bytes(fee, "paid"), &paid) == GZ_OK);
-    (void)(money_subtract(due, paid, &left) == GZ_OK); /* more was paid: nothing is left */
-    return left;
-}
-
-/* NULL: the court has said nothing yet. */
-static json_t *status_of(const struct filing *f)
-{
-    return f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-}
-
 static bool is_our_line(const struct filing *f, const json_t *status)
 {
     struct hash line;
@@ -184,11 +153,12 @@ static enum gz_err check_receipt(const struct court *court, const struct filing 
 enum gz_err filing_check_status(const struct court *court, const struct filing *f,
                                 const json_t *status, const char **why)
 {
-    DEFER(json_unref) json_t *held = status_of(f);
-    const struct bytes        wire = json_member_bytes(status, "receipt");
+    DEFER(court_status_fini) struct court_status held = {0};
+    const struct bytes                           wire = json_member_bytes(status, "receipt");
     *why = "another receipt than before";
     if (f->receipt.n > 0 && bytes_eq(buf_bytes(&f->receipt), wire)) return GZ_OK;
-    if (held != NULL && bytes_eq(json_member_bytes(held, "receipt"), wire)) return GZ_OK;
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, &held));
+    if (held.stored != NULL && bytes_eq(bytes_str(held.receipt), wire)) return GZ_OK;
     if (f->receipt.n > 0 && f->context.version > 0) return GZ_MISMATCH;
     return check_receipt(court, f, status, why) == GZ_OK ? GZ_OK : GZ_MISMATCH;
 }
@@ -200,26 +170,6 @@ static enum gz_err refuse_status(struct db *db, const struct filing *f, const ch
     return tell_person(db, f, FILING_TASK_RECEIPT, NULL);
 }
 
-/* The docket only ever grows. One that does not go on from ours comes from a court that was set
- * back, also where its version is larger; what was handed in again begins anew. */
-static enum gz_err keep_longer_docket(struct db *db, const struct filing *f, const json_t *status,
-                                      uint64_t version)
-{
-    DEFER(json_unref) json_t *held = status_of(f);
-    const bool                is_news = f->context.version > 0 && version > f->context.version;
-    return is_news && docket_has_lost(held, status) ? filing_note_lost(db, f) : GZ_OK;
-}
-
-/* A dismissal leaves the court's state as it is, so the machine of filings tells nobody of it. */
-static enum gz_err tell_dismissal(struct db *db, const struct filing *f, const json_t *status,
-                                  uint64_t version)
-{
-    DEFER(json_unref) json_t *held = status_of(f);
-    const bool                is_news = version > f->context.version && !filing_is_dismissed(held);
-    return is_news && filing_is_dismissed(status) ? tell_person(db, f, FILING_TASK_DISMISSED, NULL)
-                                                  : GZ_OK;
-}
-
 bool filing_entry_is_party_paper(const json_t *status, const struct docket_entry *e)
 {
     const uint64_t codes = DOCKET_BIT(DEFENCE) | DOCKET_BIT(JURISDICTION_OBJECTION) |
@@ -229,18 +179,34 @@ bool filing_entry_is_party_paper(const json_t *status, const struct docket_entry
            json_array_size(json_object_get(docket_stored(status, e), "files")) > 0;
 }
 
-static enum gz_err tell_party_papers(struct db *db, const struct filing *f, const json_t *status)
+static enum gz_err tell_party_papers(struct db *db, const struct filing *f,
+                                     const struct court_status *held,
+                                     const struct court_status *now)
 {
-    DEFER(docket_fini) struct docket d = {0};
-    const struct docket_entry       *newest = NULL;
-    if (docket_decode(status, &d) == GZ_MEMORY) return GZ_MEMORY;
-    DOCKET_EACH(e, &d)
-        if (filing_entry_is_party_paper(status, e)) newest = e;
-    if (strcmp(f->kind, "first_instance") == 0) TRY(response_task_follow(db, f, status, &d));
-    if (newest == NULL) return GZ_OK;
-    DEFER(json_unref) json_t *held = status_of(f);
-    const bool is_new = newest->index >= json_array_size(json_object_get(held, "docket"));
+    const struct docket_entry *newest = NULL;
+    DOCKET_EACH(e, &now->course.docket)
+        if (filing_entry_is_party_paper(now->stored, e)) newest = e;
+    if (filing_kind_of(f) == FILING_OF_SUIT)
+        TRY(response_task_follow(db, f, now->stored, &now->course.docket));
+    const bool is_new = newest != NULL && newest->index >= held->course.docket.all_n;
     return is_new ? tell_person(db, f, FILING_TASK_PARTY_PAPER, NULL) : GZ_OK;
+}
+
+/* Tells people what the machine of filings cannot see in a new status. */
+static enum gz_err tell_news(struct db *db, const struct filing *f, const struct court_status *now,
+                             uint64_t version)
+{
+    DEFER(court_status_fini) struct court_status held = {0};
+    const bool                                   is_newer = version > f->context.version;
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, &held));
+    /* A docket only grows. One that does not continue ours comes from a court that was set back,
+     * even if its version is larger. A filing that was handed in again begins anew. */
+    if (is_newer && f->context.version > 0 && docket_has_lost(held.stored, now->stored))
+        TRY(filing_note_lost(db, f));
+    /* A dismissal leaves the court's state as it is. */
+    if (is_newer && court_status_is_dismissed(now) && !court_status_is_dismissed(&held))
+        TRY(tell_person(db, f, FILING_TASK_DISMISSED, NULL));
+    return tell_party_papers(db, f, &held, now);
 }
 
 enum gz_err filing_put_status(const struct court *court, struct db *db, const json_t *status,
@@ -259,13 +225,13 @@ enum gz_err filing_put_status(const struct court *court, struct db *db, const js
     /* Most statuses come twice, by call-back and in the list. Storing the row again would make the
      * bank screen the loan again. */
     if (f.context.state == FILING_FILED && version <= f.context.version) return GZ_OK;
-    TRY(keep_longer_docket(db, &f, status, version));
-    TRY(tell_dismissal(db, &f, status, version));
-    TRY(tell_party_papers(db, &f, status));
+    DEFER(court_status_fini) struct court_status now = {0};
+    TRY(court_status_decode((json_t *)(uintptr_t)status, NULL, &now));
+    TRY(tell_news(db, &f, &now, version));
     const struct filing_event e = {.kind = FILING_STATUS,
                                    .version = version,
-                                   .court_state = json_member_bytes(status, "state"),
-                                   .is_fee_open = money_fen(filing_open_fee(status)) > 0};
+                                   .court_state = bytes_str(now.state_name),
+                                   .is_fee_open = money_fen(court_status_open_fee(&now)) > 0};
     return filing_happen(db, &f, e, &p, &act, NULL);
 }
 

@@ -19,24 +19,19 @@ enum gz_err filing_happen(struct db *db, struct filing *f, struct filing_event e
                           const struct filing_papers *p, enum filing_act_kind *act,
                           enum filing_task *told);
 
-/* Is the state in the court's last status of it one of these words? */
-bool         filing_court_says(const struct filing *f, struct bytes words);
-/* What of the court's fee is not paid yet. status may be NULL. */
-struct money filing_open_fee(const json_t *status);
 /* Does the status bear a receipt of the court for what it says? *why: a code for the log. */
-enum gz_err  filing_check_status(const struct court *court, const struct filing *f,
-                                 const json_t *status, const char **why);
+enum gz_err filing_check_status(const struct court *court, const struct filing *f,
+                                const json_t *status, const char **why);
 /* In a transaction: a status is judged and taken. GZ_MISSING: none of our filings. *is_wrong: its
  * receipt is; nothing was taken, and a person is told. */
-enum gz_err  filing_put_status(const struct court *court, struct db *db, const json_t *status,
-                               bool *is_wrong);
+enum gz_err filing_put_status(const struct court *court, struct db *db, const json_t *status,
+                              bool *is_wrong);
 /* The same in a transaction of its own. GZ_MISSING: none of our filings. GZ_MISMATCH: its receipt
  * is wrong; it was not taken, a person is told, and whoever waited for an answer has none. */
-enum gz_err  filing_take_status(const struct court *court, struct db *db, const json_t *status);
+enum gz_err filing_take_status(const struct court *court, struct db *db, const json_t *status);
 /* The same for an event that needs no papers. GZ_MISSING: no such filing. */
-enum gz_err  filing_tell(struct db *db, int64_t id, struct filing_event e, const json_t *detail);
-/* Has a judge ruled 驳回起诉? The state stays accepted until the case system ends the case. */
-bool         filing_is_dismissed(const json_t *status);
+enum gz_err filing_tell(struct db *db, int64_t id, struct filing_event e, const json_t *detail);
+
 /* Whether this entry of the status forwards a paper that a defendant has handed in. */
 struct docket_entry;
 bool filing_entry_is_party_paper(const json_t *status, const struct docket_entry *e);

@@ -6,6 +6,7 @@
 #include "app/docket.h"
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/filing_store.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -80,22 +81,6 @@ enum gz_err filing_note_lost(struct db *db, const struct filing *f)
 
 /* --- a person hands it in again --------------------------------------------------------------- */
 
-struct lost_filings {
-    struct db *db;
-    size_t     n;
-    int64_t    ids[64];
-};
-
-static enum gz_err note_lost(void *ctx, const struct filing *f)
-{
-    struct lost_filings *l = ctx;
-    bool                 is_told = false;
-    if (f->context.state != FILING_FILED || l->n == COUNT_OF(l->ids)) return GZ_OK;
-    TRY(filing_todo_list(l->db, f->id, note_task, &is_told));
-    if (is_told) l->ids[l->n++] = f->id;
-    return GZ_OK;
-}
-
 static enum gz_err note_again(struct db *db, const struct account *by, const struct filing *f)
 {
     struct matter m;
@@ -110,26 +95,29 @@ static enum gz_err note_again(struct db *db, const struct account *by, const str
 
 /* The task stays until the court has answered: else it would be settled by a list that was read
  * before the line went out. */
-static enum gz_err send_again(struct db *db, const struct account *by, int64_t id)
+static enum gz_err send_again(struct db *db, const struct account *by, struct filing *f)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    enum filing_act_kind             act;
-    TRY(filing_get_id(db, id, &f));
-    TRY(filing_happen(db, &f, (struct filing_event){.kind = FILING_RESEND}, NULL, &act, NULL));
-    TRY(filing_file_forget_uploads(db, id));
-    return note_again(db, by, &f);
+    enum filing_act_kind act;
+    TRY(filing_happen(db, f, (struct filing_event){.kind = FILING_RESEND}, NULL, &act, NULL));
+    TRY(filing_file_forget_uploads(db, f->id));
+    return note_again(db, by, f);
 }
 
 enum gz_err suit_hand_in_again(const struct litigation *l, const struct account *by,
                                int64_t suit_id, bool *did)
 {
-    struct lost_filings lost = {.db = l->db};
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
     DB_BEGIN(l->db);
-    TRY(filing_of_suit(l->db, suit_id, note_lost, &lost));
-    *did = lost.n > 0;
-    if (!*did) return GZ_OK;
-    for (size_t i = 0; i < lost.n; i++) TRY(send_again(l->db, by, lost.ids[i]));
-    return db_commit(l->db);
+    TRY(suit_filings_list(l->db, suit_id, &filings));
+    *did = false;
+    POOL_EACH(f, filings) {
+        bool is_lost = false;
+        if (f->row.context.state != FILING_FILED) continue;
+        TRY(filing_todo_list(l->db, f->row.id, note_task, &is_lost));
+        if (is_lost) TRY(send_again(l->db, by, &f->row));
+        *did |= is_lost;
+    }
+    return *did ? db_commit(l->db) : GZ_OK;
 }
 
 enum gz_err filing_settle_lost(struct db *db, int64_t id)

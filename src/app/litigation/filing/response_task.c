@@ -1,5 +1,6 @@
 #include "app/litigation/filing/response_task.h"
 
+#include "app/court_status.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
@@ -51,11 +52,10 @@ static json_t *open_keys(const json_t *status, const struct docket *docket)
 /* Of the papers that were open before, only those stay that the task still lists. */
 static enum gz_err drop_handled(const struct filing *f, const json_t *waiting, json_t *keys)
 {
-    DEFER(docket_fini) struct docket docket = {0};
+    DEFER(court_status_fini) struct court_status status = {0};
     if (json_array_size(keys) == 0 || f->status.n == 0) return GZ_OK;
-    DEFER(json_unref) json_t *status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    TRY(docket_decode(status, &docket));
-    DEFER(json_unref) json_t *before = open_keys(status, &docket);
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
+    DEFER(json_unref) json_t *before = open_keys(status.stored, &status.course.docket);
     for (size_t i = json_array_size(keys); i-- > 0;) {
         const struct paper_key key = paper_key_decode(json_array_get(keys, i));
         if (paper_key_find(before, key) != NULL && paper_key_find(waiting, key) == NULL)

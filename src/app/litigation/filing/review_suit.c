@@ -138,10 +138,10 @@ static enum gz_err drop_settled(const struct litigation *l, const struct account
     return db_commit(l->db);
 }
 
-static enum gz_err check_replies(const struct litigation *l, const struct suit *s, struct buf *why)
+static enum gz_err check_replies(const struct litigation *l, struct loaded_suit *s, struct buf *why)
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
-    TRY(suit_demands_read(l, s->matter_id, s, &d));
+    TRY(suit_demands_read(l, s->row->matter_id, s, &d));
     if (!d.has_other_replies) return GZ_OK;
     return refuse(why, GZ_CONFLICT,
                   "起草后对法院的答复有变更，补正说明仍为原内容：请重新起草，再由另一人复核");
@@ -163,11 +163,12 @@ enum gz_err suit_check_fresh(const struct litigation *l, const struct account *b
                              const struct suit *s, uint64_t *seq, struct buf *why)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_of(l->bank, l->db, s);
     TRY(join_matters_all(l->bank, l->db));
-    TRY(suit_changes_find(l, s, &c));
+    TRY(suit_changes_find(l, &loaded, &c));
     *seq = c.seq;
     TRY(check_no_settlement(l->db, s, why));
-    if (c.rows == NULL) return check_replies(l, s, why);
+    if (c.rows == NULL) return check_replies(l, &loaded, why);
     if (!c.is_settled || drop_settled(l, by, s, c.seq) != GZ_OK)
         return suit_changes_refuse(&c, why);
     TRY(suit_changes_say(&c, why));
@@ -186,7 +187,8 @@ static enum gz_err check_records(const struct litigation *l, const struct accoun
     TRY(check_reviewer(by, r->act, &s, why));
     TRY(suit_check_fresh(l, by, &s, &basis->seq, why));
     basis->content = s.content;
-    return right_findings_renew(l, &s, date_in_beijing(now), &basis->findings);
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, &s);
+    return right_findings_renew(l, &loaded, date_in_beijing(now), &basis->findings);
 }
 
 enum gz_err suit_review(const struct litigation *l, const struct account *by,

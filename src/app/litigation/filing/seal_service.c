@@ -1,7 +1,7 @@
 #include "app/litigation/filing/seal_service.h"
 
 #include "app/litigation/filing/seal_pile.h"
-#include "app/litigation/suit/suit_text.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
@@ -152,9 +152,10 @@ enum gz_err suit_seal(const struct litigation *l, const struct account *by, cons
 
 enum gz_err suit_requires_seals(const struct litigation *l, const struct suit *s, bool *out)
 {
-    DEFER(json_unref) json_t *kept = NULL;
-    TRY(suit_mended_open(l->bank, l->db, s, &kept));
-    *out = seals_are_required(l) || json_member_flag(kept, "promises_seals");
+    DEFER(loaded_suit_fini) struct loaded_suit     loaded = loaded_suit_of(l->bank, l->db, s);
+    DEFER(suit_mendings_fini) struct suit_mendings kept = {0};
+    TRY(loaded_suit_mendings(&loaded, &kept));
+    *out = seals_are_required(l) || kept.promises_seals;
     return GZ_OK;
 }
 

@@ -1,24 +1,12 @@
 #include "app/litigation/filing/send_kept.h"
 
-#include "app/docket.h"
 #include "app/litigation/filing/upload_files.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/loan/own_records.h"
 #include "app/loan/verify_evidence.h"
 #include "base/text.h"
 #include "host/alarm.h"
-#include "host/json_ref.h"
 #include "store/litigation/kept_delivery.h"
-
-static enum gz_err copy_served_reference(void *reference, const struct filing *f)
-{
-    DEFER(docket_fini) struct docket docket = {0};
-    if (f->status.n == 0 || strcmp(f->kind, "first_instance") != 0) return GZ_OK;
-    DEFER(json_unref) json_t *status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    TRY(docket_decode(status, &docket));
-    if (docket_last(&docket, DOCKET_BIT(SERVED), 0) != NULL)
-        memcpy(reference, f->reference, sizeof f->reference);
-    return GZ_OK;
-}
 
 /* Uploads the content and appends the request's member that names it. */
 static enum gz_err upload_member(struct filing_sender *s, const char *member, struct bytes content,
@@ -52,10 +40,11 @@ static enum gz_err send_kept_record(struct filing_sender *s, struct bytes record
 
 static enum gz_err deliver_if_served(struct filing_sender *s, const struct kept_delivery *d)
 {
-    char reference[FILING_REFERENCE_MAX + 1] = "";
-    TRY(filing_of_suit(s->db, d->suit_id, copy_served_reference, reference));
-    if (reference[0] == 0) return GZ_OK;
-    const enum gz_err e = send_kept_record(s, bytes_str(d->record), reference);
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    TRY(suit_filings_load(s->db, d->suit_id, &filings));
+    const struct loaded_filing *suit = filings.first_instance;
+    if (docket_last(&suit->status.course.docket, DOCKET_BIT(SERVED), 0) == NULL) return GZ_OK;
+    const enum gz_err e = send_kept_record(s, bytes_str(d->record), suit->row.reference);
     if (e != GZ_OK && e != GZ_ERASED) return e;
     DB_BEGIN(s->db);
     TRY(kept_delivery_end(s->db, d));

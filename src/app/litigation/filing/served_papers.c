@@ -1,6 +1,7 @@
 #include "app/litigation/filing/served_papers.h"
 
 #include "app/litigation/filing/filing_store.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
@@ -12,15 +13,14 @@ static bool read_file_digest(const json_t *file, struct hash *out)
 }
 
 struct complaint_search {
-    const struct bank *bank;
-    struct db         *db;
-    int64_t            filing_id;
-    struct hash        digest;
+    const struct bank   *bank;
+    struct db           *db;
+    const struct filing *newest; /* that has a complaint */
+    struct hash          digest;
 };
 
-static enum gz_err note_complaint(void *ctx, const struct filing *f)
+static enum gz_err note_complaint(struct complaint_search *x, const struct filing *f)
 {
-    struct complaint_search         *x = ctx;
     DEFER(wiped_buf_fini) struct buf text = {0};
     if (f->status.n == 0 || !filing_has_suit_papers(f)) return GZ_OK;
     TRY(filing_open_line(x->bank, x->db, f, &text));
@@ -29,7 +29,7 @@ static enum gz_err note_complaint(void *ctx, const struct filing *f)
     for (size_t i = 0; i < json_array_size(documents); i++) {
         const json_t *file = json_array_get(documents, i);
         if (json_member_is(file, "slot", "complaint") && read_file_digest(file, &x->digest))
-            x->filing_id = f->id;
+            x->newest = f;
     }
     return GZ_OK;
 }
@@ -37,15 +37,17 @@ static enum gz_err note_complaint(void *ctx, const struct filing *f)
 enum gz_err served_complaint_read(const struct bank *bank, struct db *db,
                                   const struct served_suit *s, struct buf *out)
 {
-    DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
-    DEFER(filing_fini) struct filing           first = {0}, newest = {0};
-    DEFER(filing_file_fini) struct filing_file file = {0};
-    struct complaint_search                    x = {.bank = bank, .db = db};
+    DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(bank->gate);
+    DEFER(filing_fini) struct filing             first = {0};
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    DEFER(filing_file_fini) struct filing_file   file = {0};
+    struct complaint_search                      x = {.bank = bank, .db = db};
     TRY(filing_get(db, bytes_str(s->reference), &first));
-    TRY(filing_of_suit(db, first.suit_id, note_complaint, &x));
-    TRY(filing_get_id(db, x.filing_id, &newest));
-    TRY(filing_file_get(db, newest.id, x.digest, &file));
-    return filing_file_open(bank, db, &newest, &file, out);
+    TRY(suit_filings_list(db, first.suit_id, &filings));
+    POOL_EACH(f, filings) TRY(note_complaint(&x, &f->row));
+    if (x.newest == NULL) return GZ_MISSING;
+    TRY(filing_file_get(db, x.newest->id, x.digest, &file));
+    return filing_file_open(bank, db, x.newest, &file, out);
 }
 
 static bool find_decision_paper(const struct served_suit *s, struct hash *out)

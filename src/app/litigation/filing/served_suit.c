@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/party_days.h"
 #include "app/litigation/filing/party_news.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/held_suit.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -80,38 +80,39 @@ struct search {
 /* Of the suit that is looked at. */
 struct suit_at_court {
     const struct search *search;
-    json_t              *status, *held, *requests; /* owned */
-    struct hash          taken;                    /* of the text that the court has got last */
+    struct suit_filings  filings;
+    json_t              *held, *requests; /* owned */
+    struct hash          taken;           /* of the text that the court has got last */
 };
 static void suit_at_court_fini(struct suit_at_court *s)
 {
-    json_decref(s->status);
+    suit_filings_fini(&s->filings);
     json_decref(s->held);
     json_decref(s->requests);
 }
 
-static enum gz_err note_status(void *ctx, const struct filing *f)
+static enum gz_err read_filings(struct suit_at_court *s, int64_t suit_id)
 {
-    struct suit_at_court *s = ctx;
-    const bool            is_suit = strcmp(f->kind, "first_instance") == 0;
-    if (f->status.n == 0) return GZ_OK;
-    if (is_suit || strcmp(f->kind, "supplement") == 0) s->taken = f->approved;
-    if (!is_suit) return GZ_OK;
-    json_decref(s->status);
-    s->status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    return json_is_array(json_object_get(s->status, "docket")) ? GZ_OK : GZ_CORRUPT;
+    TRY(suit_filings_load(s->search->db, suit_id, &s->filings));
+    POOL_EACH(f, s->filings)
+        if (f->row.status.n > 0 && filing_has_suit_papers(&f->row)) s->taken = f->row.approved;
+    const struct loaded_filing *first = s->filings.first_instance;
+    return first->row.status.n == 0 ||
+                   json_is_array(json_object_get(first->status.stored, "docket"))
+               ? GZ_OK
+               : GZ_CORRUPT;
 }
 
 /* What is still on its way has no status, and is the bank's own affair. */
-static enum gz_err note_request(void *ctx, const struct filing *f)
+static enum gz_err note_request(const struct suit_at_court *s, const struct loaded_filing *loaded)
 {
-    const struct suit_at_court      *s = ctx;
+    const struct filing             *f = &loaded->row;
     DEFER(wiped_buf_fini) struct buf line = {0};
     if (f->status.n == 0 || !party_news_reads(f->kind)) return GZ_OK;
     TRY(filing_open_line(s->search->bank, s->search->db, f, &line));
-    json_t *request = json_pack("{s:s, s:o, s:o}", "kind", f->kind, "line",
+    json_t *request = json_pack("{s:s, s:o, s:O}", "kind", f->kind, "line",
                                 json_loadb((const char *)line.p, line.n, 0, NULL), "status",
-                                json_loadb((const char *)f->status.p, f->status.n, 0, NULL));
+                                loaded->status.stored);
     return json_array_append_new(s->requests, request) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 
@@ -208,7 +209,7 @@ static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, 
     const struct search *x = at->search;
     memcpy(out->reference, s->reference, sizeof s->reference);
     at->requests = json_array();
-    TRY(filing_of_suit(x->db, s->id, note_request, at));
+    POOL_EACH(f, at->filings) TRY(note_request(at, f));
     const struct party_file file = {out->suit, at->held, at->requests, his, &out->course.docket};
     TRY(party_news_of(&file, &out->standing, &out->news));
     out->places = his;
@@ -226,12 +227,13 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
     DEFER(json_unref) json_t                      *suit = NULL;
     struct party_places                            places;
     struct case_standing                           standing;
-    DEFER(docket_fini) struct docket               newest = {0};
-    DEFER(case_course_fini) struct case_course     course = {0};
+
+    DEFER(case_course_fini) struct case_course course = {0};
     if (x->out->earlier_served_on.year != 0) return GZ_OK;
-    TRY(filing_of_suit(x->db, s->id, note_status, &at));
-    TRY(docket_decode(at.status, &newest));
-    if (docket_last(&newest, DOCKET_BIT(SERVED), 0) == NULL) return GZ_OK;
+    TRY(read_filings(&at, s->id));
+    if (docket_last(&at.filings.first_instance->status.course.docket, DOCKET_BIT(SERVED), 0) ==
+        NULL)
+        return GZ_OK;
     TRY(held_suit_read(x->bank, x->db, s, &at.held));
     json_t *status = json_object_get(at.held, "status");
     TRY(read_suit_text(&at, s, &suit));
@@ -295,21 +297,18 @@ static enum gz_err note_news_task(void *ctx, const struct filing_todo *t)
 }
 
 /* A court's site tells nothing of what follows the case number. */
-static enum gz_err note_news_filing(void *ctx, const struct filing *f)
-{
-    const struct news_search *x = ctx;
-    struct site_filing        on_site;
-    if (strcmp(f->kind, "first_instance") != 0) return GZ_OK;
-    const enum gz_err e = site_filing_get(x->db, f->id, &on_site);
-    if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (e == GZ_OK && filing_court_says(f, BYTES_LIT("accepted"))) x->news->is_current = false;
-    return filing_todo_list(x->db, f->id, note_news_task, x->news);
-}
-
 static enum gz_err note_news_suit(void *ctx, const struct suit *s)
 {
-    const struct news_search *x = ctx;
-    return filing_of_suit(x->db, s->id, note_news_filing, ctx);
+    const struct news_search                    *x = ctx;
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    struct site_filing                           on_site;
+    TRY(suit_filings_load(x->db, s->id, &filings));
+    const struct loaded_filing *f = filings.first_instance;
+    if (f == &no_filing) return GZ_OK;
+    const enum gz_err e = site_filing_get(x->db, f->row.id, &on_site);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (e == GZ_OK && f->status.course.state == COURT_ACCEPTED) x->news->is_current = false;
+    return filing_todo_list(x->db, f->row.id, note_news_task, x->news);
 }
 
 enum gz_err court_news_add_loan(struct db *db, int64_t matter_id, struct court_news *news)

@@ -19,7 +19,7 @@ static const struct site_ruling {
 
 bool site_is_motion(const struct filing *f)
 {
-    return strcmp(f->kind, "first_instance") != 0 && strcmp(f->kind, "supplement") != 0;
+    return !filing_has_suit_papers(f);
 }
 
 /* --- its suit --------------------------------------------------------------------------------- */

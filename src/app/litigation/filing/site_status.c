@@ -1,5 +1,6 @@
 #include "app/litigation/filing/site_status.h"
 
+#include "app/court_status.h"
 #include "app/litigation/filing/filing_news.h"
 #include "base/beijing.h"
 #include "host/json_object_of.h"
@@ -23,14 +24,15 @@ json_t *site_status_of(const struct filing *f, const struct site_filing *s, stru
 
 enum gz_err site_status_take(struct db *db, struct filing *f, json_t *status)
 {
-    const uint64_t version = f->context.version + 1;
-    const char    *state = json_member_str(status, "state");
+    const uint64_t                               version = f->context.version + 1;
+    DEFER(court_status_fini) struct court_status now = {0};
+    TRY(court_status_decode(status, NULL, &now));
     json_object_set_new(status, "version", json_integer((json_int_t)version));
     const struct filing_papers p = {.status = status};
     const struct filing_event  e = {.kind = FILING_STATUS,
                                     .version = version,
-                                    .court_state = bytes_str(state),
-                                    .is_fee_open = money_fen(filing_open_fee(status)) > 0};
+                                    .court_state = bytes_str(now.state_name),
+                                    .is_fee_open = money_fen(court_status_open_fee(&now)) > 0};
     enum filing_act_kind       act;
     return filing_happen(db, f, e, &p, &act, NULL);
 }

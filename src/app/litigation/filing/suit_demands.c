@@ -1,16 +1,13 @@
 #include "app/litigation/filing/suit_demands.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "app/docket.h"
 #include "app/form/form.h"
 #include "app/litigation/correction/suit_changes.h"
-#include "app/litigation/filing/filing_news.h"
-#include "app/litigation/suit/suit_text.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/litigation/court_feed.h"
@@ -18,7 +15,8 @@
 
 void suit_demands_fini(struct suit_demands *d)
 {
-    json_decref(d->asked);
+    free(d->asked.all);
+    json_decref(d->owned);
     json_decref(d->answers);
     json_decref(d->replies);
     *d = (struct suit_demands){0};
@@ -55,23 +53,55 @@ json_t *demand_line(struct bytes text)
 /* --- what people have asked ------------------------------------------------------------------- */
 
 struct asking {
-    struct db           *db;
     const json_t        *labels; /* of the courts' rules of receiving */
-    const struct suit   *suit;
     struct suit_demands *out;
     const char          *filing; /* whose tasks are looked at */
 };
 
-/* demand is taken over. */
-static enum gz_err add_demand(struct suit_demands *d, json_t *demand)
+/* Takes over a new value, which then lives as long as the demands. NULL: no memory. */
+static json_t *keep_value(struct suit_demands *d, json_t *value)
 {
-    json_t *answer = json_object_get(d->answers, json_member_str(demand, "key"));
-    if (answer != NULL) json_object_set(demand, "answer", answer);
-    return json_array_append_new(d->asked, demand) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_array_append_new(d->owned, value) == 0 ? value : NULL;
+}
+
+static const char *keep_text(struct suit_demands *d, json_t *text)
+{
+    return json_string_value(keep_value(d, text));
+}
+
+const char *demand_source_name(enum demand_source from)
+{
+    static const char *const names[] = {"court", "intake", "reviewer"};
+    return names[from];
+}
+
+struct demand_answer suit_demands_answer(const struct suit_demands *d, const char *key)
+{
+    const json_t *stored = json_object_get(d->answers, key);
+    return (struct demand_answer){.is_given = stored != NULL,
+                                  .words = json_string_value(json_object_get(stored, "words")),
+                                  .by = json_string_value(json_object_get(stored, "by")),
+                                  .why = json_string_value(json_object_get(stored, "why")),
+                                  .did = json_string_value(json_object_get(stored, "did")),
+                                  .way = json_string_value(json_object_get(stored, "way")),
+                                  .at_ms = json_member_int(stored, "at_ms"),
+                                  .changes = json_object_get(stored, "changes")};
+}
+
+static enum gz_err add_demand(struct suit_demands *d, struct demand demand)
+{
+    if (demand.key == NULL || demand.code == NULL || demand.words == NULL || demand.says == NULL)
+        return GZ_MEMORY;
+    struct demand *all = realloc(d->asked.all, (d->asked.n + 1) * sizeof *all);
+    if (all == NULL) return GZ_MEMORY;
+    demand.answer = suit_demands_answer(d, demand.key);
+    d->asked.all = all;
+    all[d->asked.n++] = demand;
+    return GZ_OK;
 }
 
 /* round: tells this list from an earlier one of the same filing. */
-static enum gz_err add_court_items(const struct asking *x, const char *from, int64_t round,
+static enum gz_err add_court_items(const struct asking *x, enum demand_source from, int64_t round,
                                    const json_t *items)
 {
     for (size_t i = 0; i < json_array_size(items); i++) {
@@ -80,12 +110,15 @@ static enum gz_err add_court_items(const struct asking *x, const char *from, int
         const struct bytes label = json_member_bytes(x->labels, code);
         const struct bytes detail = json_member_bytes(item, "detail");
         const struct bytes words = label.n > 0 ? label : detail.n > 0 ? detail : bytes_str(code);
-        TRY(add_demand(
-            x->out, json_pack("{s:o, s:s, s:s, s:s, s:o, s:o}", "key",
-                              json_sprintf("%s/%s/%lld/%zu", from, x->filing, (long long)round, i),
-                              "from", from, "code", code, "pointer",
-                              json_member_str(item, "pointer"), "words", demand_line(words), "says",
-                              demand_line(label.n > 0 ? detail : BYTES_LIT("")))));
+        json_t            *key = json_sprintf("%s/%s/%lld/%zu", demand_source_name(from), x->filing,
+                                              (long long)round, i);
+        const struct demand demand = {.from = from,
+                                      .key = keep_text(x->out, key),
+                                      .code = keep_text(x->out, json_string(code)),
+                                      .words = keep_text(x->out, demand_line(words)),
+                                      .says = label.n > 0 ? keep_text(x->out, demand_line(detail))
+                                                          : ""};
+        TRY(add_demand(x->out, demand));
     }
     return GZ_OK;
 }
@@ -94,51 +127,46 @@ static enum gz_err add_defects_of_task(void *ctx, const struct filing_todo *t)
 {
     if (t->task != FILING_TASK_DEFECTS) return GZ_OK;
     DEFER(json_unref) json_t *defects = json_of_stored(t->detail);
-    return add_court_items(ctx, "intake", t->told_ms, defects);
+    return add_court_items(ctx, DEMAND_FROM_INTAKE, t->told_ms, defects);
 }
 
-static enum gz_err add_demands_of_filing(void *ctx, const struct filing *f)
-{
-    struct asking *x = ctx;
-    x->filing = f->reference;
-    if (!filing_has_suit_papers(f)) return GZ_OK;
-    x->out->is_handed_in |=
-        f->context.state == FILING_FILED && hash_eq(f->approved, x->suit->content);
-    if (filing_court_says(f, BYTES_LIT("supplement_due"))) {
-        DEFER(json_unref) json_t        *status = json_of_stored(buf_bytes(&f->status));
-        DEFER(docket_fini) struct docket d = {0};
-        TRY(docket_decode(status, &d));
-        const int64_t round = (int64_t)docket_count(&d, DOCKET_BIT(SUPPLEMENT_DUE));
-        TRY(add_court_items(x, "court", round, json_path_get(status, "supplement/reasons")));
-    }
-    return filing_todo_list(x->db, f->id, add_defects_of_task, x);
-}
-
-static enum gz_err add_court_demands(struct db *db, const struct suit *s, struct suit_demands *out)
+static enum gz_err add_court_demands(struct loaded_suit *s, struct suit_demands *out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
-    TRY(court_feed_get(db, &feed));
+    const struct suit_filings               *filings;
+    TRY(court_feed_get(s->db, &feed));
+    TRY(loaded_suit_filings(s, &filings));
     DEFER(json_unref) json_t *rules = json_of_stored(buf_bytes(&feed.policy));
-    struct asking             x = {db, json_object_get(rules, "labels"), s, out, NULL};
-    return filing_of_suit(db, s->id, add_demands_of_filing, &x);
+    POOL_EACH(f, *filings) {
+        struct asking             x = {json_object_get(rules, "labels"), out, f->row.reference};
+        const struct case_course *course = &f->status.course;
+        if (!filing_has_suit_papers(&f->row)) continue;
+        out->is_handed_in |=
+            f->row.context.state == FILING_FILED && hash_eq(f->row.approved, s->row->content);
+        const int64_t round = (int64_t)docket_count(&course->docket, DOCKET_BIT(SUPPLEMENT_DUE));
+        if (course->state == COURT_SUPPLEMENT_DUE)
+            TRY(add_court_items(&x, DEMAND_FROM_COURT, round, f->status.supplement.reasons));
+        TRY(filing_todo_list(s->db, f->row.id, add_defects_of_task, &x));
+    }
+    return GZ_OK;
 }
 
-static enum gz_err add_reviewers_demand(struct suit_demands *d, json_t *key, json_t *words)
+static enum gz_err add_reviewers_demand(struct suit_demands *d, const char *key, const char *words)
 {
-    return add_demand(d, json_pack("{s:O, s:s, s:s, s:s, s:O, s:s}", "key", key, "from", "reviewer",
-                                   "code", "", "pointer", "", "words", words, "says", ""));
+    return add_demand(
+        d, (struct demand){
+               .from = DEMAND_FROM_REVIEWER, .key = key, .code = "", .words = words, .says = ""});
 }
 
 static enum gz_err add_returned_lines(const struct suit *s, struct suit_demands *out)
 {
     struct bytes rest = bytes_str(s->note);
     for (size_t i = 0; rest.n > 0; i++) {
-        const size_t              end = bytes_find(rest, '\n');
-        DEFER(json_unref) json_t *words = demand_line(bytes_slice(rest, 0, end));
-        DEFER(json_unref)
-        json_t *key =
-            json_sprintf("reviewer/%s/%llu/%zu", s->reference, (unsigned long long)s->version, i);
-        if (json_string_length(words) > 0) TRY(add_reviewers_demand(out, key, words));
+        const size_t end = bytes_find(rest, '\n');
+        const char  *words = keep_text(out, demand_line(bytes_slice(rest, 0, end)));
+        const char  *key = keep_text(out, json_sprintf("reviewer/%s/%llu/%zu", s->reference,
+                                                       (unsigned long long)s->version, i));
+        if (words != NULL && words[0] != 0) TRY(add_reviewers_demand(out, key, words));
         rest = bytes_slice(rest, end + (end < rest.n), rest.n);
     }
     return GZ_OK;
@@ -154,8 +182,7 @@ static enum gz_err add_answered_lines(const struct suit *s, struct suit_demands 
                    (unsigned long long)s->version - 1);
     json_object_foreach(out->answers, key, answer) {
         if (!bytes_starts(bytes_str(key), bytes_str(front))) continue;
-        TRY(add_reviewers_demand(out, json_object_get(answer, "key"),
-                                 json_object_get(answer, "words")));
+        TRY(add_reviewers_demand(out, key, suit_demands_answer(out, key).words));
     }
     return GZ_OK;
 }
@@ -164,32 +191,27 @@ static enum gz_err add_answered_lines(const struct suit *s, struct suit_demands 
 
 /* Values stand in the papers themselves, and what the bank's systems call them is nothing to a
  * court. */
-json_t *demand_answer_for_court(const json_t *answer)
+json_t *demand_answer_for_court(const struct demand_answer *answer)
 {
-    const char  *why = json_member_str(answer, "why");
-    json_t      *did = json_object_get(answer, "did");
+    const char  *why = answer->why == NULL ? "" : answer->why;
     const size_t n = strlen(why), stop = strlen("。");
-    if (n == 0) return did != NULL ? json_incref(did) : json_string("已补正，见本次提交的材料。");
+    if (n == 0)
+        return json_string(answer->did != NULL ? answer->did : "已补正，见本次提交的材料。");
     return json_sprintf("%s%s", why, n >= stop && strcmp(why + n - stop, "。") == 0 ? "" : "。");
 }
 
-static bool is_courts(const json_t *demand)
-{
-    return strcmp(json_member_str(demand, "from"), "court") == 0;
-}
-
 /* Its sentence in 补正说明. A new reference. */
-static json_t *reply_to(const json_t *demand)
+static json_t *reply_to(const struct demand *demand)
 {
-    DEFER(json_unref) json_t *said = demand_answer_for_court(json_object_get(demand, "answer"));
+    DEFER(json_unref) json_t *said = demand_answer_for_court(&demand->answer);
     if (said == NULL) return NULL;
-    return json_sprintf("关于“%s”：%s", json_member_str(demand, "words"), json_string_value(said));
+    return json_sprintf("关于“%s”：%s", demand->words, json_string_value(said));
 }
 
 static enum gz_err list_replies(struct suit_demands *d)
 {
-    JSON_EACH(demand, d->asked)
-        if (is_courts(demand) && json_object_get(demand, "answer") != NULL &&
+    POOL_EACH(demand, d->asked)
+        if (demand->from == DEMAND_FROM_COURT && demand->answer.is_given &&
             json_array_append_new(d->replies, reply_to(demand)) != 0)
             return GZ_MEMORY;
     return GZ_OK;
@@ -198,18 +220,17 @@ static enum gz_err list_replies(struct suit_demands *d)
 json_t *suit_demands_replies_by_code(const struct suit_demands *d)
 {
     json_t *list = json_array();
-    JSON_EACH(demand, d->asked) {
-        const json_t *answer = json_object_get(demand, "answer");
-        if (!is_courts(demand) || answer == NULL) continue;
-        json_array_append_new(list, json_pack("{s:s, s:o}", "code", json_member_str(demand, "code"),
-                                              "text", demand_answer_for_court(answer)));
+    POOL_EACH(demand, d->asked) {
+        if (demand->from != DEMAND_FROM_COURT || !demand->answer.is_given) continue;
+        json_array_append_new(list, json_pack("{s:s, s:o}", "code", demand->code, "text",
+                                              demand_answer_for_court(&demand->answer)));
     }
     return list;
 }
 
-static bool is_answered_behind(const json_t *demand, const struct suit *s)
+static bool is_answered_behind(const struct demand *demand, const struct suit *s)
 {
-    return json_integer_value(json_path_get(demand, "answer/at_ms")) > s->drafted_ms;
+    return demand->answer.at_ms > s->drafted_ms;
 }
 
 /* NULL: none of the rows is about the same thing. */
@@ -223,72 +244,74 @@ static json_t *find_same_row(const json_t *rows, const json_t *row)
 }
 
 /* Of an answer that no draft has taken in: what it has named, as that stands now. */
-static bool is_still_amended(const json_t *demand, const json_t *amended)
+static bool is_still_amended(struct suit_demands *d, struct demand_answer *answer,
+                             const json_t *amended)
 {
-    json_t *answer = json_object_get(demand, "answer"), *own = json_array(), *row;
-    size_t  i;
-    json_array_foreach(amended, i, row)
-        if (find_same_row(json_object_get(answer, "changes"), row) != NULL)
-            json_array_append(own, row);
-    return json_object_set_new(answer, "changes", own) == 0 && json_array_size(own) > 0;
+    json_t *own = keep_value(d, json_array());
+    JSON_EACH(row, amended)
+        if (find_same_row(answer->changes, row) != NULL) json_array_append(own, row);
+    answer->changes = own;
+    return json_array_size(own) > 0;
 }
 
 /* Of an answer to a court from before the draft. One that the draft does not have was void then. */
-static bool is_still_replied(const json_t *demand, const json_t *drafted, const json_t *amended)
+static bool is_still_replied(const struct demand *demand, const json_t *drafted,
+                             const json_t *amended)
 {
     DEFER(json_unref) json_t *reply = reply_to(demand);
     bool                      is_drafted = false, is_kept = false;
     JSON_EACH(item, drafted) is_drafted |= json_equal(item, reply);
-    JSON_EACH(item, json_path_get(demand, "answer/changes"))
+    JSON_EACH(item, demand->answer.changes)
         is_kept |= !json_equal(json_object_get(find_same_row(amended, item), "after"),
                                json_object_get(item, "before"));
     return is_drafted && is_kept;
 }
 
 /* A value that was changed back answers nothing. drafted: the replies that the draft has. */
-static enum gz_err drop_void_answers(const struct litigation *l, const struct suit *s,
+static enum gz_err drop_void_answers(const struct litigation *l, struct loaded_suit *s,
                                      const json_t *drafted, struct suit_demands *d)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     bool                                         is_read = false;
-    JSON_EACH(demand, d->asked) {
-        const bool is_new = is_answered_behind(demand, s);
-        if (json_path_get(demand, "answer/changes") == NULL || (!is_new && !is_courts(demand)))
+    POOL_EACH(demand, d->asked) {
+        const bool is_new = is_answered_behind(demand, s->row);
+        if (demand->answer.changes == NULL || (!is_new && demand->from != DEMAND_FROM_COURT))
             continue;
         if (!is_read) TRY(suit_changes_find(l, s, &c));
         is_read = true;
-        if (is_new ? !is_still_amended(demand, c.amended)
+        if (is_new ? !is_still_amended(d, &demand->answer, c.amended)
                    : !is_still_replied(demand, drafted, c.amended))
-            json_object_del(demand, "answer");
+            demand->answer = (struct demand_answer){0};
     }
     return GZ_OK;
 }
 
-static enum gz_err hold_against_draft(const struct litigation *l, const struct suit *s,
+static enum gz_err hold_against_draft(const struct litigation *l, struct loaded_suit *s,
                                       struct suit_demands *d)
 {
-    DEFER(json_unref) json_t *kept = NULL;
-    TRY(suit_mended_open(l->bank, l->db, s, &kept));
-    const json_t *drafted = json_object_get(kept, "replies");
+    DEFER(suit_mendings_fini) struct suit_mendings kept = {0};
+    TRY(loaded_suit_mendings(s, &kept));
+    const json_t *drafted = kept.replies;
     TRY(drop_void_answers(l, s, drafted, d));
     TRY(list_replies(d));
-    d->has_other_replies = !d->is_handed_in && is_courts(json_array_get(d->asked, 0)) &&
+    d->has_other_replies = !d->is_handed_in && d->asked.all[0].from == DEMAND_FROM_COURT &&
                            json_array_size(drafted) + json_array_size(d->replies) > 0 &&
                            !json_equal(drafted, d->replies);
     return GZ_OK;
 }
 
-enum gz_err suit_demands_read(const struct litigation *l, int64_t matter_id, const struct suit *s,
-                              struct suit_demands *out)
+enum gz_err suit_demands_read(const struct litigation *l, int64_t matter_id,
+                              struct loaded_suit *loaded, struct suit_demands *out)
 {
+    const struct suit *s = loaded->row;
     DEFER(suit_demands_fini)
-    struct suit_demands d = {.asked = json_array(), .replies = json_array()};
-    if (d.asked == NULL || d.replies == NULL) return GZ_MEMORY;
+    struct suit_demands d = {.owned = json_array(), .replies = json_array()};
+    if (d.owned == NULL || d.replies == NULL) return GZ_MEMORY;
     TRY(demand_answers_read(l, matter_id, &d.answers));
-    if (s->id != 0 && s->state != SUIT_DROPPED) TRY(add_court_demands(l->db, s, &d));
+    if (s->id != 0 && s->state != SUIT_DROPPED) TRY(add_court_demands(loaded, &d));
     if (s->state == SUIT_RETURNED) TRY(add_returned_lines(s, &d));
     if (s->state == SUIT_DRAFTED) TRY(add_answered_lines(s, &d));
-    if (json_array_size(d.asked) > 0) TRY(hold_against_draft(l, s, &d));
+    if (d.asked.n > 0) TRY(hold_against_draft(l, loaded, &d));
     *out = d;
     d = (struct suit_demands){0};
     return GZ_OK;
@@ -297,28 +320,26 @@ enum gz_err suit_demands_read(const struct litigation *l, int64_t matter_id, con
 size_t suit_demands_open(const struct suit_demands *d)
 {
     size_t n = 0;
-    for (size_t i = 0; i < json_array_size(d->asked); i++)
-        n += json_object_get(json_array_get(d->asked, i), "answer") == NULL;
+    POOL_EACH(demand, d->asked) n += !demand->answer.is_given;
     return n;
 }
 
 bool suit_demands_are_ahead(const struct suit_demands *d, const struct suit *s)
 {
-    for (size_t i = 0; i < json_array_size(d->asked); i++)
-        if (is_answered_behind(json_array_get(d->asked, i), s)) return true;
+    POOL_EACH(demand, d->asked)
+        if (is_answered_behind(demand, s)) return true;
     return d->has_other_replies;
 }
 
 json_t *suit_demands_unnamed(const struct suit_demands *d, const struct suit *s,
                              const json_t *changes)
 {
-    json_t *left = json_array(), *row, *demand;
-    size_t  i, k;
-    json_array_foreach(changes, i, row) {
+    json_t *left = json_array();
+    JSON_EACH(row, changes) {
         bool is_named = false;
-        json_array_foreach(d->asked, k, demand)
-            is_named |= is_answered_behind(demand, s) &&
-                        find_same_row(json_path_get(demand, "answer/changes"), row) != NULL;
+        POOL_EACH(demand, d->asked)
+            is_named |=
+                is_answered_behind(demand, s) && find_same_row(demand->answer.changes, row) != NULL;
         if (!is_named) json_array_append(left, row);
     }
     return left;
@@ -343,13 +364,15 @@ json_t *finding_demand_words(const json_t *findings, const json_t *finding)
     return demand_line(buf_bytes(&words));
 }
 
-const json_t *finding_demand_answer(const struct suit_demands *d, const json_t *findings,
-                                    const json_t *finding)
+struct demand_answer finding_demand_answer(const struct suit_demands *d, const json_t *findings,
+                                           const json_t *finding)
 {
-    DEFER(json_unref) json_t *key = finding_demand_key(finding);
-    DEFER(json_unref) json_t *words = finding_demand_words(findings, finding);
-    const json_t             *answer = json_object_get(d->answers, json_string_value(key));
-    return json_equal(json_object_get(answer, "words"), words) ? answer : NULL;
+    DEFER(json_unref) json_t  *key = finding_demand_key(finding);
+    DEFER(json_unref) json_t  *words = finding_demand_words(findings, finding);
+    const struct demand_answer answer = suit_demands_answer(d, json_string_value(key));
+    const bool                 holds = words != NULL && answer.words != NULL &&
+                       strcmp(answer.words, json_string_value(words)) == 0;
+    return holds ? answer : (struct demand_answer){0};
 }
 
 void suit_demands_decide(const struct suit_demands *d, struct suit_findings *f)
@@ -357,8 +380,9 @@ void suit_demands_decide(const struct suit_demands *d, struct suit_findings *f)
     DEFER(json_unref) json_t *reasons = json_object();
     for (size_t i = 0; i < json_array_size(f->list); i++) {
         const json_t *row = json_array_get(f->list, i);
-        json_t       *why = json_object_get(finding_demand_answer(d, f->list, row), "why");
-        if (why != NULL) json_object_set(reasons, json_member_str(row, "code"), why);
+        const char   *why = finding_demand_answer(d, f->list, row).why;
+        if (why != NULL)
+            json_object_set_new(reasons, json_member_str(row, "code"), json_string(why));
     }
     suit_findings_decide(f, reasons);
 }
@@ -367,10 +391,8 @@ void suit_demands_decide(const struct suit_demands *d, struct suit_findings *f)
 
 static bool promises_seals(const struct suit_demands *d)
 {
-    for (size_t i = 0; i < json_array_size(d->asked); i++) {
-        const json_t *answer = json_object_get(json_array_get(d->asked, i), "answer");
-        if (strcmp(json_member_str(answer, "way"), "reseal") == 0) return true;
-    }
+    POOL_EACH(demand, d->asked)
+        if (demand->answer.way != NULL && strcmp(demand->answer.way, "reseal") == 0) return true;
     return false;
 }
 
@@ -379,10 +401,11 @@ enum gz_err suit_demands_take_in(const struct litigation *l, struct screened_loa
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
     DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_of(l->bank, l->db, &s);
     if (loan->suit == NULL) return GZ_OK;
     const enum gz_err e = suit_of_matter(l->db, loan->facts.matter_id, &s);
     if (e != GZ_MISSING) TRY(e);
-    TRY(suit_demands_read(l, loan->facts.matter_id, &s, &d));
+    TRY(suit_demands_read(l, loan->facts.matter_id, &loaded, &d));
     suit_demands_decide(&d, &loan->findings);
     if (json_array_size(d.replies) == 0) return GZ_OK;
     DEFER(json_unref)

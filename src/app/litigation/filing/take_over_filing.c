@@ -6,6 +6,7 @@
 
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/filing_store.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "app/loan/verify_evidence.h"
@@ -218,25 +219,18 @@ static bool is_pending(const json_t *status)
                           bytes_str(json_member_str(status, "state")));
 }
 
-static enum gz_err note_any(void *ctx, const struct filing *f)
-{
-    (void)f;
-    *(bool *)ctx = true;
-    return GZ_OK;
-}
-
 /* A loan has one suit: a draft that never went to a court gives way to the one that did. Where that
  * one is over, the draft is the new suit, and what is taken over stands behind it. */
 static enum gz_err give_way(struct db *db, const struct lost_filing *l, struct suit *taken)
 {
-    DEFER(suit_fini) struct suit other = {0};
-    bool                         is_filed = false;
-    const enum gz_err            e = suit_of_matter(db, l->f.matter_id, &other);
+    DEFER(suit_fini) struct suit                 other = {0};
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    const enum gz_err                            e = suit_of_matter(db, l->f.matter_id, &other);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
-    TRY(filing_of_suit(db, other.id, note_any, &is_filed));
+    TRY(suit_filings_list(db, other.id, &filings));
     if (!is_pending(l->status)) taken->state = SUIT_DROPPED;
-    if (is_filed || !is_pending(l->status)) return GZ_OK;
+    if (filings.n > 0 || !is_pending(l->status)) return GZ_OK;
     other.state = SUIT_DROPPED;
     other.approved_by = other.approved_ms = 0;
     (void)snprintf(other.note, sizeof other.note, "法院已有该笔贷款的诉讼 %s", taken->reference);
@@ -287,7 +281,7 @@ static enum gz_err note_taken(struct db *db, const struct lost_filing *l)
 static enum gz_err hold_loan(struct db *db, const struct filing *f)
 {
     struct hold h = {.matter_id = f->matter_id, .added_ms = time_to_ms(clock_now()), .by = "固证"};
-    if (strcmp(f->kind, "first_instance") != 0) return GZ_OK;
+    if (filing_kind_of(f) != FILING_OF_SUIT) return GZ_OK;
     (void)snprintf(h.reason, sizeof h.reason, "诉讼 %s 已向法院提交", f->reference);
     return hold_add(db, &h);
 }

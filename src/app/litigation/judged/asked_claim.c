@@ -5,6 +5,7 @@
 
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/filed_line.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
 #include "app/record/loan_text.h"
@@ -153,18 +154,15 @@ static enum gz_err open_motion_line(const struct asking *x, const char *referenc
     return GZ_OK;
 }
 
-static enum gz_err ask_as_filed(void *ctx, const struct filing *f)
+static enum gz_err ask_as_filed(const struct asking *x, const struct loaded_filing *loaded)
 {
-    const struct asking             *x = ctx;
+    const struct filing             *f = &loaded->row;
     DEFER(wiped_buf_fini) struct buf text = {0};
     DEFER(json_unref) json_t        *line = NULL;
-    const bool                       is_amendment = strcmp(f->kind, "amendment") == 0;
-    if (!is_amendment && strcmp(f->kind, "first_instance") != 0 &&
-        strcmp(f->kind, "supplement") != 0)
-        return GZ_OK;
-    DEFER(json_unref) json_t *status = load_text(&f->status);
-    if (status == NULL || json_member_is(status, "state", "refused") ||
-        json_member_is(status, "state", "returned"))
+    const bool                       is_amendment = loaded->kind == FILING_OF_AMENDMENT;
+    const enum court_state           state = loaded->status.course.state;
+    if (!is_amendment && !filing_has_suit_papers(f)) return GZ_OK;
+    if (loaded->status.stored == NULL || state == COURT_REFUSED || state == COURT_RETURNED)
         return GZ_OK;
     const enum gz_err e = is_amendment ? open_motion_line(x, f->reference, &line) : GZ_MISSING;
     if (e == GZ_OK) (void)ask_as_line(line, x->asked);
@@ -208,7 +206,10 @@ enum gz_err asked_claim_read(const struct litigation *l, const struct suit *s,
     ask_sums(suit, out);
     TRY(ask_things(suit, pool, out));
     struct asking x = {l, s, out};
-    TRY(filing_of_suit(l->db, s->id, ask_as_filed, &x));
+    
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    TRY(suit_filings_load(l->db, s->id, &filings));
+    POOL_EACH(f, filings) TRY(ask_as_filed(&x, f));
     TRY(ask_as_at_counter(&x));
     return pool_check(pool);
 }

@@ -5,7 +5,6 @@
 #include "app/docket.h"
 #include "app/docket_roll.h"
 #include "app/litigation/suit/filed_line.h"
-#include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -186,13 +185,13 @@ static enum gz_err hold_line(const struct holding *h, const struct filing *f, co
 /* From its granting on, in the places that the court gives. */
 static enum gz_err hold_amendment(const struct holding *h, const struct filing *f)
 {
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    DEFER(json_unref) json_t        *status = load_json(&f->status);
-    json_t                          *rolls = json_object_get(h->held, "rolls"), *entry;
-    const char                      *at = json_member_str(status, "received_at");
-    size_t                           i;
-    if (!json_member_is(status, "state", "accepted") || json_array_size(rolls) == 0) return GZ_OK;
-    json_array_foreach(json_object_get(status, "docket"), i, entry)
+    DEFER(wiped_buf_fini) struct buf             text = {0};
+    DEFER(court_status_fini) struct court_status status = {0};
+    json_t                                      *rolls = json_object_get(h->held, "rolls");
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
+    if (status.course.state != COURT_ACCEPTED || json_array_size(rolls) == 0) return GZ_OK;
+    const char *at = json_member_str(status.stored, "received_at");
+    JSON_EACH(entry, json_object_get(status.stored, "docket"))
         if (json_member_is(entry, "code", "accepted")) at = json_member_str(entry, "at");
     TRY(filing_open_line(h->bank, h->db, f, &text));
     DEFER(json_unref) json_t *line = load_json(&text);
@@ -207,13 +206,14 @@ static enum gz_err hold_amendment(const struct holding *h, const struct filing *
 
 /* --- its filings ------------------------------------------------------------------------------ */
 
-static enum gz_err hold_filing(void *ctx, const struct filing *f)
+/* The held status is edited, so it is parsed here and not shared with a loaded suit. */
+static enum gz_err hold_filing(const struct holding *h, const struct filing *f,
+                               enum filing_kind kind)
 {
-    const struct holding *h = ctx;
-    const bool            is_suit = strcmp(f->kind, "first_instance") == 0;
-    const bool is_added = strcmp(f->kind, "supplement") == 0 && json_object_size(h->held) > 0;
+    const bool is_suit = kind == FILING_OF_SUIT;
+    const bool is_added = kind == FILING_OF_SUPPLEMENT && json_object_size(h->held) > 0;
     DEFER(json_unref) json_t *status = is_suit || is_added ? load_json(&f->status) : NULL;
-    if (strcmp(f->kind, "amendment") == 0) return hold_amendment(h, f);
+    if (kind == FILING_OF_AMENDMENT) return hold_amendment(h, f);
     if (!json_is_object(status)) return GZ_OK;
     TRY(is_suit ? hold_first_status(h, f, status) : hold_supplement(h, status));
     return hold_line(h, f, status);
@@ -222,11 +222,13 @@ static enum gz_err hold_filing(void *ctx, const struct filing *f)
 enum gz_err held_suit_read(const struct bank *bank, struct db *db, const struct suit *s,
                            json_t **out)
 {
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    DEFER(json_unref) json_t              *held = json_object();
-    struct holding                         h = {bank, db, s, held};
+    DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(bank->gate);
+    DEFER(json_unref) json_t                    *held = json_object();
+    struct holding                               h = {bank, db, s, held};
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
     if (held == NULL) return GZ_MEMORY;
-    TRY(filing_of_suit(db, s->id, hold_filing, &h));
+    TRY(suit_filings_list(db, s->id, &filings));
+    POOL_EACH(f, filings) TRY(hold_filing(&h, &f->row, f->kind));
     if (json_object_size(held) == 0) return GZ_MISSING;
     *out = json_incref(held);
     return GZ_OK;

@@ -12,10 +12,8 @@
  *   notes things    the numbers of the notes and the names of the things that it claims
  *   costs?          the costs that it claims, in yuan */
 #pragma once
+#include "app/litigation/suit/loaded_suit.h"
 #include <jansson.h>
-
-#include "app/bank.h"
-#include "store/litigation/suit.h"
 
 /* *out: a new reference. GZ_MISSING: no court has received it. */
 enum gz_err   held_suit_read(const struct bank *bank, struct db *db, const struct suit *s,

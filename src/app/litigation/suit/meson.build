@@ -7,6 +7,7 @@ app_sources += files(
   'demand_answers.c',
   'filed_line.c',
   'held_suit.c',
+  'loaded_suit.c',
   'suit_corrections.c',
   'suit_evidence.c',
   'suit_origin.c',

@@ -398,7 +398,8 @@ static bool has_changes(const struct judged_desk *d, uint64_t seq)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     const struct litigation                      l = litigation_of(d);
-    assert_ok(suit_changes_since(&l, &d->sued.suit, seq, &c));
+    DEFER(loaded_suit_fini) struct loaded_suit   s = loaded_suit_of(l.bank, l.db, &d->sued.suit);
+    assert_ok(suit_changes_since(&l, &s, seq, &c));
     return c.rows != NULL;
 }
 

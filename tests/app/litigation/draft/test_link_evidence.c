@@ -248,7 +248,9 @@ static void a_check_that_fails_after_the_draft_outdates_it(void **state)
     file_suit(x, "{}");
     assert_ok(loan_news_until(x->l.db, x->suit.matter_id, INT64_MAX, &drafted));
     record_check(x, "2024-03-01", LIN, SIGNING, "不通过");
-    assert_ok(suit_changes_since(&x->l, &x->suit, drafted.seq, &changes));
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    assert_ok(suit_changes_since(&x->l, &loaded, drafted.seq, &changes));
     assert_int_equal(changes.reasons, CHANGE_STOPPED);
 }
 
@@ -271,7 +273,9 @@ static void an_older_approved_suit_is_stopped_by_a_failed_check(void **state)
                                        .counted = counted};
         old.matter_id = s.facts.matter_id;
         assert_ok(suit_text_seal(x->l.bank, x->l.db, &text, &old));
-        assert_ok(suit_changes_find(&x->l, &old, &changes));
+        DEFER(loaded_suit_fini)
+        struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &old);
+        assert_ok(suit_changes_find(&x->l, &loaded, &changes));
         assert_int_equal(changes.reasons, is_failed ? CHANGE_STOPPED : 0);
     }
 }

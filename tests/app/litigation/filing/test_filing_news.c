@@ -1,19 +1,21 @@
 /* What the bank reads in a court's status. */
-#include "app/litigation/filing/filing_news.h"
+#include "app/court_status.h"
 #include "check.h"
 #include "never_says.h"
 #include "host/json_ref.h"
-#include "litigation/case_stage.h"
+#include "litigation/case/case_stage.h"
 #include "quoted_json.h"
 
 static enum case_stage stage_of(const char *status_text)
 {
-    DEFER(json_unref) json_t  *status = json_quoted(status_text);
-    const struct case_progress p = {.filing = FILING_FILED,
-                                    .court_state = BYTES_LIT("accepted"),
-                                    .is_fee_open = money_fen(filing_open_fee(status)) > 0,
-                                    .is_dismissed = filing_is_dismissed(status)};
-    return case_stage_of(&p);
+    DEFER(json_unref) json_t                    *stored = json_quoted(status_text);
+    DEFER(court_status_fini) struct court_status status = {0};
+    assert_ok(court_status_decode(stored, NULL, &status));
+    const struct filed_facts f = {.filing = FILING_FILED,
+                                  .court_state = COURT_ACCEPTED,
+                                  .is_fee_open = money_fen(court_status_open_fee(&status)) > 0,
+                                  .is_dismissed = court_status_is_dismissed(&status)};
+    return case_stage_of(case_progress_of(&f));
 }
 
 static void a_dismissed_case_is_stopped(void **state)

@@ -166,9 +166,10 @@ static void what_gets_old_while_the_court_is_away_is_held(void **state)
 
 static void defects_are_mended_under_the_same_reference(void **state)
 {
-    DEFER(clerks_fini) struct clerks               c = {0};
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    DEFER(json_unref) json_t                      *other = json_of_quoted("{'reason':'paid'}");
+    DEFER(clerks_fini) struct clerks             c = {0};
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    struct suit_standing                         at;
+    DEFER(json_unref) json_t                    *other = json_of_quoted("{'reason':'paid'}");
     clerks_init(&c, state);
     draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
     pass_review(&c);
@@ -176,8 +177,9 @@ static void defects_are_mended_under_the_same_reference(void **state)
     filing_meets(&c, FILING_DUE);
     filing_meets(&c, FILING_DEFECTS);
     assert_string_equal(STATE(c), "untaken");
-    assert_ok(suit_standing_get(c.x->l.db, c.x->suit.id, &at));
-    assert_true(at.told == 0 && at.motion_work_ms != 0 && at.stage != CASE_UNSENT);
+    assert_ok(suit_filings_load(c.x->l.db, c.x->suit.id, &filings));
+    assert_ok(suit_standing_of(c.x->l.db, &filings, &at));
+    assert_true(at.told == 0 && at.motion_work_ms != 0 && at.progress.delivery == FILING_FILED);
 
     /* The released command does not put its own paper in the motion's place. */
     assert_int_equal(

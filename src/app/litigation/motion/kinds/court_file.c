@@ -3,14 +3,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/correction/suit_changes.h"
-#include "app/litigation/filing/filing_news.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/motion.h"
 #include "app/litigation/suit/filed_line.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit/suit_evidence.h"
-#include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -120,17 +118,17 @@ static void take_claim(struct file_reading *x, const json_t *line, enum line_sta
 
 /* --- the filings ------------------------------------------------------------------------------ */
 
-static enum line_standing filing_standing(const struct filing *f)
+static enum line_standing filing_standing(const struct loaded_filing *f)
 {
-    if (f->context.state != FILING_FILED || filing_court_says(f, BYTES_LIT("refused returned")))
+    const enum court_state state = f->status.course.state;
+    if (f->row.context.state != FILING_FILED || state == COURT_REFUSED || state == COURT_RETURNED)
         return LINE_NOT_TAKEN;
-    return filing_court_says(f, BYTES_LIT("received")) ? LINE_WAITS : LINE_HOLDS;
+    return state == COURT_RECEIVED ? LINE_WAITS : LINE_HOLDS;
 }
 
 static bool is_of_suit_itself(const struct filing *f)
 {
-    return f->context.state == FILING_FILED &&
-           (strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0);
+    return f->context.state == FILING_FILED && filing_has_suit_papers(f);
 }
 
 /* Its numbers are free again, first of all for its own next draft. */
@@ -140,19 +138,16 @@ static bool has_come_to_nothing(const struct filing *f)
            (f->context.state == FILING_HELD && filing_is_unsent(f));
 }
 
-static void note_asked(struct court_file *file, enum motion_kind kind, const struct filing *f,
+static void note_asked(struct court_file *file, enum motion_kind kind, struct date received_on,
                        enum line_standing standing)
 {
-    DEFER(json_unref) json_t *status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    struct date               day;
     file->waits[kind] |= standing == LINE_WAITS;
-    if (loan_day(json_member_bytes(status, "received_at"), &day) == GZ_OK)
-        (void)date_encode(day, file->asked_on[kind]);
+    if (received_on.year != 0) (void)date_encode(received_on, file->asked_on[kind]);
 }
 
-static enum gz_err take_filing(void *ctx, const struct filing *f)
+static enum gz_err take_filing(struct file_reading *x, const struct loaded_filing *loaded)
 {
-    struct file_reading             *x = ctx;
+    const struct filing             *f = &loaded->row;
     const struct litigation         *l = x->m->l;
     DEFER(wiped_buf_fini) struct buf text = {0};
     enum motion_kind                 kind;
@@ -160,10 +155,10 @@ static enum gz_err take_filing(void *ctx, const struct filing *f)
     if (is_motion ? has_come_to_nothing(f) : !is_of_suit_itself(f)) return GZ_OK;
     TRY(filing_open_line(l->bank, l->db, f, &text));
     DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
-    const enum line_standing  standing = is_motion ? filing_standing(f) : LINE_HOLDS;
+    const enum line_standing  standing = is_motion ? filing_standing(loaded) : LINE_HOLDS;
     note_numbers(x->file, line);
     if (standing == LINE_NOT_TAKEN) return GZ_OK;
-    if (is_motion) note_asked(x->file, kind, f, standing);
+    if (is_motion) note_asked(x->file, kind, loaded->status.received_on, standing);
     else x->approved = f->approved;
     if (!is_motion || kind == MOTION_AMENDMENT) take_claim(x, line, standing);
     return filing_file_records(l->db, f->id, note_had, x->file->had);
@@ -194,20 +189,20 @@ static enum gz_err take_counter_motion(void *ctx, const struct motion *m)
 /* It may have been drafted anew since, for a supplement that has not gone yet. */
 static enum gz_err open_sent_suit(struct file_reading *x)
 {
-    const struct litigation         *l = x->m->l;
-    const struct suit               *sent = x->m->suit;
-    DEFER(suit_fini) struct suit     former = {0};
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    DEFER(json_unref) json_t        *mended = NULL;
+    const struct litigation                       *l = x->m->l;
+    const struct suit                             *sent = x->m->suit;
+    DEFER(suit_fini) struct suit                   former = {0};
+    DEFER(suit_mendings_fini) struct suit_mendings mended = {0};
+    json_t                                        *text;
     if (!hash_eq(sent->content, x->approved) && suit_get_former(l->db, sent, &former) == GZ_OK &&
         hash_eq(former.content, x->approved))
         sent = &former;
-    TRY(suit_text_open(l->bank, l->db, sent, &text));
-    TRY(suit_mended_open(l->bank, l->db, sent, &mended));
-    TRY(suit_seen_seq(l, sent, &x->file->seen_seq));
-    x->file->mended = json_member_int(mended, "last");
-    x->file->sent = json_loadb((const char *)text.p, text.n, 0, NULL);
-    return x->file->sent == NULL ? GZ_CORRUPT : GZ_OK;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, sent);
+    TRY(loaded_suit_json(&loaded, &text));
+    TRY(loaded_suit_mendings(&loaded, &mended));
+    x->file->mended = mended.last;
+    x->file->sent = json_incref(text);
+    return loaded_suit_seen_seq(&loaded, &x->file->seen_seq);
 }
 
 /* What a site or a counter was given stands in no line: there the papers say it. */
@@ -268,9 +263,11 @@ static enum gz_err name_parties(struct file_reading *x)
 
 static enum gz_err take_suit_and_filings(struct file_reading *x)
 {
-    const struct litigation               *l = x->m->l;
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    TRY(filing_of_suit(l->db, x->m->suit->id, take_filing, x));
+    const struct litigation                     *l = x->m->l;
+    DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(l->bank->gate);
+    DEFER(suit_filings_fini) struct suit_filings filings = {0};
+    TRY(suit_filings_load(l->db, x->m->suit->id, &filings));
+    POOL_EACH(f, filings) TRY(take_filing(x, f));
     TRY(open_sent_suit(x));
     return take_sent_suit(x);
 }
