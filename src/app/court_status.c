@@ -1,8 +1,8 @@
 #include "app/court_status.h"
 
-#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "litigation/loan/loan_field.h"
 
 void court_status_fini(struct court_status *s)
 {
@@ -11,12 +11,19 @@ void court_status_fini(struct court_status *s)
     *s = (struct court_status){0};
 }
 
+/* The member is a date, or a time, whose day in Beijing counts. */
+static struct date decode_day(const json_t *object, const char *member)
+{
+    struct date day;
+    return loan_day(json_member_bytes(object, member), &day) == GZ_OK ? day : (struct date){0};
+}
+
 static struct court_fee decode_fee(json_t *fee)
 {
     return (struct court_fee){.is_charged = fee != NULL,
                               .amount = json_member_money(fee, "amount"),
                               .paid = json_member_money(fee, "paid"),
-                              .due_by = json_member_date(fee, "due_by"),
+                              .due_by = decode_day(fee, "due_by"),
                               .payment_code = json_member_str(fee, "payment_code"),
                               .stored = fee};
 }
@@ -25,7 +32,7 @@ static struct court_supplement decode_supplement(const json_t *asked)
 {
     return (struct court_supplement){.is_asked = asked != NULL,
                                      .takes_replies = json_member_flag(asked, "takes_replies"),
-                                     .due_by = json_member_date(asked, "due_by"),
+                                     .due_by = decode_day(asked, "due_by"),
                                      .reasons = json_object_get(asked, "reasons")};
 }
 
@@ -37,15 +44,13 @@ enum gz_err court_status_decode(json_t *stored, const json_t *roll, struct court
                              .court = json_member_str(stored, "court"),
                              .case_number = json_member_str(stored, "case_number"),
                              .receipt = json_member_str(stored, "receipt"),
-                             .accept_by = json_member_date(stored, "accept_by"),
+                             .received_on = decode_day(stored, "received_at"),
+                             .accept_by = decode_day(stored, "accept_by"),
                              .fee = decode_fee(json_object_get(stored, "fee")),
                              .supplement =
                                  decode_supplement(json_object_get(stored, "supplement"))};
-    const struct bytes  received = json_member_bytes(stored, "received_at");
-    if (time_decode(received, &s.received_at) == GZ_OK)
-        s.received_on = date_in_beijing(s.received_at);
-    else (void)(date_decode(received, &s.received_on) == GZ_OK);
-    if (!date_is_real(s.received_on)) s.received_on = (struct date){0};
+    if (time_decode(json_member_bytes(stored, "received_at"), &s.received_at) != GZ_OK)
+        s.received_at = (struct time){0};
     TRY(case_course_decode(stored, roll, &s.course));
     s.stored = json_incref(stored);
     *out = s;

@@ -10,6 +10,7 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/docket_events.h"
 #include "fuzz.h"
+#include "held_fixture.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -29,7 +30,7 @@ static json_t *hold_suit(json_t *status)
                      "id_number", "2");
 }
 
-static void read_for_staff(const json_t *held, const struct docket *docket)
+static void read_for_staff(const struct held_suit *held, const struct docket *docket)
 {
     DEFER(loan_history_free) struct loan_history *course = loan_history_new();
     DEFER(json_unref) json_t                     *rows = NULL;
@@ -44,10 +45,11 @@ static void read_for_staff(const json_t *held, const struct docket *docket)
     json_t     *steps;
     size_t      shown = 0;
     json_object_foreach(stages, stage, steps) shown += json_array_size(steps);
-    require(shown == json_array_size(json_object_get(json_object_get(held, "status"), "docket")));
+    require(shown == json_array_size(json_object_get(held->status.stored, "docket")));
 }
 
-static void read_for_defendant(json_t *held, const struct case_course *course, unsigned place)
+static void read_for_defendant(struct held_suit *held, const struct case_course *course,
+                               unsigned place)
 {
     DEFER(json_unref) json_t *days = NULL;
     const struct party_places places = {UINT64_C(1) << place, DEFENDANTS};
@@ -74,14 +76,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     court_status_fini(&told);
 
     require(docket_drop_struck(status) == GZ_OK);
-    DEFER(json_unref) json_t                  *held = hold_suit(status);
-    DEFER(case_course_fini) struct case_course course = {0};
-    require(held != NULL && case_course_decode(status, NULL, &course) == GZ_OK);
+    DEFER(json_unref) json_t              *json = hold_suit(status);
+    DEFER(held_suit_fini) struct held_suit held = {0};
+    require(json != NULL && held_of_json(json, &held) == GZ_OK);
+    const struct case_course course = held.status.course;
     require(course.docket.n == course.docket.all_n);
     const struct date hearing = case_course_hearing_day(&course);
     require(hearing.year == 0 || date_is_real(hearing));
-    read_for_staff(held, &course.docket);
+    read_for_staff(&held, &course.docket);
     for (unsigned i = 0; i < DEFENDANTS; i++)
-        read_for_defendant(held, &course, FIRST_DEFENDANT + i);
+        read_for_defendant(&held, &course, FIRST_DEFENDANT + i);
     return 0;
 }

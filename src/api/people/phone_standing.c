@@ -49,7 +49,7 @@ static json_t *earlier_json(const struct served_suit *s)
  * count from the day of entry. */
 static json_t *served_ahead_json(const struct served_suit *s)
 {
-    DOCKET_EACH(e, &s->course.docket) {
+    DOCKET_EACH(e, &s->held.status.course.docket) {
         const bool may_be_his = e->party == 0 || docket_names_party(e, s->places);
         if (e->code != DOCKET_SERVED || !may_be_his || e->on.year == 0 || e->when_day.year == 0)
             continue;

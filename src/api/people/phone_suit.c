@@ -54,7 +54,7 @@ enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct lo
 
 bool phone_suit_is_open(const struct served_suit *s)
 {
-    return bytes_eq(json_member_bytes(s->status, "state"), BYTES_LIT("accepted"));
+    return s->held.status.course.state == COURT_ACCEPTED;
 }
 
 /* A shop without a name of its own is sued by its operator's. */
@@ -96,7 +96,7 @@ json_t *phone_guarantee_json(const struct phone_suit *p)
 static enum gz_err court_json(const struct phone_view *s, const struct phone_suit *p, json_t **out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
-    const struct bytes                       code = json_member_bytes(p->served.status, "court");
+    const struct bytes                       code = bytes_str(p->served.held.status.court);
     TRY(court_feed_get(s->db, &feed));
     DEFER(json_unref)
     json_t *policy = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
@@ -304,7 +304,7 @@ enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit 
         PUT("plaintiff_phone", json_of_bytes_or_null(json_member_bytes(service, "phone"))),
         PUT("role", phone_role_name(p->me.role)), PUT("defendants", defendants_json(p)),
         PUT("court", json_incref(court)),
-        PUT("case_number", json_of_bytes_or_null(json_member_bytes(v->status, "case_number"))),
+        PUT("case_number", json_of_bytes_or_null(bytes_str(v->held.status.case_number))),
         PUT("served_on", v->standing.served_on), PUT("answer_by", v->standing.answer_by.date),
         PUT("has_one_day", v->standing.has_one_day), PUT("is_open", phone_suit_is_open(v)),
         PUT("news", json_member_shared(v->news, "steps")), PUT("claim", json_incref(claim)),

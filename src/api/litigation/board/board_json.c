@@ -184,18 +184,16 @@ static void set_hearing(const struct docket_entry *e, json_t *row)
     if (e->room[0] != 0) json_object_set_new(row, "room", json_string(e->room));
 }
 
-/* held: held_suit.h, or NULL. */
 static json_t *docket_json(const json_t *rules, const struct court_status *status,
-                           const json_t *held)
+                           const struct held_suit *held)
 {
     const struct docket *d = &status->course.docket;
     json_t              *list = json_array();
     for (size_t i = d->all_n; i-- > 0;) {
         const struct docket_entry *e = &d->all[i];
-        const json_t              *roll = held_suit_roll(held, docket_stored(status->stored, e));
-        const char                *words = docket_entry_words(json_object_get(rules, "labels"), e);
-        json_t                    *says =
-            docket_entry_details(status->stored, e, json_object_get(roll, "participants"));
+
+        const char *words = docket_entry_words(json_object_get(rules, "labels"), e);
+        json_t     *says = docket_entry_details(status->stored, e, held_suit_roll(held, e)->stored);
 
         json_t *row = json_pack("{s:o, s:s+, s:o}", "on", json_of_date_or_null(e->at_day), "what",
                                 words, docket_struck_mark(e), "says", says);
@@ -289,12 +287,13 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
 static enum gz_err detail_json(const struct litigation *l, const struct account *who,
                                struct board_case *c, json_t **out)
 {
-    DEFER(json_unref) json_t *rules = NULL, *held = NULL;
-    DEFER(json_unref) json_t *defects = json_array();
-    DEFER(json_unref) json_t *tasks = json_array();
-    DEFER(json_unref) json_t *papers = json_array();
-    struct case_detail        d = {
-               .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
+    DEFER(json_unref) json_t              *rules = NULL;
+    DEFER(held_suit_fini) struct held_suit held = {0};
+    DEFER(json_unref) json_t              *defects = json_array();
+    DEFER(json_unref) json_t              *tasks = json_array();
+    DEFER(json_unref) json_t              *papers = json_array();
+    struct case_detail                     d = {
+                            .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
     const struct court_status *status = c->standing.status;
     const struct suit_filings *filings;
     TRY(case_rules_read(l->db, &rules));
@@ -309,7 +308,7 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     json_t *detail = JSON_OBJECT_OF(
         PUT("case", case_row_json(rules, &row)), PUT("defects", json_incref(defects)),
         PUT("tasks", json_incref(tasks)), PUT("papers", json_incref(papers)),
-        PUT("docket", docket_json(rules, status, held)), PUT("acts", acts_json(rules, c, who)),
+        PUT("docket", docket_json(rules, status, &held)), PUT("acts", acts_json(rules, c, who)),
         PUT("guide", guide_of(c, who)), PUT_OR_NULL("payment", json_incref(status->fee.stored)),
         PUT("case_number", json_of_bytes_or_null(bytes_str(status->case_number))));
     if (detail == NULL) return GZ_MEMORY;

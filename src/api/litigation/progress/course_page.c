@@ -9,7 +9,6 @@
 #include "api/litigation/progress/hearing_view.h"
 #include "app/litigation/board/case_row.h"
 #include "app/litigation/board/suit_stage.h"
-#include "app/litigation/suit/held_suit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -134,7 +133,8 @@ static enum gz_err note_paper_number(void *numbers, const struct court_paper *p)
 }
 
 /* A suit that went to the counter has neither docket nor papers. */
-static enum gz_err read_court_part(const struct course_call *c, json_t **held, json_t *papers)
+static enum gz_err read_court_part(const struct course_call *c, struct held_suit *held,
+                                   json_t *papers)
 {
     DEFER(filing_fini) struct filing f = {0};
     const enum gz_err                e =
@@ -147,21 +147,21 @@ static enum gz_err read_court_part(const struct course_call *c, json_t **held, j
 static enum gz_err get_course(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(course_call_fini) struct course_call c = {0};
-    DEFER(json_unref) json_t                  *held = NULL, *rules = NULL, *papers = json_object();
-    DEFER(docket_fini) struct docket           docket = {0};
+    DEFER(json_unref) json_t                  *rules = NULL, *papers = json_object();
+    DEFER(held_suit_fini) struct held_suit     held = {0};
     struct case_standing                       standing;
     struct hearing_goer                        goer;
     TRY(course_call_open(ctx, call, http_query(call->request, "suit"), &c));
     TRY(read_court_part(&c, &held, papers));
     TRY(suit_stage_read(c.l->db, &c.suit, c.reference, c.loan.history, c.loan.today, &standing));
-    TRY(docket_decode(json_object_get(held, "status"), &docket));
+
     TRY(case_rules_read(c.l->db, &rules));
     TRY(hearing_goer_get(c.l->db, c.loan.facts.matter_id, c.reference, &goer));
     DEFER(json_unref) json_t  *hearing = coming_hearing_json(&c, &call->who);
     const struct course_source source = {.offer = {&c.loan, &call->who, NULL},
                                          .reference = c.reference,
-                                         .held = held,
-                                         .docket = docket,
+                                         .held = held.status.stored == NULL ? NULL : &held,
+                                         .docket = held.status.course.docket,
                                          .labels = json_object_get(rules, "labels"),
                                          .papers = papers,
                                          .hearing = hearing,

@@ -10,7 +10,6 @@
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/suit/held_suit.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_value.h"
@@ -55,25 +54,13 @@ static void put_step(json_t *stages, const char *stage, json_t *step)
 
 /* --- from the docket -------------------------------------------------------------------------- */
 
-static const json_t *stored_entry(const struct course_source *s, const struct docket_entry *entry)
-{
-    return docket_stored(json_object_get(s->held, "status"), entry);
-}
-
-static const json_t *entry_participants(const struct course_source *s,
-                                        const struct docket_entry  *entry)
-{
-    return json_object_get(held_suit_roll(s->held, stored_entry(s, entry)), "participants");
-}
-
 const char *course_entry_party(const struct course_source *s, const struct docket_entry *entry)
 {
     const struct loan_history *history = s->offer.loan->history;
-    const int                  place = entry->party;
-    const json_t              *p =
-        place < 1 ? NULL : json_array_get(entry_participants(s, entry), (size_t)place - 1);
-    const char *key = loan_history_party(history, json_member_bytes(p, "id_number"));
-    if (key == NULL) key = loan_history_party(history, json_member_bytes(p, "name"));
+    const struct held_party   *p = held_suit_party(s->held, entry);
+    if (p == NULL) return "";
+    const char *key = loan_history_party(history, bytes_str(p->id_number));
+    if (key == NULL) key = loan_history_party(history, bytes_str(p->name));
     return key == NULL ? "" : key;
 }
 
@@ -81,7 +68,7 @@ const char *course_entry_party(const struct course_source *s, const struct docke
 static json_t *entry_papers(const struct course_source *s, const struct docket_entry *entry)
 {
     json_t *list = json_array();
-    JSON_EACH(file, json_object_get(stored_entry(s, entry), "files")) {
+    JSON_EACH(file, json_object_get(docket_stored(s->held->status.stored, entry), "files")) {
         if (json_member_is(file, "slot", PARTY_CONTENT_SLOT)) continue;
         const json_int_t number = json_member_int(s->papers, json_member_str(file, "sm3"));
         const char      *name = json_member_str(file, "name");
@@ -136,11 +123,10 @@ json_t *course_step_json(const struct course_source *s, const struct docket_entr
 {
     const char       *words = docket_entry_words(s->labels, entry);
     const struct date on = entry->on;
-    json_t           *step =
-        json_pack("{s:o*, s:s, s:o, s:o}", "on", on.year == 0 ? NULL : json_of_date_or_null(on),
-                  "what", words[0] != 0 ? words : entry->code_name, "says",
-                  docket_entry_details(json_object_get(s->held, "status"), entry,
-                                       entry_participants(s, entry)),
+    json_t           *step = json_pack(
+                  "{s:o*, s:s, s:o, s:o}", "on", on.year == 0 ? NULL : json_of_date_or_null(on), "what",
+        words[0] != 0 ? words : entry->code_name, "says",
+                  docket_entry_details(s->held->status.stored, entry, held_suit_roll(s->held, entry)->stored),
                   "papers", entry_papers(s, entry));
     if (entry->code == DOCKET_HEARING) set_hearing_time(s, entry, step);
     return step;

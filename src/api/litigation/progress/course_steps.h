@@ -2,18 +2,18 @@
  * from what staff have entered. No clock, no store. */
 #pragma once
 #include "api/litigation/progress/deadline_acts.h"
-#include "app/docket.h"
+#include "app/litigation/suit/held_suit.h"
 #include "store/litigation/hearing_goer.h"
 
 /* All is borrowed, and what is JSON may be NULL. */
 struct course_source {
-    struct deadline_offer offer;
-    const char           *reference;
-    const json_t         *held;      /* held_suit.h */
-    struct docket         docket;    /* decoded from the status in held */
-    const json_t         *labels;    /* of the courts' rules of receiving */
-    const json_t         *papers;    /* {SM3: its number} of the court's papers that are here */
-    const json_t         *hearing;   /* the coming one: hearing_view.h, with `bring` and `acts` */
+    struct deadline_offer   offer;
+    const char             *reference;
+    const struct held_suit *held;    /* NULL: no court has the suit */
+    struct docket           docket;  /* that of held */
+    const json_t           *labels;  /* of the courts' rules of receiving */
+    const json_t           *papers;  /* {SM3: its number} of the court's papers that are here */
+    const json_t           *hearing; /* the coming one: hearing_view.h, with `bring` and `acts` */
     const struct hearing_goer *goer; /* also of one that is past */
 };
 

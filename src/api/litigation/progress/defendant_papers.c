@@ -120,7 +120,7 @@ enum gz_err defendant_papers_json(const struct litigation *l, const struct suit 
     DEFER(json_unref) json_t        *list = json_array(), *given = NULL;
     uint32_t                         tasks = 0;
     DOCKET_EACH(e, &s->docket) {
-        const json_t *status = json_object_get(s->held, "status");
+        const json_t *status = s->held->status.stored;
         if (!filing_entry_is_party_paper(status, e)) continue;
         const json_t             *stored = docket_stored(status, e);
         DEFER(json_unref) json_t *content = NULL, *statements = json_array();

@@ -90,12 +90,13 @@ json_t *case_row_json(const json_t *rules, const struct case_row *c)
 {
     const struct suit_standing *s = c->standing;
     const char *stage = s->is_filed ? case_stage_name(case_stage_of(s->progress)) : "ready";
-    json_t     *row = JSON_OBJECT_OF(PUT("reference", c->reference), PUT("batch", s->batch),
-                                     PUT("stage", stage), PUT("says", says_of(rules, s)),
-                                     PUT("total", c->total), PUT("fee_open", s->fee),
-                                     PUT("due_on", json_of_date_or_null(own_deadline(s))),
-                                     PUT("received_on", json_of_date_or_null(s->status->received_on)),
-                                     PUT("review_by", json_of_date_or_null(s->status->accept_by)));
+
+    json_t *row = JSON_OBJECT_OF(PUT("reference", c->reference), PUT("batch", s->batch),
+                                 PUT("stage", stage), PUT("says", says_of(rules, s)),
+                                 PUT("total", c->total), PUT("fee_open", s->fee),
+                                 PUT("due_on", json_of_date_or_null(own_deadline(s))),
+                                 PUT("received_on", json_of_date_or_null(s->status->received_on)),
+                                 PUT("review_by", json_of_date_or_null(s->status->accept_by)));
     json_object_set_new(row, "has_task", json_boolean(s->told != 0));
     if (!s->is_filed && c->is_changed) {
         json_object_set_new(row, "says", json_string("起草后记录有变更，不能提交"));

@@ -4,6 +4,7 @@
 
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/docket_events.h"
+#include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 
@@ -17,28 +18,26 @@ static bool has_code(const json_t *days, const char *code)
 }
 
 /* His places are those of the last roll; a number is his in the earlier ones too. */
-static bool is_his_number(const json_t *rolls, uint64_t his, const json_t *participant)
+static bool is_his_number(const struct held_suit *held, uint64_t his, const char *number)
 {
-    const json_t *last = json_array_get(rolls, json_array_size(rolls) - 1), *p;
-    size_t        i;
-    json_array_foreach(json_object_get(last, "participants"), i, p)
-        if (i < PARTY_PLACE_MAX && (his >> (i + 1) & 1) != 0 &&
-            json_equal(json_object_get(p, "id_number"), json_object_get(participant, "id_number")))
-            return true;
+    const struct held_roll *last = held_suit_roll(held, NULL);
+    for (size_t i = 0; i < last->n && i < PARTY_PLACE_MAX; i++)
+        if ((his >> (i + 1) & 1) != 0 && strcmp(last->all[i].id_number, number) == 0) return true;
     return false;
 }
 
-static enum gz_err give_keys(const json_t *rolls, uint64_t his)
+static enum gz_err give_keys(struct held_suit *held, uint64_t his)
 {
-    int failed = 0;
-    JSON_EACH(roll, rolls)
-        JSON_EACH(p, json_object_get(roll, "participants"))
-            if (strcmp(json_member_str(p, "role"), "defendant") == 0)
-                failed |= json_object_set_new(
-                    p, "key",
-                    json_sprintf("%s%s", is_his_number(rolls, his, p) ? HIS_KEY : "other/",
-                                 json_member_str(p, "id_number")));
-    return failed == 0 ? GZ_OK : GZ_MEMORY;
+    POOL_EACH(roll, held->rolls) {
+        POOL_EACH(p, *roll) {
+            DEFER(wiped_buf_fini) struct buf key = {0};
+            if (p->role != HELD_DEFENDANT) continue;
+            TRY(buf_add_all(&key, is_his_number(held, his, p->id_number) ? HIS_KEY : "other/",
+                            p->id_number));
+            p->key = pool_text(&held->pool, buf_bytes(&key));
+        }
+    }
+    return pool_check(&held->pool);
 }
 
 /* Once something is decided there is no complaint to answer any more, whatever days are left. */
@@ -61,12 +60,12 @@ static bool is_waived(const json_t *rows, const json_t *row)
     return json_member_is(row, "code", "jurisdiction");
 }
 
-enum gz_err party_days_of(json_t *held, uint64_t his, enum party_stage stage, struct date today,
-                          json_t **out)
+enum gz_err party_days_of(struct held_suit *held, uint64_t his, enum party_stage stage,
+                          struct date today, json_t **out)
 {
     DEFER(loan_history_free) struct loan_history *course = loan_history_new();
     DEFER(json_unref) json_t                     *rows = NULL, *days = json_array();
-    TRY(give_keys(json_object_get(held, "rolls"), his));
+    TRY(give_keys(held, his));
     TRY(course == NULL ? GZ_MEMORY : docket_events_add_held(held, COURSE_FOR_PARTY, course));
     TRY(deadline_rows_of(course, today, NULL, &rows));
     JSON_EACH(row, rows) {

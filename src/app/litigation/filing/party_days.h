@@ -3,8 +3,9 @@
  * them. */
 #pragma once
 #include "app/docket.h"
+#include "app/litigation/suit/held_suit.h"
 
-/* held: held_suit.h, whose defendants get keys. his: as of struct party_places. *out: a new list
+/* The defendants in `held` get keys. his: as of struct party_places. *out: a new list
  * [{"code", "last", "is_provisional"}], the earliest first and each code once. */
-enum gz_err party_days_of(json_t *held, uint64_t his, enum party_stage stage, struct date today,
-                          json_t **out);
+enum gz_err party_days_of(struct held_suit *held, uint64_t his, enum party_stage stage,
+                          struct date today, json_t **out);

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/suit/held_suit.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "host/json_path.h"
@@ -15,13 +14,6 @@
 bool party_news_reads(const char *kind)
 {
     return fact_has_word(BYTES_LIT("amendment withdrawal preservation"), bytes_str(kind));
-}
-
-/* The participants as the court listed them when it made this entry. */
-static const json_t *participants_at(const struct party_file *f, const struct docket_entry *e)
-{
-    const json_t *stored = docket_stored(json_object_get(f->held, "status"), e);
-    return json_object_get(held_suit_roll(f->held, stored), "participants");
 }
 
 static json_t *member_day_of(const json_t *object, const char *member)
@@ -74,11 +66,10 @@ static json_t *steps_of(const struct party_file *f, const struct party_standing 
 /* Returns "me", "bank" or "other"; NULL if the entry does not say who appealed. */
 static const char *appellant_of(const struct party_file *f, const struct docket_entry *e)
 {
-    const json_t *p =
-        e->party < 1 ? NULL : json_array_get(participants_at(f, e), (size_t)e->party - 1);
+    const struct held_party *p = held_suit_party(f->held, e);
     if (e->by == BY_FILER) return "bank";
     if (docket_names_party(e, f->his)) return "me";
-    return p == NULL ? NULL : json_member_is(p, "role", "defendant") ? "other" : "bank";
+    return p == NULL ? NULL : p->role == HELD_DEFENDANT ? "other" : "bank";
 }
 
 static json_t *appellants_of(const struct party_file *f)
@@ -97,16 +88,15 @@ static json_t *appellants_of(const struct party_file *f)
 
 /* --- the bank's requests ---------------------------------------------------------------------- */
 
-static bool is_request_in(const json_t *request, const char *kind, const char *state)
+static bool is_request_in(const struct party_request *r, const char *kind, enum court_state state)
 {
-    return json_member_is(request, "kind", kind) &&
-           json_member_is(json_object_get(request, "status"), "state", state);
+    return strcmp(r->kind, kind) == 0 && r->state == state;
 }
 
 static bool is_withdrawal_asked(const struct party_file *f)
 {
-    for (size_t i = 0; i < json_array_size(f->requests); i++)
-        if (is_request_in(json_array_get(f->requests, i), "withdrawal", "received")) return true;
+    POOL_EACH(request, f->requests)
+        if (is_request_in(request, "withdrawal", COURT_RECEIVED)) return true;
     return false;
 }
 
@@ -131,18 +121,18 @@ static json_t *amended_parts_of(const json_t *elements)
 static json_t *amendments_of(const struct party_file *f, json_t **total)
 {
     json_t *list = json_array();
-    JSON_EACH(request, f->requests) {
-        const bool is_granted = is_request_in(request, "amendment", "accepted");
-        json_t    *after = json_path_get(request, "line/amount");
-        if (!is_granted && !is_request_in(request, "amendment", "received")) continue;
-        if (after == NULL ? json_path_get(request, "line/participants") != NULL
+    POOL_EACH(request, f->requests) {
+        const bool is_granted = is_request_in(request, "amendment", COURT_ACCEPTED);
+        json_t    *after = json_object_get(request->line, "amount");
+        if (!is_granted && !is_request_in(request, "amendment", COURT_RECEIVED)) continue;
+        if (after == NULL ? json_object_get(request->line, "participants") != NULL
                           : json_equal(after, *total))
             continue;
         json_array_append_new(
             list, json_pack("{s:o, s:O, s:O?, s:b, s:o}", "on",
-                            member_day_of(json_object_get(request, "status"), "received_at"),
-                            "before", *total, "after", after, "is_granted", is_granted, "parts",
-                            amended_parts_of(json_path_get(request, "line/elements"))));
+                            json_of_date_or_null(request->received_on), "before", *total, "after",
+                            after, "is_granted", is_granted, "parts",
+                            amended_parts_of(json_object_get(request->line, "elements"))));
         if (is_granted && after != NULL) *total = after;
     }
     return list;
@@ -157,9 +147,9 @@ static const char *thing_name_of(const struct party_file *f, const char *number)
     const json_t *own = json_path_get(f->suit, "preserve/property");
     if (wanted < 1) return "";
     const char *name = json_string_value(json_array_get(own, (size_t)wanted - 1));
-    JSON_EACH(request, f->requests) {
-        if (is_request_in(request, "preservation", "refused")) continue;
-        JSON_EACH(thing, json_path_get(request, "line/things"))
+    POOL_EACH(request, f->requests) {
+        if (is_request_in(request, "preservation", COURT_REFUSED)) continue;
+        JSON_EACH(thing, json_object_get(request->line, "things"))
             if (json_member_int(thing, "number") == wanted) name = json_member_str(thing, "name");
     }
     return name == NULL ? "" : name;
@@ -169,14 +159,12 @@ static const char *thing_name_of(const struct party_file *f, const char *number)
  * that his own may be next: so of several defendants its description has to name him alone. */
 static bool is_his_thing(const struct party_file *f, const struct docket_entry *entry)
 {
-    const char   *thing = thing_name_of(f, entry->thing);
-    const json_t *p;
-    size_t        i;
-    bool          is_named = false, is_alone = true;
-    const json_t *participants = participants_at(f, entry);
-    json_array_foreach(participants, i, p) {
-        if (!json_member_is(p, "role", "defendant")) continue;
-        const char *name = json_member_str(p, "name");
+    const char             *thing = thing_name_of(f, entry->thing);
+    const struct held_roll *roll = held_suit_roll(f->held, entry);
+    bool                    is_named = false, is_alone = true;
+    for (size_t i = 0; i < roll->n; i++) {
+        if (roll->all[i].role != HELD_DEFENDANT) continue;
+        const char *name = roll->all[i].name;
         const bool  has_name = name[0] != 0 && strstr(thing, name) != NULL;
         const bool  is_he = i < PARTY_PLACE_MAX && (f->his >> (i + 1) & 1) != 0;
         if (has_name && !is_he) return false;

@@ -12,13 +12,27 @@
  *   preserved             [{"kind", "on", "until", "released_on"}]: of his own property */
 #pragma once
 #include "app/docket.h"
+#include "app/litigation/suit/held_suit.h"
+
+/* A request of the bank that the court has. */
+struct party_request {
+    const char      *kind;
+    enum court_state state;
+    struct date      received_on;
+    const json_t    *line;
+};
+struct party_requests {
+    struct party_request *all; /* oldest first */
+    size_t                n;
+};
 
 /* All is borrowed. */
 struct party_file {
-    const json_t        *suit, *held; /* what it says; held_suit.h */
-    const json_t        *requests;    /* [{"kind", "line", "status"}], the oldest first */
-    uint64_t             his;         /* as of struct party_places */
-    const struct docket *docket;      /* decoded from the status in held */
+    const json_t           *suit; /* what it says */
+    const struct held_suit *held;
+    struct party_requests   requests;
+    uint64_t                his;    /* as of struct party_places */
+    const struct docket    *docket; /* that of held */
 };
 /* Do filings of this kind belong among the requests? */
 bool party_news_reads(const char *kind);

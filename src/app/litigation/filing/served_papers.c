@@ -53,10 +53,10 @@ enum gz_err served_complaint_read(const struct bank *bank, struct db *db,
 static bool find_decision_paper(const struct served_suit *s, struct hash *out)
 {
     const struct docket_entry *newest = NULL;
-    DOCKET_EACH(e, &s->course.docket)
+    DOCKET_EACH(e, &s->held.status.course.docket)
         if (docket_decides(e)) newest = e;
     if (newest == NULL || !s->standing.has_decision) return false;
-    const json_t *files = json_object_get(docket_stored(s->status, newest), "files");
+    const json_t *files = json_object_get(docket_stored(s->held.status.stored, newest), "files");
     return read_file_digest(json_array_get(files, 0), out);
 }
 

@@ -6,8 +6,6 @@
 #include "app/litigation/filing/party_days.h"
 #include "app/litigation/filing/party_news.h"
 #include "app/litigation/suit/filed_line.h"
-#include "app/litigation/suit/held_suit.h"
-#include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -21,11 +19,11 @@ enum { NEWS_AGE_MS_MAX = 24 * 3600 * 1000 };
 void served_suit_fini(struct served_suit *s)
 {
     json_decref(s->suit);
-    json_decref(s->status);
+
     json_decref(s->last_days);
     json_decref(s->news);
     json_decref(s->numbers);
-    case_course_fini(&s->course);
+    held_suit_fini(&s->held);
     *s = (struct served_suit){0};
 }
 
@@ -52,18 +50,14 @@ bool served_person_is(const struct served_person *who, const json_t *defendant)
 }
 
 /* A line names a person by his own number and an organisation by its code. */
-static uint64_t places_of_defendant(const json_t *participants, const json_t *defendant)
+static uint64_t places_of_defendant(const struct held_roll *roll, const json_t *defendant)
 {
-    const json_t *p;
-    size_t        i;
-    uint64_t      places = 0;
-    json_array_foreach(participants, i, p) {
-        const struct bytes number = json_member_bytes(p, "id_number");
+    uint64_t places = 0;
+    for (size_t i = 0; i < roll->n && i < PARTY_PLACE_MAX; i++) {
+        const struct bytes number = bytes_str(roll->all[i].id_number);
         const bool         is_he = has_number(defendant, "id_number", number) ||
                            has_number(defendant, "credit_code", number);
-        if (is_he && i < PARTY_PLACE_MAX &&
-            bytes_eq(json_member_bytes(p, "role"), BYTES_LIT("defendant")))
-            places |= (uint64_t)1 << (i + 1);
+        if (is_he && roll->all[i].role == HELD_DEFENDANT) places |= (uint64_t)1 << (i + 1);
     }
     return places;
 }
@@ -81,14 +75,15 @@ struct search {
 struct suit_at_court {
     const struct search *search;
     struct suit_filings  filings;
-    json_t              *held, *requests; /* owned */
-    struct hash          taken;           /* of the text that the court has got last */
+    struct held_suit     held;
+    json_t              *lines; /* owns those of the requests */
+    struct hash          taken; /* of the text that the court has got last */
 };
 static void suit_at_court_fini(struct suit_at_court *s)
 {
     suit_filings_fini(&s->filings);
-    json_decref(s->held);
-    json_decref(s->requests);
+    held_suit_fini(&s->held);
+    json_decref(s->lines);
 }
 
 static enum gz_err read_filings(struct suit_at_court *s, int64_t suit_id)
@@ -104,16 +99,20 @@ static enum gz_err read_filings(struct suit_at_court *s, int64_t suit_id)
 }
 
 /* What is still on its way has no status, and is the bank's own affair. */
-static enum gz_err note_request(const struct suit_at_court *s, const struct loaded_filing *loaded)
+static enum gz_err add_request(struct suit_at_court *s, const struct loaded_filing *loaded,
+                               struct party_requests *list)
 {
     const struct filing             *f = &loaded->row;
     DEFER(wiped_buf_fini) struct buf line = {0};
     if (f->status.n == 0 || !party_news_reads(f->kind)) return GZ_OK;
     TRY(filing_open_line(s->search->bank, s->search->db, f, &line));
-    json_t *request = json_pack("{s:s, s:o, s:O}", "kind", f->kind, "line",
-                                json_loadb((const char *)line.p, line.n, 0, NULL), "status",
-                                loaded->status.stored);
-    return json_array_append_new(s->requests, request) == 0 ? GZ_OK : GZ_CORRUPT;
+    json_t *said = json_loadb((const char *)line.p, line.n, 0, NULL);
+    if (json_array_append_new(s->lines, said) != 0 || loaded->status.stored == NULL)
+        return GZ_CORRUPT;
+    const struct party_request request = {f->kind, loaded->status.course.state,
+                                          loaded->status.received_on, said};
+    POOL_APPEND(&s->held.pool, *list, &request);
+    return pool_check(&s->held.pool);
 }
 
 /* A supplement may have been drafted that the court has never got. */
@@ -137,21 +136,19 @@ static enum gz_err read_suit_text(const struct suit_at_court *at, const struct s
 static enum gz_err add_if_joined(const struct suit_at_court *at, json_t *suit)
 {
     const struct served_person *who = at->search->who;
-    const json_t               *rolls = json_object_get(at->held, "rolls"), *p;
     json_t                     *defendants = json_object_get(suit, "defendants");
-    size_t                      i;
-    json_array_foreach(defendants, i, p)
-        if (served_person_is(who, p)) return GZ_OK;
-    const json_t *roll = json_array_get(rolls, json_array_size(rolls) - 1);
-    json_array_foreach(json_object_get(roll, "participants"), i, p) {
-        const bool is_person = has_number(p, "id_number", who->id_number);
-        if (!json_member_is(p, "role", "defendant") ||
-            (!is_person && !has_number(p, "id_number", who->credit_code)))
+    JSON_EACH(defendant, defendants)
+        if (served_person_is(who, defendant)) return GZ_OK;
+    POOL_EACH(p, *held_suit_roll(&at->held, NULL)) {
+        const struct bytes number = bytes_str(p->id_number);
+        const bool         is_person = bytes_eq(number, who->id_number);
+        if (p->role != HELD_DEFENDANT || number.n == 0 ||
+            (!is_person && !bytes_eq(number, who->credit_code)))
             continue;
-        json_t *joined = json_pack("{s:s, s:s*, s:s, s:O, s:b}", "name", json_member_str(p, "name"),
-                                   "role", who->sued_as, "kind", is_person ? "person" : "firm",
-                                   is_person ? "id_number" : "credit_code",
-                                   json_object_get(p, "id_number"), "is_joined", true);
+        json_t *joined =
+            json_pack("{s:s, s:s*, s:s, s:s, s:b}", "name", p->name, "role", who->sued_as, "kind",
+                      is_person ? "person" : "firm", is_person ? "id_number" : "credit_code",
+                      p->id_number, "is_joined", true);
         if (json_array_append_new(defendants, joined) != 0) return GZ_CORRUPT;
     }
     return GZ_OK;
@@ -162,29 +159,23 @@ static enum gz_err add_if_joined(const struct suit_at_court *at, json_t *suit)
 static bool find_places(const struct suit_at_court *at, const json_t *suit,
                         struct party_places *out)
 {
-    const json_t *defendants = json_object_get(suit, "defendants"), *defendant;
-    const json_t *rolls = json_object_get(at->held, "rolls");
-    const json_t *roll = json_array_get(rolls, json_array_size(rolls) - 1);
-    size_t        i;
+    const json_t *defendants = json_object_get(suit, "defendants");
     bool          is_against = false;
     *out = (struct party_places){.defendants = json_array_size(defendants)};
-    json_array_foreach(defendants, i, defendant) {
+    JSON_EACH(defendant, defendants) {
         if (!served_person_is(at->search->who, defendant)) continue;
         is_against = true;
-        out->his |= places_of_defendant(json_object_get(roll, "participants"), defendant);
+        out->his |= places_of_defendant(held_suit_roll(&at->held, NULL), defendant);
     }
     return is_against;
 }
 
-static json_t *numbers_of_places(const json_t *held, uint64_t his)
+static json_t *numbers_of_places(const struct held_roll *roll, uint64_t his)
 {
-    const json_t *rolls = json_object_get(held, "rolls"), *p;
-    const json_t *roll = json_array_get(rolls, json_array_size(rolls) - 1);
-    json_t       *numbers = json_array();
-    size_t        i;
-    json_array_foreach(json_object_get(roll, "participants"), i, p)
-        if (i < PARTY_PLACE_MAX && (his >> (i + 1) & 1) != 0)
-            json_array_append(numbers, json_object_get(p, "id_number"));
+    json_t *numbers = json_array();
+    for (size_t i = 0; i < roll->n && i < PARTY_PLACE_MAX; i++)
+        if ((his >> (i + 1) & 1) != 0)
+            json_array_append_new(numbers, json_string(roll->all[i].id_number));
     return numbers;
 }
 
@@ -208,14 +199,17 @@ static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, 
 {
     const struct search *x = at->search;
     memcpy(out->reference, s->reference, sizeof s->reference);
-    at->requests = json_array();
-    POOL_EACH(f, at->filings) TRY(note_request(at, f));
-    const struct party_file file = {out->suit, at->held, at->requests, his, &out->course.docket};
+    struct party_file file = {
+        .suit = out->suit, .held = &at->held, .his = his, .docket = &at->held.status.course.docket};
+    at->lines = json_array();
+    POOL_EACH(f, at->filings) TRY(add_request(at, f, &file.requests));
     TRY(party_news_of(&file, &out->standing, &out->news));
     out->places = his;
-    out->numbers = numbers_of_places(at->held, his);
-    TRY(party_days_of(at->held, his, out->standing.stage, x->who->today, &out->last_days));
+    out->numbers = numbers_of_places(held_suit_roll(&at->held, NULL), his);
+    TRY(party_days_of(&at->held, his, out->standing.stage, x->who->today, &out->last_days));
     extend_answer_day(out->last_days, out->standing.answer_by);
+    out->held = at->held;
+    at->held = (struct held_suit){0};
     return GZ_OK;
 }
 
@@ -228,19 +222,18 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
     struct party_places                            places;
     struct case_standing                           standing;
 
-    DEFER(case_course_fini) struct case_course course = {0};
     if (x->out->earlier_served_on.year != 0) return GZ_OK;
     TRY(read_filings(&at, s->id));
     if (docket_last(&at.filings.first_instance->status.course.docket, DOCKET_BIT(SERVED), 0) ==
         NULL)
         return GZ_OK;
     TRY(held_suit_read(x->bank, x->db, s, &at.held));
-    json_t *status = json_object_get(at.held, "status");
+
     TRY(read_suit_text(&at, s, &suit));
     TRY(add_if_joined(&at, suit));
     if (!find_places(&at, suit, &places)) return GZ_OK;
-    TRY(case_course_decode(status, NULL, &course));
-    const struct case_facts facts = {.course = &course, .defendant = &places};
+
+    const struct case_facts facts = {.course = &at.held.status.course, .defendant = &places};
     const enum gz_err       e = case_standing_on(&facts, x->who->today, &standing);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : GZ_CORRUPT;
     if (x->out->suit != NULL) {
@@ -248,11 +241,7 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
         x->out->earlier_stage = standing.party.stage;
         return GZ_OK;
     }
-    *x->out = (struct served_suit){.suit = json_incref(suit),
-                                   .status = json_incref(status),
-                                   .course = course,
-                                   .standing = standing.party};
-    course = (struct case_course){0};
+    *x->out = (struct served_suit){.suit = json_incref(suit), .standing = standing.party};
     return add_his_part(&at, s, places.his, x->out);
 }
 

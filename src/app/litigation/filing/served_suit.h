@@ -4,6 +4,7 @@
 
 #include "app/bank.h"
 #include "app/docket.h"
+#include "app/litigation/suit/held_suit.h"
 #include "app/loan/loan_people.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/suit.h"
@@ -22,13 +23,13 @@ bool served_person_is(const struct served_person *who, const json_t *defendant);
 
 struct served_suit {
     char                  reference[SUIT_REFERENCE_MAX + 1];
-    json_t               *suit, *status; /* what it says, and the court's newest word; owned */
-    struct case_course    course;        /* decoded from status; owned */
-    struct party_standing standing;      /* its entries are those of course */
-    json_t               *last_days;     /* party_days.h; owned, as the next two */
-    json_t               *news;          /* party_news.h */
-    json_t               *numbers;       /* by which the suit names him and his firm or shop */
-    uint64_t              places;        /* his, as in struct party_places */
+    json_t               *suit; /* what it says; owned */
+    struct held_suit      held;
+    struct party_standing standing;  /* its entries are those of held */
+    json_t               *last_days; /* party_days.h; owned, as the next two */
+    json_t               *news;      /* party_news.h */
+    json_t               *numbers;   /* by which the suit names him and his firm or shop */
+    uint64_t              places;    /* his, as in struct party_places */
     /* Of the suit about this loan that was served on him before it. Year 0: there is none. */
     struct date           earlier_served_on;
     enum party_stage      earlier_stage;

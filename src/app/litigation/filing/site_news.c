@@ -9,6 +9,7 @@
 #include "base/date.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "litigation/court_state.h"
 #include "robot/flow_once.h"
 #include "store/litigation/filing_todo.h"
 
@@ -271,6 +272,13 @@ static enum gz_err take_return(struct db *db, struct filing *f)
     return filing_happen(db, f, (struct filing_event){.kind = FILING_DUE}, NULL, &act, NULL);
 }
 
+static bool is_withdrawn(const json_t *status)
+{
+    enum court_state state;
+    return court_state_of(json_member_str(status, "state"), &state) == GZ_OK &&
+           (state == COURT_WITHDRAWN || state == COURT_DEEMED_WITHDRAWN);
+}
+
 static enum gz_err take_look(struct db *db, const struct site_news *news, struct filing *f,
                              struct site_filing *s)
 {
@@ -279,9 +287,7 @@ static enum gz_err take_look(struct db *db, const struct site_news *news, struct
     bool                      is_new = false;
     if (status == NULL) return GZ_CORRUPT;
     /* What the court has ruled the site does not know. */
-    s->look_ms = strstr(json_member_str(status, "state"), "withdrawn") != NULL
-                     ? 0
-                     : time_to_ms(news->now) + news->look_every_ms;
+    s->look_ms = is_withdrawn(status) ? 0 : time_to_ms(news->now) + news->look_every_ms;
     if (s->look_ms == 0) return GZ_OK;
     if (news->task->state != ROBOT_DONE) return GZ_OK; /* the task says why; it is tried again */
     const enum gz_err e =

@@ -2,14 +2,15 @@
  * received. A draft, or a filing that is still on its way, adds nothing. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/suit/held_suit.h"
 
 /* The history must have its parties and things. Defendants whom the records do not know, and the
  * things that a court has preserved, are added to them. */
 enum gz_err docket_events_add(const struct litigation *l, int64_t matter_id,
                               struct loan_history *history);
-/* Adds one suit (held_suit.h). Each defendant in its rolls has a `key`, and its `notes` and
+/* Adds one suit. Each defendant in its rolls has a `key`, and its `notes` and
  * `things` are keys, or absent for all. */
-enum gz_err docket_events_add_held(const json_t *held, enum course_reader reader,
+enum gz_err docket_events_add_held(const struct held_suit *held, enum course_reader reader,
                                    struct loan_history *history);
 /* Sets is_end_unknown, and removes from `unserved` those who were served after all. Call it once
  * the history also has the events that staff have entered. */

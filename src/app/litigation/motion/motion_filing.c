@@ -82,12 +82,11 @@ static enum gz_err add_sealed_papers(const struct motion_work *w, struct filing_
 
 static enum gz_err make_motion_parcel(const struct motion_work *w, struct filing_parcel *p)
 {
-    DEFER(json_unref) json_t *held = NULL;
-    const struct motion      *m = &w->motion;
+    DEFER(held_suit_fini) struct held_suit held = {0};
+    const struct motion                   *m = &w->motion;
     TRY(held_suit_read(w->l->bank, w->l->db, w->suit, &held));
-    p->filing =
-        json_pack("{s:s, s:s, s:s, s:s}", "reference", m->row.reference, "kind", m->row.kind,
-                  "court", json_member_str(held, "court"), "about", w->suit->reference);
+    p->filing = json_pack("{s:s, s:s, s:s, s:s}", "reference", m->row.reference, "kind",
+                          m->row.kind, "court", held.court, "about", w->suit->reference);
     if (p->filing == NULL) return GZ_MEMORY;
     TRY(add_sealed_papers(w, p));
     return motion_fill_parcel(w->l, m->text, p);

@@ -16,8 +16,22 @@ struct holding {
     const struct bank *bank;
     struct db         *db;
     const struct suit *suit;
-    json_t            *held;
+    struct held_suit  *held;
+    json_t            *status; /* owned; it is edited, and decoded at the end */
 };
+
+static void holding_fini(struct holding *h)
+{
+    json_decref(h->status);
+}
+
+void held_suit_fini(struct held_suit *h)
+{
+    POOL_EACH(roll, h->rolls) json_decref(roll->stored);
+    court_status_fini(&h->status);
+    pool_fini(&h->pool);
+    *h = (struct held_suit){0};
+}
 
 static json_t *load_json(const struct buf *text)
 {
@@ -57,28 +71,26 @@ static enum gz_err join_kept_status(struct db *db, int64_t filing_id, json_t *st
 }
 
 /* A court that had lost the filing may have given another receipt: the first proves the day. */
-static json_t *first_received_at(const struct filing *f, const json_t *status)
+static struct date first_received_on(const struct filing *f, struct date newest)
 {
     struct filing_receipt r;
     struct note           note;
     const char           *why;
-    if (f->receipt.n > 0 && filing_receipt_decode(buf_bytes(&f->receipt), &note, &r, &why) == GZ_OK)
-        return json_of_time(r.received_at);
-    return json_string(json_member_str(status, "received_at"));
+    if (f->receipt.n == 0 ||
+        filing_receipt_decode(buf_bytes(&f->receipt), &note, &r, &why) != GZ_OK)
+        return newest;
+    return date_in_beijing(r.received_at);
 }
 
-static enum gz_err hold_first_status(const struct holding *h, const struct filing *f,
-                                     json_t *status)
+static enum gz_err hold_first_status(struct holding *h, const struct filing *f, json_t *status)
 {
     if (!json_is_array(json_object_get(status, "docket")) &&
         json_object_set_new(status, "docket", json_array()) != 0)
         return GZ_MEMORY;
     TRY(join_kept_status(h->db, f->id, status));
-    TRY(docket_drop_struck(status));
-    json_t *members =
-        json_pack("{s:s, s:o, s:O, s:[]}", "reference", h->suit->reference, "received_at",
-                  first_received_at(f, status), "status", status, "rolls");
-    return json_object_update_new(h->held, members) == 0 ? GZ_OK : GZ_MEMORY;
+    json_decref(h->status);
+    h->status = json_incref(status);
+    return docket_drop_struck(status);
 }
 
 /* A site gives a supplement a receipt, and enters nothing for its suit. */
@@ -88,10 +100,36 @@ static enum gz_err hold_supplement(const struct holding *h, const json_t *status
     DEFER(json_unref)
     json_t *entry =
         json_pack("{s:s, s:s}", "code", "received", "at", json_member_str(status, "received_at"));
-    return insert_entry(json_object_get(json_object_get(h->held, "status"), "docket"), entry);
+    return insert_entry(json_object_get(h->status, "docket"), entry);
 }
 
 /* --- against whom, and for what --------------------------------------------------------------- */
+
+static struct held_party decode_party(const json_t *stored)
+{
+    const char          *role = json_member_str(stored, "role");
+    const bool           is_bank = strcmp(role, "plaintiff") == 0 || strcmp(role, "agent") == 0;
+    const enum held_role other = strcmp(role, "defendant") == 0 ? HELD_DEFENDANT : HELD_OTHER;
+    return (struct held_party){is_bank ? HELD_BANK : other, json_member_str(stored, "name"),
+                               json_member_str(stored, "id_number"), ""};
+}
+
+enum gz_err held_suit_add_roll(struct held_suit *h, const char *at, json_t *participants)
+{
+    DEFER(json_unref) json_t *stored = participants, *dated = json_pack("{s:s}", "at", at);
+    const struct docket_entry time = docket_entry_decode(dated);
+    struct held_roll          roll = {
+                 .at_ms = time.has_at ? time_to_ms(time.at) : INT64_MIN, .on = time.on, .stored = stored};
+    if (stored == NULL || dated == NULL) return GZ_MEMORY;
+    JSON_EACH(item, stored) {
+        const struct held_party party = decode_party(item);
+        POOL_APPEND(&h->pool, roll, &party);
+    }
+    const size_t before = h->rolls.n;
+    POOL_APPEND(&h->pool, h->rolls, &roll);
+    if (h->rolls.n > before) stored = NULL;
+    return pool_check(&h->pool);
+}
 
 static json_t *site_participants(const json_t *application)
 {
@@ -106,18 +144,25 @@ static json_t *site_participants(const json_t *application)
     return list;
 }
 
-static json_t *members_of_items(const json_t *items, const char *member)
+/* A list that is empty, unlike {0}, which stands for all. */
+static struct name_list no_names(struct pool *pool)
 {
-    json_t *list = json_array();
-    JSON_EACH(item, items) json_array_append(list, json_object_get(item, member));
-    return list;
+    return (struct name_list){pool_alloc(pool, sizeof(struct bytes)), 0};
+}
+
+static void add_name(struct pool *pool, struct name_list *names, const json_t *name)
+{
+    if (!json_is_string(name)) return;
+    const struct bytes text = bytes_str(pool_text(pool, bytes_str(json_string_value(name))));
+    POOL_APPEND(pool, *names, &text);
 }
 
 /* An amendment that restates no sums leaves the costs that the court had. */
-static void hold_costs(const struct holding *h, const json_t *sums)
+static void hold_costs(struct held_suit *held, const json_t *sums)
 {
-    if (json_object_get(sums, "principal") != NULL) json_object_del(h->held, "costs");
-    json_member_set(h->held, "costs", json_member_bytes(sums, "costs"));
+    const struct bytes costs = json_member_bytes(sums, "costs");
+    if (costs.n == 0 && json_object_get(sums, "principal") == NULL) return;
+    if (money_decode(costs, &held->costs) != GZ_OK) held->costs = money_of_fen(0);
 }
 
 /* A site's form has neither notes nor things: they stand in the papers that were uploaded. */
@@ -133,23 +178,27 @@ static enum gz_err hold_site_claims(const struct holding *h, const struct filing
     }
     TRY(suit_text_open(h->bank, h->db, sent, &text));
     DEFER(json_unref) json_t *suit = load_json(&text);
-    json_t                   *claims =
-        json_pack("{s:o, s:o}", "notes", members_of_items(json_object_get(suit, "notes"), "no"),
-                  "things", members_of_items(json_object_get(suit, "collateral"), "object"));
-    hold_costs(h, json_object_get(suit, "result"));
-    return json_object_update_new(h->held, claims) == 0 ? GZ_OK : GZ_MEMORY;
+    struct held_suit         *held = h->held;
+    held->notes = no_names(&held->pool);
+    held->things = no_names(&held->pool);
+    JSON_EACH(note, json_object_get(suit, "notes"))
+        add_name(&held->pool, &held->notes, json_object_get(note, "no"));
+    JSON_EACH(thing, json_object_get(suit, "collateral"))
+        add_name(&held->pool, &held->things, json_object_get(thing, "object"));
+    hold_costs(held, json_object_get(suit, "result"));
+    return GZ_OK;
 }
 
 /* The elements "collateral", "collateral.2" and so on. */
-static json_t *claimed_things(json_t *elements)
+static void hold_things(struct held_suit *held, json_t *elements)
 {
-    json_t     *list = json_array(), *value;
     const char *name;
+    json_t     *value;
+    held->things = no_names(&held->pool);
     json_object_foreach(elements, name, value)
         if (strcmp(name, "collateral") == 0 ||
             bytes_starts(bytes_str(name), BYTES_LIT("collateral.")))
-            json_array_append(list, value);
-    return list;
+            add_name(&held->pool, &held->things, value);
 }
 
 /* Whatever a line gives replaces what the court had. */
@@ -161,24 +210,20 @@ static enum gz_err hold_line(const struct holding *h, const struct filing *f, co
     const json_t             *application = json_object_get(line, "application");
     json_t                   *subject = json_object_get(line, "subject"),
            *elements = json_object_get(line, "elements");
-    json_t *participants = application != NULL ? site_participants(application)
-                                               : json_incref(json_object_get(line, "participants"));
-    int     failed = 0;
+    json_t           *participants = application != NULL ? site_participants(application)
+                                                         : json_incref(json_object_get(line, "participants"));
+    struct held_suit *held = h->held;
     if (participants != NULL)
-        failed |= json_array_append_new(json_object_get(h->held, "rolls"),
-                                        json_pack("{s:s, s:o}", "at",
-                                                  json_member_str(status, "received_at"),
-                                                  "participants", participants));
-    if (json_object_get(h->held, "court") == NULL) {
-        const char *now = json_member_str(status, "court"); /* after a transfer another */
-        failed |= json_object_set_new(
-            h->held, "court", json_string(now[0] != 0 ? now : json_member_str(line, "court")));
+        TRY(held_suit_add_roll(held, json_member_str(status, "received_at"), participants));
+    if (held->court == NULL) {
+        const struct bytes now = json_member_bytes(status, "court"); /* after a transfer another */
+        held->court =
+            pool_text(&held->pool, now.n > 0 ? now : bytes_str(json_member_str(line, "court")));
     }
-    hold_costs(h, elements);
-    if (subject != NULL) failed |= json_object_set(h->held, "notes", subject);
-    if (elements != NULL)
-        failed |= json_object_set_new(h->held, "things", claimed_things(elements));
-    if (failed != 0) return GZ_MEMORY;
+    hold_costs(held, elements);
+    if (subject != NULL) held->notes = no_names(&held->pool);
+    JSON_EACH(number, subject) add_name(&held->pool, &held->notes, number);
+    if (elements != NULL) hold_things(held, elements);
     return application == NULL ? GZ_OK : hold_site_claims(h, f);
 }
 
@@ -187,31 +232,28 @@ static enum gz_err hold_amendment(const struct holding *h, const struct filing *
 {
     DEFER(wiped_buf_fini) struct buf             text = {0};
     DEFER(court_status_fini) struct court_status status = {0};
-    json_t                                      *rolls = json_object_get(h->held, "rolls");
+
     TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
-    if (status.course.state != COURT_ACCEPTED || json_array_size(rolls) == 0) return GZ_OK;
+    if (status.course.state != COURT_ACCEPTED || h->held->rolls.n == 0) return GZ_OK;
     const char *at = json_member_str(status.stored, "received_at");
     JSON_EACH(entry, json_object_get(status.stored, "docket"))
         if (json_member_is(entry, "code", "accepted")) at = json_member_str(entry, "at");
     TRY(filing_open_line(h->bank, h->db, f, &text));
     DEFER(json_unref) json_t *line = load_json(&text);
     const json_t             *amended = json_object_get(line, "participants");
-    const json_t             *last = json_array_get(rolls, json_array_size(rolls) - 1);
-    hold_costs(h, json_object_get(line, "elements"));
+    hold_costs(h->held, json_object_get(line, "elements"));
     if (amended == NULL) return GZ_OK;
-    json_t *roll = json_pack("{s:s, s:o}", "at", at, "participants",
-                             docket_roll_amend(json_object_get(last, "participants"), amended));
-    return json_array_append_new(rolls, roll) == 0 ? GZ_OK : GZ_MEMORY;
+    return held_suit_add_roll(h->held, at,
+                              docket_roll_amend(held_suit_roll(h->held, NULL)->stored, amended));
 }
 
 /* --- its filings ------------------------------------------------------------------------------ */
 
 /* The held status is edited, so it is parsed here and not shared with a loaded suit. */
-static enum gz_err hold_filing(const struct holding *h, const struct filing *f,
-                               enum filing_kind kind)
+static enum gz_err hold_filing(struct holding *h, const struct filing *f, enum filing_kind kind)
 {
-    const bool is_suit = kind == FILING_OF_SUIT;
-    const bool is_added = kind == FILING_OF_SUPPLEMENT && json_object_size(h->held) > 0;
+    const bool                is_suit = kind == FILING_OF_SUIT;
+    const bool                is_added = kind == FILING_OF_SUPPLEMENT && h->status != NULL;
     DEFER(json_unref) json_t *status = is_suit || is_added ? load_json(&f->status) : NULL;
     if (kind == FILING_OF_AMENDMENT) return hold_amendment(h, f);
     if (!json_is_object(status)) return GZ_OK;
@@ -220,25 +262,38 @@ static enum gz_err hold_filing(const struct holding *h, const struct filing *f,
 }
 
 enum gz_err held_suit_read(const struct bank *bank, struct db *db, const struct suit *s,
-                           json_t **out)
+                           struct held_suit *out)
 {
     DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(bank->gate);
-    DEFER(json_unref) json_t                    *held = json_object();
-    struct holding                               h = {bank, db, s, held};
+    DEFER(held_suit_fini) struct held_suit       held = {0};
+    DEFER(holding_fini) struct holding           h = {bank, db, s, &held, NULL};
     DEFER(suit_filings_fini) struct suit_filings filings = {0};
-    if (held == NULL) return GZ_MEMORY;
     TRY(suit_filings_list(db, s->id, &filings));
     POOL_EACH(f, filings) TRY(hold_filing(&h, &f->row, f->kind));
-    if (json_object_size(held) == 0) return GZ_MISSING;
-    *out = json_incref(held);
+    if (h.status == NULL) return GZ_MISSING;
+    TRY(court_status_decode(h.status, NULL, &held.status));
+    held.reference = pool_text(&held.pool, bytes_str(s->reference));
+    held.received_on = first_received_on(&filings.first_instance->row, held.status.received_on);
+    TRY(pool_check(&held.pool));
+    *out = held;
+    held = (struct held_suit){0};
     return GZ_OK;
 }
 
-const json_t *held_suit_roll(const json_t *held, const json_t *entry)
+const struct held_roll *held_suit_roll(const struct held_suit *h, const struct docket_entry *e)
 {
-    const json_t *rolls = json_object_get(held, "rolls");
-    size_t        last = 0;
-    for (size_t i = 1; i < json_array_size(rolls); i++)
-        if (entry_ms(json_array_get(rolls, i)) <= entry_ms(entry)) last = i;
-    return json_array_get(rolls, last);
+    static const struct held_roll empty = {0};
+    if (h->rolls.n == 0) return &empty;
+    if (e == NULL) return &h->rolls.all[h->rolls.n - 1];
+    const int64_t           at_ms = e->has_at ? time_to_ms(e->at) : INT64_MIN;
+    const struct held_roll *last = h->rolls.all;
+    POOL_EACH(roll, h->rolls)
+        if (roll->at_ms <= at_ms) last = roll;
+    return last;
+}
+
+const struct held_party *held_suit_party(const struct held_suit *h, const struct docket_entry *e)
+{
+    const struct held_roll *roll = held_suit_roll(h, e);
+    return e->party < 1 || (size_t)e->party > roll->n ? NULL : &roll->all[e->party - 1];
 }

@@ -2,6 +2,7 @@
 #include "api/litigation/progress/course_stages.h"
 
 #include "app/litigation/entering_fixture.h"
+#include "held_fixture.h"
 
 static const struct hearing_goer nobody;
 
@@ -16,14 +17,14 @@ static json_t *stages_of(const struct desk *d, const struct account *who, const 
     DEFER(json_unref) json_t *held = json_of_quoted(text), *papers = json_of_quoted("{'aa':2}");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     /* As if it had been drafted here, and so had a page. */
-    DEFER(docket_fini) struct docket                 decoded = {0};
-    assert_ok(docket_decode(docket == NULL ? NULL : json_object_get(held, "status"), &decoded));
+    DEFER(held_suit_fini) struct held_suit           court_has = {0};
+    assert_ok(held_of_json(held, &court_has));
     POOL_EACH(suit, days.history->suits)
         if (strcmp(suit->reference, d->suit) == 0) suit->is_entered = false;
     return course_stages_json(&(struct course_source){.offer = {&days, who, NULL},
                                                       .reference = d->suit,
-                                                      .held = docket == NULL ? NULL : held,
-                                                      .docket = decoded,
+                                                      .held = docket == NULL ? NULL : &court_has,
+                                                      .docket = court_has.status.course.docket,
                                                       .papers = papers,
                                                       .goer = &nobody});
 }

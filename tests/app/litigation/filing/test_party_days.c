@@ -2,6 +2,7 @@
 #include "app/litigation/filing/party_days.h"
 
 #include "app/litigation/filing/party_fixture.h"
+#include "held_fixture.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
@@ -31,7 +32,9 @@ static void assert_days(const char *entries, uint64_t his, const char *today, co
     DEFER(json_unref) json_t *held = json_quoted(text), *days = NULL;
     assert_ok(date_decode(bytes_str(today), &day));
     assert_ok(read_party(json_object_get(held, "status"), his, day, &at, NULL));
-    assert_ok(party_days_of(held, his, at.stage, day, &days));
+    DEFER(held_suit_fini) struct held_suit suit = {0};
+    assert_ok(held_of_json(held, &suit));
+    assert_ok(party_days_of(&suit, his, at.stage, day, &days));
     text[0] = 0;
     for (size_t i = 0; i < json_array_size(days); i++) {
         const json_t *row = json_array_get(days, i);

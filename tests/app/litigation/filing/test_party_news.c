@@ -2,6 +2,7 @@
 #include "app/litigation/filing/party_news.h"
 
 #include "app/litigation/filing/party_fixture.h"
+#include "held_fixture.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
@@ -32,8 +33,16 @@ static void assert_told(const struct told *row, size_t place)
                        "served", "03-02", 2) TO("served", "03-02", 3) "%s]}}}",
                    row->requests, row->entries);
     DEFER(json_unref) json_t *all = json_quoted(text), *is = json_quoted(row->is), *news = NULL;
-    struct party_file         f = {json_object_get(all, "suit"), json_object_get(all, "held"),
-                                   json_object_get(all, "requests"), row->his, NULL};
+    DEFER(held_suit_fini) struct held_suit suit = {0};
+    assert_ok(held_of_json(json_object_get(all, "held"), &suit));
+    struct party_file f = {.suit = json_object_get(all, "suit"), .held = &suit, .his = row->his};
+    JSON_EACH(r, json_object_get(all, "requests")) {
+        DEFER(court_status_fini) struct court_status status = {0};
+        assert_ok(court_status_decode(json_object_get(r, "status"), NULL, &status));
+        const struct party_request request = {json_member_str(r, "kind"), status.course.state,
+                                              status.received_on, json_object_get(r, "line")};
+        POOL_APPEND(&suit.pool, f.requests, &request);
+    }
     assert_ok(read_party(json_path_get(all, "held/status"), row->his, (struct date){2026, 6, 1},
                          &at, &f.docket));
     assert_ok(party_news_of(&f, &at, &news));

@@ -6,6 +6,7 @@
 #include "app/litigation/history/docket_events.h"
 #include "app/litigation/history_fixture.h"
 #include "check.h"
+#include "held_fixture.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
@@ -29,8 +30,10 @@ static struct loan_history *course_of(const char *rolls, const char *status, con
                    "{'reference':'S','received_at':'2026-03-01T16:30:00Z','rolls':[%s],"
                    "'status':{%s,'docket':[%s{'code':'notice'}]}}",
                    rolls, status, entries);
-    DEFER(json_unref) json_t *held = json_quoted(text);
-    assert_ok(docket_events_add_held(held, reader, course));
+    DEFER(json_unref) json_t              *held = json_quoted(text);
+    DEFER(held_suit_fini) struct held_suit suit = {0};
+    assert_ok(held_of_json(held, &suit));
+    assert_ok(docket_events_add_held(&suit, reader, course));
     return course;
 }
 

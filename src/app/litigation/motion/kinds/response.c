@@ -41,13 +41,14 @@ static bool is_fit_to_print(const struct motion_writing *d, const json_t *conten
 static enum gz_err name_paper(const struct motion_writing *d, const struct filing *suit,
                               struct forwarded f, json_t **out)
 {
-    DEFER(json_unref) json_t *held = NULL, *content = NULL;
-    const struct litigation  *l = d->m->l;
-    const json_t             *stored = docket_stored(f.status, f.entry);
-    const json_t             *files = json_object_get(stored, "files");
+    DEFER(held_suit_fini) struct held_suit held = {0};
+    DEFER(json_unref) json_t              *content = NULL;
+    const struct litigation               *l = d->m->l;
+    const json_t                          *stored = docket_stored(f.status, f.entry);
+    const json_t                          *files = json_object_get(stored, "files");
     TRY(held_suit_read(l->bank, l->db, d->m->suit, &held));
-    const json_t *roll = json_object_get(held_suit_roll(held, stored), "participants");
-    const char   *who = json_member_str(json_array_get(roll, (size_t)f.entry->party - 1), "name");
+    const struct held_party *party = held_suit_party(&held, f.entry);
+    const char              *who = party == NULL ? "" : party->name;
     if (forwarded_response_kind(f) == RESPONSE_REPLY) {
         *out = json_sprintf("被告%s提出的管辖权异议", who);
         return GZ_OK;
@@ -65,16 +66,15 @@ static enum gz_err name_paper(const struct motion_writing *d, const struct filin
 /* Fills d->found with the first PAPERS_MAX of them, each as its key with a "title". */
 static enum gz_err find_open_papers(struct motion_writing *d, enum response_kind kind)
 {
-    DEFER(filing_fini) struct filing suit = {0};
-    DEFER(docket_fini) struct docket docket = {0};
-    DEFER(json_unref) json_t        *given = NULL, *status = NULL;
+    DEFER(filing_fini) struct filing             suit = {0};
+    DEFER(court_status_fini) struct court_status status = {0};
+    DEFER(json_unref) json_t                    *given = NULL;
     const enum gz_err e = filing_get(d->m->l->db, bytes_str(d->m->suit->reference), &suit);
     d->found = json_array();
     if (e != GZ_OK || suit.status.n == 0) return e == GZ_MISSING ? GZ_OK : e;
-    status = json_loadb((const char *)suit.status.p, suit.status.n, 0, NULL);
-    TRY(docket_decode(status, &docket));
-    DOCKET_EACH(entry, &docket) {
-        const struct forwarded f = {status, &docket, entry};
+    TRY(court_status_parse(buf_bytes(&suit.status), NULL, &status));
+    DOCKET_EACH(entry, &status.course.docket) {
+        const struct forwarded f = {status.stored, &status.course.docket, entry};
         json_t                *title = NULL;
         if (json_array_size(d->found) == PAPERS_MAX) break;
         if (forwarded_response_kind(f) != kind || !forwarded_is_open(f)) continue;
