@@ -1,7 +1,6 @@
 #include "api/litigation/case_json.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "api/litigation/filing_json.h"
 #include "api/paper_limit.h"

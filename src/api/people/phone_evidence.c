@@ -81,7 +81,7 @@ bool phone_is_of_another(const struct phone_suit *p, const json_t *item)
 json_t *phone_evidence_fixing(const struct phone_view *s, const struct phone_suit *p,
                               const json_t *item)
 {
-    const json_t                *results = json_object_get(p->served.status, "evidence");
+    const json_t *results = json_object_get(p->served.held.status.stored, "evidence");
     const struct voucher_record *r = cited_record_of(&p->facts, json_member_bytes(item, "id"));
     struct fixing                own;
     for (size_t i = 0; i < json_array_size(results); i++) {

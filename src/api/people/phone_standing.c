@@ -1,7 +1,5 @@
 /* How a suit stands for who is sued: what the first screen and the suit's page both say. */
 #include "api/people/phone_operations.h"
-#include "app/loan/loan_claim.h"
-#include "base/beijing.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 

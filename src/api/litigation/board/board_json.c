@@ -3,8 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "api/litigation/case_json.h"
-#include "app/docket.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
@@ -13,17 +11,13 @@
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/suit/held_suit.h"
-#include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "litigation/court_correction.h"
-#include "litigation/court_state.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/site_filing.h"
 
@@ -292,8 +286,9 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     DEFER(json_unref) json_t              *defects = json_array();
     DEFER(json_unref) json_t              *tasks = json_array();
     DEFER(json_unref) json_t              *papers = json_array();
-    struct case_detail                     d = {
-                            .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
+
+    struct case_detail d = {
+        .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
     const struct court_status *status = c->standing.status;
     const struct suit_filings *filings;
     TRY(case_rules_read(l->db, &rules));

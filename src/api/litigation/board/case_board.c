@@ -1,14 +1,11 @@
 #include "api/litigation/board/case_board.h"
 
-#include <string.h>
-
 #include "app/litigation/suit/amended_claim.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/suit_demands.h"
 #include "app/loan/loan_reach.h"
 #include "host/json_member.h"
-#include "host/json_ref.h"
 
 void board_case_fini(struct board_case *c)
 {

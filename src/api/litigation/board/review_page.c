@@ -12,7 +12,6 @@
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/filing/review_suit.h"
-#include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"

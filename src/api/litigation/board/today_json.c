@@ -6,7 +6,6 @@
 #include "app/litigation/board/board_value.h"
 #include "base/beijing.h"
 #include "host/json_object_of.h"
-#include "host/json_ref.h"
 #include "litigation/day_task.h"
 
 enum { DAY_S = 24 * 3600 };

@@ -21,7 +21,7 @@
 /* A new reference; NULL: none is coming. */
 static json_t *coming_hearing_json(const struct course_call *c, const struct account *who)
 {
-    if (c->hearing.facts == NULL) return NULL;
+    if (c->hearing.suit == NULL) return NULL;
     json_t *shown = hearing_json(&c->all, &c->hearing), *acts = json_array();
     if (account_may(who, ACT_SUIT_ASSIGN))
         json_array_append_new(acts, hearing_act_json(&c->all, &c->hearing, &c->choices));
@@ -32,7 +32,7 @@ static json_t *coming_hearing_json(const struct course_call *c, const struct acc
 
 static enum gz_err check_coming_hearing(const struct course_call *c, struct page_call *call)
 {
-    if (c->hearing.facts != NULL) return GZ_OK;
+    if (c->hearing.suit != NULL) return GZ_OK;
     return refuse(&call->why, GZ_CONFLICT, "本案暂无开庭安排：已收到传票的，请先在“期限”中登记");
 }
 

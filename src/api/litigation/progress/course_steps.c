@@ -4,14 +4,13 @@
 
 #include "api/litigation/progress/deadline_view.h"
 #include "app/docket_words.h"
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/filing/filing_store.h"
-#include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_of.h"
 #include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
@@ -121,13 +120,14 @@ static const char *stage_of_entry(const struct course_source *s, const struct do
 
 json_t *course_step_json(const struct course_source *s, const struct docket_entry *entry)
 {
-    const char       *words = docket_entry_words(s->labels, entry);
-    const struct date on = entry->on;
-    json_t           *step = json_pack(
-                  "{s:o*, s:s, s:o, s:o}", "on", on.year == 0 ? NULL : json_of_date_or_null(on), "what",
-        words[0] != 0 ? words : entry->code_name, "says",
-                  docket_entry_details(s->held->status.stored, entry, held_suit_roll(s->held, entry)->stored),
-                  "papers", entry_papers(s, entry));
+    const char   *words = docket_entry_words(s->labels, entry);
+    const json_t *roll = held_suit_roll(s->held, entry)->stored;
+
+    json_t *step =
+        JSON_OBJECT_OF(PUT_IF_ANY("on", json_of_date_if_any(entry->on)),
+                       PUT("what", words[0] != 0 ? words : entry->code_name),
+                       PUT("says", docket_entry_details(s->held->status.stored, entry, roll)),
+                       PUT("papers", entry_papers(s, entry)));
     if (entry->code == DOCKET_HEARING) set_hearing_time(s, entry, step);
     return step;
 }

@@ -1,10 +1,7 @@
 #include "api/litigation/progress/hearing_calendar.h"
 
-#include <string.h>
-
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_member.h"
 
 enum { LINE_BYTES_MAX = 75 };
 
@@ -28,15 +25,12 @@ static enum gz_err add_text_line(const char *name, struct bytes text, struct buf
     return buf_add_str(out, "\r\n");
 }
 
-/* The text is these members of the hearing's facts that it has, each behind its words. */
-static enum gz_err add_facts_line(const char *name, const struct hearing *h,
-                                  const char *const parts[2][2], struct buf *out)
+/* Each part is a label and a fact. One whose fact is not known is left out. */
+static enum gz_err add_facts_line(const char *name, const char *const parts[2][2], struct buf *out)
 {
     DEFER(buf_fini) struct buf text = {0};
-    for (size_t i = 0; i < 2; i++) {
-        const char *fact = json_member_str(h->facts, parts[i][1]);
-        if (fact[0] != 0) TRY(buf_add_all(&text, parts[i][0], fact));
-    }
+    for (size_t i = 0; i < 2; i++)
+        if (parts[i][1][0] != 0) TRY(buf_add_all(&text, parts[i][0], parts[i][1]));
     return text.n == 0 ? GZ_OK : add_text_line(name, buf_bytes(&text), out);
 }
 
@@ -58,19 +52,21 @@ static enum gz_err add_event_times(const struct hearing_slot *at, struct buf *ou
 
 static enum gz_err add_hearing_event(const struct hearing *h, struct time now, struct buf *out)
 {
-    static const char *const uid[2][2] = {{"hearing-", "loan"}, {"-", "suit"}};
-    static const char *const summary[2][2] = {{"开庭 ", "on"}, {" ", "case_number"}};
-    static const char *const place[2][2] = {{"", "court"}, {"", "room"}};
-    static const char *const more[2][2] = {{"诉讼编号 ", "suit"}, {"\n审判员 ", "judge"}};
+    char              day[DATE_TEXT_SIZE];
+    const char *const uid[2][2] = {{"hearing-", h->loan}, {"-", h->suit}};
+    const char *const summary[2][2] = {{"开庭 ", date_encode(h->at.on, day)},
+                                       {" ", h->case_number}};
+    const char *const place[2][2] = {{"", h->court}, {"", h->room}};
+    const char *const more[2][2] = {{"诉讼编号 ", h->suit}, {"\n审判员 ", h->judge}};
     TRY(buf_add_str(out, "BEGIN:VEVENT\r\n"));
-    TRY(add_facts_line("UID", h, uid, out));
+    TRY(add_facts_line("UID", uid, out));
     TRY(add_time_line("DTSTAMP", now, out));
     /* Calendars replace an event only by one with a greater number. */
     TRY(buf_addf(out, "SEQUENCE:%lld\r\n", (long long)(now.s / 60)));
     TRY(add_event_times(&h->at, out));
-    TRY(add_facts_line("SUMMARY", h, summary, out));
-    TRY(add_facts_line("LOCATION", h, place, out));
-    TRY(add_facts_line("DESCRIPTION", h, more, out));
+    TRY(add_facts_line("SUMMARY", summary, out));
+    TRY(add_facts_line("LOCATION", place, out));
+    TRY(add_facts_line("DESCRIPTION", more, out));
     return buf_add_str(out, "BEGIN:VALARM\r\nACTION:DISPLAY\r\nDESCRIPTION:明天开庭\r\n"
                             "TRIGGER:-P1D\r\nEND:VALARM\r\nEND:VEVENT\r\n");
 }

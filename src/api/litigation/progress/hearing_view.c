@@ -1,10 +1,9 @@
 #include "api/litigation/progress/hearing_view.h"
 
-#include <string.h>
-
 #include "api/page_act.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "host/json_member.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 
 json_t *hearing_json(const struct hearing_list *all, const struct hearing *h)
@@ -12,7 +11,13 @@ json_t *hearing_json(const struct hearing_list *all, const struct hearing *h)
     DEFER(buf_fini) struct buf clash = {0};
     const struct hearing      *other = hearing_list_clash(all, h, &h->goer);
     if (other != NULL && hearing_say_clash(h, other, &clash) != GZ_OK) return NULL;
-    json_t *shown = json_copy(h->facts);
+    json_t *shown = JSON_OBJECT_OF(PUT("loan", h->loan), PUT("suit", h->suit), PUT("on", h->at.on),
+                                   PUT("borrower", h->borrower), PUT("is_entered", h->is_entered));
+    json_member_set(shown, "hour", bytes_str(h->hour));
+    json_member_set(shown, "court", bytes_str(h->court));
+    json_member_set(shown, "room", bytes_str(h->room));
+    json_member_set(shown, "judge", bytes_str(h->judge));
+    json_member_set(shown, "case_number", bytes_str(h->case_number));
     json_member_set(shown, "goer", bytes_str(h->goer.person));
     json_member_set(shown, "clash", buf_bytes(&clash));
     if (h->goer.person[0] != 0 && date_to_days(h->goer.chosen_for) != date_to_days(h->at.on))
@@ -47,7 +52,7 @@ json_t *hearing_act_json(const struct hearing_list *all, const struct hearing *h
     json_member_set(field, "hint", buf_bytes(&busy));
     json_t *act = page_act_json(
         &(struct page_act){.key = "attend",
-                           .with = json_pack("{s:s}", "suit", json_member_str(h->facts, "suit")),
+                           .with = json_pack("{s:s}", "suit", h->suit),
                            .name = has_goer ? "更换出庭人员" : "指定出庭人员",
                            .is_main = !has_goer || hearing_list_clash(all, h, &h->goer) != NULL});
     json_object_set_new(act, "fields", json_pack("[o]", field));

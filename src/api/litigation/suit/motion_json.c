@@ -4,10 +4,7 @@
 
 #include "api/litigation/seal_json.h"
 #include "api/page_act.h"
-#include "app/court_status.h"
-#include "app/litigation/filing/filing_news.h"
 #include "app/litigation/motion/kinds/court_file.h"
-#include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -217,11 +214,9 @@ static enum gz_err add_court_paper(void *list, const struct court_paper *p)
 
 static enum gz_err set_outcome(const struct motion_view *v, json_t *to)
 {
-    const struct motion                         *m = v->m;
-    const json_t                                *last = motion_last_step(m);
-    DEFER(court_status_fini) struct court_status status = {0};
-    TRY(court_status_decode(m->status, NULL, &status));
-    const struct money        fee = court_status_open_fee(&status);
+    const struct motion      *m = v->m;
+    const json_t             *last = motion_last_step(m);
+    const struct money        fee = court_status_open_fee(&m->status);
     DEFER(json_unref) json_t *story = json_array(), *defects = json_array(), *papers = json_array();
     for (size_t i = json_array_size(m->story); i-- > 0;)
         json_array_append_new(story, step_json(json_array_get(m->story, i)));

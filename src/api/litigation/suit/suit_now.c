@@ -5,7 +5,6 @@
 
 #include "api/litigation/suit/demand_acts.h"
 #include "api/page_act.h"
-#include "app/litigation/correction/suit_changes.h"
 #include "app/litigation/draft/check_suit.h"
 #include "app/litigation/draft/contract_signature.h"
 #include "app/litigation/filing/suit_demands.h"

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "host/json_object_of.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "litigation/court_state.h"

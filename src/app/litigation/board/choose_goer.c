@@ -67,15 +67,16 @@ enum gz_err goer_choose(struct db *db, const struct account *by, const struct he
                         struct hearing_goer goer, struct time now)
 {
     DEFER(buf_fini) struct buf detail = {0};
-    const char                *suit = json_member_str(h->facts, "suit");
+    const char                *suit = h->suit;
+    char                       day[DATE_TEXT_SIZE];
     goer.chosen_for = h->at.on;
-    TRY(buf_add_all(&detail, suit, " ", json_member_str(h->facts, "on"), " ",
+    TRY(buf_add_all(&detail, suit, " ", date_encode(h->at.on, day), " ",
                     goer.person[0] == 0 ? "-" : goer.person));
     DB_BEGIN(db);
     TRY(hearing_goer_put(db, h->loan_id, suit, &goer));
     TRY(audit_add(db, &(struct audit){.at_ms = time_to_ms(now),
                                       .action = BYTES_LIT("hearing_goer_chosen"),
-                                      .matter = json_member_bytes(h->facts, "loan"),
+                                      .matter = bytes_str(h->loan),
                                       .who = bytes_str(by->name),
                                       .detail = buf_bytes(&detail)}));
     return db_commit(db);

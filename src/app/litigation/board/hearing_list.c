@@ -6,43 +6,57 @@
 #include "app/litigation/board/board_value.h"
 #include "app/loan/loan_reach.h"
 #include "base/time.h"
+#include "base/wiped_buf.h"
 #include "host/json_value.h"
 
 /* --- one -------------------------------------------------------------------------------------- */
 
 void hearing_fini(struct hearing *h)
 {
-    json_decref(h->facts);
-    h->facts = NULL;
+    wiped_buf_fini(&h->texts);
+    *h = (struct hearing){0};
 }
 
-static json_t *hearing_facts(const struct loan_history *history, const json_t *row)
+/* Replaces the borrowed texts by copies, because a list outlives the histories that it reads. */
+static enum gz_err copy_texts(struct hearing *h)
 {
-    const char                *reference = json_member_str(row, "suit");
-    const struct history_suit *suit = loan_history_suit(history, reference);
-    json_t *facts = json_pack("{s:s, s:s, s:s, s:s, s:b}", "loan", history->id, "suit", reference,
-                              "on", json_member_str(row, "last"), "borrower", history->borrower,
-                              "is_entered", suit->is_entered);
-    json_member_set(facts, "hour", json_member_bytes(row, "time"));
-    json_member_set(facts, "court", bytes_str(suit->court));
-    json_member_set(facts, "room", bytes_str(suit->course.room));
-    json_member_set(facts, "judge", bytes_str(suit->course.judge));
-    json_member_set(facts, "case_number", bytes_str(suit->case_number));
-    return facts;
+    const char **const texts[] = {&h->loan,  &h->suit, &h->borrower, &h->hour,
+                                  &h->court, &h->room, &h->judge,    &h->case_number};
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
+        TRY(buf_add_str(&h->texts, *texts[i]));
+        TRY(buf_add_byte(&h->texts, 0));
+    }
+    const char *copy = (const char *)h->texts.p;
+    for (size_t i = 0; i < COUNT_OF(texts); i++, copy += strlen(copy) + 1) *texts[i] = copy;
+    return GZ_OK;
 }
 
 enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_history *history,
                          const json_t *row, struct hearing *out)
 {
-    struct hearing h = {.loan_id = loan_id, .at.on = board_date(row, "last"), .is_reached = true};
-    TRY(hearing_goer_get(db, loan_id, json_member_str(row, "suit"), &h.goer));
-    h.facts = hearing_facts(history, row);
-    if (h.facts == NULL) return GZ_MEMORY;
-    if (time_minute_decode(json_member_bytes(row, "time"), &h.at.minute) != GZ_OK)
-        h.at.minute = HEARING_NO_HOUR;
-    h.at.court = bytes_str(json_member_str(h.facts, "court"));
-    h.at.room = bytes_str(json_member_str(h.facts, "room"));
+    const char                *reference = json_member_str(row, "suit");
+    const struct history_suit *suit = loan_history_suit(history, reference);
+
+    DEFER(hearing_fini)
+    struct hearing h = {.loan_id = loan_id,
+                        .at.on = board_date(row, "last"),
+                        .is_reached = true,
+                        .is_entered = suit->is_entered,
+                        .loan = history->id,
+                        .suit = reference,
+                        .borrower = history->borrower,
+                        .hour = json_member_str(row, "time"),
+                        .court = suit->court,
+                        .room = suit->course.room,
+                        .judge = suit->course.judge,
+                        .case_number = suit->case_number};
+    TRY(hearing_goer_get(db, loan_id, reference, &h.goer));
+    TRY(copy_texts(&h));
+    if (time_minute_decode(bytes_str(h.hour), &h.at.minute) != GZ_OK) h.at.minute = HEARING_NO_HOUR;
+    h.at.court = bytes_str(h.court);
+    h.at.room = bytes_str(h.room);
     *out = h;
+    h.texts = (struct buf){0};
     return GZ_OK;
 }
 
@@ -64,7 +78,7 @@ static enum gz_err add_hearing_rows(struct hearing_list *l, const struct listed_
         TRY(hearing_read(l->db, loan->loan_id, loan->history, row, &h));
         h.is_reached = l->who == NULL || loan_is_reached(l->who, loan->lent_by);
         TRY(buf_add(&l->hearings, (struct bytes){(const uint8_t *)&h, sizeof h}));
-        h.facts = NULL;
+        h.texts = (struct buf){0};
     }
     return GZ_OK;
 }
@@ -116,7 +130,7 @@ static size_t hearings_of_day(const struct hearing_list *l, struct date on,
 
 static bool is_of_suit(const struct hearing *h, int64_t loan_id, const char *suit)
 {
-    return h->loan_id == loan_id && json_member_is(h->facts, "suit", suit);
+    return h->loan_id == loan_id && strcmp(h->suit, suit) == 0;
 }
 
 const struct hearing *hearing_list_find(const struct hearing_list *l, int64_t loan_id,
@@ -144,9 +158,7 @@ const struct hearing *hearing_list_clash(const struct hearing_list *l, const str
     const size_t          n = hearings_of_day(l, h->at.on, &day);
     enum hearing_clash    worst = CLASH_NONE;
     for (size_t i = 0; i < n; i++) {
-        if (!is_same_goer(goer, &day[i].goer) ||
-            is_of_suit(&day[i], h->loan_id, json_member_str(h->facts, "suit")))
-            continue;
+        if (!is_same_goer(goer, &day[i].goer) || is_of_suit(&day[i], h->loan_id, h->suit)) continue;
         const enum hearing_clash clash = hearing_clash_of(&h->at, &day[i].at);
         if (clash <= worst) continue;
         worst = clash;
@@ -161,10 +173,9 @@ enum gz_err hearing_say_clash(const struct hearing *h, const struct hearing *oth
                                        [CLASH_UNSURE] = "，开庭时间不明，请询问法院",
                                        [CLASH_TOO_FAR] = "，无法及时到庭",
                                        [CLASH_SAME_TIME] = "，时间冲突"};
-    const char              *hour = json_member_str(other->facts, "hour");
-    const char              *court = json_member_str(other->facts, "court");
+
     TRY(buf_add_str(out, "同日"));
-    if (hour[0] != 0) TRY(buf_add_all(out, " ", hour, " "));
-    if (court[0] != 0) TRY(buf_add_all(out, "在", court, json_member_str(other->facts, "room")));
+    if (other->hour[0] != 0) TRY(buf_add_all(out, " ", other->hour, " "));
+    if (other->court[0] != 0) TRY(buf_add_all(out, "在", other->court, other->room));
     return buf_add_all(out, "另有开庭", ends[hearing_clash_of(&h->at, &other->at)]);
 }

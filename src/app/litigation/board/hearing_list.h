@@ -9,12 +9,14 @@
 
 struct hearing {
     int64_t             loan_id;
-    struct hearing_slot at; /* borrows from facts */
+    struct hearing_slot at; /* borrows from texts */
     struct hearing_goer goer;
     bool                is_reached;
-    /* loan suit on borrower, and where known hour court room judge case_number; `is_entered`: the
-     * suit has no page. */
-    json_t             *facts;
+    bool                is_entered; /* the suit has no page */
+
+    const char *loan, *suit, *borrower; /* NULL in a zeroed hearing, which stands for none */
+    const char *hour, *court, *room, *judge, *case_number; /* "": not known */
+    struct buf  texts;                                     /* holds them */
 };
 void        hearing_fini(struct hearing *h); /* for DEFER */
 /* row: the one of the last days with the code hearing. */

@@ -5,7 +5,6 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
-#include "base/time.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"

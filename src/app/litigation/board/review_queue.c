@@ -7,7 +7,6 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 
 enum { DRAWN = REVIEW_GREATEST | REVIEW_CHANCE };

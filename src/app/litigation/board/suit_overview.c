@@ -28,8 +28,6 @@
 #include "host/json_text.h"
 #include "host/json_value.h"
 #include "litigation/court_state.h"
-#include "litigation/suit_claim.h"
-#include "litigation/working_day.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/suit.h"
 

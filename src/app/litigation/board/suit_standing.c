@@ -5,7 +5,6 @@
 
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/history/entered_form.h"
-#include "base/time.h"
 #include "host/json_member.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/motion_row.h"

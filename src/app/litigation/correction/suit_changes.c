@@ -1,7 +1,6 @@
 #include "app/litigation/correction/suit_changes.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/correction/correction_story.h"

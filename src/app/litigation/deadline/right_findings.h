@@ -16,7 +16,7 @@ bool right_findings_replace(enum finding rule);
 enum gz_err right_findings_add(const struct loan_history *history, const json_t *suit,
                                struct date day, struct suit_findings *f);
 
-/* Adds the findings that a draft has kept (suit_decided_open), those about rights as they are
+/* Adds the findings that a draft has kept (loaded_suit.h), those about rights as they are
  * today. A person's reason holds as long as its finding says the same. Papers that have left for a
  * court, and a suit that was given up, keep what they had. Outside of a transaction. */
 enum gz_err right_findings_renew(const struct litigation *l, struct loaded_suit *s,

@@ -1,7 +1,6 @@
 #include "app/litigation/filing/changed_filing.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "app/form/form.h"
 #include "app/litigation/filing/filing_news.h"

@@ -27,7 +27,6 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
-#include "litigation/suit_fact.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
 #include "store/evidence/matter.h"

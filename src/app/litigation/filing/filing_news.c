@@ -1,7 +1,6 @@
 #include "app/litigation/filing/filing_news.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "app/court_status.h"
 #include "app/docket.h"
@@ -12,10 +11,8 @@
 #include "core/receipt.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/filing_receipt.h"
-#include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/motion_row.h"
 

@@ -258,11 +258,10 @@ static enum gz_err decide_found(struct filing_sender *s, const struct found_fili
                                 enum found_state *out)
 {
     DEFER(lost_filing_fini) struct lost_filing l = {0};
-    DEFER(json_unref)
-    json_t     *status = json_loadb((const char *)found->status.p, found->status.n, 0, NULL);
+
     const char *why = "";
     bool        is_ours = false;
-    enum gz_err e = lost_filing_read(s, status, &l, &why);
+    enum gz_err e = lost_filing_read(s, buf_bytes(&found->status), &l, &why);
     *out = found->state;
     if (e == GZ_MISSING) return GZ_OK;
     if (e == GZ_MISMATCH) {

@@ -1,7 +1,6 @@
 #include "app/litigation/filing/hand_in_again.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "app/docket.h"
 #include "app/litigation/filing/filing_news.h"

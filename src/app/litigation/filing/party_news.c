@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"

@@ -1,7 +1,6 @@
 #include "app/litigation/filing/review_suit.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "app/advice.h"
 #include "app/litigation/correction/suit_changes.h"

@@ -11,7 +11,6 @@
 #include "host/http_client.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
 
 #define ON_PAPER "，或在“盖章”页打印盖章、上传扫描件"
 

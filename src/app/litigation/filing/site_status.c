@@ -2,7 +2,6 @@
 
 #include "app/court_status.h"
 #include "app/litigation/filing/filing_news.h"
-#include "base/beijing.h"
 #include "host/json_object_of.h"
 
 enum gz_err site_status_add(json_t *status, const char *by, const char *code, const char *text,

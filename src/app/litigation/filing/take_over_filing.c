@@ -16,7 +16,6 @@
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/suit_fact.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
 #include "store/evidence/matter.h"
@@ -31,6 +30,7 @@ static const char taken_note[] = "依法院清单接管：原稿已随数据库�
 void lost_filing_fini(struct lost_filing *l)
 {
     filing_fini(&l->f);
+    court_status_fini(&l->status);
     filing_parcel_fini(&l->parcel);
     wiped_buf_fini(&l->line);
     for (size_t i = 0; i < l->papers_n; i++) court_paper_fini(&l->papers[i]);
@@ -55,20 +55,22 @@ static enum gz_err get_content(struct filing_sender *s, struct hash digest, stru
     return hash_eq(hash_of(SUITE_GM, buf_bytes(out)), digest) ? GZ_OK : GZ_MISMATCH;
 }
 
-enum gz_err lost_filing_read(struct filing_sender *s, const json_t *status, struct lost_filing *out,
+enum gz_err lost_filing_read(struct filing_sender *s, struct bytes text, struct lost_filing *out,
                              const char **why)
 {
+    TRY(court_status_parse(text, NULL, &out->status));
+    const json_t  *status = out->status.stored;
     struct filing *f = &out->f;
-    struct time    received_at;
     const int      n =
         snprintf(f->reference, sizeof f->reference, "%s", json_member_str(status, "reference"));
     *why = "the status has not its form";
-    out->status = status;
+
     if (n <= 0 || n >= (int)sizeof f->reference ||
         text_from_hex(bytes_str(json_member_str(status, "sm3")), f->line.b, HASH_SIZE) != GZ_OK ||
-        time_decode(bytes_str(json_member_str(status, "received_at")), &received_at) != GZ_OK)
+        out->status.received_at.s == 0)
         return GZ_MISMATCH;
-    f->context = (struct filing_context){.state = FILING_READY, .sent_s = received_at.s};
+    f->context =
+        (struct filing_context){.state = FILING_READY, .sent_s = out->status.received_at.s};
     TRY(filing_check_status(s->client.court, f, status, why));
     *why = "the line is not what the receipt is for";
     TRY(get_content(s, f->line, &out->line));
@@ -213,12 +215,6 @@ static enum gz_err seal_suit(struct filing_sender *s, const struct lost_filing *
     return suit_text_seal(s->bank, s->db, &(struct suit_text){.suit = text}, out);
 }
 
-static bool is_pending(const json_t *status)
-{
-    return !fact_has_word(BYTES_LIT("returned refused withdrawn deemed_withdrawn"),
-                          bytes_str(json_member_str(status, "state")));
-}
-
 /* A loan has one suit: a draft that never went to a court gives way to the one that did. Where that
  * one is over, the draft is the new suit, and what is taken over stands behind it. */
 static enum gz_err give_way(struct db *db, const struct lost_filing *l, struct suit *taken)
@@ -229,8 +225,8 @@ static enum gz_err give_way(struct db *db, const struct lost_filing *l, struct s
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
     TRY(suit_filings_list(db, other.id, &filings));
-    if (!is_pending(l->status)) taken->state = SUIT_DROPPED;
-    if (filings.n > 0 || !is_pending(l->status)) return GZ_OK;
+    if (court_status_is_given_back(&l->status)) taken->state = SUIT_DROPPED;
+    if (filings.n > 0 || court_status_is_given_back(&l->status)) return GZ_OK;
     other.state = SUIT_DROPPED;
     other.approved_by = other.approved_ms = 0;
     (void)snprintf(other.note, sizeof other.note, "法院已有该笔贷款的诉讼 %s", taken->reference);
@@ -318,7 +314,7 @@ static enum gz_err store_all(struct filing_sender *s, struct lost_filing *l, str
         TRY(filing_file_set_uploaded(s->db, l->parcel.files[i].id, l->f.context.sent_s * 1000));
     TRY(put_papers(s->db, l));
     TRY(note_taken(s->db, l));
-    TRY(filing_put_status(s->client.court, s->db, l->status, &is_wrong));
+    TRY(filing_put_status(s->client.court, s->db, l->status.stored, &is_wrong));
     if (is_wrong) return GZ_MISMATCH;
     TRY(found_filing_get(s->db, bytes_str(l->f.reference), &found));
     found.state = FOUND_TAKEN;

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "app/litigation/history/history_json.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/suit_text.h"

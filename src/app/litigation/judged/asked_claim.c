@@ -7,7 +7,6 @@
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/loaded_suit.h"
 #include "app/litigation/suit/suit_text.h"
-#include "app/loan/loan_claim.h"
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_of.h"
@@ -206,7 +205,7 @@ enum gz_err asked_claim_read(const struct litigation *l, const struct suit *s,
     ask_sums(suit, out);
     TRY(ask_things(suit, pool, out));
     struct asking x = {l, s, out};
-    
+
     DEFER(suit_filings_fini) struct suit_filings filings = {0};
     TRY(suit_filings_load(l->db, s->id, &filings));
     POOL_EACH(f, filings) TRY(ask_as_filed(&x, f));

@@ -3,7 +3,6 @@
 #include <stdio.h>
 
 #include "app/record/loan_text.h"
-#include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -18,7 +17,7 @@ void motion_fini(struct motion *m)
     filing_fini(&m->filing);
     json_decref(m->drafted);
     json_decref(m->story);
-    json_decref(m->status);
+    court_status_fini(&m->status);
     *m = (struct motion){0};
 }
 
@@ -86,14 +85,12 @@ enum gz_err motion_close_story(const struct litigation *l, const struct suit *s,
 static enum gz_err read_motion_filing(struct db *db, struct motion *m)
 {
     const enum gz_err e = filing_get(db, bytes_str(m->row.reference), &m->filing);
-    const struct buf *status = &m->filing.status;
-    struct time       received;
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (status->n > 0) m->status = json_loadb((const char *)status->p, status->n, 0, NULL);
-    m->state = motion_state_of(m->row.state, m->filing.context.state,
-                               json_member_bytes(m->status, "state"));
-    if (time_decode(json_member_bytes(m->status, "received_at"), &received) == GZ_OK)
-        m->handed_in_on = date_in_beijing(received);
+    court_status_fini(&m->status);
+    TRY(court_status_parse(buf_bytes(&m->filing.status), NULL, &m->status));
+    m->state =
+        motion_state_of(m->row.state, m->filing.context.state, bytes_str(m->status.state_name));
+    m->handed_in_on = m->status.received_on;
     if (m->state != MOTION_COUNTER) return GZ_OK;
     return date_decode(json_member_bytes(motion_last_step(m), "on"), &m->handed_in_on);
 }

@@ -1,22 +1,23 @@
 /* A motion as it is kept: what it says, how far it is, and what has been done with it. What people
  * do with one stands in motion_work.h. All reading is done outside of the key gate. */
 #pragma once
+#include "app/court_status.h"
 #include "app/litigation/motion/motion_kind.h"
 #include "store/litigation/motion_row.h"
 
 struct motion {
-    struct motion_row row;
-    enum motion_kind  kind;
-    enum motion_state state; /* with what its filing and the court say */
+    struct motion_row   row;
+    enum motion_kind    kind;
+    enum motion_state   state; /* with what its filing and the court say */
     /* What is approved: {"text", "answers": those that differ from the form's own, "seen_seq": the
      * loan's newest record then, "borrower", "papers": [{"name", "needs_seal", "sm3"}]}. */
-    json_t           *drafted;
-    const json_t     *text; /* of motion_compose; borrowed from the former */
+    json_t             *drafted;
+    const json_t       *text; /* of motion_compose; borrowed from the former */
     /* Oldest first: [{"act", "at_ms", "by": the person, "version", "says"?, "on"?}]. */
-    json_t           *story;
-    struct filing     filing;       /* id 0: it has none */
-    json_t           *status;       /* the court's newest on it; NULL: none */
-    struct date       handed_in_on; /* the day on which the court got it; year 0: it has not */
+    json_t             *story;
+    struct filing       filing;       /* id 0: it has none */
+    struct court_status status;       /* the court's newest on it */
+    struct date         handed_in_on; /* the day on which the court got it; year 0: it has not */
 };
 void motion_fini(struct motion *m); /* for DEFER */
 

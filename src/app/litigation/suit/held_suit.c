@@ -118,8 +118,8 @@ enum gz_err held_suit_add_roll(struct held_suit *h, const char *at, json_t *part
 {
     DEFER(json_unref) json_t *stored = participants, *dated = json_pack("{s:s}", "at", at);
     const struct docket_entry time = docket_entry_decode(dated);
-    struct held_roll          roll = {
-                 .at_ms = time.has_at ? time_to_ms(time.at) : INT64_MIN, .on = time.on, .stored = stored};
+    struct held_roll          roll = {.at_ms = INT64_MIN, .on = time.on, .stored = stored};
+    if (time.has_at) roll.at_ms = time_to_ms(time.at);
     if (stored == NULL || dated == NULL) return GZ_MEMORY;
     JSON_EACH(item, stored) {
         const struct held_party party = decode_party(item);
@@ -208,11 +208,12 @@ static enum gz_err hold_line(const struct holding *h, const struct filing *f, co
     TRY(filing_open_line(h->bank, h->db, f, &text));
     DEFER(json_unref) json_t *line = load_json(&text);
     const json_t             *application = json_object_get(line, "application");
-    json_t                   *subject = json_object_get(line, "subject"),
-           *elements = json_object_get(line, "elements");
-    json_t           *participants = application != NULL ? site_participants(application)
-                                                         : json_incref(json_object_get(line, "participants"));
-    struct held_suit *held = h->held;
+    const json_t             *subject = json_object_get(line, "subject");
+    json_t                   *elements = json_object_get(line, "elements");
+    struct held_suit         *held = h->held;
+
+    json_t *participants = application != NULL ? site_participants(application)
+                                               : json_incref(json_object_get(line, "participants"));
     if (participants != NULL)
         TRY(held_suit_add_roll(held, json_member_str(status, "received_at"), participants));
     if (held->court == NULL) {

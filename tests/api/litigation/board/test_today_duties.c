@@ -211,7 +211,7 @@ static void our_work_changes_the_act_and_never_the_row(void **state)
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 提交 /filings?case=S2\n", ROW);
     struct kept_case *c = give_suit(2, SUIT_APPROVED);
     c->day.is_filed = true;
-    c->stage = CASE_SENDING;
+    c->progress = (struct case_progress){FILING_SENT, STAGE_READY};
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 查看进度 /filings?case=S2\n", ROW);
 }
 
@@ -277,7 +277,7 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
         "{'event':'fee_due','on':'2026-12-11','suit':'S1','until':'2026-12-30'},"
         "{'event':'hearing','on':'2026-12-12','suit':'S1','until':'2027-01-15','time':'09:00'}");
     struct kept_case *c = give_suit(1, SUIT_APPROVED);
-    c->stage = CASE_FEE;
+    c->progress = (struct case_progress){FILING_FILED, STAGE_FEE};
     c->day.is_filed = true;
     c->day.told = 1u << FILING_TASK_FEE;
     c->day.fee = money_of_fen(2500);
@@ -516,7 +516,7 @@ static void give_case(int n, const char *court, const char *const *events)
     (void)snprintf(suit, sizeof suit, "S%d", n);
     loan_history_add_suit(w.lives[n], suit)->court = court;
     struct kept_case *c = give_suit(n, SUIT_APPROVED);
-    c->stage = CASE_FILED;
+    c->progress = (struct case_progress){FILING_FILED, STAGE_SERVICE};
     c->day.is_filed = true;
 }
 
