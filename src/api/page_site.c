@@ -224,16 +224,22 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     return outage_explains(e) ? refuse_in_outage(reply) : e;
 }
 
+static void drop_reading(struct page_call *call)
+{
+    if (call->reading.data != NULL) call->reading.free(call->reading.data);
+    call->reading = (struct page_reading){0};
+}
+
 static enum gz_err sign_out(const struct page_site *s, const struct http_request *r,
                             struct http_reply *reply)
 {
     DB_SESSION(db, s->pool);
-    struct page_session session;
-    struct account      who;
-    const struct bytes  cookie = cookie_of(r, s->cookie);
-    const enum gz_err   found = page_session_find(db, s->door, cookie, clock_now(), &session);
-    if (found == GZ_OK && s->people.get(s->people.ctx, session.row.who, &who) == GZ_OK)
-        audit_note_account(&who);
+    struct page_session                  session;
+    DEFER(drop_reading) struct page_call call = {.request = r, .now = clock_now()};
+    const struct bytes                   cookie = cookie_of(r, s->cookie);
+    const enum gz_err found = page_session_find(db, s->door, cookie, call.now, &session);
+    if (found == GZ_OK && s->people.get(s->people.ctx, session.row.who, &call) == GZ_OK)
+        audit_note_account(&call.who);
     /* A real session can always be ended. An invented cookie never takes the database's writer. */
     enum gz_err e = GZ_OK;
     if (found != GZ_MISSING) e = outage_is_on() ? GZ_BUSY : page_session_end(db, cookie);
@@ -254,7 +260,7 @@ static enum gz_err identify_caller(const struct page_site *s, struct page_call *
     DB_SESSION(db, s->pool);
     TRY(page_session_find(db, s->door, cookie_of(r, s->cookie), call->now, session));
     if (strcmp(r->method, "GET") != 0 && outage_is_on()) return GZ_BUSY;
-    const enum gz_err e = s->people.get(s->people.ctx, session->row.who, &call->who);
+    const enum gz_err e = s->people.get(s->people.ctx, session->row.who, call);
     if (e != GZ_OK) return e == GZ_BUSY ? e : GZ_MISSING;
     if (http_header(r, "X-Unattended") == NULL) page_session_keep_awake(db, session, call->now);
     return page_session_assurance(db, session, &call->who, &call->assurance);
@@ -301,7 +307,7 @@ static enum gz_err identify_token_holder(const struct page_site *s, struct page_
     TRY(file_token_check(call->request, call->now, &token));
     DB_SESSION(db, s->pool);
     TRY(page_session_find_row(db, s->door, token, call->now, session));
-    TRY(s->people.get(s->people.ctx, session->row.who, &call->who));
+    TRY(s->people.get(s->people.ctx, session->row.who, call));
     return page_session_assurance(db, session, &call->who, &call->assurance);
 }
 
@@ -346,7 +352,9 @@ enum gz_err page_site_know_caller(const struct page_site *s, struct page_call *c
         TRY(refuse_elsewhere(call->reply));
         return GZ_DENIED;
     }
-    return admit_caller(s, call, &session);
+    const enum gz_err e = admit_caller(s, call, &session);
+    drop_reading(call); /* It would be outdated when the upload has arrived. */
+    return e;
 }
 
 enum gz_err page_site_admit(struct page_site *s, struct page_call *call)
@@ -414,6 +422,7 @@ static int64_t size_of_files(const struct multipart *files)
 static enum gz_err run_call(const struct page_site *s, const struct http_request *r,
                             struct multipart *files, struct routed *found, struct http_reply *reply)
 {
+    DEFER(drop_reading)
     struct page_call call = {
         .request = r, .now = clock_now(), .names = found->names, .files = files, .reply = reply};
     struct page_session    session;

@@ -17,12 +17,19 @@
 #include "store/db/db_pool.h"
 #include "store/people/account.h"
 
+/* What the sign-in check has read about the caller, so that the handler need not read it again. */
+struct page_reading {
+    void *data; /* NULL: it has kept nothing */
+    void (*free)(void *data);
+};
+
 /* An operation that somebody asks for. */
 struct page_call {
     const struct http_request *request;
     struct account             who;    /* as the database has him now */
     struct permit              permit; /* he, with the route's act: his role may do it */
     struct assurance           assurance;
+    struct page_reading        reading;
     struct time                now;
     const struct bytes        *names; /* what stands in the path for the braces of its template */
     const json_t              *body;  /* of a POST with JSON: the object; else NULL */
@@ -50,8 +57,8 @@ struct page_people {
     /* Runs behind sign_in_gate.h. GZ_DENIED, GZ_BUSY: with *why for him. */
     enum gz_err (*sign_in)(void *ctx, const json_t *request, struct time now, struct account *who,
                            struct buf *why);
-    /* GZ_MISSING: not any more. */
-    enum gz_err (*get)(void *ctx, int64_t id, struct account *who);
+    /* Fills call->who, and may fill call->reading. GZ_MISSING: he cannot sign in any more. */
+    enum gz_err (*get)(void *ctx, int64_t id, struct page_call *call);
 };
 /* Whose pages these are, for staff of this unit: the bank's branch, or that court. */
 struct page_house {

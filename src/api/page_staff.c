@@ -10,11 +10,11 @@ static enum gz_err sign_in_staff(void *ctx, const json_t *request, struct time n
     return staff_sign_in(db, &given, now, who, why);
 }
 
-static enum gz_err get_staff(void *ctx, int64_t id, struct account *who)
+static enum gz_err get_staff(void *ctx, int64_t id, struct page_call *call)
 {
     DB_SESSION(db, ctx);
-    const enum gz_err e = account_get_id(db, id, who);
-    return e == GZ_OK && who->is_disabled ? GZ_MISSING : e;
+    const enum gz_err e = account_get_id(db, id, &call->who);
+    return e == GZ_OK && call->who.is_disabled ? GZ_MISSING : e;
 }
 
 struct page_people page_staff_people(struct db_pool *pool)

@@ -6,10 +6,10 @@
 #include "app/court/desk/docket_form.h"
 #include "app/court/desk/domicile_question.h"
 #include "app/court/desk/shown_requests.h"
-#include "app/court/filer_key.h"
 #include "base/refusal.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
+#include "app/court/party/party_case.h"
 
 /* A new reference; NULL where there is no such entry. */
 static json_t *entry_day_json(const struct docket_entry *entry)
@@ -156,15 +156,10 @@ static enum gz_err write_page(const struct open_case *c, json_t **out)
 enum gz_err case_page(const struct court_desk *d, struct bytes reference, json_t **out,
                       struct buf *why)
 {
-    DEFER(filing_row_fini) struct filing_row   suit = {0};
-    DEFER(court_filer_fini) struct court_filer filer = {0};
-    DEFER(open_case_fini) struct open_case     c = {0};
-    struct court_desk                          desk = *d;
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    DEFER(party_case_fini) struct party_case c = {0};
     TRY(desk_find(d, reference, &suit, why));
     if (suit.about_id != 0) return refuse(why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
-    TRY(court_filer_of(d->court, d->db, suit.filer_id, &filer));
-    desk.filer = &filer;
-    TRY(open_case_init(&c, &desk, &suit));
-    TRY(domicile_read_addresses(&c));
-    return write_page(&c, out);
+    TRY(party_case_open(&c, d, suit.id));
+    return write_page(&c.open, out);
 }

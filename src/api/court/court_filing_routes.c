@@ -238,7 +238,9 @@ enum gz_err court_get_receipt_pdf(void *ctx, const struct http_request *r, struc
 static enum gz_err print_plaintiffs_report(const struct court_desk *d, const struct filing_row *f,
                                            struct buf *out)
 {
-    return report_pdf(d, f, (struct paper_reader){READER_PLAINTIFF, 0}, out);
+    DEFER(party_case_fini) struct party_case c = {0};
+    TRY(party_case_open(&c, d, f->id));
+    return report_pdf(&c, (struct paper_reader){READER_PLAINTIFF, 0}, out);
 }
 
 enum gz_err court_get_report_pdf(void *ctx, const struct http_request *r, struct http_reply *reply)

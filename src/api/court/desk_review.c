@@ -380,8 +380,11 @@ enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, s
     TRY(desk_find(d, reference, &f, why));
     *type = "application/pdf";
     if (bytes_eq(sm3, BYTES_LIT("receipt.pdf"))) return filing_receipt_pdf(d, &f, out);
-    if (bytes_eq(sm3, BYTES_LIT("report.pdf")))
-        return report_pdf(d, &f, (struct paper_reader){READER_COURT, 0}, out);
+    if (bytes_eq(sm3, BYTES_LIT("report.pdf"))) {
+        DEFER(party_case_fini) struct party_case c = {0};
+        TRY(party_case_open(&c, d, f.id));
+        return report_pdf(&c, (struct paper_reader){READER_COURT, 0}, out);
+    }
     if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
         DEFER(json_unref) json_t *status = filing_status_load(&f);
         *type = desk_shown_type("");

@@ -1,6 +1,7 @@
 #include "api/court/party_pages.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "api/court/case_file_reply.h"
 #include "api/court/party_suit.h"
@@ -18,7 +19,6 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -26,24 +26,37 @@ enum { FORM_NAME_SIZE = 32 };
 
 /* --- who visits ------------------------------------------------------------------------------- */
 
-static enum gz_err get_visitor(void *ctx, int64_t visit_id, struct account *who)
+static void free_visit(void *visit)
+{
+    party_visit_fini(visit);
+    free(visit);
+}
+
+/* The check of his seats has to open his case, and the handler goes on with that reading. */
+static enum gz_err get_visitor(void *ctx, int64_t visit_id, struct page_call *call)
 {
     const struct party_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    DEFER(party_visit_fini) struct party_visit v = {0};
-    TRY(party_visit_open(&v, &(struct court_desk){s->court, db, .now = clock_now()}, visit_id));
-    *who = party_visit_account(&v, visit_id);
+    struct party_visit *v = calloc(1, sizeof *v);
+    if (v == NULL) return GZ_MEMORY;
+    call->reading = (struct page_reading){v, free_visit};
+    TRY(party_visit_open(v, &(struct court_desk){s->court, db, .now = call->now}, visit_id));
+    call->who = party_visit_account(v, visit_id);
     return GZ_OK;
 }
 
 static enum gz_err let_visitor_in(void *ctx, const json_t *request, struct time now,
                                   struct account *who, struct buf *why)
 {
-    const struct party_site *s = ctx;
-    int64_t                  visit_id = 0;
+    const struct party_site                   *s = ctx;
+    DEFER(party_visit_fini) struct party_visit v = {0};
+    int64_t                                    visit_id = 0;
     DB_SESSION(db, s->court->records->pool);
-    TRY(party_enter(&(struct court_desk){s->court, db, .now = now}, request, &visit_id, why));
-    return get_visitor(ctx, visit_id, who);
+    const struct court_desk desk = {s->court, db, .now = now};
+    TRY(party_enter(&desk, request, &visit_id, why));
+    TRY(party_visit_open(&v, &desk, visit_id));
+    *who = party_visit_account(&v, visit_id);
+    return GZ_OK;
 }
 
 struct page_people party_site_people(struct party_site *s)
@@ -55,34 +68,40 @@ struct page_people party_site_people(struct party_site *s)
 struct party_call {
     struct page_call            *call;
     struct court_desk            desk;
-    struct party_visit           visit;
+    struct party_visit          *visit; /* the call's reading */
     const struct party_seat     *seat;
     const struct case_defendant *defendant;
 };
 
 static void party_call_fini(struct party_call *p)
 {
-    party_visit_fini(&p->visit);
     db_close(&p->desk.db);
 }
 
-/* Reads the case afresh, and takes the seat that the query names or else the first served one. */
+/* Takes the seat that the query names or else the first served one. */
 static enum gz_err choose_seat(struct party_call *p)
 {
     const char *place = http_query(p->call->request, "place");
     char        digits[TEXT_U64_SIZE];
-    party_visit_fini(&p->visit);
-    TRY(party_visit_open(&p->visit, &p->desk, p->call->who.id));
-    p->seat = place == NULL ? &p->visit.seats[0] : NULL;
-    for (size_t i = p->visit.seats_n; i-- > 0;) {
-        const struct case_defendant *d = p->visit.seats[i].defendant;
+
+    p->seat = place == NULL ? &p->visit->seats[0] : NULL;
+    for (size_t i = p->visit->seats_n; i-- > 0;) {
+        const struct case_defendant *d = p->visit->seats[i].defendant;
         if (place == NULL ? d->is_served
                           : strcmp(place, text_of_u64((uint64_t)d->place, digits)) == 0)
-            p->seat = &p->visit.seats[i];
+            p->seat = &p->visit->seats[i];
     }
     if (p->seat == NULL) return refuse(&p->call->why, GZ_MISSING, "您不能查看该当事人的材料");
     p->defendant = p->seat->defendant;
     return GZ_OK;
+}
+
+/* The answer to a change shows the case as it is stored now. */
+static enum gz_err read_changed_case(struct party_call *p)
+{
+    party_visit_fini(p->visit);
+    TRY(party_visit_open(p->visit, &p->desk, p->call->who.id));
+    return choose_seat(p);
 }
 
 enum service_need { EVEN_UNSERVED, ONLY_SERVED };
@@ -93,6 +112,8 @@ static enum gz_err party_call_open(struct party_call *p, const struct party_site
     p->call = call;
     p->desk = (struct court_desk){s->court, .who = call->who, .now = call->now};
     TRY(db_session_open(s->court->records->pool, &p->desk.db));
+    p->visit = call->reading.data;
+    party_case_move(&p->visit->of, &p->desk);
     TRY(choose_seat(p));
     if (need == EVEN_UNSERVED || p->defendant->is_served) return GZ_OK;
     return refuse(&call->why, GZ_CONFLICT, "起诉状尚未向您送达：请联系法院，或拨打 12368");
@@ -105,11 +126,12 @@ static enum gz_err party_call_open(struct party_call *p, const struct party_site
 
 static struct party_order order_of_call(const struct party_call *p, const json_t *body)
 {
-    return (struct party_order){.suit_id = p->visit.of.suit.id,
+    return (struct party_order){.suit_id = p->visit->of.suit.id,
+                                .read = &p->visit->of,
                                 .place = p->defendant->place,
                                 .body = body,
                                 .agent_id = p->seat->agent == NULL ? 0 : p->seat->agent->id,
-                                .has_used_code = p->visit.has_used_code};
+                                .has_used_code = p->visit->has_used_code};
 }
 
 /* 0: the path has no number. */
@@ -166,7 +188,7 @@ static enum gz_err send_authority(const struct party_call *p, const char *agent_
     if (agent == NULL || !p->defendant->is_served ||
         (p->seat->agent != NULL && p->seat->agent != agent))
         return refuse(&p->call->why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
-    TRY(party_agent_print(&p->visit.of, p->defendant, agent, &p->call->reply->body));
+    TRY(party_agent_print(&p->visit->of, p->defendant, agent, &p->call->reply->body));
     return send_body(p->call, answer);
 }
 
@@ -176,7 +198,7 @@ static enum gz_err get_own_form(void *ctx, struct page_call *call, json_t **answ
     const char *agent_id = http_query(call->request, "agent");
     if (agent_id != NULL && bytes_eq(call->names[0], BYTES_LIT("authority")))
         return send_authority(&p, agent_id, answer);
-    const struct filed_suit suit = party_case_filed(&p.visit.of, p.defendant->place);
+    const struct filed_suit suit = party_case_filed(&p.visit->of, p.defendant->place);
     return send_form(call, p.defendant->is_served ? &suit : NULL, answer);
 }
 
@@ -185,13 +207,13 @@ static enum gz_err get_own_form(void *ctx, struct page_call *call, json_t **answ
 static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(EVEN_UNSERVED);
-    return party_suit_json(&p.visit, p.seat, answer);
+    return party_suit_json(p.visit, p.seat, answer);
 }
 
 static enum gz_err read_questions(const struct party_call *p, struct defence_questions *out)
 {
-    const struct filed_suit suit = party_case_filed(&p->visit.of, p->defendant->place);
-    const bool              is_you = party_seat_is_own(p->seat) && p->visit.seats_n == 1;
+    const struct filed_suit suit = party_case_filed(&p->visit->of, p->defendant->place);
+    const bool              is_you = party_seat_is_own(p->seat) && p->visit->seats_n == 1;
     return defence_questions_read(&suit, is_you ? "您" : p->defendant->name, out);
 }
 
@@ -207,11 +229,11 @@ static enum gz_err get_questions(void *ctx, struct page_call *call, json_t **ans
 static enum gz_err get_document(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    DEFER(json_unref) json_t *documents = served_documents(&p.visit.of, p.defendant);
+    DEFER(json_unref) json_t *documents = served_documents(&p.visit->of, p.defendant);
     for (size_t i = 0; i < json_array_size(documents); i++) {
         if (!bytes_eq(json_member_bytes(json_array_get(documents, i), "sm3"), call->names[0]))
             continue;
-        TRY(served_file_read(&p.visit.of, call->names[0], &call->reply->body));
+        TRY(served_file_read(&p.visit->of, call->names[0], &call->reply->body));
         return send_body(call, answer);
     }
     return refuse(&call->why, GZ_MISSING, "向您送达的材料中没有该文件");
@@ -221,12 +243,12 @@ static enum gz_err send_evidence(void *ctx, struct page_call *call, const char *
                                  json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    const json_t      *item = party_case_evidence(&p.visit.of, number_in_path(call));
+    const json_t      *item = party_case_evidence(&p.visit->of, number_in_path(call));
     const struct bytes sm3 = json_member_bytes(item, member);
     if (sm3.n == 0) return refuse(&call->why, GZ_MISSING, "原告未提交该文件");
-    if (served_evidence_is_private(&p.visit.of, p.defendant, item))
+    if (served_evidence_is_private(&p.visit->of, p.defendant, item))
         return refuse(&call->why, GZ_DENIED, "该证据含有他人的身份信息：请到法院查阅");
-    TRY(served_file_read(&p.visit.of, sm3, &call->reply->body));
+    TRY(served_file_read(&p.visit->of, sm3, &call->reply->body));
     return send_body(call, answer);
 }
 
@@ -244,8 +266,8 @@ static enum gz_err get_report(void *ctx, struct page_call *call, json_t **answer
 {
     PARTY_CALL(ONLY_SERVED);
     const enum gz_err e =
-        report_pdf(&p.desk, &p.visit.of.suit,
-                   (struct paper_reader){READER_DEFENDANT, p.defendant->place}, &call->reply->body);
+        report_pdf(&p.visit->of, (struct paper_reader){READER_DEFENDANT, p.defendant->place},
+                   &call->reply->body);
     TRY(e == GZ_MISSING ? refuse(&call->why, e, REPORT_PDF_MISSING) : e);
     return send_body(call, answer);
 }
@@ -254,7 +276,7 @@ static enum gz_err get_case_file(void *ctx, struct page_call *call, json_t **ans
 {
     PARTY_CALL(ONLY_SERVED);
     (void)answer;
-    return case_file_reply(&p.visit.of, p.defendant, call);
+    return case_file_reply(&p.visit->of, p.defendant, call);
 }
 
 static bool chooses_way(const json_t *body)
@@ -268,8 +290,8 @@ static enum gz_err post_way(void *ctx, struct page_call *call, json_t **answer)
     const struct party_order order = order_of_call(&p, call->body);
     if (!chooses_way(call->body)) return refuse(&call->why, GZ_MALFORMED, "不支持该操作");
     TRY(party_act(&p.desk, &order, NULL, &call->why));
-    TRY(choose_seat(&p));
-    return party_suit_json(&p.visit, p.seat, answer);
+    TRY(read_changed_case(&p));
+    return party_suit_json(p.visit, p.seat, answer);
 }
 
 static enum gz_err post_agent(void *ctx, struct page_call *call, json_t **answer)
@@ -277,8 +299,8 @@ static enum gz_err post_agent(void *ctx, struct page_call *call, json_t **answer
     PARTY_CALL(ONLY_SERVED);
     const struct party_order order = order_of_call(&p, call->body);
     TRY(party_agent_act(&p.desk, &order, &call->why));
-    TRY(choose_seat(&p));
-    return party_suit_json(&p.visit, p.seat, answer);
+    TRY(read_changed_case(&p));
+    return party_suit_json(p.visit, p.seat, answer);
 }
 
 /* --- his draft -------------------------------------------------------------------------------- */
@@ -287,7 +309,7 @@ static enum gz_err get_draft(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
     DEFER(json_unref) json_t *draft = NULL, *unprintable = NULL;
-    TRY(party_draft_read(&p.visit.of, p.defendant->place, &draft));
+    TRY(party_draft_read(&p.visit->of, p.defendant->place, &draft));
     TRY(party_draft_unprintable(draft, &unprintable));
     *answer = json_pack("{s:O, s:O*}", "draft", draft, "unprintable", unprintable);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -298,7 +320,7 @@ static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer
     PARTY_CALL(ONLY_SERVED);
     const json_t *draft = json_object_get(call->body, "draft");
     json_t       *unprintable = NULL;
-    TRY(party_draft_save(&p.visit.of, p.defendant->place, draft, &call->why));
+    TRY(party_draft_save(&p.visit->of, p.defendant->place, draft, &call->why));
     TRY(party_draft_unprintable(draft, &unprintable));
     *answer = json_pack("{s:o*}", "unprintable", unprintable);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -309,7 +331,7 @@ static enum gz_err read_drafted_answer(const struct party_call *p, struct defenc
                                        json_t **out)
 {
     DEFER(json_unref) json_t *draft = NULL;
-    TRY(party_draft_read(&p->visit.of, p->defendant->place, &draft));
+    TRY(party_draft_read(&p->visit->of, p->defendant->place, &draft));
     TRY(read_questions(p, asked));
     return defence_replies_apply(asked, json_object_get(draft, "answer"), out, &p->call->why);
 }
@@ -329,7 +351,7 @@ static enum gz_err get_preview(void *ctx, struct page_call *call, json_t **answe
     PARTY_CALL(ONLY_SERVED);
     DEFER(defence_questions_fini) struct defence_questions asked = {0};
     DEFER(json_unref) json_t                              *drafted = NULL, *typed = NULL;
-    const struct party_case                               *c = &p.visit.of;
+    const struct party_case                               *c = &p.visit->of;
     TRY(read_drafted_answer(&p, &asked, &drafted));
     TRY(party_answer_read(drafted, c->open.today, FORM_BY_PARTY, &typed, &call->why));
     const struct submitted_paper paper = {.step.kind = PARTY_PAPER_ANSWER, .content.answer = typed};
@@ -343,14 +365,14 @@ static enum gz_err get_kept(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
     DEFER(json_unref) json_t *list = json_array();
-    TRY(party_kept_list(&p.visit.of, p.defendant, list));
+    TRY(party_kept_list(&p.visit->of, p.defendant, list));
     *answer = json_pack("{s:O}", "kept", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 static enum gz_err find_own_kept(const struct party_call *p, int64_t id, struct kept_exhibit *out)
 {
-    const enum gz_err e = kept_exhibit_find(&p->visit.of, p->defendant, id, out);
+    const enum gz_err e = kept_exhibit_find(&p->visit->of, p->defendant, id, out);
     return e != GZ_MISSING ? e : refuse(&p->call->why, e, "没有这份留存的证据：请刷新页面");
 }
 
@@ -398,7 +420,7 @@ static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer
         json_t                       *paper = NULL;
         TRY(party_checked_paper_json(&p.desk, own, &paper));
         if (json_array_append_new(list, paper) != 0) return GZ_MEMORY;
-        TRY(served_response_set(&p.visit.of, p.defendant, own->step.number, paper));
+        TRY(served_response_set(&p.visit->of, p.defendant, own->step.number, paper));
     }
     *answer = json_pack("{s:O}", "papers", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -432,7 +454,7 @@ static enum gz_err post_paper(void *ctx, struct page_call *call, json_t **answer
     DEFER(wiped_buf_fini) struct buf opened = {0};
     TRY(attach_kept(&p, &order, &opened));
     TRY(party_act(&p.desk, &order, &number, &call->why));
-    TRY(choose_seat(&p));
+    TRY(read_changed_case(&p));
     TRY(find_own_paper(&p, number, &paper));
     return party_checked_paper_json(&p.desk, paper, answer);
 }
@@ -467,7 +489,7 @@ static enum gz_err send_paper_part(void *ctx, struct page_call *call, enum paper
     if (part == PART_FILE) TRY(party_file_read(&p.desk, paper, body));
     else if (part == PART_RECEIPT) TRY(buf_add_str(body, paper->receipt));
     else if (part == PART_RECEIPT_PDF)
-        TRY(party_receipt_pdf(&p.visit.of, p.defendant, paper, body));
+        TRY(party_receipt_pdf(&p.visit->of, p.defendant, paper, body));
     else TRY(party_certificate_read(&p.desk, record, body, &call->why));
     TRY(send_body(call, answer));
     if (part == PART_RECEIPT) call->reply->content_type = "text/plain; charset=utf-8";
@@ -504,7 +526,7 @@ static enum gz_err get_paper_certificate(void *ctx, struct page_call *call, json
 static enum gz_err get_others(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    return party_others_json(&p.visit.of, p.defendant, answer);
+    return party_others_json(&p.visit->of, p.defendant, answer);
 }
 
 static enum gz_err send_shared_part(void *ctx, struct page_call *call, enum paper_part part,
@@ -514,10 +536,10 @@ static enum gz_err send_shared_part(void *ctx, struct page_call *call, enum pape
     const struct paper_reader reader = {READER_DEFENDANT, p.defendant->place};
     uint64_t                  number = 0;
     (void)!text_to_u64(call->names[1], INT32_MAX, &number);
-    const struct case_defendant  *author = party_case_defendant(&p.visit.of, number_in_path(call));
+    const struct case_defendant  *author = party_case_defendant(&p.visit->of, number_in_path(call));
     const struct submitted_paper *paper =
         author == NULL ? NULL : case_defendant_paper(author, (int64_t)number);
-    if (paper == NULL || !shared_paper_reaches(&p.visit.of, author, paper, reader))
+    if (paper == NULL || !shared_paper_reaches(&p.visit->of, author, paper, reader))
         return refuse(&call->why, GZ_MISSING, "法院转给您的材料中没有该文件");
     if (part == PART_FILE) TRY(party_file_read(&p.desk, paper, &call->reply->body));
     else TRY(party_certificate_read(&p.desk, paper->exhibit_id, &call->reply->body, &call->why));

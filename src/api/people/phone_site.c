@@ -66,9 +66,10 @@ static enum gz_err sign_in_person(void *ctx, const json_t *request, struct time 
     return sign_in(s, request, now, who, why);
 }
 
-static enum gz_err get_person(void *ctx, int64_t id, struct account *who)
+static enum gz_err get_person(void *ctx, int64_t id, struct page_call *call)
 {
     struct phone_site *s = ctx;
+    struct account    *who = &call->who;
     DB_SESSION(db, s->bank->pool);
     const enum gz_err e = account_get_id(db, id, who);
     return e == GZ_OK && (who->is_disabled || !account_may(who, ACT_PHONE_READ)) ? GZ_MISSING : e;

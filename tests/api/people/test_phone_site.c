@@ -66,7 +66,11 @@ static enum gz_err sign_in(struct world *w, const char *number, const char *pass
     const enum gz_err e =
         w->people.sign_in(w->people.ctx, request, (struct time){.s = at_s}, &who, &why);
     assert_true((e == GZ_OK) == (why.n == 0)); /* a refusal says why */
-    if (e == GZ_OK) assert_ok(w->people.get(w->people.ctx, who.id, &who));
+    struct page_call call = {0};
+    if (e == GZ_OK) {
+        assert_ok(w->people.get(w->people.ctx, who.id, &call));
+        who = call.who;
+    }
     return e;
 }
 
@@ -103,7 +107,7 @@ static void staff_and_borrowers_are_apart(void **state)
     add_account(w, name, ROLE_OFFICER);
     assert_err(sign_in(w, "379999199005062723", PASSWORD, 100), GZ_DENIED);
     assert_ok(account_get(w->f.db, bytes_str(name), &who));
-    assert_err(w->people.get(w->people.ctx, who.id, &who), GZ_MISSING);
+    assert_err(w->people.get(w->people.ctx, who.id, &(struct page_call){0}), GZ_MISSING);
 }
 
 static void an_unnamed_identity_check_opens_only_for_a_sole_defendant(void **state)

@@ -1,21 +1,8 @@
 #include "app/court/desk/domicile_question.h"
 
-#include "app/court/party/party_case.h"
 #include "base/identity_document.h"
 #include "host/json_member.h"
 #include "litigation/case/domicile.h"
-#include "store/court/party_rows.h"
-
-enum gz_err domicile_read_addresses(struct open_case *c)
-{
-    DEFER(party_case_fini) struct party_case whole = {0};
-    int64_t                                  changes = 0;
-    TRY(party_state_changes(c->desk->db, c->suit->id, &changes));
-    if (changes == 0) return GZ_OK;
-    TRY(party_case_open(&whole, c->desk, c->suit->id));
-    memcpy(c->outside_address_ms, whole.open.outside_address_ms, sizeof c->outside_address_ms);
-    return GZ_OK;
-}
 
 /* Staff who entered a domicile in the mainland did not know of an address that came later. */
 static bool has_new_outside_address(const struct open_case *c, int place,

@@ -3,11 +3,9 @@
 #pragma once
 #include "app/court/filing/open_case.h"
 
-/* Lets the addresses that the defendants have confirmed prompt the question. Call it first, unless
- * c belongs to a party_case. */
-enum gz_err domicile_read_addresses(struct open_case *c);
 /* Why staff should answer it for the party in this place, as a static sentence. NULL: nothing
- * prompts it, it is answered, or no period depends on it any more. */
+ * prompts it, it is answered, or no period depends on it any more. The addresses that defendants
+ * have confirmed count only if c belongs to a party_case. */
 const char *domicile_question(const struct open_case *c, int place);
 /* The first place with such a question; 0: there is none. */
 int         domicile_question_first(const struct open_case *c);

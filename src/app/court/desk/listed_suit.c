@@ -5,7 +5,6 @@
 #include "app/court/comparison/suit_comparison.h"
 #include "app/court/desk/case_next.h"
 #include "app/court/desk/desk_watch.h"
-#include "app/court/desk/domicile_question.h"
 #include "app/court/desk/listed_work.h"
 #include "app/court/desk/suit_terms.h"
 #include "app/court/filed_value.h"
@@ -24,6 +23,8 @@
 #include "host/json_text.h"
 #include "litigation/court_correction.h"
 #include "store/court/compared_suit.h"
+#include "app/court/party/party_case.h"
+#include "store/court/party_rows.h"
 
 enum { PREPARED_AT_ONCE = 64 };
 
@@ -59,15 +60,22 @@ static void unsealed_suit_fini(struct unsealed_suit *s)
 }
 
 /* It may be newer than the desk's row, never older: what is kept under that is then made again. */
-static enum gz_err unseal_suit(struct suit_lister *l, int64_t id, struct unsealed_suit *s)
+static enum gz_err read_suit_row(struct suit_lister *l, int64_t id, struct unsealed_suit *s)
 {
-    if (s->line != NULL) return GZ_OK;
+    if (s->row.id == id) return GZ_OK;
     TRY(filing_row_get_id(l->desk.db, id, &s->row));
     if (l->filer.id != s->row.filer_id) {
         court_filer_fini(&l->filer);
         TRY(court_filer_of(l->desk.court, l->desk.db, s->row.filer_id, &l->filer));
     }
     l->desk.filer = &l->filer;
+    return GZ_OK;
+}
+
+static enum gz_err unseal_suit(struct suit_lister *l, int64_t id, struct unsealed_suit *s)
+{
+    if (s->line != NULL) return GZ_OK;
+    TRY(read_suit_row(l, id, s));
     s->status = filing_status_load(&s->row);
     return s->status == NULL ? GZ_CORRUPT : supplemented_line(&l->desk, &s->row, &s->line);
 }
@@ -303,17 +311,25 @@ bool listed_step_next(struct bytes *steps, struct listed_step *out)
     return true;
 }
 
-static enum gz_err make_case(struct suit_lister *l, const struct unsealed_suit *s, struct buf *out)
+static enum gz_err write_case_steps(const struct open_case *c, struct buf *out)
 {
-    DEFER(open_case_fini) struct open_case c = {0};
-    DEFER(json_unref) json_t              *head = NULL, *rows = NULL;
-    TRY(open_case_init(&c, &l->desk, &s->row));
-    TRY(domicile_read_addresses(&c));
-    TRY(open_case_head(&c, &head));
-    TRY(case_next_rows(&c, &rows));
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        TRY(listed_step_write(head, json_array_get(rows, i), out));
+    DEFER(json_unref) json_t *head = NULL, *rows = NULL;
+    TRY(open_case_head(c, &head));
+    TRY(case_next_rows(c, &rows));
+    JSON_EACH(row, rows) TRY(listed_step_write(head, row, out));
     return GZ_OK;
+}
+
+/* The defendants are read only if one has acted, because he may have confirmed an address. */
+static enum gz_err make_case(struct suit_lister *l, const struct filing_row *suit, struct buf *out)
+{
+    DEFER(open_case_fini) struct open_case   plain = {0};
+    DEFER(party_case_fini) struct party_case whole = {0};
+    int64_t                                  changes = 0;
+    TRY(party_state_changes(l->desk.db, suit->id, &changes));
+    TRY(changes == 0 ? open_case_init(&plain, &l->desk, suit)
+                     : party_case_open(&whole, &l->desk, suit->id));
+    return write_case_steps(changes == 0 ? &plain : &whole.open, out);
 }
 
 /* Into l->text. A request may be answered by a step that its suit's docket has already, which
@@ -328,8 +344,8 @@ static enum gz_err read_case(struct suit_lister *l, const struct desk_row *r,
     l->text.n = 0;
     const enum gz_err e = kept_texts_get(l->desk.court->kept, &key, &l->text);
     if (e != GZ_MISSING) return e;
-    TRY(unseal_suit(l, r->id, s));
-    TRY(make_case(l, s, &l->text));
+    TRY(read_suit_row(l, r->id, s));
+    TRY(make_case(l, &s->row, &l->text));
     return kept_texts_put(l->desk.court->kept, &key, buf_bytes(&l->text));
 }
 

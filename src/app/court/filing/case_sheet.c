@@ -1,7 +1,5 @@
 #include "app/court/filing/case_sheet.h"
 
-#include "app/court/filing/supplemented.h"
-#include "app/court/filing_status.h"
 #include "base/beijing.h"
 #include "host/json_value.h"
 #include "litigation/fixing.h"
@@ -10,21 +8,22 @@ void case_sheet_fini(struct case_sheet *s)
 {
     sheet_free(&s->w.sheet);
     fonts_close(&s->w.fonts);
-    json_decref(s->line);
-    json_decref(s->status);
+    open_case_fini(&s->own);
+    filing_row_fini(&s->own_row);
 }
 
-enum gz_err case_sheet_open(struct case_sheet *s, const struct court_desk *d,
-                            const struct filing_row *f, const char *title)
+enum gz_err case_sheet_open(struct case_sheet *s, const struct open_case *of, const char *title)
 {
-    DEFER(filing_row_fini) struct filing_row suit = {0};
-    DEFER(buf_fini) struct buf               foot = {0};
-    TRY(filing_row_get_id(d->db, f->about_id != 0 ? f->about_id : f->id, &suit));
-    *s = (struct case_sheet){.desk = d, .title = title, .status = filing_status_load(&suit)};
-    TRY(supplemented_line(d, &suit, &s->line));
+    DEFER(buf_fini) struct buf foot = {0};
+    *s = (struct case_sheet){.desk = of->desk, .title = title, .suit = of};
+    if (of->suit->about_id != 0) {
+        TRY(filing_row_get_id(s->desk->db, of->suit->about_id, &s->own_row));
+        TRY(open_case_init(&s->own, s->desk, &s->own_row));
+        s->suit = &s->own;
+    }
     TRY(fonts_open(NULL, &s->w.fonts, NULL));
     TRY(buf_add_all(&foot, title, " "));
-    TRY(fonts_add_text(s->w.fonts, json_member_bytes(s->status, "case_number"), &foot));
+    TRY(fonts_add_text(s->w.fonts, json_member_bytes(s->suit->status, "case_number"), &foot));
     return sheet_new(s->w.fonts, buf_bytes(&foot), &s->w.sheet);
 }
 
@@ -32,7 +31,7 @@ enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
                                   const struct hash *fingerprint)
 {
     const struct court *c = s->desk->court;
-    const struct bytes  number = json_member_bytes(s->status, "case_number");
+    const struct bytes  number = json_member_bytes(s->suit->status, "case_number");
     struct court_row    court;
     const bool          is_named = court_policy_court(
                  court_rules_on(c->rules, date_in_beijing(s->desk->now)), court_code, &court);
@@ -48,7 +47,7 @@ enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
 static enum gz_err write_side(struct case_sheet *s, const char *label, const char *role)
 {
     DEFER(buf_fini) struct buf names = {0};
-    JSON_EACH(one, json_object_get(s->line, "participants"))
+    JSON_EACH(one, json_object_get(s->suit->line, "participants"))
         if (json_member_is(one, "role", role) && json_object_get(one, "is_dropped") == NULL)
             TRY(buf_add_all(&names, names.n > 0 ? "、" : "", json_member_str(one, "name")));
     return write_text_value(&s->w, label, buf_bytes(&names));

@@ -2,20 +2,22 @@
  * It is made on request, because the case number comes after the receipt and the report. Its head
  * depends neither on the reader nor on the time. */
 #pragma once
-#include "app/court/court_desk.h"
 #include "document/paper_head.h"
 #include "document/pdf_archive.h"
+#include "app/court/filing/open_case.h"
 
 struct case_sheet {
     struct writing           w;
     const struct court_desk *desk;
     const char              *title;
-    json_t                  *line, *status; /* of the suit */
+    const struct open_case  *suit;
+    /* For a later filing, the sheet opens the suit itself. */
+    struct filing_row        own_row;
+    struct open_case         own;
 };
 void        case_sheet_fini(struct case_sheet *s); /* for DEFER */
-/* f is a suit, or a later filing about one. */
-enum gz_err case_sheet_open(struct case_sheet *s, const struct court_desk *d,
-                            const struct filing_row *f, const char *title);
+/* `of` is a suit, or a later filing about one. It is borrowed. */
+enum gz_err case_sheet_open(struct case_sheet *s, const struct open_case *of, const char *title);
 /* Without a fingerprint, the head has no QR code. */
 enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
                                   const struct hash *fingerprint);

@@ -13,7 +13,7 @@ struct open_case {
     struct case_standing     standing;
     struct date              today;
     /* By place: when he last gave the court an address outside the mainland, or 0. Only
-     * party_case_open and domicile_read_addresses set it. */
+     * party_case_open sets it. */
     int64_t                  outside_address_ms[PARTY_PLACE_MAX + 1];
 };
 /* desk and suit are borrowed. For open_case_head the desk has the key of the suit's filer open. */

@@ -2,7 +2,6 @@
 
 #include "app/court/filed_value.h"
 #include "app/court/filing/case_sheet.h"
-#include "app/court/filing_status.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -55,8 +54,8 @@ static enum gz_err write_receipt_annex(struct writing *w, struct bytes note)
     return GZ_OK;
 }
 
-enum gz_err receipt_pdf(const struct court_desk *d, const struct filing_row *f,
-                        const struct printed_receipt *p, struct buf *out)
+enum gz_err receipt_pdf(const struct open_case *of, const struct printed_receipt *p,
+                        struct buf *out)
 {
     DEFER(case_sheet_fini) struct case_sheet s = {0};
     DEFER(record_fini) struct record         record = {0};
@@ -65,9 +64,9 @@ enum gz_err receipt_pdf(const struct court_desk *d, const struct filing_row *f,
     const char                              *why;
     TRY(filing_receipt_decode(p->note, &note, &says, &why));
     /* A restore from an older backup can lose the record of a receipt that is still valid. */
-    const enum gz_err found = record_get(d->db, says.evidence_number, &record);
+    const enum gz_err found = record_get(of->desk->db, says.evidence_number, &record);
     if (found != GZ_MISSING) TRY(found);
-    TRY(case_sheet_open(&s, d, f, "收件回执"));
+    TRY(case_sheet_open(&s, of, "收件回执"));
     TRY(case_sheet_write_head(&s, says.court_code, found == GZ_OK ? &record.fingerprint : NULL));
     TRY(write_receipt_facts(&s, p, says.received_at));
     TRY(write_receipt_annex(&s.w, p->note));
@@ -98,16 +97,18 @@ enum gz_err filing_receipt_pdf(const struct court_desk *d, const struct filing_r
 {
     const struct bytes        text = court_rules_on(d->court->rules, date_in_beijing(d->now))->text;
     DEFER(json_unref) json_t *rules = json_loadb((const char *)text.p, text.n, 0, NULL);
-    DEFER(json_unref) json_t *status = filing_status_load(f), *line = NULL;
-    DEFER(buf_fini) struct buf what = {0};
-    const json_t              *labels = json_object_get(rules, "labels");
+    DEFER(json_unref) json_t *line = NULL;
+    DEFER(open_case_fini) struct open_case c = {0};
+    DEFER(buf_fini) struct buf             what = {0};
+    const json_t                          *labels = json_object_get(rules, "labels");
+    TRY(open_case_init(&c, d, f));
     TRY(desk_read_line(d, f, &line));
     TRY(buf_add_str(&what, filed_text(labels, f->kind)));
     TRY(add_document_labels(json_object_get(line, "documents"), labels, &what));
     const size_t items = json_array_size(json_object_get(line, "evidence"));
     if (items > 0) TRY(buf_addf(&what, "；证据 %zu 份", items));
-    const struct printed_receipt p = {.note = json_member_bytes(status, "receipt"),
+    const struct printed_receipt p = {.note = json_member_bytes(c.status, "receipt"),
                                       .what = buf_bytes(&what),
                                       .from = BYTES_LIT("原告")};
-    return receipt_pdf(d, f, &p, out);
+    return receipt_pdf(&c, &p, out);
 }

@@ -1,15 +1,15 @@
 /* The receipt for people (收件回执): a PDF/A with the court's signed note attached. */
 #pragma once
-#include "app/court/court_desk.h"
+#include "app/court/filing/open_case.h"
 
 struct printed_receipt {
     struct bytes note; /* litigation/filing_receipt.h */
     struct bytes what, from;
     struct date  on_paper; /* the day on which it came, if a clerk entered it; else of the year 0 */
 };
-/* Appends the receipt for something that was submitted in the case of f. */
-enum gz_err receipt_pdf(const struct court_desk *d, const struct filing_row *f,
-                        const struct printed_receipt *p, struct buf *out);
+/* Appends the receipt for something that was submitted in this case. */
+enum gz_err receipt_pdf(const struct open_case *of, const struct printed_receipt *p,
+                        struct buf *out);
 /* Appends the receipt for the filing itself. */
 enum gz_err filing_receipt_pdf(const struct court_desk *d, const struct filing_row *f,
                                struct buf *out);

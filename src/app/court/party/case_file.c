@@ -160,7 +160,7 @@ static enum gz_err add_case_report(struct case_file *f)
     DEFER(buf_fini) struct buf pdf = {0}, text = {0};
     const json_t              *results = json_object_get(f->of->open.status, "evidence");
     if (json_array_size(results) == 0) return GZ_OK;
-    TRY(report_pdf(&f->of->desk, &f->of->suit, case_file_reader(f), &pdf));
+    TRY(report_pdf(f->of, case_file_reader(f), &pdf));
     TRY(self_checking_add_paper(&f->page, "证据核验报告.pdf", buf_bytes(&pdf)));
     TRY(buf_add_str(&text, "原告提交 "));
     TRY(gate_report_add_verdict(results, "", &text));

@@ -33,8 +33,10 @@ struct party_action {
     const struct party_order *order;
     struct buf               *why;
     struct typed_party_event  typed;
-    struct party_case         of;
+    const struct party_case  *of; /* the order's reading, or `own` */
+    struct party_case         own;
     struct case_defendant    *defendant; /* its `step` has the event; its `papers` do not */
+    struct case_defendant trial; /* before the transaction: the copy on which the event is tried */
     const struct party_agent *agent;
     struct court_filer        parties;
     struct staged_files       staged;
@@ -48,7 +50,7 @@ struct party_action {
 static void party_action_fini(struct party_action *a)
 {
     typed_party_event_fini(&a->typed);
-    party_case_fini(&a->of);
+    party_case_fini(&a->own);
     court_filer_fini(&a->parties);
     staged_files_fini(&a->staged);
     wiped_buf_fini(&a->fresh.printed);
@@ -72,7 +74,7 @@ static bool renews_answer(const struct party_action *a, const struct submitted_p
 {
     return last->step.kind == PARTY_PAPER_ANSWER && !last->is_on_paper &&
            (last->is_by_general_agent != is_by_general_agent(a) ||
-            time_to_ms(last->received_at) < (int64_t)a->of.suit.place);
+            time_to_ms(last->received_at) < (int64_t)a->of->suit.place);
 }
 
 /* A phone that has lost the response sends the same paper again. */
@@ -100,7 +102,7 @@ static enum gz_err check_agent(struct party_action *a)
     const enum party_event_kind kind = a->typed.event.kind;
     a->agent = party_agent_find(a->defendant, a->order->agent_id);
     if (a->order->agent_id == 0) return GZ_OK;
-    if (a->agent == NULL || !party_agent_may_act(a->agent, a->of.open.today))
+    if (a->agent == NULL || !party_agent_may_act(a->agent, a->of->open.today))
         return refuse(a->why, GZ_DENIED, "委托已解除或已到期，不能再代为办理");
     if (a->agent->powers == AGENT_SPECIAL || (kind != PARTY_PROPOSE && kind != PARTY_TAKE_BACK))
         return GZ_OK;
@@ -112,7 +114,7 @@ static enum gz_err check_new_paper(struct party_action *a)
 {
     const struct case_defendant *d = a->defendant;
     struct party_event          *e = &a->typed.event;
-    if (e->item != 0 && party_case_evidence(&a->of, e->item) == NULL)
+    if (e->item != 0 && party_case_evidence(a->of, e->item) == NULL)
         return refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
     e->items = e->item; /* The plaintiff's numbers may have gaps. */
     if (!a->typed.paper.is_on_paper)
@@ -121,7 +123,7 @@ static enum gz_err check_new_paper(struct party_action *a)
                    ? GZ_OK
                    : refuse(a->why, GZ_LIMIT,
                             "网上提交的材料合计不能超过 500 份、200 MB：其余材料请交到法院窗口");
-    const struct date filed_on = date_in_beijing(court_time_of_ms(a->of.suit.received_ms));
+    const struct date filed_on = date_in_beijing(court_time_of_ms(a->of->suit.received_ms));
     const int64_t     day = date_to_days(e->day);
     if (!d->is_served || day >= date_to_days(filed_on) ||
         day >= date_to_days(d->standing.served_on))
@@ -129,11 +131,18 @@ static enum gz_err check_new_paper(struct party_action *a)
     return refuse(a->why, GZ_MALFORMED, "“收到日期”早于起诉日期：请核对");
 }
 
-/* Reads the case afresh and applies the event in memory. */
-static enum gz_err try_event(struct party_action *a)
+static enum gz_err find_order_defendant(const struct party_case *c, const struct party_order *o,
+                                        struct case_defendant **out, struct buf *why)
 {
-    party_case_fini(&a->of);
-    TRY(party_order_open(a->desk, a->order, &a->of, &a->defendant, a->why));
+    *out = party_case_defendant(c, o->place);
+    if (json_object_get(c->open.status, "case_number") == NULL)
+        return refuse(why, GZ_CONFLICT, "尚未立案：取得案号后方可办理");
+    return *out != NULL ? GZ_OK : refuse(why, GZ_MISSING, "本案没有该被告");
+}
+
+/* Applies the event to a->defendant in memory. */
+static enum gz_err apply_event(struct party_action *a)
+{
     TRY(check_agent(a));
     a->is_repeat = a->typed.content != NULL ? repeats_last_paper(a) : repeats_forwarding(a);
     if (!a->is_repeat && a->typed.content != NULL) TRY(check_new_paper(a));
@@ -145,6 +154,19 @@ static enum gz_err try_event(struct party_action *a)
     return GZ_OK;
 }
 
+/* Applies the event to a copy of the defendant, so that one reading serves every trial. */
+static enum gz_err try_event(struct party_action *a)
+{
+    if (a->of == NULL) {
+        TRY(party_case_open(&a->own, a->desk, a->order->suit_id));
+        a->of = &a->own;
+    }
+    TRY(find_order_defendant(a->of, a->order, &a->defendant, a->why));
+    a->trial = *a->defendant;
+    a->defendant = &a->trial;
+    return apply_event(a);
+}
+
 static enum gz_err print_new_paper(struct party_action *a)
 {
     TRY(try_event(a));
@@ -154,7 +176,7 @@ static enum gz_err print_new_paper(struct party_action *a)
                                       .has_used_code = a->order->has_used_code,
                                       .at = a->desk->now};
     const enum gz_err           e =
-        party_paper_print(&a->of, a->defendant, &a->typed.paper, &by, &a->fresh.printed);
+        party_paper_print(a->of, a->defendant, &a->typed.paper, &by, &a->fresh.printed);
     return e != GZ_MISSING
                ? e
                : refuse(a->why, GZ_IO, "法院的系统缺少字体，无法生成文书，材料未提交：请联系法院");
@@ -162,7 +184,7 @@ static enum gz_err print_new_paper(struct party_action *a)
 
 static enum gz_err sign_receipt(struct party_action *a)
 {
-    const struct filing_row *suit = &a->of.suit;
+    const struct filing_row *suit = &a->of->suit;
     struct submitted_paper  *p = &a->fresh.paper;
     char                     reference[FILING_RECEIPT_WORD_MAX];
     uuid_v7(a->desk->now, p->receipt_id);
@@ -187,13 +209,13 @@ static enum gz_err stage_new_paper(struct party_action *a)
     TRY(court_file_stage(d->court, d->db, &a->parties, &a->staged, &n->file));
     TRY(sign_receipt(a));
     n->receipt = court_original_of_receipt(buf_bytes(&n->signed_receipt));
-    TRY(court_original_stage(d->court, d->db, &a->of.suit, &a->staged, &n->receipt));
+    TRY(court_original_stage(d->court, d->db, &a->of->suit, &a->staged, &n->receipt));
     if (a->typed.event.kind != PARTY_HAND_IN) return GZ_OK;
     uuid_v7(d->now, n->paper.exhibit_id);
     (void)snprintf(n->exhibit_name, sizeof n->exhibit_name, "exhibit.%s",
                    party_file_extension(content_type_of(n->file.content)));
     n->exhibit = court_original_of_exhibit(n->exhibit_name, n->file.content);
-    return court_original_stage(d->court, d->db, &a->of.suit, &a->staged, &n->exhibit);
+    return court_original_stage(d->court, d->db, &a->of->suit, &a->staged, &n->exhibit);
 }
 
 static enum gz_err admit_own_file(const struct party_action *a)
@@ -223,7 +245,7 @@ static enum gz_err prepare_forwarding(struct party_action *a)
 {
     TRY(try_event(a));
     if (a->is_repeat) return GZ_OK;
-    return party_forward_stage(&a->of, case_defendant_paper(a->defendant, a->typed.event.paper),
+    return party_forward_stage(a->of, case_defendant_paper(a->defendant, a->typed.event.paper),
                                &a->staged, &a->forwarded);
 }
 
@@ -236,8 +258,8 @@ static enum gz_err add_new_paper(const struct party_action *a)
     p.step = step->papers[step->papers_n - 1];
     p.by = p.is_on_paper ? d->who.person : a->agent != NULL ? a->agent->name : a->defendant->name;
     TRY(court_file_give(d->court, d->db, &a->parties, &a->fresh.file, &p.file));
-    TRY(upload_keep(d->db, p.file.id, a->of.suit.id));
-    TRY(court_receipt_record(d->court, d->db, &a->of.suit, p.receipt_id, a->fresh.receipt));
+    TRY(upload_keep(d->db, p.file.id, a->of->suit.id));
+    TRY(court_receipt_record(d->court, d->db, &a->of->suit, p.receipt_id, a->fresh.receipt));
     DEFER(json_unref)
     json_t *stored = json_pack(
         "{s:O, s:b, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
@@ -246,14 +268,14 @@ static enum gz_err add_new_paper(const struct party_action *a)
     if (json_object_set_new(stored, "kept_id", json_integer(a->order->kept_id)) != 0)
         return GZ_MEMORY;
     p.stored = stored;
-    return party_case_put_paper(&a->of, a->order->place, &p, 0);
+    return party_case_put_paper(a->of, a->order->place, &p, 0);
 }
 
 static enum gz_err record_exhibit(const struct party_action *a)
 {
     const struct new_paper *n = &a->fresh;
     return party_exhibit_record(
-        a->desk->court, a->desk->db, &a->of.suit,
+        a->desk->court, a->desk->db, &a->of->suit,
         &(struct party_exhibit){n->paper.exhibit_id, n->exhibit, n->paper.received_at});
 }
 
@@ -263,7 +285,7 @@ static enum gz_err store_removal(const struct party_action *a, const struct subm
     const struct defendant *step = &a->defendant->step;
     for (size_t i = 0; i < step->papers_n; i++)
         if (step->papers[i].number == p->step.number) return GZ_OK;
-    return party_case_put_paper(&a->of, a->order->place, p, time_to_ms(a->desk->now));
+    return party_case_put_paper(a->of, a->order->place, p, time_to_ms(a->desk->now));
 }
 
 /* Returns the paper that the event has forwarded or decided, with its new marks. Such an event
@@ -281,9 +303,9 @@ static enum gz_err send_to_plaintiff(struct party_action *a)
 {
     struct submitted_paper *p = update_named_paper(a);
     p->sent_at = a->desk->now;
-    TRY(shared_paper_mark(&a->of, p, json_object_get(a->order->body, "is_shared"), a->why));
-    TRY(party_forward(&a->of, a->order->place, p, &a->forwarded));
-    return party_case_put_paper(&a->of, a->order->place, p, 0);
+    TRY(shared_paper_mark(a->of, p, json_object_get(a->order->body, "is_shared"), a->why));
+    TRY(party_forward(&a->own, a->order->place, p, &a->forwarded));
+    return party_case_put_paper(a->of, a->order->place, p, 0);
 }
 
 static enum gz_err store_ruling(struct party_action *a)
@@ -291,15 +313,15 @@ static enum gz_err store_ruling(struct party_action *a)
     struct submitted_paper *p = update_named_paper(a);
     json_t                 *reason = a->typed.reason != NULL ? a->typed.reason : json_null();
     if (json_object_set(p->stored, "reason", reason) != 0) return GZ_MEMORY;
-    return party_case_put_paper(&a->of, a->order->place, p, 0);
+    return party_case_put_paper(a->of, a->order->place, p, 0);
 }
 
 static enum gz_err store_extension(struct party_action *a)
 {
     const struct party_event *e = &a->typed.event;
-    const struct party_key    key = {a->of.suit.id, a->order->place};
+    const struct party_key    key = {a->of->suit.id, a->order->place};
     return e->is_of_proof ? party_state_extend_proof(a->desk->db, key, e->day)
-                          : party_enter_extension(&a->of, key.place, e->day);
+                          : party_enter_extension(&a->own, key.place, e->day);
 }
 
 /* The court tells a defendant through his page (party_suit.c), which shows what is stored here. */
@@ -337,24 +359,28 @@ static enum gz_err commit_event(struct party_action *a)
     struct db                *db = a->desk->db;
     char                      act[FILING_CODE_MAX];
     DB_BEGIN(db);
-    TRY(try_event(a));
+    party_case_fini(&a->own);
+    a->of = &a->own;
+    TRY(party_order_open(a->desk, a->order, &a->own, &a->defendant, a->why));
+    TRY(apply_event(a));
     if (a->is_repeat) return GZ_OK;
     const bool has_step = e->kind >= PARTY_AGREE && e->kind <= PARTY_BEGIN;
     (void)snprintf(act, sizeof act, "%s%s%s", party_rows[e->kind].name, has_step ? " " : "",
                    has_step ? online_step_name(e->step) : "");
-    TRY(party_case_note(&a->of, a->defendant, act));
+    TRY(party_case_note(a->of, a->defendant, act));
     for (size_t i = 0; i < a->defendant->papers_n; i++)
         TRY(store_removal(a, &a->defendant->papers[i]));
     for (size_t i = 0; i < a->effects.n; i++) TRY(carry_out_party_effect(a, a->effects.of[i]));
     /* The suit's new place tells the lists (desk_row.h) to ask about his domicile. */
-    if (submitted_paper_is_from_outside(&a->typed.paper)) TRY(filing_row_set(db, &a->of.suit));
+    if (submitted_paper_is_from_outside(&a->typed.paper)) TRY(filing_row_set(db, &a->own.suit));
     return staged_files_commit(&a->staged, db);
 }
 
 enum gz_err party_act(const struct court_desk *d, const struct party_order *o, int64_t *paper,
                       struct buf *why)
 {
-    DEFER(party_action_fini) struct party_action a = {.desk = d, .order = o, .why = why};
+    DEFER(party_action_fini)
+    struct party_action a = {.desk = d, .order = o, .why = why, .of = o->read};
     TRY(party_event_read(d, o->body, &a.typed, why));
     if (a.typed.content != NULL) TRY(prepare_new_paper(&a));
     if (a.typed.event.kind == PARTY_FORWARD) TRY(prepare_forwarding(&a));
@@ -367,13 +393,14 @@ enum gz_err party_act(const struct court_desk *d, const struct party_order *o, i
 }
 
 /* Appends the reason to refusals if the paper cannot be forwarded. */
-static enum gz_err forward_listed_paper(const struct court_desk *d, int64_t suit_id, json_t *listed,
-                                        json_t *refusals)
+static enum gz_err forward_listed_paper(const struct court_desk *d, const struct party_case *c,
+                                        json_t *listed, json_t *refusals)
 {
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *body = json_copy(listed);
     if (json_object_set_new(body, "act", json_string("forward")) != 0) return GZ_MEMORY;
-    const struct party_order o = {suit_id, (int)json_member_int(body, "place"), .body = body};
+    const struct party_order o = {c->suit.id, (int)json_member_int(body, "place"), .body = body,
+                                  .read = c};
     const enum gz_err        e = party_act(d, &o, NULL, &why);
     if (e != GZ_MISSING && e != GZ_CONFLICT && e != GZ_MALFORMED) return e;
     json_t *refusal =
@@ -392,7 +419,9 @@ enum gz_err party_forward_all(const struct court_desk *d, int64_t suit_id, const
             place > 0 && place <= PARTY_PLACE_MAX && json_is_integer(json_object_get(one, "paper"));
     }
     if (!is_valid) return refuse(why, GZ_MALFORMED, "请选择要转送的材料，一次至多 500 份");
-    JSON_EACH(one, papers) TRY(forward_listed_paper(d, suit_id, one, refusals));
+    DEFER(party_case_fini) struct party_case c = {0};
+    TRY(party_case_open(&c, d, suit_id));
+    JSON_EACH(one, papers) TRY(forward_listed_paper(d, &c, one, refusals));
     return GZ_OK;
 }
 
@@ -401,8 +430,5 @@ enum gz_err party_order_open(const struct court_desk *d, const struct party_orde
                              struct buf *why)
 {
     TRY(party_case_open(c, d, o->suit_id));
-    *defendant = party_case_defendant(c, o->place);
-    if (json_object_get(c->open.status, "case_number") == NULL)
-        return refuse(why, GZ_CONFLICT, "尚未立案：取得案号后方可办理");
-    return *defendant != NULL ? GZ_OK : refuse(why, GZ_MISSING, "本案没有该被告");
+    return find_order_defendant(c, o, defendant, why);
 }

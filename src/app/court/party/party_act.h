@@ -23,13 +23,15 @@
 #include "app/court/party/party_case.h"
 
 struct party_order {
-    int64_t       suit_id; /* which the caller may reach */
-    int           place;
-    const json_t *body; /* `act` and its members */
-    struct bytes  file;
-    int64_t       kept_id;       /* of the kept file from which `file` was opened, or 0 */
-    int64_t       agent_id;      /* of the agent who acts for the defendant, or 0 */
-    bool          has_used_code; /* the party has entered with the clerk's code */
+    int64_t                  suit_id; /* which the caller may reach */
+    int                      place;
+    const json_t            *body; /* `act` and its members */
+    struct bytes             file;
+    int64_t                  kept_id;  /* of the kept file from which `file` was opened, or 0 */
+    int64_t                  agent_id; /* of the agent who acts for the defendant, or 0 */
+    bool                     has_used_code; /* the party has entered with the clerk's code */
+    /* The case as the caller has read it, for the checks before the transaction; may be NULL. */
+    const struct party_case *read;
 };
 /* d->who acts. *paper, if not NULL, gets the number of a new paper, or 0. Every refusal has a
  * Chinese sentence in *why. The caller needs no lock and wakes no job. */

@@ -175,13 +175,19 @@ static enum gz_err load_defendant(struct party_case *c, struct case_defendant *d
     return GZ_OK;
 }
 
+void party_case_move(struct party_case *c, const struct court_desk *d)
+{
+    c->desk = *d;
+    c->desk.filer = &c->filer;
+}
+
 enum gz_err party_case_open(struct party_case *c, const struct court_desk *d, int64_t suit_id)
 {
     const struct case_course *course = &c->open.course;
-    *c = (struct party_case){.desk = *d};
+    *c = (struct party_case){0};
     TRY(filing_row_get_id(d->db, suit_id, &c->suit));
     TRY(court_filer_of(d->court, d->db, c->suit.filer_id, &c->filer));
-    c->desk.filer = &c->filer;
+    party_case_move(c, d);
     TRY(open_case_init(&c->open, &c->desk, &c->suit));
     struct court_row court = {.name = bytes_str(c->suit.court)};
     (void)court_policy_court(court_rules_on(d->court->rules, c->open.today), court.name, &court);

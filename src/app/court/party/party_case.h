@@ -50,6 +50,8 @@ struct party_case {
 /* The caller has checked that d may reach this suit, for example with desk_find. */
 enum gz_err party_case_open(struct party_case *c, const struct court_desk *d, int64_t suit_id);
 void        party_case_fini(struct party_case *c); /* for DEFER */
+/* Hands an open case to another desk, for example one with another database session. */
+void        party_case_move(struct party_case *c, const struct court_desk *d);
 
 /* Each returns NULL if there is none. */
 struct case_defendant        *party_case_defendant(const struct party_case *c, int64_t place);

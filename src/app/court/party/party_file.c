@@ -80,7 +80,7 @@ enum gz_err party_receipt_pdf(const struct party_case *c, const struct case_defe
     const struct printed_receipt printed = {bytes_str(p->receipt),
                                             bytes_str(json_string_value(title)), buf_bytes(&from),
                                             p->is_on_paper ? p->step.came_on : (struct date){0}};
-    return receipt_pdf(&c->desk, &c->suit, &printed, out);
+    return receipt_pdf(&c->open, &printed, out);
 }
 
 /* The court has opened the file itself, so the sealed file's record proves the earlier day. */

@@ -4,8 +4,6 @@
 #include "app/court/filed_value.h"
 #include "app/court/filing/case_sheet.h"
 #include "app/court/filing/stored_reports.h"
-#include "app/court/filing/supplemented.h"
-#include "app/court/filing_status.h"
 #include "app/court/make_receipt.h"
 #include "app/court/party/party_file.h"
 #include "app/verify/report_fixing.h"
@@ -13,7 +11,6 @@
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
-#include "store/court/party_rows.h"
 
 enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5, EXHIBIT_COLUMNS = 5 };
 
@@ -167,17 +164,13 @@ static enum gz_err write_exhibit_row(struct case_sheet *s, const struct case_def
     return sheet_add(s->w.sheet, &row);
 }
 
-static enum gz_err write_exhibit_table(struct case_sheet *s, const struct filing_row *f,
+static enum gz_err write_exhibit_table(struct case_sheet *s, const struct party_case *c,
                                        struct paper_reader reader)
 {
-    DEFER(party_case_fini) struct party_case c = {0};
-    int64_t                                  changes = 0, rows = 0;
-    TRY(party_state_changes(s->desk->db, f->id, &changes));
-    if (changes == 0) return GZ_OK;
-    TRY(party_case_open(&c, s->desk, f->id));
-    for (const struct case_defendant *d = c.defendants; d < c.defendants + c.defendants_n; d++)
+    int64_t rows = 0;
+    for (const struct case_defendant *d = c->defendants; d < c->defendants + c->defendants_n; d++)
         for (const struct submitted_paper *p = d->papers; p < d->papers + d->papers_n; p++) {
-            if (p->step.kind != PARTY_PAPER_EVIDENCE || !shared_paper_reaches(&c, d, p, reader))
+            if (p->step.kind != PARTY_PAPER_EVIDENCE || !shared_paper_reaches(c, d, p, reader))
                 continue;
             if (rows++ == 0) TRY(write_exhibit_head(&s->w));
             TRY(write_exhibit_row(s, d, p));
@@ -240,31 +233,32 @@ static enum gz_err write_report_annex(struct writing *w, const struct filing_row
     return GZ_OK;
 }
 
-enum gz_err report_pdf(const struct court_desk *d, const struct filing_row *f,
-                       struct paper_reader reader, struct buf *out)
+enum gz_err report_pdf(const struct party_case *c, struct paper_reader reader, struct buf *out)
 {
     DEFER(stored_reports_fini) struct stored_reports reports = {0};
     DEFER(case_sheet_fini) struct case_sheet         s = {0};
-    DEFER(json_unref) json_t                        *status = filing_status_load(f), *line = NULL;
+    const struct court_desk                         *d = &c->desk;
+    const struct filing_row                         *f = &c->suit;
     DEFER(buf_fini) struct buf                       verdict = {0};
-    const json_t                                    *results = json_object_get(status, "evidence");
-    struct hash                                      fingerprint;
+    const json_t *results = json_object_get(c->open.status, "evidence");
+    struct hash   fingerprint;
     TRY(stored_reports_read(d, f, &reports));
     if (reports.newest.n == 0) return GZ_MISSING;
     const enum gz_err found =
         gate_report_fingerprint(d->db, reports.newest_filing_id, reports.newest_at, &fingerprint);
     if (found != GZ_MISSING) TRY(found);
-    TRY(supplemented_line(d, f, &line));
+
     TRY(buf_add_str(&verdict, "原告提交 "));
     TRY(gate_report_add_verdict(results, "\n", &verdict));
-    TRY(case_sheet_open(&s, d, f, "证据核验报告"));
+    TRY(case_sheet_open(&s, &c->open, "证据核验报告"));
     TRY(case_sheet_write_head(&s, bytes_str(f->court), found == GZ_OK ? &fingerprint : NULL));
     TRY(write_banner(&s.w, buf_bytes(&verdict)));
     TRY(case_sheet_write_parties(&s));
     TRY(write_report_method(&s, reports.newest_at));
-    TRY(write_item_table(&s.w, json_object_get(line, "evidence"), results, reports.newest_at));
-    TRY(write_exhibit_table(&s, f, reader));
-    TRY(write_report_annex(&s.w, f, json_object_get(line, "evidence"), reports.sections));
+    TRY(write_item_table(&s.w, json_object_get(c->open.line, "evidence"), results,
+                         reports.newest_at));
+    TRY(write_exhibit_table(&s, c, reader));
+    TRY(write_report_annex(&s.w, f, json_object_get(c->open.line, "evidence"), reports.sections));
     const struct pdf_attachment attached = {"verification-report.txt", "text/plain",
                                             "最近一次核验的报告原文", buf_bytes(&reports.newest),
                                             reports.newest_at.s};

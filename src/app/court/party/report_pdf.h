@@ -7,5 +7,4 @@
 #define REPORT_PDF_MISSING "该申请未附证据，没有核验报告"
 
 /* Appends the PDF/A. GZ_MISSING: the filing has no evidence. */
-enum gz_err report_pdf(const struct court_desk *d, const struct filing_row *f,
-                       struct paper_reader reader, struct buf *out);
+enum gz_err report_pdf(const struct party_case *c, struct paper_reader reader, struct buf *out);
