@@ -120,7 +120,7 @@ json_t *docket_stored(const json_t *status, const struct docket_entry *e)
 
 /* --- a whole case ----------------------------------------------------------------------------- */
 
-static enum case_role decode_role(const json_t *participant)
+enum case_role case_role_decode(const json_t *participant)
 {
     if (json_member_is(participant, "role", "plaintiff")) return CASE_PLAINTIFF;
     if (json_member_is(participant, "role", "defendant")) return CASE_DEFENDANT;
@@ -141,7 +141,8 @@ enum gz_err case_course_decode(const json_t *status, const json_t *roll, struct 
     TRY(docket_decode(status, &c.docket));
     c.roles = calloc((size_t)c.places_n + 1, sizeof *c.roles);
     if (c.roles == NULL) return GZ_MEMORY;
-    for (int i = 0; i < c.places_n; i++) c.roles[i] = decode_role(json_array_get(roll, (size_t)i));
+    for (int i = 0; i < c.places_n; i++)
+        c.roles[i] = case_role_decode(json_array_get(roll, (size_t)i));
     if (court_state_of(json_member_str(status, "state"), &c.state) != GZ_OK) c.state = 0;
     c.decision = case_course_find_decision(&c.docket);
     c.is_fee_open = decode_fee_fen(status, "paid") < decode_fee_fen(status, "amount");

@@ -16,6 +16,7 @@ struct docket_entry docket_entry_decode(const json_t *stored);
 /* The stored form of an entry that was decoded from this status. Borrowed; NULL if e is NULL. */
 json_t             *docket_stored(const json_t *status, const struct docket_entry *e);
 
+enum case_role case_role_decode(const json_t *participant);
 /* Decodes a status and the roles of its participants; roll may be NULL. Fails only with GZ_MEMORY.
  */
 enum gz_err case_course_decode(const json_t *status, const json_t *roll, struct case_course *out);

@@ -20,37 +20,37 @@ static json_t *entry_day_json(const struct docket_entry *entry)
 /* Before the decision it is the complaint that has to reach him. */
 static json_t *party_json(const struct open_case *c, int place)
 {
-    const json_t              *one = json_array_get(c->roll, (size_t)place - 1);
-    const bool                 is_decided = c->course.decision != NULL;
+    const struct filed_party  *one = &c->line.parties.all[place - 1];
+    const bool                 is_decided = c->status.course.decision != NULL;
     const struct docket_entry *served = case_course_since(
-        &c->course, is_decided ? DOCKET_BIT(DECISION_SERVED) : DOCKET_BIT(SERVED), place);
+        &c->status.course, is_decided ? DOCKET_BIT(DECISION_SERVED) : DOCKET_BIT(SERVED), place);
     const struct docket_entry *last =
-        case_course_since(&c->course,
+        case_course_since(&c->status.course,
                           DOCKET_BIT(SERVED) | DOCKET_BIT(SERVICE_FAILED) |
                               DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(FINAL_SERVED),
                           place);
     struct date until;
-    const bool  may_appeal = case_course_appeal_day(&c->course, place, &until);
+    const bool  may_appeal = case_course_appeal_day(&c->status.course, place, &until);
     return JSON_OBJECT_OF(
         PUT("place", json_integer(place)),
-        PUT("appeal_days", json_integer(case_course_appeal_days(&c->course, place))),
-        PUT("name", json_member_str(one, "name")), PUT("role", json_member_str(one, "role")),
-        PUT_IF_ANY("address", json_member_shared(one, "address")),
+        PUT("appeal_days", json_integer(case_course_appeal_days(&c->status.course, place))),
+        PUT("name", one->name), PUT("role", one->role_name),
+        PUT_IF(one->address[0] != 0, "address", one->address),
         PUT_IF_ANY("served_on", entry_day_json(served)),
-        PUT_IF_ANY("how", json_member_shared(docket_stored(c->status, served), "text")),
+        PUT_IF_ANY("how", json_member_shared(docket_stored(c->status.stored, served), "text")),
         PUT_IF(docket_is(last, DOCKET_BIT(SERVICE_FAILED)), "failed_on", entry_day_json(last)),
         PUT_IF(may_appeal, "appeal_until", until),
         PUT_IF_ANY("appealed_on",
-                   entry_day_json(case_course_since(&c->course, DOCKET_BIT(APPEAL), place))),
-        PUT_IF_ANY("final_on",
-                   entry_day_json(case_course_since(&c->course, DOCKET_BIT(FINAL_SERVED), place))));
+                   entry_day_json(case_course_since(&c->status.course, DOCKET_BIT(APPEAL), place))),
+        PUT_IF_ANY("final_on", entry_day_json(case_course_since(&c->status.course,
+                                                                DOCKET_BIT(FINAL_SERVED), place))));
 }
 
 static json_t *parties_json(const struct open_case *c)
 {
     json_t *list = json_array();
-    for (int place = 1; place <= c->course.places_n; place++)
-        if (case_course_has_party(&c->course, place))
+    for (int place = 1; place <= c->status.course.places_n; place++)
+        if (case_course_has_party(&c->status.course, place))
             (void)json_array_append_new(list, domicile_add_members(c, place, party_json(c, place)));
     return list;
 }
@@ -69,22 +69,22 @@ static json_t *decision_json(const struct open_case *c)
                                          [FORCE_CONFIRMED] = "confirmed"};
     const struct case_force *f = &c->standing.force;
     const bool               has_day = f->stage >= FORCE_COMPUTED;
-    const bool               awards = docket_is(c->course.decision, DOCKET_BIT(DECISION));
-    if (c->course.decision == NULL) return NULL;
+    const bool               awards = docket_is(c->status.course.decision, DOCKET_BIT(DECISION));
+    if (c->status.course.decision == NULL) return NULL;
     return JSON_OBJECT_OF(
         PUT("word", open_case_decision_word(c)), PUT("is_enforceable", awards),
-        PUT("appeal_days", json_integer(case_course_appeal_days(&c->course, 0))),
-        PUT("on", entry_day_json(c->course.decision)),
-        PUT_IF_ANY("days",
-                   json_member_shared(docket_stored(c->status, c->course.decision), "days")),
-        PUT("is_final", case_course_is_final(&c->course)),
+        PUT("appeal_days", json_integer(case_course_appeal_days(&c->status.course, 0))),
+        PUT("on", entry_day_json(c->status.course.decision)),
+        PUT_IF_ANY("days", json_member_shared(
+                               docket_stored(c->status.stored, c->status.course.decision), "days")),
+        PUT("is_final", case_course_is_final(&c->status.course)),
         PUT("has_second",
-            (bool)(case_course_since(&c->course,
+            (bool)(case_course_since(&c->status.course,
                                      DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED),
                                      0) != NULL)),
         PUT("stage", stages[f->stage]), PUT_IF(has_day, "force_on", f->on),
         PUT_IF(has_day && awards, "pay_until", f->until), PUT("is_provisional", f->is_provisional),
-        PUT("can_confirm", (bool)(is_force_due(c) && c->course.state <= COURT_CONCLUDED &&
+        PUT("can_confirm", (bool)(is_force_due(c) && c->status.course.state <= COURT_CONCLUDED &&
                                   account_may(&c->desk->who, ACT_DESK_RULE))));
 }
 
@@ -95,7 +95,7 @@ static json_t *heading_json(const struct open_case *c, const json_t *next)
     const char              *word = open_case_decision_word(c);
     const json_t            *first = json_array_get(next, 0);
     const int                asked = domicile_question_first(c);
-    for (int place = 1; place <= c->course.places_n; place++)
+    for (int place = 1; place <= c->status.course.places_n; place++)
         if (domicile_upsets_force(c, place))
             return json_sprintf("生效日期待更正：%s在内地没有住所", open_case_name(c, place));
     if (f->stage == FORCE_COMPUTED && asked != 0)
@@ -110,7 +110,7 @@ static json_t *heading_json(const struct open_case *c, const json_t *next)
                                             : "如无人上诉，%s于%d月%d日生效",
                             word, f->on.month, f->on.day);
     struct date day;
-    if (first == NULL) return json_string(court_state_label(c->course.state));
+    if (first == NULL) return json_string(court_state_label(c->status.course.state));
     if (json_member_is(first, "group", "decide") ||
         date_decode(json_member_bytes(first, "on"), &day) != GZ_OK)
         return json_string(json_member_str(first, "next"));
@@ -121,12 +121,12 @@ static json_t *heading_json(const struct open_case *c, const json_t *next)
 
 static enum gz_err add_docket(const struct open_case *c, const json_t *policy, json_t *page)
 {
-    json_t *docket = desk_trail_worded(c->status, policy, c->roll), *entry;
+    json_t *docket = desk_trail_worded(&c->status, policy, c->line.roll), *entry;
     size_t  i;
     if (json_object_set_new(page, "docket", docket) != 0) return GZ_MEMORY;
     json_array_foreach(docket, i, entry)
-        if (json_object_get(entry, "is_struck") == NULL &&
-            docket_may_strike(c->desk, &c->course.docket, i))
+        if (!c->status.course.docket.all[i].is_struck &&
+            docket_may_strike(c->desk, &c->status.course.docket, i))
             (void)json_object_set_new(entry, "can_strike", json_true());
     return desk_trail_add(c->desk, c->suit, docket);
 }
@@ -136,14 +136,15 @@ static enum gz_err write_page(const struct open_case *c, json_t **out)
     const struct bytes        rules = court_rules_on(c->desk->court->rules, c->today)->text;
     DEFER(json_unref) json_t *policy = json_loadb((const char *)rules.p, rules.n, 0, NULL);
     DEFER(json_unref) json_t *page = NULL, *next = NULL, *requests = NULL;
-    const struct docket_case  entered = {&c->course, c->roll, c->today};
+    const struct docket_case  entered = {&c->status.course, c->line.roll, c->today};
     const unsigned            barred = account_may(&c->desk->who, ACT_DESK_RULE) ? 0 : FORM_JUDGE;
     TRY(open_case_head(c, &page));
     TRY(case_next_rows(c, &next));
     TRY(shown_requests_json(c, policy, &requests));
     TRY(add_docket(c, policy, page));
     json_t *members = JSON_OBJECT_OF(
-        PUT("version", c->suit->version), PUT("state_label", court_state_label(c->course.state)),
+        PUT("version", c->suit->version),
+        PUT("state_label", court_state_label(c->status.course.state)),
         PUT("heading", heading_json(c, next)), PUT("requests", json_incref(requests)),
         PUT("parties", parties_json(c)), PUT_IF_ANY("decision", decision_json(c)),
         PUT("forms", docket_forms_json(&entered, barred)),

@@ -20,12 +20,11 @@ static void add_statement(json_t *list, const char *what, const char *text)
 static json_t *claims_json(const struct contest *c, const struct issue *issue)
 {
     json_t *list = json_array();
-    if (issue->kind == ISSUE_ITEM)
-        add_statement(list, json_member_str(issue->claim, "name"),
-                      json_member_str(issue->claim, "proves"));
-    JSON_EACH(row, json_object_get(issue->claim, "rows"))
-        add_statement(list, json_member_str(row, "what"),
-                      json_member_str(c->claims, json_member_str(row, "row")));
+    if (issue->kind == ISSUE_ITEM) add_statement(list, issue->name, issue->proves);
+    for (size_t i = 0; i < issue->rows_n; i++) {
+        const char *claim = c->claims[issue->rows[i]];
+        add_statement(list, defence_rows[issue->rows[i]].what, claim == NULL ? "" : claim);
+    }
     return list;
 }
 
@@ -46,9 +45,9 @@ static json_t *row_objections_json(const struct defence *answer, int topic)
 static json_t *admissions_json(const struct defence *answer, const struct issue *topic)
 {
     json_t *list = json_array();
-    JSON_EACH(row, json_object_get(topic->claim, "rows"))
-        if (answer->rows[defence_row_find(json_member_str(row, "row"))].stance == DEFENCE_AGREES)
-            (void)json_array_append(list, json_object_get(row, "what"));
+    for (size_t i = 0; i < topic->rows_n; i++)
+        if (answer->rows[topic->rows[i]].stance == DEFENCE_AGREES)
+            (void)json_array_append_new(list, json_string(defence_rows[topic->rows[i]].what));
     if (topic->number == TOPIC_TERM && answer->notice.stance == DEFENCE_AGREES)
         (void)json_array_append_new(list, json_string(DEFENCE_NOTICE));
     return list;
@@ -95,7 +94,7 @@ static json_t *silence_json(const struct contest *c, const struct issue *issue,
         return json_string("代理人未提出异议，但无特别授权，不计为被告承认");
     if (answer != NULL && answer->content.answer != NULL) return json_string("答辩中未明确表态");
     if (answer != NULL ||
-        docket_last(&c->of.open.course.docket, DOCKET_BIT(DEFENCE), d->place) != NULL)
+        docket_last(&c->of.open.status.course.docket, DOCKET_BIT(DEFENCE), d->place) != NULL)
         return json_string("答辩状未逐项录入，请查阅原件");
     return json_sprintf("未答辩，答辩期至%d年%d月%d日", last.year, last.month, last.day);
 }
@@ -117,6 +116,19 @@ static json_t *opinion_json(const struct contest *c, const struct issue *issue,
                      "silence", stance == DEFENCE_SILENT ? silence_json(c, issue, d) : NULL);
 }
 
+static void add_defendants_members(const struct contest *c, const struct contest_exhibit *x,
+                                   json_t *exhibit)
+{
+    const struct case_defendant *d = x->defendant;
+    const struct filed_response *response = plaintiff_response_find(
+        &c->of.open.line, (struct paper_key){d->place, x->paper->step.number});
+    json_t *author = json_pack("{s:s, s:i, s:s, s:b}", "exhibit", x->paper->exhibit, "place",
+                               d->place, "name", d->name, "is_late", x->paper->step.is_late);
+    (void)json_object_update_new(
+        exhibit, JSON_OBJECT_OF(PUT("defendant", author),
+                                PUT_IF_ANY("response", plaintiff_response_json(response))));
+}
+
 /* A NULL issue stands for all evidence. */
 static json_t *exhibits_json(const struct contest *c, const struct contest_evidence *e,
                              const struct issue *issue)
@@ -130,16 +142,7 @@ static json_t *exhibits_json(const struct contest *c, const struct contest_evide
                       gate_result_name(x->result), "result_label", gate_result_word(x->result),
                       "fixing", gate_result_proves(x->result) ? fixing_json(&x->fixing) : NULL);
         if (x->is_kept) (void)json_object_set_new(one, "is_kept", json_true());
-        if (x->defendant != NULL)
-            (void)json_object_set_new(one, "defendant",
-                                      json_pack("{s:s, s:i, s:s, s:b}", "exhibit",
-                                                x->paper->exhibit, "place", x->defendant->place,
-                                                "name", x->defendant->name, "is_late",
-                                                x->paper->step.is_late));
-        if (x->defendant != NULL)
-            plaintiff_response_set(c->of.open.line,
-                                   (struct paper_key){x->defendant->place, x->paper->step.number},
-                                   one);
+        if (x->defendant != NULL) add_defendants_members(c, x, one);
         (void)json_array_append_new(list, one);
     }
     return list;
@@ -172,31 +175,20 @@ static json_t *issue_json(const struct contest *c, const struct contest_evidence
 
 /* An item of evidence is listed as an issue only if it is disputed or has a finding. */
 static enum gz_err add_issues(const struct contest *c, const struct contest_evidence *e,
-                              const struct findings *f, json_t *page)
+                              const struct findings *f, json_t *issues, json_t *liabilities)
 {
     int failed = 0;
     for (const struct issue *issue = c->issues; issue < c->issues + c->issues_n; issue++) {
-        json_t *finding = json_object_get(f->by_issue, issue->key);
+        json_t *finding = findings_get(f, issue);
         if (issue->kind == ISSUE_LIABILITY)
-            failed |= json_array_append_new(json_object_get(page, "liabilities"),
+            failed |= json_array_append_new(liabilities,
                                             json_pack("{s:s, s:s, s:O*}", "key", issue->key, "name",
-                                                      json_member_str(issue->claim, "name"),
-                                                      "finding", finding));
+                                                      issue->name, "finding", finding));
         else if (issue->kind == ISSUE_TOPIC || finding != NULL ||
                  contest_joint_stance(c, issue) == DEFENCE_OBJECTS)
-            failed |= json_array_append_new(json_object_get(page, "issues"),
-                                            issue_json(c, e, issue, finding));
+            failed |= json_array_append_new(issues, issue_json(c, e, issue, finding));
     }
     return failed == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-static json_t *plaintiffs_json(const struct open_case *c)
-{
-    json_t *names = json_array();
-    for (int place = 1; place <= c->course.places_n; place++)
-        if (c->course.roles[place - 1] == CASE_PLAINTIFF)
-            (void)json_array_append_new(names, json_string(open_case_name(c, place)));
-    return names;
 }
 
 enum gz_err contest_page(const struct contest *c, json_t **out)
@@ -208,18 +200,22 @@ enum gz_err contest_page(const struct contest *c, json_t **out)
     DEFER(contest_evidence_fini) struct contest_evidence evidence = {0};
     DEFER(findings_fini) struct findings                 findings = {0};
     DEFER(json_unref) json_t                            *page = NULL, *sum = NULL;
-    const struct date hearing = case_course_hearing_day(&c->of.open.course);
+    const struct date hearing = case_course_hearing_day(&c->of.open.status.course);
     TRY(contest_evidence_read(c, &evidence));
     TRY(findings_read(c, &findings));
     const struct found_facts facts = findings_facts(c, &findings);
     TRY(contest_sum(c, &evidence, &facts, &sum));
     TRY(open_case_head(&c->of.open, &page));
-    json_t *members = json_pack(
-        "{s:o, s:o*, s:s, s:o, s:O, s:[], s:[]}", "plaintiffs", plaintiffs_json(&c->of.open),
-        "hearing_on", json_of_date_if_any(hearing), "stage", stages[findings_stage(c, &findings)],
-        "evidence", exhibits_json(c, &evidence, NULL), "sum", sum, "issues", "liabilities");
+    DEFER(json_unref) json_t *issues = json_array(), *liabilities = json_array();
+    TRY(add_issues(c, &evidence, &findings, issues, liabilities));
+    json_t *members =
+        json_pack("{s:o, s:o*, s:s, s:o, s:O, s:O, s:O}", "plaintiffs",
+                  filed_line_names_json(&c->of.open.line, CASE_PLAINTIFF), "hearing_on",
+                  json_of_date_if_any(hearing), "stage", stages[findings_stage(c, &findings)],
+                  "evidence", exhibits_json(c, &evidence, NULL), "sum", sum, "issues", issues,
+                  "liabilities", liabilities);
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
-    TRY(add_issues(c, &evidence, &findings, page));
+
     *out = json_incref(page);
     return GZ_OK;
 }

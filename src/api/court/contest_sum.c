@@ -26,17 +26,17 @@ static json_t *parts_json(const struct found_claim *claim)
                      fen_json(claim->total));
 }
 
-static struct money money_or_zero(const json_t *object, const char *name)
+static struct money money_or_zero(const char *text)
 {
     struct money amount = {0};
-    (void)input_money_decode(bytes_str(json_member_str(object, name)), &amount);
+    (void)input_money_decode(bytes_str(text), &amount);
     return amount;
 }
 
-static json_t *sum_json(const json_t *line, const struct found_claim *recorded,
+static json_t *sum_json(const struct filed_line *line, const struct found_claim *recorded,
                         const struct found_claim *found)
 {
-    const fen claimed = money_fen(money_or_zero(line, "amount"));
+    const fen claimed = money_fen(money_or_zero(line->amount));
     if (found->has_earlier_repayment)
         return json_pack("{s:o}", "obstacle",
                          json_sprintf("认定的还款早于欠息起算日（%d年%d月%d日），可能改变逾期日期。"
@@ -58,10 +58,11 @@ enum gz_err contest_sum(const struct contest *c, const struct contest_evidence *
 {
     DEFER(json_unref) json_t  *claim = NULL;
     DEFER(buf_fini) struct buf question = {0};
-    const json_t              *line = c->of.open.line;
-    const struct money         costs = money_or_zero(json_object_get(line, "elements"), "costs");
+    const struct filed_line   *line = &c->of.open.line;
+    const struct money         costs = money_or_zero(json_member_str(line->elements, "costs"));
     struct found_claim         recorded, found;
-    TRY(comparison_recalculate(line, &evidence->proved, c->of.desk.court->recalculate, &claim));
+    TRY(comparison_recalculate(line->stored, &evidence->proved, c->of.desk.court->recalculate,
+                               &claim));
     if (claim == NULL) {
         *out = json_pack(
             "{s:s}", "obstacle",

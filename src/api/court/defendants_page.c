@@ -53,10 +53,10 @@ static json_t *service_json(const struct party_case *c, const struct case_defend
 {
     const struct filed_suit       suit = party_case_filed(c, d->place);
     const struct submitted_paper *own = case_defendant_address(d);
-    const json_t *elements = json_object_get(filed_suit_defendant(&suit), "elements");
-    json_t       *service =
+
+    json_t *service =
         json_pack("{s:o, s:O*, s:o*}", "filed", filed_suit_contact_json(&suit), "electronic",
-                  json_object_get(elements, "electronic_service"), "confirmed",
+                  json_object_get(d->participant->elements, "electronic_service"), "confirmed",
                   own == NULL ? NULL : contact_json(&own->content.contact));
     json_member_set(service, "clause", filed_suit_service_clause(&suit));
     return service;
@@ -66,9 +66,10 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
 {
     json_t *papers = json_array(), *agents = json_array(), *ways = json_array();
     for (size_t i = 0; i < d->papers_n; i++) {
-        json_t *paper = paper_json(c, &d->papers[i]);
-        plaintiff_response_set(c->open.line, (struct paper_key){d->place, d->papers[i].step.number},
-                               paper);
+        json_t                *paper = paper_json(c, &d->papers[i]);
+        const struct paper_key key = {d->place, d->papers[i].step.number};
+        json_t *response = plaintiff_response_json(plaintiff_response_find(&c->open.line, key));
+        if (response != NULL) (void)json_object_set_new(paper, "response", response);
         (void)json_array_append_new(papers, paper);
     }
     for (size_t i = 0; i < d->agents_n; i++)
@@ -92,12 +93,13 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
 static void add_choices(const struct issue *issue, json_t *rows, json_t *items)
 {
     if (issue->kind == ISSUE_ITEM)
-        (void)json_array_append_new(items, json_pack("{s:i, s:s}", "number", issue->number, "name",
-                                                     json_member_str(issue->claim, "name")));
-    JSON_EACH(row, json_object_get(issue->claim, "rows"))
+        (void)json_array_append_new(
+            items, json_pack("{s:i, s:s}", "number", issue->number, "name", issue->name));
+    for (size_t i = 0; i < issue->rows_n; i++) {
+        const struct defence_row *row = &defence_rows[issue->rows[i]];
         (void)json_array_append_new(rows,
-                                    json_pack("{s:s, s:s}", "row", json_member_str(row, "row"),
-                                              "what", json_member_str(row, "what")));
+                                    json_pack("{s:s, s:s}", "row", row->key, "what", row->what));
+    }
 }
 
 enum gz_err defendants_page(const struct contest *c, json_t **out)

@@ -17,7 +17,6 @@
 #include "app/court/filing/stored_reports.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing/told_entries.h"
-#include "app/court/filing_status.h"
 #include "app/court/party/report_pdf.h"
 #include "app/court/unfiled_cases.h"
 #include "base/beijing.h"
@@ -26,6 +25,7 @@
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
+#include "app/court/filing/open_case.h"
 
 /* A filing that is being looked at. */
 struct looking {
@@ -34,13 +34,13 @@ struct looking {
     struct court_filer       filer;
     enum desk_view           view;
     struct stored_reports    reports;
-    json_t                  *line, *status, *policy, *cases;
+    struct open_case         open;
+    json_t                  *policy, *cases;
     json_t                  *asked, *compared, *evidence;
 };
 static void looking_fini(struct looking *l)
 {
-    json_decref(l->line);
-    json_decref(l->status);
+    open_case_fini(&l->open);
     json_decref(l->policy);
     stored_reports_fini(&l->reports);
     json_decref(l->cases);
@@ -52,13 +52,6 @@ static void looking_fini(struct looking *l)
 }
 
 /* --- parts of the answer ---------------------------------------------------------------------- */
-
-static const json_t *result_of(const struct looking *l, const json_t *number)
-{
-    JSON_EACH(found, json_object_get(l->status, "evidence"))
-        if (json_equal(json_object_get(found, "number"), (json_t *)(uintptr_t)number)) return found;
-    return NULL;
-}
 
 /* What the gate finds today, beside the result that it gave then. Values stay with the program. */
 static void add_fixing(const json_t *checked, json_t *item)
@@ -78,27 +71,20 @@ static void add_fixing(const json_t *checked, json_t *item)
 
 static json_t *evidence_json(const struct looking *l)
 {
-    json_t       *list = json_array();
-    size_t        i;
-    const json_t *item;
-    json_array_foreach(json_object_get(l->line, "evidence"), i, item) {
-        const json_t *number = json_object_get(item, "number");
-        const json_t *found = result_of(l, number);
-        const char   *result = json_member_str(found, "result");
-        char          key[TEXT_U64_SIZE];
-        (void)json_array_append_new(
-            list,
-            JSON_OBJECT_OF(
-                PUT("number", number), PUT_IF_ANY("name", json_member_shared(item, "name")),
-                PUT_IF_ANY("source", json_member_shared(item, "source")),
-                PUT_IF_ANY("proves", json_member_shared(item, "proves")),
-                PUT_IF_ANY("sm3", json_member_shared(item, "sm3")), PUT("result", result),
-                PUT("result_label", review_label(l->policy, result)),
-                PUT_IF_ANY("id", json_member_shared(found, "id")),
-                PUT_IF_ANY("report", json_member_shared(
-                                         l->reports.sections,
-                                         text_of_u64((uint64_t)json_integer_value(number), key)))));
-        add_fixing(json_array_get(l->evidence, i), json_array_get(list, i));
+    json_t *list = json_array();
+    for (size_t i = 0; i < l->open.line.evidence.n; i++) {
+        const struct filed_item     *item = &l->open.line.evidence.all[i];
+        const struct evidence_result found = evidence_result_of(&l->open.results, item->number);
+        char                         key[TEXT_U64_SIZE];
+        const json_t                *report =
+            json_object_get(l->reports.sections, text_of_u64((uint64_t)item->number, key));
+        json_t *row = JSON_OBJECT_OF(PUT("number", item->number), PUT("name", item->name),
+                                     PUT("source", item->source), PUT("proves", item->proves),
+                                     PUT("sm3", item->sm3), PUT("result", found.code),
+                                     PUT("result_label", review_label(l->policy, found.code)),
+                                     PUT_IF_ANY("id", found.id), PUT_IF_ANY("report", report));
+        add_fixing(json_array_get(l->evidence, i), row);
+        (void)json_array_append_new(list, row);
     }
     return list;
 }
@@ -106,11 +92,11 @@ static json_t *evidence_json(const struct looking *l)
 static json_t *documents_json(const struct looking *l)
 {
     json_t *list = json_array();
-    JSON_EACH(item, json_object_get(l->line, "documents"))
-        (void)json_array_append_new(
-            list, json_pack("{s:O, s:s, s:O, s:O}", "slot", json_object_get(item, "slot"), "label",
-                            review_label(l->policy, json_member_str(item, "slot")), "name",
-                            json_object_get(item, "name"), "sm3", json_object_get(item, "sm3")));
+    POOL_EACH(one, l->open.line.documents)
+        (void)json_array_append_new(list,
+                                    JSON_OBJECT_OF(PUT("slot", one->slot),
+                                                   PUT("label", review_label(l->policy, one->slot)),
+                                                   PUT("name", one->name), PUT("sm3", one->sm3)));
     return list;
 }
 
@@ -146,10 +132,8 @@ static json_t *courts_json(const struct looking *l)
 
 static bool is_lapsed(const struct looking *l)
 {
-    struct date due;
-    const char *text = json_member_str(json_object_get(l->status, "supplement"), "due_by");
-    return date_decode(bytes_str(text), &due) == GZ_OK &&
-           date_to_days(date_in_beijing(l->desk->now)) > date_to_days(due);
+    const struct date due = l->open.status.supplement.due_by;
+    return due.year != 0 && date_to_days(l->open.today) > date_to_days(due);
 }
 
 /* Buttons that would only be refused are not shown. desk_act decides all the same. */
@@ -185,9 +169,9 @@ static json_t *registration_json(const struct looking *l)
     const bool          goes_on = l->f.state == COURT_ACCEPTED && referral == REFERRAL_NONE;
     if (l->f.about_id != 0 || (l->f.state != COURT_ACCEPTED && l->f.state != COURT_CONCLUDED))
         return NULL;
-    return json_pack("{s:o, s:s, s:b, s:b, s:b}", "values", registration_values(l->line),
-                     "referral", referrals[referral], "can_correct", may_correct, "can_pass_on",
-                     may_correct && goes_on, "can_rule",
+    return json_pack("{s:o, s:s, s:b, s:b, s:b}", "values",
+                     registration_values(l->open.line.stored), "referral", referrals[referral],
+                     "can_correct", may_correct, "can_pass_on", may_correct && goes_on, "can_rule",
                      desk_may(l->desk, "uphold") && referral == REFERRAL_OPEN);
 }
 
@@ -223,22 +207,22 @@ static enum gz_err open_filing(struct looking *l, struct bytes reference, struct
     TRY(desk_find(d, reference, &l->f, why));
     TRY(court_filer_of(d->court, d->db, l->f.filer_id, &l->filer));
     TRY(desk_view_of(d, &l->f, &l->view));
-    TRY(supplemented_line(d, &l->f, &l->line));
-    l->status = filing_status_load(&l->f);
+    TRY(open_case_init(&l->open, d, &l->f));
     l->policy = json_loadb((const char *)policy->text.p, policy->text.n, 0, NULL);
-    if (l->status == NULL || l->policy == NULL) return GZ_CORRUPT;
+    if (l->policy == NULL) return GZ_CORRUPT;
     TRY(stored_reports_read(d, &l->f, &l->reports));
-    TRY(filed_evidence_read(d, &l->f, l->line, &l->evidence));
+    TRY(filed_evidence_read(d, &l->f, &l->open.line, &l->evidence));
     TRY(unfiled_cases_like(d->db, &l->f, &l->cases));
-    const struct suit_in_hand suit = {&l->f, l->status, l->line, l->evidence};
+    const struct suit_in_hand suit = {&l->f, l->open.status.stored, l->open.line.stored,
+                                      l->evidence};
     if (l->f.about_id == 0) TRY(suit_comparison_make(d, &suit, &l->compared));
-    return supplemented_answer(d, &l->f, l->status, l->policy, &l->asked);
+    return supplemented_answer(d, &l->f, l->open.status.stored, l->policy, &l->asked);
 }
 
 static struct review_input input_of(const struct looking *l)
 {
-    return (struct review_input){.line = l->line,
-                                 .status = l->status,
+    return (struct review_input){.line = &l->open.line,
+                                 .results = &l->open.results,
                                  .policy = l->policy,
                                  .cases = l->cases,
                                  .asked = l->asked,
@@ -275,7 +259,7 @@ static json_t *complaint_json(const struct looking *l)
         court_rules_on(l->desk->court->rules, date_in_beijing(l->desk->now));
     (void)court_policy_court(policy, bytes_str(l->f.court), &court);
     (void)snprintf(name, sizeof name, "%.*s", (int)court.name.n, (const char *)court.name.p);
-    DEFER(json_unref) json_t    *line = supplemented_parties_left(l->line);
+    DEFER(json_unref) json_t    *line = supplemented_parties_left(l->open.line.stored);
     const struct filed_complaint c = {line, name};
     if (filed_complaint_write(&c, &text) != GZ_OK) return json_null();
     return json_loadb((const char *)text.p, text.n, 0, NULL);
@@ -304,32 +288,31 @@ static json_t *told_json(const struct looking *l)
 
 static enum gz_err add_members(const struct looking *l, json_t *out, json_t *points)
 {
+    json_t *docket = desk_trail_worded(&l->open.status, l->policy, l->open.line.roll);
     const struct {
         const char *name;
         json_t     *value;
-    } members[] = {
-        {"points", json_incref(points)},
-        {"complaint", complaint_json(l)},
-        {"evidence", evidence_json(l)},
-        {"unproved", json_incref(json_object_get(l->reports.sections, "unproved"))},
-        {"ledger_form",
-         json_string(ledger_form_sentence(log_service_policy(l->desk->court->records->log)))},
-        {"documents", documents_json(l)},
-        {"docket",
-         desk_trail_worded(l->status, l->policy, json_object_get(l->line, "participants"))},
-        {"reasons", reasons_json(l, points)},
-        {"courts", courts_json(l)},
-        {"acts", acts_json(l)},
-        {"cases", json_incref(l->cases)},
-        {"registration", registration_json(l)},
-        {"told", told_json(l)},
-        {"requests", requests_json(l)}};
+    } members[] = {{"points", json_incref(points)},
+                   {"complaint", complaint_json(l)},
+                   {"evidence", evidence_json(l)},
+                   {"unproved", json_incref(json_object_get(l->reports.sections, "unproved"))},
+                   {"ledger_form", json_string(ledger_form_sentence(
+                                       log_service_policy(l->desk->court->records->log)))},
+                   {"documents", documents_json(l)},
+                   {"docket", docket},
+                   {"reasons", reasons_json(l, points)},
+                   {"courts", courts_json(l)},
+                   {"acts", acts_json(l)},
+                   {"cases", json_incref(l->cases)},
+                   {"registration", registration_json(l)},
+                   {"told", told_json(l)},
+                   {"requests", requests_json(l)}};
     int failed = 0;
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (members[i].value != NULL)
             failed |= json_object_set_new(out, members[i].name, members[i].value);
     if (failed != 0) return GZ_MEMORY;
-    TRY(desk_trail_add(l->desk, &l->f, json_object_get(out, "docket")));
+    TRY(desk_trail_add(l->desk, &l->f, docket));
     return add_checks(l, out);
 }
 
@@ -340,7 +323,9 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
     DEFER(json_unref) json_t          *points = NULL;
     TRY(open_filing(&l, reference, why));
     (void)!desk_watch_note_reader(d, &l.f); /* a review opens even if the disk is full */
-    const struct review_input in = input_of(&l);
+    const struct review_input  in = input_of(&l);
+    const struct filed_line   *line = &l.open.line;
+    const struct court_status *status = &l.open.status;
     TRY(review_points(&in, &points));
     *out =
         JSON_OBJECT_OF(PUT("organisation", l.filer.name), PUT("reference", l.f.reference),
@@ -349,13 +334,13 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
                                              ? court_state_label(l.f.state)
                                              : desk_view_word(l.view)),
                        PUT("kind", l.f.kind), PUT("kind_label", review_label(l.policy, l.f.kind)),
-                       PUT_IF_ANY("cause", json_member_shared(l.line, "cause")),
-                       PUT_IF_ANY("amount", json_member_shared(l.line, "amount")),
-                       PUT("received_at", json_member_shared(l.status, "received_at")),
-                       PUT_IF_ANY("due", json_member_shared(l.status, "accept_by")),
-                       PUT_IF_ANY("supplement", json_member_shared(l.status, "supplement")),
-                       PUT_IF_ANY("case_number", json_member_shared(l.status, "case_number")),
-                       PUT_IF_ANY("fee", json_member_shared(l.status, "fee")));
+                       PUT_IF(line->cause[0] != 0, "cause", line->cause),
+                       PUT_IF(line->amount[0] != 0, "amount", line->amount),
+                       PUT("received_at", status->received_at),
+                       PUT_IF_ANY("due", json_of_date_if_any(status->accept_by)),
+                       PUT_IF_ANY("supplement", json_member_shared(status->stored, "supplement")),
+                       PUT_IF(status->case_number[0] != 0, "case_number", status->case_number),
+                       PUT_IF_ANY("fee", json_member_shared(status->stored, "fee")));
     return *out == NULL ? GZ_MEMORY : add_members(&l, *out, points);
 }
 
@@ -386,9 +371,10 @@ enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, s
         return report_pdf(&c, (struct paper_reader){READER_COURT, 0}, out);
     }
     if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
-        DEFER(json_unref) json_t *status = filing_status_load(&f);
+        DEFER(court_status_fini) struct court_status status = {0};
+        TRY(court_status_parse(buf_bytes(&f.status), NULL, &status));
         *type = desk_shown_type("");
-        return buf_add_str(out, json_member_str(status, "receipt"));
+        return buf_add_str(out, status.receipt);
     }
     if (text_from_hex(sm3, digest.b, sizeof digest.b) != GZ_OK) return GZ_MISSING;
     TRY(upload_of_filing(d->db, f.id, &digest, &u));

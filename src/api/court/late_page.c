@@ -3,10 +3,8 @@
 #include <stdlib.h>
 
 #include "app/court/desk/desk_watch.h"
-#include "app/court/filing/open_case.h"
+#include "app/court_status.h"
 #include "app/court/filing/supplemented.h"
-#include "app/court/filing_status.h"
-#include "app/docket.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
@@ -163,27 +161,27 @@ static json_t *explain_watched_suit(const struct late_count *c, const struct wat
 static enum gz_err list_watched_suit(const struct late_count *c, const struct watched_suit *s,
                                      json_t *list)
 {
-    DEFER(filing_row_fini) struct filing_row f = {0};
-    DEFER(docket_fini) struct docket         docket = {0};
-    DEFER(buf_fini) struct buf               person = {0};
-    DEFER(json_unref) json_t                *line = NULL, *names = json_array();
+    DEFER(filing_row_fini) struct filing_row     f = {0};
+    DEFER(court_status_fini) struct court_status status = {0};
+    DEFER(buf_fini) struct buf                   person = {0};
+    DEFER(filed_line_fini) struct filed_line     line = {0};
+    DEFER(json_unref) json_t                    *names = json_array();
     TRY(filing_row_get_id(c->desk->db, s->filed_id, &f));
-    DEFER(json_unref) json_t *status = filing_status_load(&f);
-    TRY(docket_decode(status, &docket));
+    TRY(court_status_parse(buf_bytes(&f.status), NULL, &status));
     TRY(desk_watch_person(c->desk, s, &person));
     /* What another court has added since a transfer is not this one's to read. */
     const bool is_here = bytes_eq(s->court, bytes_str(f.court));
-    TRY(is_here ? supplemented_line(c->desk, &f, &line) : desk_read_line(c->desk, &f, &line));
-    JSON_EACH(party, json_object_get(line, "participants"))
-        if (json_member_is(party, "role", "defendant"))
-            (void)json_array_append(names, json_object_get(party, "name"));
+    TRY(is_here ? supplemented_open(c->desk, &f, &line) : filed_line_read(c->desk, &f, &line));
+    POOL_EACH(party, line.parties)
+        if (party->role == CASE_DEFENDANT)
+            (void)json_array_append_new(names, json_string(party->name));
     const struct date on = s->at_ms == 0 ? date_of_days(s->due_day)
                                          : date_in_beijing((struct time){.s = s->at_ms / 1000});
-    json_t           *row =
-        json_pack("{s:s, s:O*, s:o, s:O, s:s, s:o}", "reference", f.reference, "case_number",
-                  is_here ? json_object_get(status, "case_number") : NULL, "on", json_of_date(on),
-                  "defendants", names, "court", json_member_str(court_of_code(c, s->court), "name"),
-                  "why", explain_watched_suit(c, s, &docket));
+    json_t           *row = json_pack(
+                  "{s:s, s:s*, s:o, s:O, s:s, s:o}", "reference", f.reference, "case_number",
+        is_here && status.case_number[0] != 0 ? status.case_number : NULL, "on", json_of_date(on),
+                  "defendants", names, "court", json_member_str(court_of_code(c, s->court), "name"), "why",
+                  explain_watched_suit(c, s, &status.course.docket));
     json_member_set(row, "person", buf_bytes(&person));
     return json_array_append_new(list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -229,37 +229,41 @@ static enum gz_err get_questions(void *ctx, struct page_call *call, json_t **ans
 static enum gz_err get_document(void *ctx, struct page_call *call, json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    DEFER(json_unref) json_t *documents = served_documents(&p.visit->of, p.defendant);
-    for (size_t i = 0; i < json_array_size(documents); i++) {
-        if (!bytes_eq(json_member_bytes(json_array_get(documents, i), "sm3"), call->names[0]))
-            continue;
+    DEFER(pool_fini) struct pool pool = {0};
+    struct filed_documents       documents = {0};
+    TRY(served_documents(&p.visit->of, p.defendant, &pool, &documents));
+    POOL_EACH(document, documents) {
+        if (!bytes_eq(bytes_str(document->sm3), call->names[0])) continue;
         TRY(served_file_read(&p.visit->of, call->names[0], &call->reply->body));
         return send_body(call, answer);
     }
     return refuse(&call->why, GZ_MISSING, "向您送达的材料中没有该文件");
 }
 
-static enum gz_err send_evidence(void *ctx, struct page_call *call, const char *member,
+enum item_part { ITEM_FILE, ITEM_CERTIFICATE };
+
+static enum gz_err send_evidence(void *ctx, struct page_call *call, enum item_part part,
                                  json_t **answer)
 {
     PARTY_CALL(ONLY_SERVED);
-    const json_t      *item = party_case_evidence(&p.visit->of, number_in_path(call));
-    const struct bytes sm3 = json_member_bytes(item, member);
-    if (sm3.n == 0) return refuse(&call->why, GZ_MISSING, "原告未提交该文件");
+    const struct filed_item *item = filed_line_item(&p.visit->of.open.line, number_in_path(call));
+    if (item == NULL || (part == ITEM_CERTIFICATE && item->certificate[0] == 0))
+        return refuse(&call->why, GZ_MISSING, "原告未提交该文件");
     if (served_evidence_is_private(&p.visit->of, p.defendant, item))
         return refuse(&call->why, GZ_DENIED, "该证据含有他人的身份信息：请到法院查阅");
-    TRY(served_file_read(&p.visit->of, sm3, &call->reply->body));
+    const char *sm3 = part == ITEM_FILE ? item->sm3 : item->certificate;
+    TRY(served_file_read(&p.visit->of, bytes_str(sm3), &call->reply->body));
     return send_body(call, answer);
 }
 
 static enum gz_err get_evidence(void *ctx, struct page_call *call, json_t **answer)
 {
-    return send_evidence(ctx, call, "sm3", answer);
+    return send_evidence(ctx, call, ITEM_FILE, answer);
 }
 
 static enum gz_err get_evidence_certificate(void *ctx, struct page_call *call, json_t **answer)
 {
-    return send_evidence(ctx, call, "certificate", answer);
+    return send_evidence(ctx, call, ITEM_CERTIFICATE, answer);
 }
 
 static enum gz_err get_report(void *ctx, struct page_call *call, json_t **answer)
@@ -420,7 +424,9 @@ static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer
         json_t                       *paper = NULL;
         TRY(party_checked_paper_json(&p.desk, own, &paper));
         if (json_array_append_new(list, paper) != 0) return GZ_MEMORY;
-        TRY(served_response_set(&p.visit->of, p.defendant, own->step.number, paper));
+        json_t *response = served_response_json(&p.visit->of, p.defendant, own->step.number);
+        if (response != NULL && json_object_set_new(paper, "response", response) != 0)
+            return GZ_MEMORY;
     }
     *answer = json_pack("{s:O}", "papers", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

@@ -52,7 +52,7 @@ static json_t *element_sum_json(json_t *elements, const char *element)
     return is_there ? json_of_money(sum) : NULL;
 }
 
-static json_t *filed_claim_json(const json_t *line)
+static json_t *filed_claim_json(const struct filed_line *line)
 {
     static const char *const parts[][2] = {{"principal", "principal"},
                                            {"interest", "interest"},
@@ -63,12 +63,12 @@ static json_t *filed_claim_json(const json_t *line)
                                            {"lent", "lent_amount"},
                                            {"principal_paid", "principal_paid"},
                                            {"interest_paid", "interest_paid"}};
-    json_t                  *elements = json_object_get(line, "elements");
+    json_t                  *elements = line->elements;
     struct date              until;
     const bool               has_day =
         input_date_decode(bytes_str(filed_text(elements, "interest_until")), &until);
-    json_t *claim = json_pack("{s:O, s:o*, s:O*, s:O*}", "total", json_object_get(line, "amount"),
-                              "until", has_day ? json_of_date(until) : NULL, "method",
+    json_t *claim = json_pack("{s:s, s:o*, s:O*, s:O*}", "total", line->amount, "until",
+                              has_day ? json_of_date(until) : NULL, "method",
                               json_object_get(elements, "interest_method"), "text",
                               json_object_get(elements, "claims_text"));
     for (size_t i = 0; i < COUNT_OF(parts); i++)
@@ -86,21 +86,17 @@ static bool has_disputed(const struct case_defendant *d, int64_t item)
 
 static json_t *plaintiff_evidence_json(const struct party_case *c, const struct case_defendant *d)
 {
-    json_t *list = json_array(), *item;
-    size_t  i;
-    json_array_foreach(json_object_get(c->open.line, "evidence"), i, item) {
-        const json_t *checked = filed_numbered(json_object_get(c->open.status, "evidence"), item);
-        const json_int_t number = json_member_int(item, "number");
-        enum gate_result result = GATE_PENDING;
-        (void)!gate_result_of(filed_text(checked, "result"), &result);
-        json_t *row = JSON_OBJECT_OF(
-            PUT("number", number), PUT("name", filed_text(item, "name")),
-            PUT("source", filed_text(item, "source")), PUT("proves", filed_text(item, "proves")),
-            PUT("result", gate_result_name(result)), PUT("result_label", gate_result_word(result)),
-            PUT_IF_ANY("fixing", json_member_shared(checked, "fixing")),
-            PUT("has_certificate", (bool)(json_object_get(item, "certificate") != NULL)),
-            PUT("is_private", served_evidence_is_private(c, d, item)),
-            PUT("is_disputed", has_disputed(d, number)));
+    json_t *list = json_array();
+    POOL_EACH(item, c->open.line.evidence) {
+        const struct evidence_result checked = evidence_result_of(&c->open.results, item->number);
+        json_t *row = JSON_OBJECT_OF(PUT("number", item->number), PUT("name", item->name),
+                                     PUT("source", item->source), PUT("proves", item->proves),
+                                     PUT("result", gate_result_name(checked.result)),
+                                     PUT("result_label", gate_result_word(checked.result)),
+                                     PUT_IF_ANY("fixing", checked.fixing),
+                                     PUT("has_certificate", (bool)(item->certificate[0] != 0)),
+                                     PUT("is_private", served_evidence_is_private(c, d, item)),
+                                     PUT("is_disputed", has_disputed(d, item->number)));
         (void)json_array_append_new(list, row);
     }
     return list;
@@ -109,15 +105,15 @@ static json_t *plaintiff_evidence_json(const struct party_case *c, const struct 
 static json_t *documents_json(const struct party_case *c, const struct case_defendant *d,
                               const json_t *labels)
 {
-    DEFER(json_unref) json_t *documents = served_documents(c, d);
-    json_t                   *list = json_array(), *one;
-    size_t                    i;
-    json_array_foreach(documents, i, one) {
-        const char *slot = filed_text(one, "slot"), *name = filed_text(one, "name");
-        const char *label = filed_text(labels, slot);
-        (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:s}", "slot", slot, "label",
-                                                    label[0] != 0 ? label : name, "name", name,
-                                                    "sm3", filed_text(one, "sm3")));
+    DEFER(pool_fini) struct pool pool = {0};
+    struct filed_documents       documents = {0};
+    if (served_documents(c, d, &pool, &documents) != GZ_OK) return NULL;
+    json_t *list = json_array();
+    POOL_EACH(one, documents) {
+        const char *label = filed_text(labels, one->slot);
+        (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:s}", "slot", one->slot,
+                                                    "label", label[0] != 0 ? label : one->name,
+                                                    "name", one->name, "sm3", one->sm3));
     }
     return list;
 }
@@ -139,9 +135,9 @@ static json_t *his_judgment_json(const struct party_case *c, const struct case_d
     const bool                 is_in_force = force->stage == FORCE_CONFIRMED;
     struct date                appeal_by;
     if (e == NULL) return NULL;
-    const bool may_appeal = e == c->open.course.decision &&
-                            case_course_appeal_day(&c->open.course, d->place, &appeal_by);
-    const json_t *files = json_object_get(docket_stored(c->open.status, e), "files");
+    const bool may_appeal = e == c->open.status.course.decision &&
+                            case_course_appeal_day(&c->open.status.course, d->place, &appeal_by);
+    const json_t *files = json_object_get(docket_stored(c->open.status.stored, e), "files");
     return json_pack("{s:s, s:o, s:s, s:O*, s:o*, s:o*, s:o*}", "word",
                      open_case_decision_word(&c->open), "on", json_of_date(case_entry_day(e)),
                      "text", e->text, "sm3", json_object_get(json_array_get(files, 0), "sm3"),
@@ -204,11 +200,10 @@ static enum gz_err served_suit_json(const struct party_case *c, const struct cas
     for (size_t i = 0; i < d->agents_n; i++)
         (void)json_array_append_new(agents, party_agent_json(&d->agents[i], c->open.today));
     *out = JSON_OBJECT_OF(
-        PUT("plaintiff", filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name")),
-        PUT_IF_ANY("borrower",
-                   json_member_shared(json_object_get(c->open.line, "elements"), "borrower")),
+        PUT("plaintiff", open_case_plaintiff(&c->open)),
+        PUT_IF_ANY("borrower", json_member_shared(c->open.line.elements, "borrower")),
         PUT("role", filed_suit_role(&filed)), PUT("defendants", json_incref(defendants)),
-        PUT("claim", filed_claim_json(c->open.line)), PUT("served_on", d->standing.served_on),
+        PUT("claim", filed_claim_json(&c->open.line)), PUT("served_on", d->standing.served_on),
         PUT("answer_by", d->step.answer_by),
         PUT_IF_ANY("proof_by", json_of_date_if_any(d->step.proof_by)),
         PUT("stage", party_stage_name(d->standing.stage)),
@@ -245,7 +240,7 @@ enum gz_err party_suit_json(const struct party_visit *v, const struct party_seat
         PUT_IF_ANY("agent",
                    seat->agent == NULL ? NULL : party_agent_json(seat->agent, c->open.today)),
         PUT("court", court_contact_json(c->suit.court, c->court_name, court)),
-        PUT("case_number", filed_text(c->open.status, "case_number")), PUT("today", c->open.today),
+        PUT("case_number", c->open.status.case_number), PUT("today", c->open.today),
         PUT("state", states[d->step.state]), PUT("ways", json_incref(ways)),
         PUT_IF_ANY("served", json_incref(served)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;

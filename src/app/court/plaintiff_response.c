@@ -4,6 +4,8 @@
 
 #include "app/court/filed_value.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
+#include "host/json_ref.h"
 
 static const struct place responses_place = {
     .name = {(const uint8_t *)"responses", sizeof "responses" - 1}};
@@ -118,28 +120,36 @@ json_t *plaintiff_responses_entry(const struct filing *f)
 
 /* --- showing ---------------------------------------------------------------------------------- */
 
-enum gz_err plaintiff_responses_join(json_t *line, const struct filing_row *f, const json_t *later)
+enum gz_err plaintiff_responses_join(struct filed_line *line, const struct filing_row *f,
+                                     const json_t *later)
 {
-    const json_t *document = filed_row(json_object_get(later, "documents"), "slot", f->kind), *one;
-    char          came_on[DATE_TEXT_SIZE];
-    size_t        i;
-    (void)date_encode(date_in_beijing((struct time){f->received_ms / 1000, 0}), came_on);
-    if (json_object_get(line, "responses") == NULL)
-        (void)json_object_set_new(line, "responses", json_array());
-    json_array_foreach(json_object_get(later, "responses"), i, one) {
-        json_t *joined = paper_key_json(paper_key_decode(one));
-        (void)json_object_set_new(joined, "shown",
-                                  json_pack("{s:s, s:o, s:s, s:O*}", "came_on", came_on, "stances",
-                                            opinion_words(one), "text", filed_text(one, "text"),
-                                            "sm3", json_object_get(document, "sm3")));
-        if (json_array_append_new(json_object_get(line, "responses"), joined) != 0)
-            return GZ_MEMORY;
+    const json_t *document = filed_row(json_object_get(later, "documents"), "slot", f->kind);
+    struct pool  *pool = &line->pool;
+    JSON_EACH(one, json_object_get(later, "responses")) {
+        DEFER(json_unref) json_t *stances = opinion_words(one);
+        if (stances == NULL) return GZ_MEMORY;
+        const struct filed_response r = {
+            .key = paper_key_decode(one),
+            .came_on = date_in_beijing((struct time){f->received_ms / 1000, 0}),
+            .stances = pool_text(pool, bytes_str(json_string_value(stances))),
+            .text = pool_text(pool, bytes_str(json_member_str(one, "text"))),
+            .sm3 = pool_text(pool, bytes_str(filed_document_decode(document).sm3))};
+        POOL_APPEND(pool, line->responses, &r);
     }
-    return GZ_OK;
+    return pool_check(pool);
 }
 
-void plaintiff_response_set(const json_t *line, struct paper_key key, json_t *shown)
+const struct filed_response *plaintiff_response_find(const struct filed_line *line,
+                                                     struct paper_key         key)
 {
-    const json_t *joined = paper_key_find(json_object_get(line, "responses"), key);
-    if (joined != NULL) (void)json_object_set(shown, "response", json_object_get(joined, "shown"));
+    for (size_t i = line->responses.n; i-- > 0;)
+        if (paper_key_eq(line->responses.all[i].key, key)) return &line->responses.all[i];
+    return NULL;
+}
+
+json_t *plaintiff_response_json(const struct filed_response *r)
+{
+    if (r == NULL) return NULL;
+    return JSON_OBJECT_OF(PUT("came_on", r->came_on), PUT("stances", r->stances),
+                          PUT("text", r->text), PUT_IF(r->sm3[0] != 0, "sm3", r->sm3));
 }

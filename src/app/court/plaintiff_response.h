@@ -1,9 +1,8 @@
-/* How the court takes the plaintiff's responses (app/response.h). They need no ruling: they are on
- * file from their receipt on, and are shown beside the defendant's paper. */
+/* How the court takes the plaintiff's responses (app/response.h). They need no
+ * ruling: they are on file from their receipt on, and are shown beside the defendant's paper. */
 #pragma once
-#include "app/response.h"
+#include "app/court/filing/filed_line.h"
 #include "litigation/filing.h"
-#include "store/court/filing_row.h"
 
 /* Adds the defects that the filing has in itself, whatever its kind. */
 enum gz_err plaintiff_responses_check(const struct filing *f, struct filing_defects *defects);
@@ -14,7 +13,10 @@ enum gz_err plaintiff_responses_check_papers(const struct filing *f, const json_
 json_t     *plaintiff_responses_entry(const struct filing *f);
 
 /* Adds the responses of a later filing, whose line is `later`, to the line of its suit. */
-enum gz_err plaintiff_responses_join(json_t *line, const struct filing_row *f, const json_t *later);
-/* Sets the member `response` of a shown paper to the newest response to it, if the suit's joined
- * line has one. The schema is PlaintiffResponse in data/api/pages/party/papers.json. */
-void        plaintiff_response_set(const json_t *line, struct paper_key key, json_t *shown);
+enum gz_err plaintiff_responses_join(struct filed_line *line, const struct filing_row *f,
+                                     const json_t *later);
+/* The newest response to this paper. NULL: there is none. */
+const struct filed_response *plaintiff_response_find(const struct filed_line *line,
+                                                     struct paper_key         key);
+/* A new PlaintiffResponse of data/api/pages/party/papers.json. NULL if r is NULL. */
+json_t                      *plaintiff_response_json(const struct filed_response *r);

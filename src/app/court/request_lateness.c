@@ -1,7 +1,6 @@
 #include "app/court/request_lateness.h"
 
 #include "base/text.h"
-#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 enum { ENFORCEMENT_MONTHS = 24, RENEWAL_DAYS = 7 };
@@ -60,10 +59,11 @@ static json_t *late_amendment(const struct case_course *c, struct date came)
     return json_string("于开庭后提出，请核对法庭辩论是否已终结");
 }
 
-const struct docket_entry *request_thing_entry(const struct case_course *c, const json_t *thing)
+const struct docket_entry *request_thing_entry(const struct case_course *c,
+                                               const struct filed_thing *thing)
 {
     char        room[TEXT_U64_SIZE];
-    const char *number = text_of_u64((uint64_t)json_member_int(thing, "number"), room);
+    const char *number = text_of_u64((uint64_t)thing->number, room);
     for (size_t i = c->docket.n; i-- > 0;) {
         const struct docket_entry *e = &c->docket.entries[i];
         if (docket_is(e, DOCKET_BIT(PRESERVED) | DOCKET_BIT(RELEASED)) &&
@@ -74,11 +74,12 @@ const struct docket_entry *request_thing_entry(const struct case_course *c, cons
 }
 
 /* LAW 最高人民法院关于人民法院办理财产保全案件若干问题的规定#18 */
-static json_t *late_renewal(const struct case_course *c, const json_t *line, struct date came)
+static json_t *late_renewal(const struct case_course *c, const struct filed_line *line,
+                            struct date came)
 {
-    JSON_EACH(thing, json_object_get(line, "things")) {
+    POOL_EACH(thing, line->things) {
         const struct docket_entry *last = request_thing_entry(c, thing);
-        if (!json_member_flag(thing, "is_renewal")) continue;
+        if (!thing->is_renewal) continue;
         if (last == NULL || last->until.year == 0) continue;
         const struct date until = last->until;
         json_t           *late = missed_day("原查封、冻结期限", until, came);
@@ -91,12 +92,12 @@ static json_t *late_renewal(const struct case_course *c, const json_t *line, str
 }
 
 json_t *request_lateness(const struct case_course *c, const struct filing_row *request,
-                         const json_t *line)
+                         const struct filed_line *line)
 {
     const struct date came = date_in_beijing((struct time){request->received_ms / 1000, 0});
     if (strcmp(request->kind, "appeal") == 0) return late_appeal(c, came);
     if (strcmp(request->kind, "enforcement") == 0) return late_enforcement(c, came);
     if (strcmp(request->kind, "evidence") == 0) return late_evidence(c, came);
     if (strcmp(request->kind, "amendment") == 0) return late_amendment(c, came);
-    return late_renewal(c, line, came);
+    return line == NULL ? NULL : late_renewal(c, line, came);
 }

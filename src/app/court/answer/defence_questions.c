@@ -111,14 +111,13 @@ json_t *defence_questions_json(const struct defence_questions *q)
     return json_pack("{s:s, s:o}", "jurisdiction", q->jurisdiction, "questions", list);
 }
 
-json_t *defence_topic_rows_json(const struct defence_questions *q, int topic)
+size_t defence_topic_rows(const struct defence_questions *q, int topic, int rows[DEFENCE_ROWS])
 {
-    json_t *list = json_array();
+    size_t n = 0;
     for (const struct defence_question *one = q->list; one < q->list + q->n; one++)
         for (size_t i = 0; i < one->rows_n; i++)
-            if (defence_rows[one->rows[i]].topic == topic)
-                append_item(&list, asked_row_json(q, one->rows[i]));
-    return list;
+            if (defence_rows[one->rows[i]].topic == topic) rows[n++] = one->rows[i];
+    return n;
 }
 
 json_t *defence_concessions_json(const struct defence_questions *q, const json_t *answer)

@@ -38,7 +38,7 @@ enum gz_err defence_questions_read(const struct filed_suit *s, const char *who,
                                    struct defence_questions *out);
 /* A new answer of GET /party/api/suit/questions. NULL: out of memory. */
 json_t     *defence_questions_json(const struct defence_questions *q);
-/* A new list of {"row", "what", "bank"}: the suit's rows of one topic, in the order of asking. */
-json_t     *defence_topic_rows_json(const struct defence_questions *q, int topic);
+/* Lists the suit's rows of one topic in the order of asking, and returns how many they are. */
+size_t  defence_topic_rows(const struct defence_questions *q, int topic, int rows[DEFENCE_ROWS]);
 /* A new list of {"row", "what", "bank"}: the claims that an answer in JSON concedes. */
-json_t     *defence_concessions_json(const struct defence_questions *q, const json_t *answer);
+json_t *defence_concessions_json(const struct defence_questions *q, const json_t *answer);

@@ -81,14 +81,12 @@ struct numbering {
 
 static enum gz_err note_thing_numbers(void *ctx, const struct filing_row *f)
 {
-    struct numbering         *n = ctx;
-    DEFER(json_unref) json_t *line = NULL;
+    struct numbering                        *n = ctx;
+    DEFER(filed_line_fini) struct filed_line line = {0};
     if (strcmp(f->kind, "preservation") != 0) return GZ_OK;
-    TRY(desk_read_line(&n->desk, f, &line));
-    JSON_EACH(thing, json_object_get(line, "things")) {
-        const uint64_t number = (uint64_t)json_member_int(thing, "number");
-        if (number > n->last) n->last = number;
-    }
+    TRY(filed_line_read(&n->desk, f, &line));
+    POOL_EACH(thing, line.things)
+        if ((uint64_t)thing->number > n->last) n->last = (uint64_t)thing->number;
     return GZ_OK;
 }
 
@@ -129,30 +127,30 @@ static bool is_for_case_system(const struct handing *h)
            (h->f.state == COURT_RECEIVED || json_member_is(first, "code", "accepted"));
 }
 
-static json_t *things_of(const struct case_system *s, const json_t *line)
+static json_t *things_of(const struct case_system *s, const struct filed_line *line)
 {
     json_t *list = json_array();
-    JSON_EACH(thing, json_object_get(line, "things"))
+    POOL_EACH(thing, line->things)
         (void)json_array_append_new(
-            list, json_pack("{s:O, s:O, s:s}", case_word(s, "fields", "thing"),
-                            json_object_get(thing, "number"), case_word(s, "fields", "thing_name"),
-                            json_object_get(thing, "name"), case_word(s, "fields", "thing_kind"),
-                            case_word(s, "things", json_member_str(thing, "kind"))));
+            list,
+            json_pack("{s:I, s:s, s:s}", case_word(s, "fields", "thing"), (json_int_t)thing->number,
+                      case_word(s, "fields", "thing_name"), thing->name,
+                      case_word(s, "fields", "thing_kind"), case_word(s, "things", thing->kind)));
     return list;
 }
 
 static enum gz_err post_request(const struct handing *h)
 {
-    const struct case_system *s = h->system;
-    DEFER(json_unref) json_t *line = NULL;
-    TRY(desk_read_line(&h->desk, &h->f, &line));
+    const struct case_system                *s = h->system;
+    DEFER(filed_line_fini) struct filed_line line = {0};
+    TRY(filed_line_read(&h->desk, &h->f, &line));
     DEFER(json_unref)
     json_t *request = json_pack(
-        "{s:s, s:s, s:s, s:O*, s:o, s:o}", case_word(s, "fields", "ref"), h->suit.receipt_id,
+        "{s:s, s:s, s:s, s:s*, s:o, s:o}", case_word(s, "fields", "ref"), h->suit.receipt_id,
         case_word(s, "fields", "request"), h->f.receipt_id, case_word(s, "fields", "request_kind"),
         case_word(s, "requests", h->f.kind), case_word(s, "fields", "amount"),
-        json_object_get(line, "amount"), case_word(s, "fields", "parties"), case_parties(s, line),
-        case_word(s, "fields", "things"), things_of(s, line));
+        line.amount[0] == 0 ? NULL : line.amount, case_word(s, "fields", "parties"),
+        case_parties(s, &line), case_word(s, "fields", "things"), things_of(s, &line));
     TRY(db_check_lease(h->desk.db));
     return case_post(s, "request_path", request);
 }

@@ -71,16 +71,17 @@ enum gz_err case_system_open(const char *url, const char *mapping, const char *k
 static enum gz_err hand_over(const struct court *c, const struct case_system *s, struct db *db,
                              struct http_client *http, const struct filing_row *f)
 {
-    DEFER(json_unref) json_t *cases = NULL, *line = NULL;
+    DEFER(json_unref) json_t                *cases = NULL;
+    DEFER(filed_line_fini) struct filed_line line = {0};
     TRY(case_find(s, http, "case_path", "ref", f->receipt_id, &cases));
     if (json_array_size(cases) > 0) return GZ_OK;
-    TRY(supplemented_line(&(struct court_desk){.court = c, .db = db}, f, &line));
+    TRY(supplemented_open(&(struct court_desk){.court = c, .db = db}, f, &line));
     DEFER(json_unref)
-    json_t *j = json_pack("{s:s, s:s, s:O, s:O, s:o}", case_word(s, "fields", "ref"), f->receipt_id,
-                          case_word(s, "fields", "court"), f->court,
-                          case_word(s, "fields", "cause"), json_object_get(line, "cause"),
-                          case_word(s, "fields", "amount"), json_object_get(line, "amount"),
-                          case_word(s, "fields", "parties"), case_parties(s, line));
+    json_t *j =
+        json_pack("{s:s, s:s, s:s, s:s, s:o}", case_word(s, "fields", "ref"), f->receipt_id,
+                  case_word(s, "fields", "court"), f->court, case_word(s, "fields", "cause"),
+                  line.cause, case_word(s, "fields", "amount"), line.amount,
+                  case_word(s, "fields", "parties"), case_parties(s, &line));
     TRY(db_check_lease(db));
     return case_post(s, "case_path", j);
 }

@@ -35,16 +35,15 @@ const char *case_time_text(const json_t *said, char out[TIME_TEXT_SIZE])
     return time_decode(bytes_str(out), &t) == GZ_OK ? out : NULL;
 }
 
-json_t *case_parties(const struct case_system *s, const json_t *line)
+json_t *case_parties(const struct case_system *s, const struct filed_line *line)
 {
     json_t *list = json_array();
-    JSON_EACH(p, json_object_get(line, "participants")) {
-        const char *role = case_word(s, "roles", json_string_value(json_object_get(p, "role")));
+    POOL_EACH(p, line->parties) {
+        const char *role = case_word(s, "roles", p->role_name);
         if (role[0] == 0) continue; /* it does not register agents */
-        if (json_object_get(p, "is_dropped") != NULL) continue;
-        (void)json_array_append_new(list, json_pack("{s:s, s:O}", case_word(s, "fields", "role"),
-                                                    role, case_word(s, "fields", "name"),
-                                                    json_object_get(p, "name")));
+        if (p->is_dropped) continue;
+        (void)json_array_append_new(list, json_pack("{s:s, s:s}", case_word(s, "fields", "role"),
+                                                    role, case_word(s, "fields", "name"), p->name));
     }
     return list;
 }

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/court/case_system/case_system.h"
 #include "base/time.h"
+#include "app/court/filing/filed_line.h"
 
 enum { CASE_TARGET_MAX = 512 };
 
@@ -16,7 +17,7 @@ const json_t *case_says(const struct case_system *s, const json_t *event, const 
  * is none. */
 const char   *case_time_text(const json_t *said, char out[TIME_TEXT_SIZE]);
 /* The participants of a line whose roles it registers. A new reference. */
-json_t       *case_parties(const struct case_system *s, const json_t *line);
+json_t       *case_parties(const struct case_system *s, const struct filed_line *line);
 
 /* *data: a new reference. GZ_BUSY: no answer; GZ_DENIED: it refuses. */
 enum gz_err case_get(const struct case_system *s, struct http_client *http, const char *target,

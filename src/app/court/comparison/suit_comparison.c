@@ -181,14 +181,15 @@ enum gz_err suit_comparison_kept(const struct court_desk *d, const struct suit_i
 
 static enum gz_err compare_changed(const struct court_desk *d, const struct filing_row *f)
 {
-    DEFER(json_unref) json_t  *status = filing_status_load(f), *line = NULL, *evidence = NULL;
-    DEFER(json_unref) json_t  *checks = NULL;
-    DEFER(buf_fini) struct buf kept = {0};
-    const enum gz_err          e = compared_suit_get(d->db, f->id, count_changes(status), &kept);
+    DEFER(json_unref) json_t *status = filing_status_load(f), *evidence = NULL, *checks = NULL;
+    DEFER(filed_line_fini) struct filed_line line = {0};
+    DEFER(buf_fini) struct buf               kept = {0};
+    const enum gz_err e = compared_suit_get(d->db, f->id, count_changes(status), &kept);
     if (e != GZ_MISSING) return e;
-    TRY(supplemented_line(d, f, &line));
-    TRY(filed_evidence_read(d, f, line, &evidence));
-    return suit_comparison_make(d, &(struct suit_in_hand){f, status, line, evidence}, &checks);
+    TRY(supplemented_open(d, f, &line));
+    TRY(filed_evidence_read(d, f, &line, &evidence));
+    return suit_comparison_make(d, &(struct suit_in_hand){f, status, line.stored, evidence},
+                                &checks);
 }
 
 /* One that fails is passed over: its list says that it was not compared. */

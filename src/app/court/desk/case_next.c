@@ -44,7 +44,7 @@ static enum gz_err add_request(void *ctx, const struct filing_row *f)
     const struct date       came = date_in_beijing((struct time){f->received_ms / 1000, 0});
     for (size_t i = 0; i < COUNT_OF(kinds) && f->state == COURT_RECEIVED; i++) {
         if (strcmp(kinds[i].kind, f->kind) != 0) continue;
-        DEFER(json_unref) json_t *late = request_lateness(&r->c->course, f, NULL);
+        DEFER(json_unref) json_t *late = request_lateness(&r->c->status.course, f, NULL);
         const bool                is_clerks = suit_request_is_registered(f) && late == NULL;
         const char *how = is_clerks ? "待登记" : late != NULL ? "期限存疑，待裁定" : "待裁定";
         (void)add_row(
@@ -58,18 +58,16 @@ static void add_rulings(const struct next_rows *r)
 {
     const struct open_case    *c = r->c;
     const struct docket_entry *objection =
-        docket_last(&c->course.docket,
+        docket_last(&c->status.course.docket,
                     DOCKET_BIT(JURISDICTION_OBJECTION) | DOCKET_BIT(JURISDICTION_RULED) |
                         DOCKET_BIT(TRANSFERRED),
                     0);
-    const json_t *fee = json_object_get(c->status, "fee");
-    struct date   due;
+    const struct court_fee *fee = &c->status.fee;
     if (registration_referral(c->suit) == REFERRAL_OPEN)
         (void)add_row(r, "decide", "judge", json_string("立案人员提请法官审查是否应予受理"), NULL);
     if (docket_is(objection, DOCKET_BIT(JURISDICTION_OBJECTION)))
         (void)add_row(r, "decide", "judge", json_string("被告提出管辖权异议，待裁定"), NULL);
-    if (date_decode(json_member_bytes(fee, "due_by"), &due) == GZ_OK && is_over(c, due) &&
-        json_member_is(fee, "paid", "0.00"))
+    if (fee->due_by.year != 0 && is_over(c, fee->due_by) && money_fen(fee->paid) == 0)
         (void)add_row(r, "decide", "judge", json_string("未缴纳受理费，待决定是否按撤诉处理"),
                       NULL);
 }
@@ -77,13 +75,14 @@ static void add_rulings(const struct next_rows *r)
 static void add_failed_services(const struct next_rows *r)
 {
     const struct open_case *c = r->c;
-    for (int place = 1; place <= c->course.places_n; place++) {
+    for (int place = 1; place <= c->status.course.places_n; place++) {
         const struct docket_entry *last = docket_last(
-            &c->course.docket,
+            &c->status.course.docket,
             DOCKET_BIT(SERVICE_FAILED) | DOCKET_BIT(SERVED) | DOCKET_BIT(JURISDICTION_RULED) |
                 DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(APPEAL_SERVED) | DOCKET_BIT(FINAL_SERVED),
             place);
-        if (docket_is(last, DOCKET_BIT(SERVICE_FAILED)) && case_course_has_party(&c->course, place))
+        if (docket_is(last, DOCKET_BIT(SERVICE_FAILED)) &&
+            case_course_has_party(&c->status.course, place))
             (void)add_row(r, "decide", "clerk",
                           json_sprintf("未能送达%s，需再次送达", open_case_name(c, place)), NULL);
     }
@@ -92,7 +91,7 @@ static void add_failed_services(const struct next_rows *r)
 static void add_domiciles(const struct next_rows *r)
 {
     const struct open_case *c = r->c;
-    for (int place = 1; place <= c->course.places_n; place++) {
+    for (int place = 1; place <= c->status.course.places_n; place++) {
         const char *name = open_case_name(c, place);
         if (domicile_question(c, place) != NULL)
             (void)add_row(r, "decide", "clerk", json_sprintf("%s在内地有无住所，待确认", name),
@@ -107,8 +106,9 @@ static void add_domiciles(const struct next_rows *r)
 
 static bool add_hearing(const struct next_rows *r)
 {
-    const struct docket_entry *hearing = docket_last(&r->c->course.docket, DOCKET_BIT(HEARING), 0);
-    char                       text[TIME_TEXT_SIZE];
+    const struct docket_entry *hearing =
+        docket_last(&r->c->status.course.docket, DOCKET_BIT(HEARING), 0);
+    char text[TIME_TEXT_SIZE];
     if (hearing == NULL || !hearing->has_when) return false;
     const char       *room = hearing->room;
     const struct time when = hearing->when;
@@ -127,18 +127,18 @@ static void add_answer_time(const struct next_rows *r)
 {
     const struct open_case *c = r->c;
     int64_t                 last = 0;
-    for (int place = 1; place <= c->course.places_n; place++) {
+    for (int place = 1; place <= c->status.course.places_n; place++) {
         const struct docket_entry *served =
-            docket_last(&c->course.docket, DOCKET_BIT(SERVED), place);
-        if (!case_course_has_party(&c->course, place)) continue;
-        if (c->course.roles[place - 1] != CASE_DEFENDANT) continue;
+            docket_last(&c->status.course.docket, DOCKET_BIT(SERVED), place);
+        if (!case_course_has_party(&c->status.course, place)) continue;
+        if (c->status.course.roles[place - 1] != CASE_DEFENDANT) continue;
         if (served == NULL) {
             (void)add_row(r, "others", NULL,
                           json_sprintf("起诉状尚未送达%s", open_case_name(c, place)), NULL);
             return;
         }
-        const int64_t own =
-            date_to_days(answer_last_day(&c->course.docket, place, case_entry_day(served)).date);
+        const int64_t own = date_to_days(
+            answer_last_day(&c->status.course.docket, place, case_entry_day(served)).date);
         if (own > last) last = own;
     }
     if (is_over(c, date_of_days(last)))
@@ -170,13 +170,14 @@ static void add_force(const struct next_rows *r)
 static void add_course(const struct next_rows *r)
 {
     const struct open_case    *c = r->c;
-    const struct docket_entry *enforcement =
-        docket_last(&c->course.docket, DOCKET_BIT(ENFORCEMENT) | DOCKET_BIT(ENFORCEMENT_ENDED), 0);
+    const struct docket_entry *enforcement = docket_last(
+        &c->status.course.docket, DOCKET_BIT(ENFORCEMENT) | DOCKET_BIT(ENFORCEMENT_ENDED), 0);
     const bool is_enforced = enforcement != NULL && enforcement->by != BY_FILER;
     if (is_enforced && docket_is(enforcement, DOCKET_BIT(ENFORCEMENT)))
         (void)add_row(r, "others", NULL, json_string("执行中"), NULL);
     if (c->standing.force.stage == FORCE_CONFIRMED || is_enforced) return;
-    if (c->standing.force.stage == FORCE_UNDECIDED && c->course.state == COURT_CONCLUDED) return;
+    if (c->standing.force.stage == FORCE_UNDECIDED && c->status.course.state == COURT_CONCLUDED)
+        return;
     add_failed_services(r);
     if (c->standing.force.stage != FORCE_UNDECIDED) {
         add_force(r);
@@ -192,7 +193,8 @@ enum gz_err case_next_rows(const struct open_case *c, json_t **out)
     struct next_rows          r = {c, list};
     if (list == NULL) return GZ_MEMORY;
     TRY(filing_row_about(c->desk->db, c->suit->id, add_request, &r));
-    if (c->course.state == COURT_ACCEPTED || c->course.state == COURT_CONCLUDED) add_course(&r);
+    if (c->status.course.state == COURT_ACCEPTED || c->status.course.state == COURT_CONCLUDED)
+        add_course(&r);
     add_domiciles(&r);
     *out = json_incref(list);
     return GZ_OK;

@@ -5,13 +5,10 @@
 
 #include "app/court/answer/defence_questions.h"
 #include "app/court/answer/filed_complaint.h"
-#include "app/court/filed_value.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/make_receipt.h"
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_ref.h"
-#include "host/json_value.h"
 
 static const char *const topic_titles[] = {
     [TOPIC_CONTRACT] = "合同签订",       [TOPIC_DRAWDOWN] = "借款发放",
@@ -24,46 +21,24 @@ bool issue_is_topic(const struct issue *issue, enum contest_topic topic)
     return issue->kind == ISSUE_TOPIC && issue->number == (int)topic;
 }
 
-static const char *title_of_topic(int topic, const json_t *claim)
+static const char *title_of_topic(const struct issue *topic)
 {
-    return filed_row(json_object_get(claim, "rows"), "row", "B3") != NULL
-               ? "借款期限、还款方式和提前到期"
-               : topic_titles[topic];
+    for (size_t i = 0; i < topic->rows_n; i++)
+        if (strcmp(defence_rows[topic->rows[i]].key, "B3") == 0)
+            return "借款期限、还款方式和提前到期";
+    return topic_titles[topic->number];
 }
 
-static void add_issue(struct contest *c, enum issue_kind kind, int number, const json_t *claim)
+static void add_issue(struct contest *c, struct issue issue)
 {
     static const char *const prefixes[] = {"topic", "item", "party"};
-    struct issue            *issue = &c->issues[c->issues_n++];
-    *issue = (struct issue){.kind = kind, .number = number, .claim = claim};
-    if (kind == ISSUE_TOPIC) issue->cited = buf_bytes(&c->cited[number]);
-    (void)snprintf(issue->key, sizeof issue->key, "%s-%d", prefixes[kind], number);
-    if (kind == ISSUE_ITEM)
-        (void)snprintf(issue->title, sizeof issue->title, "原告证据 %d", number);
+    (void)snprintf(issue.key, sizeof issue.key, "%s-%d", prefixes[issue.kind], issue.number);
+    if (issue.kind == ISSUE_ITEM)
+        (void)snprintf(issue.title, sizeof issue.title, "原告证据 %d", issue.number);
     else
-        (void)snprintf(issue->title, sizeof issue->title, "%s",
-                       kind == ISSUE_TOPIC ? title_of_topic(number, claim) : "责任承担");
-}
-
-static int number_of(const json_t *object)
-{
-    return (int)json_member_int(object, "number");
-}
-
-static enum gz_err list_issues(struct contest *c)
-{
-    const json_t *items = json_object_get(c->of.open.line, "evidence"), *one;
-    size_t        i;
-    c->issues =
-        calloc(TOPIC_COSTS + json_array_size(items) + c->of.defendants_n, sizeof *c->issues);
-    if (c->issues == NULL) return GZ_MEMORY;
-    json_array_foreach(c->topics, i, one) add_issue(c, ISSUE_TOPIC, number_of(one), one);
-    json_array_foreach(items, i, one) add_issue(c, ISSUE_ITEM, number_of(one), one);
-    for (i = 0; i < c->of.defendants_n; i++) {
-        const struct case_defendant *d = &c->of.defendants[i];
-        if (contest_has_defendant(c, d)) add_issue(c, ISSUE_LIABILITY, d->place, d->participant);
-    }
-    return GZ_OK;
+        (void)snprintf(issue.title, sizeof issue.title, "%s",
+                       issue.kind == ISSUE_TOPIC ? title_of_topic(&issue) : "责任承担");
+    c->issues[c->issues_n++] = issue;
 }
 
 static enum gz_err collect_claims(void *ctx, const struct paper *form,
@@ -75,12 +50,13 @@ static enum gz_err collect_claims(void *ctx, const struct paper *form,
         for (const struct defence_row *row = defence_rows; row < defence_rows + DEFENCE_ROWS;
              row++) {
             if (!bytes_eq(form->rows[i].cells[0], bytes_str(row->key))) continue;
-            json_member_set(c->claims, row->key, form->rows[i].cells[1]);
+            if (form->rows[i].cells[1].n > 0)
+                c->claims[row - defence_rows] = pool_text(&c->pool, form->rows[i].cells[1]);
             TRY(buf_add(&c->cited[row->topic], form->rows[i].evidence));
             TRY(buf_add_byte(&c->cited[row->topic], ','));
         }
     }
-    return GZ_OK;
+    return pool_check(&c->pool);
 }
 
 bool issue_cites(const struct issue *issue, int64_t item)
@@ -97,30 +73,37 @@ bool issue_cites(const struct issue *issue, int64_t item)
 }
 
 /* Any defendant may have further defences, so the last topic needs no row. */
-static enum gz_err read_topics(struct contest *c, const struct filed_suit *suit)
+static enum gz_err list_topics(struct contest *c)
 {
     DEFER(defence_questions_fini) struct defence_questions asked = {0};
-    TRY(defence_questions_read(suit, "被告", &asked));
-    c->topics = json_array();
-    for (int topic = TOPIC_CONTRACT; topic <= TOPIC_COSTS; topic++) {
-        DEFER(json_unref) json_t *rows = defence_topic_rows_json(&asked, topic);
-        if (rows != NULL && json_array_size(rows) == 0 && topic != TOPIC_COSTS) continue;
-        if (json_array_append_new(c->topics,
-                                  json_pack("{s:i, s:O}", "number", topic, "rows", rows)) != 0)
-            return GZ_MEMORY;
+    const struct filed_suit suit = {.line = c->of.open.line.stored, .court = "本院"};
+    TRY(defence_questions_read(&suit, "被告", &asked));
+    TRY(filed_form_fill(
+        &(struct filed_complaint){suit.line, suit.court},
+        &(struct filed_form){.name = "forms/contest-claims", .use = collect_claims, .ctx = c}));
+    for (int number = TOPIC_CONTRACT; number <= TOPIC_COSTS; number++) {
+        struct issue topic = {ISSUE_TOPIC, number, .cited = buf_bytes(&c->cited[number])};
+        topic.rows_n = defence_topic_rows(&asked, number, topic.rows);
+        if (topic.rows_n > 0 || number == TOPIC_COSTS) add_issue(c, topic);
     }
     return GZ_OK;
 }
 
-static enum gz_err read_complaint(struct contest *c)
+static enum gz_err list_issues(struct contest *c)
 {
-    const struct filed_suit suit = {.line = c->of.open.line, .court = "本院"};
-    c->claims = json_object();
-    if (c->claims == NULL) return GZ_MEMORY;
-    TRY(read_topics(c, &suit));
-    return filed_form_fill(
-        &(struct filed_complaint){suit.line, suit.court},
-        &(struct filed_form){.name = "forms/contest-claims", .use = collect_claims, .ctx = c});
+    const struct party_case *of = &c->of;
+    c->issues =
+        calloc(TOPIC_COSTS + of->open.line.evidence.n + of->defendants_n, sizeof *c->issues);
+    if (c->issues == NULL) return GZ_MEMORY;
+    TRY(list_topics(c));
+    POOL_EACH(item, of->open.line.evidence)
+        add_issue(c, (struct issue){ISSUE_ITEM, (int)item->number, .name = item->name,
+                                    .proves = item->proves});
+    for (const struct case_defendant *d = of->defendants; d < of->defendants + of->defendants_n;
+         d++)
+        if (contest_has_defendant(c, d))
+            add_issue(c, (struct issue){ISSUE_LIABILITY, d->place, .name = d->name});
+    return GZ_OK;
 }
 
 /* A filing's place is the millisecond of its last change, which here is the grant. */
@@ -152,7 +135,7 @@ enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t 
             TRY(defence_decode(paper->content.answer, &c->answers[i]));
     }
     TRY(filing_row_about(d->db, suit_id, note_amendment, c));
-    TRY(read_complaint(c));
+
     return list_issues(c);
 }
 
@@ -162,15 +145,14 @@ void contest_fini(struct contest *c)
         defence_fini(&c->answers[i]);
     free(c->answers);
     free(c->issues);
-    json_decref(c->topics);
-    json_decref(c->claims);
+    pool_fini(&c->pool);
     for (size_t i = 0; i < COUNT_OF(c->cited); i++) buf_fini(&c->cited[i]);
     party_case_fini(&c->of);
 }
 
 bool contest_has_defendant(const struct contest *c, const struct case_defendant *d)
 {
-    return case_course_has_party(&c->of.open.course, d->place);
+    return case_course_has_party(&c->of.open.status.course, d->place);
 }
 
 const struct defence *contest_answer(const struct contest *c, const struct case_defendant *d)
@@ -189,17 +171,14 @@ static enum defence_stance stance_on_topic(const struct defence *answer, const s
 {
     enum defence_stance stance =
         topic->number == TOPIC_COSTS ? answer->other.stance : DEFENCE_AGREES;
-    const json_t *row;
-    size_t        i;
+
     if (topic->number == TOPIC_TERM && answer->notice.stance == DEFENCE_OBJECTS)
         return DEFENCE_OBJECTS;
-    for (i = 0; i < DEFENCE_ROWS; i++)
+    for (size_t i = 0; i < DEFENCE_ROWS; i++)
         if (defence_rows[i].topic == topic->number && answer->rows[i].stance == DEFENCE_OBJECTS)
             return DEFENCE_OBJECTS;
-    json_array_foreach(json_object_get(topic->claim, "rows"), i, row) {
-        const int at = defence_row_find(json_member_str(row, "row"));
-        stance = join_stances(stance, at < 0 ? DEFENCE_SILENT : answer->rows[at].stance);
-    }
+    for (size_t i = 0; i < topic->rows_n; i++)
+        stance = join_stances(stance, answer->rows[topic->rows[i]].stance);
     return stance;
 }
 

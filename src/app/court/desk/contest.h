@@ -27,8 +27,11 @@ struct issue {
     int             number;
     char            key[ISSUE_KEY_SIZE];     /* "topic-5", "item-3", "party-4" */
     char            title[ISSUE_TITLE_SIZE]; /* it names nobody */
-    const json_t   *claim; /* {"rows": …} of a topic, the item, or the participant */
-    struct bytes    cited; /* of a topic: evidence numbers, each followed by a comma */
+    const char     *name;                    /* of the item or the defendant */
+    const char     *proves;                  /* what the item is to prove */
+    int    rows[DEFENCE_ROWS]; /* of a topic: its rows in this suit, as indices in defence_rows */
+    size_t rows_n;
+    struct bytes cited; /* of a topic: evidence numbers, each followed by a comma */
 };
 bool issue_is_topic(const struct issue *issue, enum contest_topic topic);
 /* Whether this item of the plaintiff's evidence bears on the issue, judging by its name. */
@@ -39,10 +42,10 @@ struct contest {
     struct defence   *answers; /* parallel to of.defendants; {0} for one who has not answered */
     struct issue     *issues;  /* topics, then items, then defendants */
     size_t            issues_n;
-    json_t           *topics; /* owns the claims of the topics */
-    json_t    *claims; /* by row of the complaint: what the plaintiff says, in one sentence */
-    struct buf cited[TOPIC_COSTS + 1];
-    int64_t    amended_ms; /* when an amendment last changed the complaint; 0: never */
+    const char       *claims[DEFENCE_ROWS]; /* what the plaintiff says in each row; may be NULL */
+    struct pool       pool;
+    struct buf        cited[TOPIC_COSTS + 1];
+    int64_t           amended_ms; /* when an amendment last changed the complaint; 0: never */
 };
 /* The caller has checked that d may reach this suit. */
 enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t suit_id);

@@ -25,14 +25,14 @@ static const char *const unprovable[] = {
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static enum gz_err add_plaintiffs_item(struct contest_evidence *e, const json_t *item,
+static enum gz_err add_plaintiffs_item(struct contest_evidence *e, const struct filed_item *item,
                                        const json_t *checked)
 {
     struct contest_exhibit *x = &e->exhibits[e->exhibits_n++];
-    *x = (struct contest_exhibit){.number = json_member_int(item, "number"),
-                                  .name = json_member_str(item, "name"),
-                                  .purpose = json_member_str(item, "proves"),
-                                  .sm3 = json_member_str(item, "sm3"),
+    *x = (struct contest_exhibit){.number = item->number,
+                                  .name = item->name,
+                                  .purpose = item->proves,
+                                  .sm3 = item->sm3,
                                   .fixing = fixing_of_json(json_object_get(checked, "fixing"))};
     return gate_result_of(json_member_str(checked, "result"), &x->result);
 }
@@ -60,15 +60,15 @@ static enum gz_err add_defendants_items(struct contest_evidence *e, const struct
 enum gz_err contest_evidence_read(const struct contest *c, struct contest_evidence *out)
 {
     const struct party_case *of = &c->of;
-    const json_t            *items = json_object_get(of->open.line, "evidence"), *item;
-    size_t                   i, most = json_array_size(items);
-    for (i = 0; i < of->defendants_n; i++) most += of->defendants[i].papers_n;
+    const struct filed_line *line = &of->open.line;
+    size_t                   most = line->evidence.n;
+    for (size_t i = 0; i < of->defendants_n; i++) most += of->defendants[i].papers_n;
     out->exhibits = calloc(most + 1, sizeof *out->exhibits);
     if (out->exhibits == NULL) return GZ_MEMORY;
-    TRY(filed_evidence_read(&of->desk, &of->suit, of->open.line, &out->checked));
-    json_array_foreach(items, i, item)
-        TRY(add_plaintiffs_item(out, item, json_array_get(out->checked, i)));
-    for (i = 0; i < of->defendants_n; i++)
+    TRY(filed_evidence_read(&of->desk, &of->suit, line, &out->checked));
+    for (size_t i = 0; i < line->evidence.n; i++)
+        TRY(add_plaintiffs_item(out, &line->evidence.all[i], json_array_get(out->checked, i)));
+    for (size_t i = 0; i < of->defendants_n; i++)
         TRY(add_defendants_items(out, &of->desk, &of->defendants[i]));
     return proved_records_read(out->checked, &out->proved);
 }
@@ -160,7 +160,7 @@ json_t *contest_evidence_limits(const struct contest *c, const struct contest_ev
     for (size_t i = 0; i < c->of.defendants_n; i++) {
         const struct case_defendant *d = &c->of.defendants[i];
         const char                  *role =
-            filed_suit_role(&(struct filed_suit){c->of.open.line, .place = d->place});
+            filed_suit_role(&(struct filed_suit){c->of.open.line.stored, .place = d->place});
         if (!contest_has_defendant(c, d) || strcmp(role, "other") == 0) continue;
         if (issue_is_topic(issue, strcmp(role, "borrower") == 0 ? TOPIC_CONTRACT : TOPIC_GUARANTEE))
             add_signer_limits(e, d, out);

@@ -12,6 +12,7 @@
 #include "host/json_value.h"
 #include "litigation/working_day.h"
 #include "store/court/desk_step.h"
+#include "app/court/filing/filed_line.h"
 
 static json_t *transfer_entry(const json_t *docket, const struct filed_transfer *t)
 {
@@ -53,18 +54,18 @@ static json_t *readable_files_json(const json_t *files)
     return list;
 }
 
-json_t *desk_trail_worded(const json_t *status, const json_t *policy, const json_t *roll)
+json_t *desk_trail_worded(const struct court_status *status, const json_t *policy,
+                          const json_t *roll)
 {
-    DEFER(docket_fini) struct docket d = {0};
-    if (docket_decode(status, &d) != GZ_OK) return NULL;
-    json_t *list = json_array();
-    for (const struct docket_entry *e = d.all; e < d.all + d.all_n; e++) {
-        json_t     *copy = json_copy(docket_stored(status, e));
+    const struct docket *d = &status->course.docket;
+    json_t              *list = json_array();
+    for (const struct docket_entry *e = d->all; e < d->all + d->all_n; e++) {
+        json_t     *copy = json_copy(docket_stored(status->stored, e));
         const char *words = e->index > 0 && e->code == DOCKET_RECEIVED
                                 ? docket_code_label(DOCKET_SUPPLEMENTED)
                                 : docket_entry_words(json_object_get(policy, "labels"), e);
         (void)json_object_set_new(copy, "label", json_string(words[0] == 0 ? e->code_name : words));
-        (void)json_object_set_new(copy, "text", docket_entry_details(status, e, roll));
+        (void)json_object_set_new(copy, "text", docket_entry_details(status->stored, e, roll));
         const json_t *files = json_object_get(copy, "files");
         if (files != NULL) (void)json_object_set_new(copy, "files", readable_files_json(files));
         if (e->is_struck) (void)json_object_set_new(copy, "is_struck", json_true());
@@ -122,19 +123,15 @@ struct transfer_search {
 
 /* As the suit came: what another court has got or corrected since is not this one's to read. */
 static enum gz_err read_defendants(const struct transfer_search *s, const struct filing_row *f,
-                                   json_t *names, bool *is_sought)
+                                   json_t **names, bool *is_sought)
 {
-    DEFER(json_unref) json_t        *line = NULL;
-    DEFER(wiped_buf_fini) struct buf terms = {0}, folded = {0};
-    TRY(desk_read_line(s->desk, f, &line));
-    TRY(suit_terms_write(f, line, NULL, &terms));
+    DEFER(filed_line_fini) struct filed_line line = {0};
+    DEFER(wiped_buf_fini) struct buf         terms = {0}, folded = {0};
+    TRY(filed_line_read(s->desk, f, &line));
+    TRY(suit_terms_write(f, line.stored, NULL, &terms));
     TRY(suit_terms_fold(bytes_str(s->sought), &folded));
     *is_sought = s->sought[0] == 0 || suit_terms_match(buf_bytes(&terms), buf_bytes(&folded));
-    JSON_EACH(party, json_object_get(line, "participants")) {
-        json_t *name = json_object_get(party, "name");
-        if (!json_member_is(party, "role", "defendant") || !json_is_string(name)) continue;
-        if (json_array_append(names, name) != 0) return GZ_MEMORY;
-    }
+    *names = filed_line_names_json(&line, CASE_DEFENDANT);
     return GZ_OK;
 }
 
@@ -143,11 +140,11 @@ static enum gz_err add_transfer(void *ctx, const struct filed_transfer *t)
     const struct transfer_search              *s = ctx;
     DEFER(filing_row_fini) struct filing_row   f = {0};
     DEFER(court_filer_fini) struct court_filer filer = {0};
-    DEFER(json_unref) json_t                  *names = json_array();
+    DEFER(json_unref) json_t                  *names = NULL;
     bool                                       is_sought = false;
     if (json_array_size(s->list) >= s->rows_max) return GZ_OK;
     TRY(filing_row_get_id(s->desk->db, t->filed_id, &f));
-    TRY(read_defendants(s, &f, names, &is_sought));
+    TRY(read_defendants(s, &f, &names, &is_sought));
     if (!is_sought) return GZ_OK;
     TRY(court_filer_of(s->desk->court, s->desk->db, f.filer_id, &filer));
     DEFER(json_unref) json_t *status = filing_status_load(&f);

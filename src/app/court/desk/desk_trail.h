@@ -2,10 +2,12 @@
  * which values were corrected, and from where to where a filing went. */
 #pragma once
 #include "app/court/court_desk.h"
+#include "app/court_status.h"
 
 /* A copy of the status's docket in which each entry has "label", its details as "text", and where
  * it was struck "is_struck". roll: the participants. A new reference. */
-json_t *desk_trail_worded(const json_t *status, const json_t *policy, const json_t *roll);
+json_t *desk_trail_worded(const struct court_status *status, const json_t *policy,
+                          const json_t *roll);
 enum { DESK_TRANSFERS_MAX = 200 }; /* of one list */
 
 /* docket: copies of f's entries. They get "person"; those of a transfer "from" and "to"; those of

@@ -1,7 +1,6 @@
 #include "app/court/desk/domicile_question.h"
 
 #include "base/identity_document.h"
-#include "host/json_member.h"
 #include "litigation/case/domicile.h"
 
 /* Staff who entered a domicile in the mainland did not know of an address that came later. */
@@ -13,17 +12,15 @@ static bool has_new_outside_address(const struct open_case *c, int place,
                                 time_to_ms(domicile->at) < c->outside_address_ms[place]);
 }
 
-static bool has_document_from_outside(const json_t *participant, struct date today)
+static bool has_document_from_outside(const struct filed_party *participant, struct date today)
 {
-    const enum identity_document d =
-        identity_document_of(json_member_bytes(participant, "id_number"), today);
-    return json_member_is(participant, "type", "person") && d != DOCUMENT_RESIDENT_CARD &&
-           d != DOCUMENTS;
+    const enum identity_document d = identity_document_of(bytes_str(participant->number), today);
+    return participant->is_person && d != DOCUMENT_RESIDENT_CARD && d != DOCUMENTS;
 }
 
 static bool may_periods_run(const struct open_case *c)
 {
-    const struct case_course *course = &c->course;
+    const struct case_course *course = &c->status.course;
     if (course->decision == NULL) return course->state == COURT_ACCEPTED;
     return c->standing.force.stage != FORCE_CONFIRMED && !case_course_is_final(course) &&
            case_course_since(course, DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(FINAL_SERVED), 0) ==
@@ -32,21 +29,22 @@ static bool may_periods_run(const struct open_case *c)
 
 const char *domicile_question(const struct open_case *c, int place)
 {
-    if (!case_course_has_party(&c->course, place) || c->course.roles[place - 1] == CASE_PLAINTIFF)
+    if (!case_course_has_party(&c->status.course, place) ||
+        c->status.course.roles[place - 1] == CASE_PLAINTIFF)
         return NULL;
     if (!may_periods_run(c)) return NULL;
-    const struct docket_entry *domicile = docket_domicile(&c->course.docket, place);
+    const struct docket_entry *domicile = docket_domicile(&c->status.course.docket, place);
     if (has_new_outside_address(c, place, domicile)) return "被告确认的送达地址不在内地";
     if (domicile != NULL) return NULL;
-    const json_t *participant = json_array_get(c->roll, (size_t)place - 1);
-    if (domicile_address_is_outside(json_member_bytes(participant, "address")))
+    const struct filed_party *participant = &c->line.parties.all[place - 1];
+    if (domicile_address_is_outside(bytes_str(participant->address)))
         return "起诉状所列地址不在内地";
     return has_document_from_outside(participant, c->today) ? "所持证件不是居民身份证" : NULL;
 }
 
 int domicile_question_first(const struct open_case *c)
 {
-    for (int place = 1; place <= c->course.places_n; place++)
+    for (int place = 1; place <= c->status.course.places_n; place++)
         if (domicile_question(c, place) != NULL) return place;
     return 0;
 }
@@ -54,18 +52,19 @@ int domicile_question_first(const struct open_case *c)
 /* A judge who confirms a day while the domicile is known has given his reason for it. */
 bool domicile_upsets_force(const struct open_case *c, int place)
 {
-    const struct docket_entry *domicile = docket_domicile(&c->course.docket, place);
-    const struct docket_entry *effective = docket_last(&c->course.docket, DOCKET_BIT(EFFECTIVE), 0);
-    struct date                appeal_by;
+    const struct docket_entry *domicile = docket_domicile(&c->status.course.docket, place);
+    const struct docket_entry *effective =
+        docket_last(&c->status.course.docket, DOCKET_BIT(EFFECTIVE), 0);
+    struct date appeal_by;
     return domicile != NULL && domicile->result == RESULT_ABROAD && effective != NULL &&
-           effective->index < domicile->index && case_course_has_party(&c->course, place) &&
-           case_course_appeal_day(&c->course, place, &appeal_by) &&
+           effective->index < domicile->index && case_course_has_party(&c->status.course, place) &&
+           case_course_appeal_day(&c->status.course, place, &appeal_by) &&
            date_to_days(appeal_by) >= date_to_days(case_entry_day(effective));
 }
 
 json_t *domicile_add_members(const struct open_case *c, int place, json_t *party)
 {
-    const struct docket_entry *entry = docket_domicile(&c->course.docket, place);
+    const struct docket_entry *entry = docket_domicile(&c->status.course.docket, place);
     (void)json_object_update_new(
         party, json_pack("{s:s*, s:s*}", "domicile", entry == NULL ? NULL : entry->result_name,
                          "domicile_question", domicile_question(c, place)));

@@ -53,6 +53,28 @@ void findings_fini(struct findings *f)
     json_decref(f->by_issue);
 }
 
+json_t *findings_get(const struct findings *f, const struct issue *issue)
+{
+    return json_object_get(f->by_issue, issue->key);
+}
+
+/* One finding. Its texts are as the judge typed them, or "". */
+struct finding {
+    const char   *result; /* a code of `results` or `liabilities` */
+    const char   *reason, *rate, *penalty_rate, *costs;
+    const json_t *repayments;
+};
+
+static struct finding decode_finding(const json_t *stored)
+{
+    return (struct finding){.result = json_member_str(stored, "result"),
+                            .reason = json_member_str(stored, "text"),
+                            .rate = json_member_str(stored, "rate"),
+                            .penalty_rate = json_member_str(stored, "penalty_rate"),
+                            .costs = json_member_str(stored, "costs"),
+                            .repayments = json_object_get(stored, "repayments")};
+}
+
 static enum gz_err store_findings(const struct contest *c, const struct findings *f)
 {
     DEFER(buf_fini) struct buf sealed = {0};
@@ -67,7 +89,7 @@ static enum gz_err store_findings(const struct contest *c, const struct findings
 
 enum findings_stage findings_stage(const struct contest *c, const struct findings *f)
 {
-    const struct docket_entry *decision = c->of.open.course.decision;
+    const struct docket_entry *decision = c->of.open.status.course.decision;
     if (decision == NULL)
         return c->of.suit.state == COURT_ACCEPTED ? FINDINGS_DRAFT : FINDINGS_CLOSED;
     if (decision->code != DOCKET_DECISION || decision->result == RESULT_MEDIATION)
@@ -78,9 +100,9 @@ enum findings_stage findings_stage(const struct contest *c, const struct finding
 /* --- facts ------------------------------------------------------------------------------------ */
 
 /* Returns whether *facts now changes the calculation. */
-static bool add_facts(const json_t *finding, struct found_facts *facts)
+static bool add_facts(struct finding finding, struct found_facts *facts)
 {
-    const json_t *rows = json_object_get(finding, "repayments");
+    const json_t *rows = finding.repayments;
     for (size_t i = 0; i < json_array_size(rows) && facts->repayments_n < FOUND_REPAYMENTS_MAX;
          i++) {
         const json_t         *row = json_array_get(rows, i);
@@ -88,12 +110,10 @@ static bool add_facts(const json_t *finding, struct found_facts *facts)
         facts->repayments_n += input_date_decode(json_member_bytes(row, "on"), &paid->date) &&
                                input_money_decode(json_member_bytes(row, "amount"), &paid->amount);
     }
-    facts->has_rate |=
-        input_rate_decode(bytes_str(json_member_str(finding, "rate")), &facts->rate_ppm);
-    facts->has_penalty_rate |= input_rate_decode(
-        bytes_str(json_member_str(finding, "penalty_rate")), &facts->penalty_rate_ppm);
-    facts->has_costs |=
-        input_money_decode(bytes_str(json_member_str(finding, "costs")), &facts->costs);
+    facts->has_rate |= input_rate_decode(bytes_str(finding.rate), &facts->rate_ppm);
+    facts->has_penalty_rate |=
+        input_rate_decode(bytes_str(finding.penalty_rate), &facts->penalty_rate_ppm);
+    facts->has_costs |= input_money_decode(bytes_str(finding.costs), &facts->costs);
     return facts->repayments_n > 0 || facts->has_rate || facts->has_penalty_rate ||
            facts->has_costs;
 }
@@ -102,7 +122,7 @@ struct found_facts findings_facts(const struct contest *c, const struct findings
 {
     struct found_facts facts = {0};
     for (size_t i = 0; i < c->issues_n; i++)
-        (void)add_facts(json_object_get(f->by_issue, c->issues[i].key), &facts);
+        (void)add_facts(decode_finding(findings_get(f, &c->issues[i])), &facts);
     return facts;
 }
 
@@ -153,8 +173,8 @@ static enum gz_err draft_finding(const struct contest *c, struct findings *f, co
         &form, &(struct form_field){"text", "理由", TYPED_LONG, is_liability, .max = REASON_MAX});
     read_facts(&form, issue);
     TRY(form_finish(&form, why));
-    if (json_member_is(form.values, "result", "proved") &&
-        add_facts(form.values, &(struct found_facts){0}))
+    const struct finding finding = decode_finding(form.values);
+    if (strcmp(finding.result, "proved") == 0 && add_facts(finding, &(struct found_facts){0}))
         return refuse(why, GZ_MALFORMED,
                       "对原告主张予以认定的，不能同时调整金额：请改选部分认定或不予认定");
     if (json_object_set(f->by_issue, issue->key, form.values) != 0) return GZ_MEMORY;
@@ -163,7 +183,7 @@ static enum gz_err draft_finding(const struct contest *c, struct findings *f, co
 
 /* --- the docket ------------------------------------------------------------------------------- */
 
-static enum gz_err word_facts(const json_t *finding, struct buf *out)
+static enum gz_err word_facts(struct finding finding, struct buf *out)
 {
     struct found_facts facts = {0};
     (void)add_facts(finding, &facts);
@@ -174,33 +194,30 @@ static enum gz_err word_facts(const json_t *finding, struct buf *out)
         TRY(money_add_grouped(facts.repayments[i].amount, out));
         TRY(buf_add_str(out, " 元"));
     }
-    if (facts.has_rate)
-        TRY(buf_add_all(out, "。年利率按 ", json_member_str(finding, "rate"), "% 计算"));
+    if (facts.has_rate) TRY(buf_add_all(out, "。年利率按 ", finding.rate, "% 计算"));
     if (facts.has_penalty_rate)
-        TRY(buf_add_all(out, "。罚息年利率按 ", json_member_str(finding, "penalty_rate"),
-                        "% 计算"));
+        TRY(buf_add_all(out, "。罚息年利率按 ", finding.penalty_rate, "% 计算"));
     if (!facts.has_costs) return GZ_OK;
     TRY(buf_add_str(out, "。支持实现债权的费用 "));
     TRY(money_add_grouped(facts.costs, out));
     return buf_add_str(out, " 元");
 }
 
-static enum gz_err word_finding(const struct issue *issue, const json_t *finding, struct buf *out)
+static enum gz_err word_finding(const struct issue *issue, struct finding finding, struct buf *out)
 {
-    const char *reason = json_member_str(finding, "text");
+    const char *reason = finding.reason;
     if (issue->kind == ISSUE_ITEM) TRY(buf_add_str(out, issue->title));
     if (issue->kind == ISSUE_TOPIC) TRY(buf_add_all(out, "原告关于", issue->title, "的主张"));
-    if (json_member_is(finding, "result", "none")) TRY(buf_add_str(out, "原告对该被告的主张。"));
+    if (strcmp(finding.result, "none") == 0) TRY(buf_add_str(out, "原告对该被告的主张。"));
     for (const struct form_choice *one = liabilities; one->word != NULL; one++)
-        if (json_member_is(finding, "result", one->code))
-            TRY(buf_add_all(out, "该被告", one->word));
+        if (strcmp(finding.result, one->code) == 0) TRY(buf_add_all(out, "该被告", one->word));
     TRY(word_facts(finding, out));
     return reason[0] == 0 ? GZ_OK : buf_add_all(out, "。理由：", reason);
 }
 
-static json_t *entry_members(const struct issue *issue, const json_t *finding)
+static json_t *entry_members(const struct issue *issue, struct finding finding)
 {
-    const char *result = json_member_str(finding, "result");
+    const char *result = finding.result;
     if (issue->kind == ISSUE_LIABILITY)
         return json_pack("{s:s, s:i}", "result",
                          strcmp(result, "none") == 0 ? "not_proved" : "proved", "party",
@@ -208,19 +225,19 @@ static json_t *entry_members(const struct issue *issue, const json_t *finding)
     if (issue->kind == ISSUE_ITEM)
         return json_pack("{s:s, s:[i]}", "result", result, "items", issue->number);
     json_t *rows = json_array();
-    JSON_EACH(row, json_object_get(issue->claim, "rows"))
-        (void)json_array_append(rows, json_object_get(row, "row"));
+    for (size_t i = 0; i < issue->rows_n; i++)
+        (void)json_array_append_new(rows, json_string(defence_rows[issue->rows[i]].key));
     return json_pack("{s:s, s:o}", "result", result, "rows", rows);
 }
 
 static enum gz_err enter_finding(struct party_case *c, const struct issue *issue,
-                                 const json_t *finding)
+                                 struct finding finding)
 {
     DEFER(buf_fini) struct buf text = {0};
     DEFER(json_unref) json_t  *members = entry_members(issue, finding);
     if (json_object_set_new(members, DOCKET_ENTERED, json_true()) != 0) return GZ_MEMORY;
     TRY(word_finding(issue, finding, &text));
-    TRY(supplemented_mask(&c->desk, &c->suit, c->open.line, &text));
+    TRY(supplemented_mask(&c->desk, &c->suit, c->open.line.stored, &text));
     TRY(buf_add_byte(&text, 0));
     /* A strike names an entry by its time, so each finding gets a millisecond of its own. */
     c->desk.now = court_time_of_ms(time_to_ms(c->desk.now) + 1);
@@ -229,7 +246,7 @@ static enum gz_err enter_finding(struct party_case *c, const struct issue *issue
                                        .at = c->desk.now,
                                        .text = (const char *)text.p,
                                        .more = members};
-    TRY(filing_status_change(&c->suit, c->open.status, &entry));
+    TRY(filing_status_change(&c->suit, c->open.status.stored, &entry));
     return desk_note_act(&c->desk, &c->suit, entry.code, (struct bytes){0});
 }
 
@@ -241,10 +258,10 @@ static bool may_enter(const struct contest *c, const struct findings *f)
 static enum gz_err enter_all(struct contest *c, struct findings *f)
 {
     for (size_t i = 0; i < c->issues_n; i++) {
-        const json_t *finding = json_object_get(f->by_issue, c->issues[i].key);
-        if (finding != NULL) TRY(enter_finding(&c->of, &c->issues[i], finding));
+        const json_t *finding = findings_get(f, &c->issues[i]);
+        if (finding != NULL) TRY(enter_finding(&c->of, &c->issues[i], decode_finding(finding)));
     }
-    f->entered_with = c->of.open.course.decision->index;
+    f->entered_with = c->of.open.status.course.decision->index;
     TRY(store_findings(c, f));
     return filing_row_set(c->of.desk.db, &c->of.suit);
 }
@@ -267,7 +284,7 @@ static enum gz_err enter_after_judgment(struct contest *c, struct findings *f, s
 {
     const struct court_desk *d = &c->of.desk;
     if (!may_enter(c, f)) return refuse(why, GZ_CONFLICT, "认定随判决登记：请先保存认定并登记判决");
-    if (desk_is_other_judge(d, &c->of.open.course.docket))
+    if (desk_is_other_judge(d, &c->of.open.status.course.docket))
         return refuse(why, GZ_DENIED, "认定须由承办法官登记");
     TRY(enter_all(c, f));
     return call_back_now(d->db, &c->of.suit, d->now);

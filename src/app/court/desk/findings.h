@@ -12,6 +12,9 @@ struct findings {
 enum gz_err findings_read(const struct contest *c, struct findings *out);
 void        findings_fini(struct findings *f); /* for DEFER */
 
+/* The stored finding on this issue, borrowed. NULL: there is none. */
+json_t *findings_get(const struct findings *f, const struct issue *issue);
+
 enum findings_stage {
     FINDINGS_DRAFT,
     FINDINGS_DUE, /* the judgment came without them, for example from the case system */

@@ -107,17 +107,6 @@ enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, str
 
 /* --- its row ---------------------------------------------------------------------------------- */
 
-static json_t *names_of(const json_t *line, const char *role)
-{
-    json_t *names = json_array();
-    JSON_EACH(party, json_object_get(line, "participants")) {
-        const char *own = json_string_value(json_object_get(party, "role"));
-        if (own != NULL && strcmp(own, role) == 0 && json_object_get(party, "is_dropped") == NULL)
-            (void)json_array_append(names, json_object_get(party, "name"));
-    }
-    return names;
-}
-
 /* What asks for a look, the worst first. */
 static json_t *hints_of(const json_t *points)
 {
@@ -134,74 +123,65 @@ static json_t *hints_of(const json_t *points)
     return hints;
 }
 
-static size_t count_matching(const json_t *evidence)
+static size_t count_matching(const struct evidence_results *results)
 {
     size_t n = 0;
-    JSON_EACH(item, evidence) {
-        const char *result = json_string_value(json_object_get(item, "result"));
-        n += result != NULL && (strcmp(result, "matches") == 0 || strcmp(result, "late") == 0);
-    }
+    POOL_EACH(item, *results) n += item->result == GATE_MATCHES || item->result == GATE_LATE;
     return n;
 }
 
 /* Unaltered, but not known to have been fixed in time. */
-static size_t count_untimely(const json_t *evidence)
+static size_t count_untimely(const struct evidence_results *results)
 {
     size_t n = 0;
-    JSON_EACH(item, evidence)
-        n += filed_is(item, "result", "late") ||
-             (filed_is(item, "result", "matches") &&
-              !filed_is(json_object_get(item, "fixing"), "tone", "ok"));
+    POOL_EACH(item, *results)
+        n += item->result == GATE_LATE || (item->result == GATE_MATCHES && !item->is_timely);
     return n;
 }
 
-static bool was_supplemented(const json_t *status)
+static bool was_supplemented(const struct court_status *status)
 {
-    DEFER(docket_fini) struct docket d = {0};
-    return docket_decode(status, &d) == GZ_OK && docket_count(&d, DOCKET_BIT(RECEIVED)) > 1;
+    return docket_count(&status->course.docket, DOCKET_BIT(RECEIVED)) > 1;
 }
 
-static json_t *entry_of(const struct suit_lister *l, const struct unsealed_suit *s,
+static json_t *entry_of(const struct suit_lister *l, const struct filing_row *f,
+                        const struct court_status *status, const struct review_input *in,
                         const json_t *points)
 {
-    const struct filing_row *f = &s->row;
-    const json_t            *line = s->line, *status = s->status;
+    const struct filed_line *line = in->line;
     const char              *kind =
         f->state == COURT_RECEIVED && was_supplemented(status) ? "supplement" : f->kind;
-    const json_t *evidence = json_object_get(status, "evidence");
+
     return JSON_OBJECT_OF(
         PUT("organisation", l->filer.name), PUT("reference", f->reference),
         PUT("version", f->version), PUT("kind", kind),
         PUT("kind_label", review_label(l->policy, kind)),
-        PUT("plaintiffs", names_of(line, "plaintiff")),
-        PUT("defendants", names_of(line, "defendant")),
-        PUT_IF_ANY("amount", json_member_shared(line, "amount")),
-        PUT("received_at", json_member_shared(status, "received_at")),
-        PUT_IF_ANY("due", json_member_shared(status, "accept_by")),
-        PUT_IF_ANY("supplement_due",
-                   json_member_shared(json_object_get(status, "supplement"), "due_by")),
-        PUT_IF_ANY("case_number", json_member_shared(status, "case_number")),
-        PUT("verified", (json_int_t)count_matching(evidence)),
-        PUT("evidence", (json_int_t)json_array_size(evidence)),
-        PUT("untimely", (json_int_t)count_untimely(evidence)), PUT("hints", hints_of(points)),
+        PUT("plaintiffs", filed_line_names_json(line, CASE_PLAINTIFF)),
+        PUT("defendants", filed_line_names_json(line, CASE_DEFENDANT)),
+        PUT_IF(line->amount[0] != 0, "amount", line->amount),
+        PUT("received_at", status->received_at),
+        PUT_IF_ANY("due", json_of_date_if_any(status->accept_by)),
+        PUT_IF_ANY("supplement_due", json_of_date_if_any(status->supplement.due_by)),
+        PUT_IF(status->case_number[0] != 0, "case_number", status->case_number),
+        PUT("verified", count_matching(in->results)), PUT("evidence", in->results->n),
+        PUT("untimely", count_untimely(in->results)), PUT("hints", hints_of(points)),
         PUT("state_label", registration_referral(f) == REFERRAL_DISMISSED
                                ? DISMISSED_WORDS
                                : court_state_label(f->state)));
 }
 
 /* Only a person can tell whether a supplement is what was asked for. */
-static struct suit_summary summary_of(const struct suit_lister *l, const struct review_input *in,
-                                      const json_t *points)
+static struct suit_summary summary_of(const struct suit_lister  *l,
+                                      const struct court_status *status,
+                                      const struct review_input *in, const json_t *points)
 {
-    const json_t       *evidence = json_object_get(in->status, "evidence");
-    const size_t        n = json_array_size(evidence);
-    struct suit_summary s = {.is_clean = in->compared != NULL && !was_supplemented(in->status) &&
-                                         n > 0 && count_matching(evidence) == n};
+    const size_t        n = in->results->n;
+    struct suit_summary s = {.is_clean = in->compared != NULL && !was_supplemented(status) &&
+                                         n > 0 && count_matching(in->results) == n};
     for (size_t i = 0; i < json_array_size(points); i++)
         if (review_point_asks(json_array_get(points, i))) s.is_clean = false;
     memcpy(s.filer, l->filer.name, sizeof s.filer);
-    if (money_decode(bytes_str(filed_text(in->line, "amount")), &s.claim) != GZ_OK)
-        s.claim = (struct money){0};
+    if (money_decode(bytes_str(in->line->amount), &s.claim) != GZ_OK) s.claim = (struct money){0};
     return s;
 }
 
@@ -213,23 +193,29 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
     const struct bytes        rules = court_rules_on(d->court->rules, today)->text;
     const struct suit_in_hand suit = {&s->row, s->status, s->line, NULL};
     DEFER(json_unref) json_t *points = NULL, *cases = NULL, *asked = NULL, *compared = NULL;
+    DEFER(filed_line_fini) struct filed_line             line = {0};
+    DEFER(court_status_fini) struct court_status         status = {0};
+    DEFER(evidence_results_fini) struct evidence_results results = {0};
+    TRY(filed_line_decode(s->line, &line));
+    TRY(court_status_decode(s->status, NULL, &status));
+    TRY(evidence_results_decode(s->status, &results));
     if (l->policy == NULL) l->policy = json_loadb((const char *)rules.p, rules.n, 0, NULL);
     if (l->policy == NULL) return GZ_MEMORY;
     TRY(unfiled_cases_like(d->db, &s->row, &cases));
     TRY(supplemented_answer(d, &s->row, s->status, l->policy, &asked));
     TRY(suit_comparison_kept(d, &suit, &compared));
-    const struct review_input in = {.line = s->line,
-                                    .status = s->status,
+    const struct review_input in = {.line = &line,
+                                    .results = &results,
                                     .policy = l->policy,
                                     .cases = cases,
                                     .asked = asked,
                                     .compared = compared,
                                     .today = today};
     TRY(review_points(&in, &points));
-    DEFER(json_unref) json_t *entry = entry_of(l, s, points);
+    DEFER(json_unref) json_t *entry = entry_of(l, &s->row, &status, &in, points);
     if (json_object_set_new(entry, "is_compared", json_boolean(compared != NULL)) != 0)
         return GZ_MEMORY;
-    const struct suit_summary summary = summary_of(l, &in, points);
+    const struct suit_summary summary = summary_of(l, &status, &in, points);
     TRY(buf_add(out, (struct bytes){(const uint8_t *)&summary, sizeof summary}));
     return json_add_text(entry, out);
 }

@@ -33,7 +33,7 @@ struct party_suit_row {
 /* The period runs from the registration, or from the day on which the defendant was joined. */
 static json_t *service_deadline_json(const struct party_work *w)
 {
-    const struct docket       *docket = &w->of->open.course.docket;
+    const struct docket       *docket = &w->of->open.status.course.docket;
     const struct docket_entry *start = docket_last(docket, DOCKET_BIT(JOINED), w->defendant->place);
     DOCKET_EACH(e, docket)
         if (start == NULL && e->code == DOCKET_ACCEPTED) start = e;

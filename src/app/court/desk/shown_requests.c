@@ -20,7 +20,7 @@
 enum gz_err shown_request_obstacle(const struct open_case *c, const struct filing_row *request,
                                    const char **out)
 {
-    DEFER(json_unref) json_t                *late = request_lateness(&c->course, request, NULL);
+    DEFER(json_unref) json_t *late = request_lateness(&c->status.course, request, NULL);
     DEFER(filing_row_fini) struct filing_row first = {0};
     *out = NULL;
     if (suit_request_is_registered(request)) {
@@ -28,7 +28,8 @@ enum gz_err shown_request_obstacle(const struct open_case *c, const struct filin
             *out = "该申请的期限存疑：须由法官决定";
         return GZ_OK;
     }
-    if (case_course_obstacle(&c->course, request->kind) != NULL) *out = "原案已终结，不能再准许";
+    if (case_course_obstacle(&c->status.course, request->kind) != NULL)
+        *out = "原案已终结，不能再准许";
     if (*out != NULL || strcmp(request->kind, "amendment") != 0) return GZ_OK;
     /* Each is laid over the one before. */
     TRY(filing_row_waiting(c->desk->db, c->suit->id, BYTES_LIT("amendment"), &first));
@@ -65,7 +66,7 @@ static void add_change(json_t *changes, json_t *label, const char *before, const
 /* Long texts stand in the request itself. */
 static void add_element_changes(const struct showing *s, const json_t *amended, json_t *changes)
 {
-    const json_t *before = json_object_get(s->c->line, "elements"), *row;
+    const json_t *before = s->c->line.elements, *row;
     size_t        i;
     json_array_foreach(json_object_get(s->policy, "elements"), i, row) {
         const char *name = filed_text(row, "name");
@@ -103,7 +104,9 @@ static enum gz_err add_checks(const struct open_case *c, const struct filing_row
     DEFER(json_unref) json_t                        *line = NULL, *evidence = NULL, *checks = NULL;
     DEFER(proved_records_fini) struct proved_records proved = {0};
     TRY(supplemented_with(c->desk, c->suit, f, &line));
-    TRY(filed_evidence_read(c->desk, c->suit, line, &evidence));
+    DEFER(filed_line_fini) struct filed_line amended = {0};
+    TRY(filed_line_decode(line, &amended));
+    TRY(filed_evidence_read(c->desk, c->suit, &amended, &evidence));
     TRY(proved_records_read(evidence, &proved));
     TRY(comparison_make(line, &proved, c->desk->court->recalculate, &checks));
     JSON_EACH(check, checks)
@@ -116,49 +119,46 @@ static enum gz_err add_checks(const struct open_case *c, const struct filing_row
 }
 
 static enum gz_err add_amendment(const struct showing *s, const struct filing_row *f,
-                                 const json_t *line, json_t *one)
+                                 const struct filed_line *line, json_t *changes, json_t *checks)
 {
-    json_t *changes = json_object_get(one, "changes");
-    if (json_object_get(line, "amount") != NULL)
-        add_change(changes, json_string("标的额"), filed_text(s->c->line, "amount"),
-                   filed_text(line, "amount"));
-    add_element_changes(s, json_object_get(line, "elements"), changes);
-    add_party_changes(s->c->roll, json_object_get(line, "participants"), changes);
-    if (json_object_get(line, "elements") == NULL) return GZ_OK;
-    return add_checks(s->c, f, json_object_get(one, "checks"));
+    if (line->amount[0] != 0)
+        add_change(changes, json_string("标的额"), s->c->line.amount, line->amount);
+    add_element_changes(s, line->elements, changes);
+    add_party_changes(s->c->line.roll, line->roll, changes);
+    return line->elements == NULL ? GZ_OK : add_checks(s->c, f, checks);
 }
 
 /* --- one request ------------------------------------------------------------------------------ */
 
 /* It is done by an entry that was made since the request came: an older one is what it renews. */
-static json_t *things_json(const struct open_case *c, const json_t *status, const json_t *line)
+static json_t *things_json(const struct open_case *c, const struct court_status *status,
+                           const struct filed_line *line)
 {
-    json_t *list = json_array(), *thing;
-    size_t  i;
-    json_array_foreach(json_object_get(line, "things"), i, thing) {
-        const json_t *last = docket_stored(c->status, request_thing_entry(&c->course, thing));
-        const bool is_done = strcmp(filed_text(last, "at"), filed_text(status, "received_at")) >= 0;
-        json_t    *row = json_pack("{s:s, s:O*, s:b, s:b}", "kind_label",
-                                   docket_result_label(docket_result_of(filed_text(thing, "kind"))),
-                                   "until", json_object_get(last, "until"), "is_released",
-                                   filed_is(last, "code", "released"), "is_open",
-                                   !is_done && filed_is(status, "state", "accepted"));
-        (void)json_object_update(row, thing);
+    json_t *list = json_array();
+    POOL_EACH(thing, line->things) {
+        const struct docket_entry *last = request_thing_entry(&c->status.course, thing);
+        const bool is_done = last != NULL && time_cmp(last->at, status->received_at) >= 0;
+        json_t    *row = JSON_OBJECT_OF(
+               PUT("kind_label", docket_result_label(docket_result_of(thing->kind))),
+               PUT_IF(last != NULL, "until", json_of_date_if_any(last->until)),
+               PUT("is_released", docket_is(last, DOCKET_BIT(RELEASED))),
+               PUT("is_open", (bool)(!is_done && status->course.state == COURT_ACCEPTED)));
+        (void)json_object_update(row, thing->stored);
         (void)json_array_append_new(list, row);
     }
     return list;
 }
 
-static json_t *evidence_json(const json_t *policy, const json_t *status, const json_t *line)
+static json_t *evidence_json(const json_t *policy, const struct evidence_results *results,
+                             const struct filed_line *line)
 {
     json_t *list = json_array();
-    JSON_EACH(item, json_object_get(line, "evidence")) {
-        const char *result =
-            filed_text(filed_numbered(json_object_get(status, "evidence"), item), "result");
+    POOL_EACH(item, line->evidence) {
+        const char *result = evidence_result_of(results, item->number).code;
         (void)json_array_append_new(
-            list, json_pack("{s:O, s:s, s:s, s:s, s:s}", "number", json_object_get(item, "number"),
-                            "name", filed_text(item, "name"), "sm3", filed_text(item, "sm3"),
-                            "result", result, "result_label", review_label(policy, result)));
+            list, JSON_OBJECT_OF(PUT("number", item->number), PUT("name", item->name),
+                                 PUT("sm3", item->sm3), PUT("result", result),
+                                 PUT("result_label", review_label(policy, result))));
     }
     return list;
 }
@@ -184,28 +184,33 @@ static const char *state_words(const struct filing_row *f)
 
 static enum gz_err show_request(void *ctx, const struct filing_row *f)
 {
-    const struct showing     *s = ctx;
-    const struct open_case   *c = s->c;
-    const bool                waits = f->state == COURT_RECEIVED;
-    DEFER(json_unref) json_t *line = NULL;
+    const struct showing                                *s = ctx;
+    const struct open_case                              *c = s->c;
+    const bool                                           waits = f->state == COURT_RECEIVED;
+    DEFER(filed_line_fini) struct filed_line             line = {0};
+    DEFER(court_status_fini) struct court_status         status = {0};
+    DEFER(evidence_results_fini) struct evidence_results results = {0};
     if (strcmp(f->kind, "supplement") == 0) return GZ_OK; /* the review has it */
-    DEFER(json_unref) json_t *status = filing_status_load(f);
-    TRY(desk_read_line(c->desk, f, &line));
-    json_t *late =
-        waits || strcmp(f->kind, "evidence") == 0 ? request_lateness(&c->course, f, line) : NULL;
-    json_t *one =
-        JSON_OBJECT_OF(PUT("reference", f->reference), PUT("version", f->version),
-                       PUT("kind", f->kind), PUT("kind_label", review_label(s->policy, f->kind)),
-                       PUT("state", court_state_name(f->state)), PUT("state_label", state_words(f)),
-                       PUT("received_at", filed_text(status, "received_at")),
-                       PUT_IF_ANY("amount", json_member_shared(line, "amount")),
-                       PUT_IF_ANY("late", late), PUT("papers", papers_json(status, line)),
-                       PUT("evidence", evidence_json(s->policy, status, line)),
-                       PUT("things", things_json(c, status, line)), PUT("changes", json_array()),
-                       PUT("checks", json_array()), PUT("acts", json_array()));
+    TRY(filed_line_read(c->desk, f, &line));
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
+    TRY(evidence_results_decode(status.stored, &results));
+    json_t *changes = json_array(), *checks = json_array(), *acts = json_array();
+    json_t *late = waits || strcmp(f->kind, "evidence") == 0
+                       ? request_lateness(&c->status.course, f, &line)
+                       : NULL;
+    json_t *one = JSON_OBJECT_OF(
+        PUT("reference", f->reference), PUT("version", f->version), PUT("kind", f->kind),
+        PUT("kind_label", review_label(s->policy, f->kind)),
+        PUT("state", court_state_name(f->state)), PUT("state_label", state_words(f)),
+        PUT("received_at", status.received_at), PUT_IF(line.amount[0] != 0, "amount", line.amount),
+        PUT_IF_ANY("late", late), PUT("papers", papers_json(status.stored, line.stored)),
+        PUT("evidence", evidence_json(s->policy, &results, &line)),
+        PUT("things", things_json(c, &status, &line)), PUT("changes", changes),
+        PUT("checks", checks), PUT("acts", acts));
     if (json_array_insert_new(s->list, 0, one) != 0) return GZ_MEMORY;
-    if (waits && strcmp(f->kind, "amendment") == 0) TRY(add_amendment(s, f, line, one));
-    return waits ? add_acts(c, f, json_object_get(one, "acts")) : GZ_OK;
+    if (waits && strcmp(f->kind, "amendment") == 0)
+        TRY(add_amendment(s, f, &line, changes, checks));
+    return waits ? add_acts(c, f, acts) : GZ_OK;
 }
 
 enum gz_err shown_requests_json(const struct open_case *c, const json_t *policy, json_t **out)

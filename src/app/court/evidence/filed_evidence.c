@@ -5,7 +5,6 @@
 #include "app/court/evidence/checked_item.h"
 #include "base/text.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 struct evidence_reading {
     struct db           *db;
@@ -24,52 +23,52 @@ static void free_uploads(struct upload **list)
     free(*list);
 }
 
-static enum gz_err find_filed_upload(const struct evidence_reading *x, const json_t *digest,
+static enum gz_err find_filed_upload(const struct evidence_reading *x, const char *digest,
                                      struct upload *out)
 {
     struct hash sm3;
-    if (!json_is_string(digest)) return GZ_CORRUPT;
-    TRY(text_from_hex(bytes_str(json_string_value(digest)), sm3.b, sizeof sm3.b));
+    if (digest == NULL) return GZ_CORRUPT;
+    TRY(text_from_hex(bytes_str(digest), sm3.b, sizeof sm3.b));
     return upload_of_filing(x->db, x->filing_id, &sm3, out);
 }
 
-static enum gz_err read_filed_item(struct evidence_reading *x, const json_t *filed, json_t *list)
+static enum gz_err read_filed_item(struct evidence_reading *x, const struct filed_item *filed,
+                                   json_t *list)
 {
-    const json_t                                *certified = json_object_get(filed, "certificate");
-    const json_t                                *digests = json_object_get(filed, "records");
-    const size_t                                 n = json_array_size(digests);
+    const bool                                   is_certified = filed->certificate[0] != 0;
+    const size_t                                 n = json_array_size(filed->records);
     DEFER(checked_item_fini) struct checked_item item = {0};
     DEFER(free_uploads) struct upload           *records = calloc(n + 1, sizeof *records);
     struct upload                                file, certificate;
     if (records == NULL) return GZ_MEMORY;
-    TRY(find_filed_upload(x, json_object_get(filed, "sm3"), &file));
-    if (certified != NULL) TRY(find_filed_upload(x, certified, &certificate));
+    TRY(find_filed_upload(x, filed->sm3, &file));
+    if (is_certified) TRY(find_filed_upload(x, filed->certificate, &certificate));
     for (size_t i = 0; i < n; i++)
-        TRY(find_filed_upload(x, json_array_get(digests, i), &records[i]));
-    const struct handed_item handed = {&file, certified == NULL ? NULL : &certificate, n, records};
+        TRY(find_filed_upload(x, json_string_value(json_array_get(filed->records, i)),
+                              &records[i]));
+    const struct handed_item handed = {&file, is_certified ? &certificate : NULL, n, records};
     TRY(checked_item_make(&x->gate, &x->filer, &handed, &item));
-    const uint64_t number = (uint64_t)json_member_int(filed, "number");
+    const uint64_t number = (uint64_t)filed->number;
     return json_array_append_new(list, checked_item_json(&item, number)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* A filing has to open also where a file of it is lost or the chain cannot be judged by just now:
  * such an item is not checked, and says so. */
 enum gz_err filed_evidence_read(const struct court_desk *d, const struct filing_row *f,
-                                const json_t *line, json_t **out)
+                                const struct filed_line *line, json_t **out)
 {
     DEFER(evidence_reading_fini) struct evidence_reading x = {.db = d->db, .filing_id = f->id};
     DEFER(json_unref) json_t                            *list = json_array();
-    const json_t                                        *items = json_object_get(line, "evidence");
+
     TRY(court_filer_of(d->court, d->db, f->filer_id, &x.filer));
     const enum gz_err opened = evidence_gate_open(d->court, &x.gate);
     x.gate.patience_ms = 0;
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t     *filed = json_array_get(items, i);
+    POOL_EACH(filed, line->evidence) {
         const enum gz_err e = opened == GZ_OK ? read_filed_item(&x, filed, list) : opened;
         if (e == GZ_OK) continue;
         if (e == GZ_MEMORY) return e;
-        json_t *unchecked = json_pack("{s:O, s:s}", "number", json_object_get(filed, "number"),
-                                      "result", gate_result_name(GATE_PENDING));
+        json_t *unchecked = json_pack("{s:I, s:s}", "number", (json_int_t)filed->number, "result",
+                                      gate_result_name(GATE_PENDING));
         if (json_array_append_new(list, unchecked) != 0) return GZ_MEMORY;
     }
     *out = json_incref(list);

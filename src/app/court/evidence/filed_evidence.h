@@ -2,7 +2,7 @@
  * disclose: what a complaint can be compared with. Every certificate is checked anew against the
  * court's own copy of the chain, so this is for one filing that is looked at, not for a list. */
 #pragma once
-#include "app/court/court_desk.h"
+#include "app/court/filing/filed_line.h"
 
 /* line: of f, with its supplements. *out, a new reference: for each item of its evidence
  *   {"number","result","id","fixing","kind","kind_label","seq","fields":{name: text},"records":[…]}
@@ -13,4 +13,4 @@
  * correction is a record of its own. Records are those that the paper cites, and all of them, only
  * where fixing.basis.checked. A file that differs has "original_fixed": the right one's day. */
 enum gz_err filed_evidence_read(const struct court_desk *d, const struct filing_row *f,
-                                const json_t *line, json_t **out);
+                                const struct filed_line *line, json_t **out);

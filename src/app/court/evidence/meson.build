@@ -3,6 +3,7 @@ app_sources += files(
   'check_pending.c',
   'checked_item.c',
   'evidence_gate.c',
+  'evidence_results.c',
   'filed_evidence.c',
   'gate_report.c',
   'proved_records.c',

@@ -1,7 +1,6 @@
 #include "app/court/filing/case_sheet.h"
 
 #include "base/beijing.h"
-#include "host/json_value.h"
 #include "litigation/fixing.h"
 
 void case_sheet_fini(struct case_sheet *s)
@@ -23,7 +22,7 @@ enum gz_err case_sheet_open(struct case_sheet *s, const struct open_case *of, co
     }
     TRY(fonts_open(NULL, &s->w.fonts, NULL));
     TRY(buf_add_all(&foot, title, " "));
-    TRY(fonts_add_text(s->w.fonts, json_member_bytes(s->suit->status, "case_number"), &foot));
+    TRY(fonts_add_text(s->w.fonts, bytes_str(s->suit->status.case_number), &foot));
     return sheet_new(s->w.fonts, buf_bytes(&foot), &s->w.sheet);
 }
 
@@ -31,7 +30,7 @@ enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
                                   const struct hash *fingerprint)
 {
     const struct court *c = s->desk->court;
-    const struct bytes  number = json_member_bytes(s->suit->status, "case_number");
+    const struct bytes  number = bytes_str(s->suit->status.case_number);
     struct court_row    court;
     const bool          is_named = court_policy_court(
                  court_rules_on(c->rules, date_in_beijing(s->desk->now)), court_code, &court);
@@ -44,19 +43,19 @@ enum gz_err case_sheet_write_head(struct case_sheet *s, struct bytes court_code,
     return write_paper_head(&s->w, &head);
 }
 
-static enum gz_err write_side(struct case_sheet *s, const char *label, const char *role)
+static enum gz_err write_side(struct case_sheet *s, const char *label, enum case_role role)
 {
     DEFER(buf_fini) struct buf names = {0};
-    JSON_EACH(one, json_object_get(s->suit->line, "participants"))
-        if (json_member_is(one, "role", role) && json_object_get(one, "is_dropped") == NULL)
-            TRY(buf_add_all(&names, names.n > 0 ? "、" : "", json_member_str(one, "name")));
+    POOL_EACH(party, s->suit->line.parties)
+        if (party->role == role && !party->is_dropped)
+            TRY(buf_add_all(&names, names.n > 0 ? "、" : "", party->name));
     return write_text_value(&s->w, label, buf_bytes(&names));
 }
 
 enum gz_err case_sheet_write_parties(struct case_sheet *s)
 {
-    TRY(write_side(s, "原告", "plaintiff"));
-    return write_side(s, "被告", "defendant");
+    TRY(write_side(s, "原告", CASE_PLAINTIFF));
+    return write_side(s, "被告", CASE_DEFENDANT);
 }
 
 enum gz_err case_sheet_finish(struct case_sheet *s, const struct pdf_attachment *attachment,

@@ -1,15 +1,16 @@
 /* A suit as the desk looks at its course: read once, for its page, its row and its requests. */
 #pragma once
-#include "app/docket.h"
-#include "app/court/court_desk.h"
+#include "app/court_status.h"
 #include "litigation/case/party_stage.h"
+#include "app/court/filing/filed_line.h"
+#include "app/court/evidence/evidence_results.h"
 
 struct open_case {
     const struct court_desk *desk;
     const struct filing_row *suit;
-    json_t                  *status, *line; /* line: as supplemented.h */
-    const json_t            *roll;          /* its participants */
-    struct case_course       course;
+    struct court_status      status;
+    struct evidence_results  results;
+    struct filed_line        line; /* as supplemented.h */
     struct case_standing     standing;
     struct date              today;
     /* By place: when he last gave the court an address outside the mainland, or 0. Only
@@ -23,6 +24,8 @@ void        open_case_fini(struct open_case *c); /* for DEFER */
 
 /* Of the participant in this place, from 1. */
 const char *open_case_name(const struct open_case *c, json_int_t place);
+/* The first plaintiff's name. */
+const char *open_case_plaintiff(const struct open_case *c);
 /* 判决, 调解书 or 裁定: what has ended its first instance. */
 const char *open_case_decision_word(const struct open_case *c);
 /* {"organisation", "reference", "case_number", "defendants", "amount", "judge"}. A new reference.

@@ -4,7 +4,6 @@
 #include "app/court/filing/case_sheet.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/filing_receipt.h"
 #include "litigation/fixing.h"
 #include "store/evidence/record.h"
@@ -75,18 +74,21 @@ enum gz_err receipt_pdf(const struct open_case *of, const struct printed_receipt
     return case_sheet_finish(&s, &attached, out);
 }
 
-static enum gz_err add_document_labels(const json_t *documents, const json_t *labels,
+/* Names each slot once, at its first document. */
+static enum gz_err add_document_labels(struct filed_documents documents, const json_t *labels,
                                        struct buf *out)
 {
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(documents, i, one) {
-        const char *slot = filed_text(one, "slot"), *label = filed_text(labels, slot);
-        size_t      n = 0;
-        if (filed_row(documents, "slot", slot) != one) continue;
-        JSON_EACH(other, documents) n += filed_is(other, "slot", slot);
-        TRY(buf_add_all(out, i == 0 ? "：" : "、",
-                        label[0] != 0 ? label : filed_text(one, "name")));
+    POOL_EACH(one, documents) {
+        const char *label = filed_text(labels, one->slot);
+        size_t      n = 0, earlier = 0;
+        POOL_EACH(other, documents) {
+            const bool is_same = strcmp(other->slot, one->slot) == 0;
+            n += is_same;
+            earlier += is_same && other < one;
+        }
+        if (earlier > 0) continue;
+        TRY(buf_add_all(out, one == documents.all ? "：" : "、",
+                        label[0] != 0 ? label : one->name));
         if (n > 1) TRY(buf_addf(out, " %zu 份", n));
     }
     return GZ_OK;
@@ -97,18 +99,16 @@ enum gz_err filing_receipt_pdf(const struct court_desk *d, const struct filing_r
 {
     const struct bytes        text = court_rules_on(d->court->rules, date_in_beijing(d->now))->text;
     DEFER(json_unref) json_t *rules = json_loadb((const char *)text.p, text.n, 0, NULL);
-    DEFER(json_unref) json_t *line = NULL;
-    DEFER(open_case_fini) struct open_case c = {0};
-    DEFER(buf_fini) struct buf             what = {0};
-    const json_t                          *labels = json_object_get(rules, "labels");
+    DEFER(filed_line_fini) struct filed_line line = {0}; /* without its supplements */
+    DEFER(open_case_fini) struct open_case   c = {0};
+    DEFER(buf_fini) struct buf               what = {0};
+    const json_t                            *labels = json_object_get(rules, "labels");
     TRY(open_case_init(&c, d, f));
-    TRY(desk_read_line(d, f, &line));
+    TRY(filed_line_read(d, f, &line));
     TRY(buf_add_str(&what, filed_text(labels, f->kind)));
-    TRY(add_document_labels(json_object_get(line, "documents"), labels, &what));
-    const size_t items = json_array_size(json_object_get(line, "evidence"));
-    if (items > 0) TRY(buf_addf(&what, "；证据 %zu 份", items));
-    const struct printed_receipt p = {.note = json_member_bytes(c.status, "receipt"),
-                                      .what = buf_bytes(&what),
-                                      .from = BYTES_LIT("原告")};
+    TRY(add_document_labels(line.documents, labels, &what));
+    if (line.evidence.n > 0) TRY(buf_addf(&what, "；证据 %zu 份", line.evidence.n));
+    const struct printed_receipt p = {
+        .note = bytes_str(c.status.receipt), .what = buf_bytes(&what), .from = BYTES_LIT("原告")};
     return receipt_pdf(&c, &p, out);
 }

@@ -71,9 +71,9 @@ bool review_point_asks(const json_t *point)
 
 /* --- parties ---------------------------------------------------------------------------------- */
 
-static const char *number_trouble(const struct reviewing *r, const json_t *party)
+static const char *number_trouble(const struct reviewing *r, const struct filed_party *party)
 {
-    const struct bytes number = bytes_str(filed_text(party, "id_number"));
+    const struct bytes number = bytes_str(party->number);
     const bool         is_person = strcmp(filed_text(party, "type"), "person") == 0;
     if (number.n == 0) return is_person ? "缺少公民身份号码" : "缺少统一社会信用代码";
     const enum check_digit found = is_person
@@ -103,32 +103,32 @@ void review_name_party(const char *role, size_t n, size_t all, char *out, size_t
 }
 
 /* Passports and permits have no check digit, and the first credit codes of Xiamen fail theirs. */
-static bool has_check_digit(const struct reviewing *r, const json_t *party)
+static bool has_check_digit(const struct reviewing *r, const struct filed_party *party)
 {
-    const struct bytes number = bytes_str(filed_text(party, "id_number"));
-    return (filed_is(party, "type", "person") ? id_number_check(number, r->in->today)
-                                              : credit_code_check(number)) == CHECK_DIGIT_OK;
+    const struct bytes number = bytes_str(party->number);
+    return (party->is_person ? id_number_check(number, r->in->today) : credit_code_check(number)) ==
+           CHECK_DIGIT_OK;
 }
 
-static enum gz_err add_party(const struct reviewing *r, const json_t *party, size_t at,
+static enum gz_err add_party(const struct reviewing *r, const struct filed_party *party,
                              const char *label)
 {
-    const bool  is_defendant = strcmp(filed_text(party, "role"), "defendant") == 0;
+    const bool  is_defendant = party->role == CASE_DEFENDANT;
     const char *trouble = number_trouble(r, party),
                *member = trouble == NULL ? "name" : "id_number";
     const char *digit = has_check_digit(r, party) ? "证件号码校验通过" : "证件号码仅检查格式";
     char place[64], unchecked[TEXT_SIZE];
     if (trouble == NULL && is_defendant) {
-        trouble = address_trouble(filed_text(party, "address"));
+        trouble = address_trouble(party->address);
         if (trouble != NULL) member = "address";
     }
-    (void)snprintf(place, sizeof place, "/participants/%zu/%s", at, member);
+    (void)snprintf(place, sizeof place, "/participants/%d/%s", party->place - 1, member);
     (void)snprintf(unchecked, sizeof unchecked, "%s；%s", digit,
                    is_defendant ? "住所地已填写，准确性未核对" : "主体资格未核对");
     return add_point(r, &(struct point){.group = "当事人",
                                         .label = label,
-                                        .role = filed_text(party, "role"),
-                                        .value = filed_text(party, "name"),
+                                        .role = party->role_name,
+                                        .value = party->name,
                                         .tone = trouble == NULL ? "ok" : "warn",
                                         .says = trouble != NULL ? trouble
                                                 : is_defendant  ? "证件号码、住所地齐全"
@@ -139,16 +139,15 @@ static enum gz_err add_party(const struct reviewing *r, const json_t *party, siz
                                         .reason = trouble == NULL ? NULL : "defendant_unclear"});
 }
 
-static enum gz_err add_role(const struct reviewing *r, const char *role, const char *label)
+static enum gz_err add_role(const struct reviewing *r, enum case_role role, const char *label)
 {
-    const json_t *parties = json_object_get(r->in->line, "participants"), *party;
-    size_t        i, all = 0, n = 0;
-    char          name[64];
-    json_array_foreach(parties, i, party) all += strcmp(filed_text(party, "role"), role) == 0;
-    json_array_foreach(parties, i, party) {
-        if (strcmp(filed_text(party, "role"), role) != 0) continue;
+    size_t all = 0, n = 0;
+    char   name[64];
+    POOL_EACH(party, r->in->line->parties) all += party->role == role;
+    POOL_EACH(party, r->in->line->parties) {
+        if (party->role != role) continue;
         review_name_party(label, ++n, all, name, sizeof name);
-        TRY(add_party(r, party, i, name));
+        TRY(add_party(r, party, name));
     }
     return GZ_OK;
 }
@@ -159,10 +158,9 @@ static enum gz_err add_role(const struct reviewing *r, const char *role, const c
 static enum gz_err add_up(const struct reviewing *r, const char *element, struct money *sum,
                           bool *is_there)
 {
-    const char   *name;
-    json_t       *value;
-    const json_t *elements = json_object_get(r->in->line, "elements");
-    json_object_foreach((json_t *)(uintptr_t)elements, name, value) {
+    const char *name;
+    json_t     *value;
+    json_object_foreach(r->in->line->elements, name, value) {
         struct money m;
         if (!filed_is_element(name, element)) continue;
         if (!json_is_string(value) ||
@@ -211,7 +209,7 @@ static enum gz_err add_claims(const struct reviewing *r)
                                         {"term_interest", "penalty_interest", "compound_interest"}};
     static const struct sum amount = {
         "标的总额", "/amount", "等于本金、利息、费用之和", {"principal", "interest", "costs"}};
-    const json_t *elements = json_object_get(r->in->line, "elements");
+    const json_t *elements = r->in->line->elements;
     struct money  principal = {0};
     bool          has_principal = false;
     char          text[MONEY_TEXT_SIZE];
@@ -223,7 +221,7 @@ static enum gz_err add_claims(const struct reviewing *r)
                                          .at = "/elements/principal",
                                          .unchecked = "未与证据核对"}));
     TRY(add_sum(r, &interest, filed_text(elements, "interest")));
-    TRY(add_sum(r, &amount, filed_text(r->in->line, "amount")));
+    TRY(add_sum(r, &amount, r->in->line->amount));
     const char *security = filed_text(elements, "security_claim");
     if (security[0] == 0) return GZ_OK;
     return add_point(r, &(struct point){.group = "请求",
@@ -251,9 +249,8 @@ static enum gz_err add_cases(const struct reviewing *r)
 
 static enum gz_err add_jurisdiction(const struct reviewing *r)
 {
-    const char *clause =
-        filed_text(json_object_get(r->in->line, "elements"), "jurisdiction_clause");
-    const char  *earlier = filed_text(r->in->line, "earlier_suit");
+    const char  *clause = filed_text(r->in->line->elements, "jurisdiction_clause");
+    const char  *earlier = r->in->line->earlier_suit;
     const bool   is_agreed = clause[0] != 0;
     struct point p = {.group = "管辖",
                       .label = "约定管辖",
@@ -281,16 +278,17 @@ static enum gz_err add_jurisdiction(const struct reviewing *r)
 /* All that the rules of receiving ask for, at once. */
 static enum gz_err add_papers(const struct reviewing *r)
 {
-    const json_t *policy = r->in->policy, *documents = json_object_get(r->in->line, "documents");
+    const json_t *policy = r->in->policy;
     const json_t *slots = json_object_get(
-        filed_row(json_object_get(policy, "kinds"), "kind", filed_text(r->in->line, "kind")),
-        "slots");
+        filed_row(json_object_get(policy, "kinds"), "kind", r->in->line->kind), "slots");
     const size_t n = json_array_size(slots);
     size_t       there = 0;
     char         count[64];
     JSON_EACH(slot, slots) {
         const char *name = filed_text(slot, "slot");
-        if (filed_row(documents, "slot", name) != NULL) {
+        bool        is_there = false;
+        POOL_EACH(document, r->in->line->documents) is_there |= strcmp(document->slot, name) == 0;
+        if (is_there) {
             there++;
             continue;
         }
@@ -327,28 +325,25 @@ static const char *tone_of(enum gate_result g)
 /* Those that match and were fixed in time have their own pane alone. */
 static enum gz_err add_evidence(const struct reviewing *r)
 {
-    const json_t *list = json_object_get(r->in->line, "evidence"), *found;
-    size_t        i;
-    json_array_foreach(json_object_get(r->in->status, "evidence"), i, found) {
-        enum gate_result g;
-        char             label[48], at[48];
-        const json_int_t number = json_member_int(found, "number");
-        const json_t    *fixing = json_object_get(found, "fixing");
-        if (gate_result_of(filed_text(found, "result"), &g) != GZ_OK) continue;
-        const bool is_doubtful = g <= GATE_LATE && filed_is(fixing, "tone", "warn");
+    POOL_EACH(found, *r->in->results) {
+        const enum gate_result   g = found->result;
+        const struct filed_item *item = filed_line_item(r->in->line, found->number);
+        char                     label[48], at[48];
+        if (!found->is_known) continue;
+        const bool is_doubtful = g <= GATE_LATE && found->is_doubtful;
         const bool hinders = gate_result_hinders(g);
         if ((g == GATE_MATCHES && !is_doubtful) || (r->is_for_checks && !hinders)) continue;
-        (void)snprintf(label, sizeof label, "证据 %lld", (long long)number);
-        (void)snprintf(at, sizeof at, "/evidence/%lld", (long long)number);
-        TRY(add_point(r, &(struct point){.group = "证据",
-                                         .label = label,
-                                         .value = filed_text(filed_numbered(list, found), "name"),
-                                         .tone = is_doubtful ? "warn" : tone_of(g),
-                                         .says = is_doubtful ? filed_text(fixing, "short")
-                                                             : gate_result_word(g),
-                                         .at = at,
-                                         .reason = hinders ? "evidence_differs" : NULL,
-                                         .is_fault = hinders}));
+        (void)snprintf(label, sizeof label, "证据 %lld", (long long)found->number);
+        (void)snprintf(at, sizeof at, "/evidence/%lld", (long long)found->number);
+        TRY(add_point(
+            r, &(struct point){.group = "证据",
+                               .label = label,
+                               .value = item == NULL ? "" : item->name,
+                               .tone = is_doubtful ? "warn" : tone_of(g),
+                               .says = is_doubtful ? found->fixing_text : gate_result_word(g),
+                               .at = at,
+                               .reason = hinders ? "evidence_differs" : NULL,
+                               .is_fault = hinders}));
     }
     return GZ_OK;
 }
@@ -393,9 +388,9 @@ static enum gz_err add_unanswered(const struct reviewing *r)
 
 static enum gz_err add_own(const struct reviewing *r)
 {
-    TRY(add_role(r, "plaintiff", "原告"));
-    TRY(add_role(r, "defendant", "被告"));
-    TRY(add_role(r, "third_party", "第三人"));
+    TRY(add_role(r, CASE_PLAINTIFF, "原告"));
+    TRY(add_role(r, CASE_DEFENDANT, "被告"));
+    TRY(add_role(r, CASE_THIRD_PARTY, "第三人"));
     TRY(add_claims(r));
     TRY(add_jurisdiction(r));
     TRY(add_cases(r));

@@ -3,17 +3,15 @@
  * is no finding. Here a filing is compared with itself and with the form of numbers; what others
  * have compared is joined to that. */
 #pragma once
-#include <jansson.h>
-
-#include "base/date.h"
-#include "base/err.h"
+#include "app/court/evidence/evidence_results.h"
+#include "app/court/filing/filed_line.h"
 
 struct review_input {
-    const json_t *line;     /* the filing, with what was supplemented */
-    const json_t *status;   /* its evidence has the gate's results */
-    const json_t *policy;   /* rules of receiving */
-    const json_t *cases;    /* of unfiled_cases_like */
-    const json_t *asked;    /* of supplemented_answer; may be NULL */
+    const struct filed_line       *line; /* the filing, with what was supplemented */
+    const struct evidence_results *results;
+    const json_t                  *policy; /* rules of receiving */
+    const json_t                  *cases;  /* of unfiled_cases_like */
+    const json_t                  *asked;  /* of supplemented_answer; may be NULL */
     const json_t *compared; /* checks against the evidence and other suits; may be NULL */
     struct date   today;
 };

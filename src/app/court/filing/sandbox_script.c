@@ -88,7 +88,7 @@ static const struct played_step *fate_of(const json_t *line)
 
 static bool was_played(const struct open_case *c, const char *code, json_int_t party)
 {
-    const struct docket *d = &c->course.docket;
+    const struct docket *d = &c->status.course.docket;
     for (const struct docket_entry *e = d->all; e < d->all + d->all_n; e++)
         if (strcmp(e->code_name, code) == 0 && e->party == party && strcmp(e->text, PLAYED) == 0)
             return true;
@@ -101,8 +101,8 @@ static bool is_to_come(const struct open_case *c, const struct played_step *step
     const enum case_role wanted = step->whom == FOR_PLAINTIFFS ? CASE_PLAINTIFF : CASE_DEFENDANT;
     *party = 0;
     if (step->whom == FOR_NOBODY) return !was_played(c, step->code, 0);
-    for (*party = 1; (size_t)*party <= json_array_size(c->roll); ++*party) {
-        const enum case_role role = c->course.roles[*party - 1];
+    for (*party = 1; (size_t)*party <= c->line.parties.n; ++*party) {
+        const enum case_role role = c->status.course.roles[*party - 1];
         if (step->whom == FOR_PARTIES ? role == CASE_NO_PARTY : role != wanted) continue;
         if (!was_played(c, step->code, *party)) return true;
         if (step->whom == FOR_FIRST_DEFENDANT) break;
@@ -129,7 +129,7 @@ static enum gz_err give_number(const struct open_case *c)
 {
     struct money amount;
     char         fee[MONEY_TEXT_SIZE];
-    TRY(money_decode(json_member_bytes(c->line, "amount"), &amount));
+    TRY(money_decode(bytes_str(c->line.amount), &amount));
     const int64_t due = money_fen(amount) == 0 ? 0 : (int64_t)court_fee_of(money_fen(amount)).full;
     json_t       *given = json_pack(
               "{s:o, s:{s:s, s:o, s:o, s:s}}", "case_number",
@@ -137,13 +137,15 @@ static enum gz_err give_number(const struct open_case *c)
               "fee", "amount", money_encode(money_of_fen(due), fee), "due_by",
               json_of_date(date_of_days(date_to_days(c->today) + FEE_DAYS)), "payment_code",
               json_sprintf("9999%012lld", (long long)c->suit->id), "paid", "0.00");
-    return json_object_update_new(c->status, given) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_object_update_new(c->status.stored, given) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err give_notice(const struct open_case *c, json_t **files)
 {
-    DEFER(buf_fini) struct buf pdf = {0};
-    TRY(sandbox_notice_draw(c->status, &pdf));
+    DEFER(buf_fini) struct buf                   pdf = {0};
+    DEFER(court_status_fini) struct court_status numbered = {0};
+    TRY(court_status_decode(c->status.stored, NULL, &numbered));
+    TRY(sandbox_notice_draw(&numbered, &pdf));
     return court_paper_give(c->desk->court, c->desk->db, c->suit, court_file_of(buf_bytes(&pdf)),
                             "notice", SANDBOX_NOTICE_NAME, files);
 }
@@ -153,7 +155,7 @@ static enum gz_err play_step(const struct open_case *c, struct filing_row *suit,
                              const struct played_step *step, json_int_t party)
 {
     DEFER(json_unref) json_t *members = played_members(c, step, party);
-    json_t                   *fee = json_object_get(c->status, "fee");
+    json_t                   *fee = json_object_get(c->status.stored, "fee");
     enum court_state          to;
     const bool                is_ruling = strcmp(step->code, "deemed_withdrawn") == 0;
     struct docket_draft       e = {.by = is_ruling ? BY_JUDGE : BY_CASE_SYSTEM,
@@ -168,7 +170,7 @@ static enum gz_err play_step(const struct open_case *c, struct filing_row *suit,
         (void)json_object_set(fee, "paid", json_object_get(fee, "amount"));
     TRY(suit_requests_settle(c->desk->court, c->desk->db, suit, &e));
     if (strcmp(step->code, "accepted") == 0) TRY(give_notice(c, &e.files));
-    TRY(filing_status_change(suit, c->status, &e));
+    TRY(filing_status_change(suit, c->status.stored, &e));
     TRY(filing_row_set(c->desk->db, suit));
     return call_back_now(c->desk->db, suit, e.at);
 }
@@ -182,7 +184,7 @@ static enum gz_err play_suit(const struct court *court, struct db *db, int64_t i
     const struct court_desk desk = {.court = court, .db = db, .now = clock_now()};
     TRY(filing_row_get_id(db, id, &suit));
     TRY(open_case_init(&c, &desk, &suit));
-    const struct played_step *step = fate_of(c.line);
+    const struct played_step *step = fate_of(c.line.stored);
     if (step == NULL || !court_state_is_pending(suit.state)) return GZ_OK;
     while (step->code != NULL && !is_to_come(&c, step, &party)) step++;
     if (step->code == NULL) return GZ_OK;

@@ -11,6 +11,7 @@
 #include "host/json_value.h"
 #include "litigation/suit_fact.h"
 #include "store/court/call_back.h"
+#include "app/court/filing/filed_line.h"
 
 static const struct bytes withdrawal = BYTES_LIT("withdrawal");
 
@@ -149,10 +150,10 @@ struct settling {
 
 /* A freeze that is told late is the one that a renewal is about, and no answer to that. */
 static bool is_renewed_later(const struct settling *s, const struct filing_row *f,
-                             const json_t *thing)
+                             const struct filed_thing *thing)
 {
     const struct date came = date_in_beijing((struct time){f->received_ms / 1000, 0});
-    return json_member_flag(thing, "is_renewal") && date_to_days(s->on) < date_to_days(came);
+    return thing->is_renewal && date_to_days(s->on) < date_to_days(came);
 }
 
 /* Without its number a freeze would pass for the answer to whatever waits. */
@@ -165,19 +166,17 @@ static bool is_thing_set_aside(const json_t *step)
 
 static enum gz_err find_settled(void *ctx, const struct filing_row *f)
 {
-    struct settling          *s = ctx;
-    DEFER(json_unref) json_t *line = NULL;
-    char                      number[TEXT_U64_SIZE];
+    struct settling                         *s = ctx;
+    DEFER(filed_line_fini) struct filed_line line = {0};
+    char                                     number[TEXT_U64_SIZE];
     if (s->found != 0 || f->state != COURT_RECEIVED || strcmp(f->kind, s->kind) != 0) return GZ_OK;
     if (s->thing == NULL) s->found = f->id;
     if (s->thing == NULL) return GZ_OK;
-    TRY(desk_read_line(&s->desk, f, &line));
-    JSON_EACH(thing, json_object_get(line, "things")) {
-        const json_int_t n = json_member_int(thing, "number");
-        if (strcmp(text_of_u64((uint64_t)n, number), s->thing) == 0 &&
+    TRY(filed_line_read(&s->desk, f, &line));
+    POOL_EACH(thing, line.things)
+        if (strcmp(text_of_u64((uint64_t)thing->number, number), s->thing) == 0 &&
             !is_renewed_later(s, f, thing))
             s->found = f->id;
-    }
     return GZ_OK;
 }
 

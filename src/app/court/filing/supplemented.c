@@ -17,6 +17,7 @@ struct joining {
     const struct court_desk *desk;
     json_t                  *line;
     int64_t                  left_out;
+    struct filed_line       *view; /* gets the responses; may be NULL */
 };
 
 static json_t *list_in(json_t *line, const char *member)
@@ -82,7 +83,7 @@ static enum gz_err join_one(void *ctx, const struct filing_row *f)
     TRY(desk_read_line(j->desk, f, &later));
     json_object_foreach(later, member, value)
         if (may_bring(f, member) && join_member(j->line, member, value) != 0) return GZ_MEMORY;
-    if (is_response(f)) return plaintiff_responses_join(j->line, f, later);
+    if (is_response(f) && j->view != NULL) return plaintiff_responses_join(j->view, f, later);
     const json_t *amended = json_object_get(later, "participants");
     if (amended == NULL || strcmp(f->kind, "amendment") != 0) return GZ_OK;
     json_t *roll = docket_roll_amend(json_object_get(j->line, "participants"), amended);
@@ -108,16 +109,30 @@ static enum gz_err mark_dropped(const struct filing_row *f, json_t *line)
     return GZ_OK;
 }
 
-enum gz_err supplemented_without(const struct court_desk *d, const struct filing_row *f,
-                                 int64_t later_id, json_t **out)
+static enum gz_err join_later_filings(struct joining j, const struct filing_row *f, json_t **out)
 {
     DEFER(json_unref) json_t *line = NULL;
-    TRY(desk_read_line(d, f, &line));
-    struct joining j = {d, line, later_id};
-    TRY(filing_row_about(d->db, f->id, join_one, &j));
+    TRY(desk_read_line(j.desk, f, &line));
+    j.line = line;
+    TRY(filing_row_about(j.desk->db, f->id, join_one, &j));
     TRY(mark_dropped(f, line));
     *out = json_incref(line);
     return GZ_OK;
+}
+
+enum gz_err supplemented_without(const struct court_desk *d, const struct filing_row *f,
+                                 int64_t later_id, json_t **out)
+{
+    return join_later_filings((struct joining){d, .left_out = later_id}, f, out);
+}
+
+enum gz_err supplemented_open(const struct court_desk *d, const struct filing_row *f,
+                              struct filed_line *out)
+{
+    DEFER(json_unref) json_t *line = NULL;
+    TRY(join_later_filings((struct joining){d, .view = out}, f, &line));
+    TRY(registration_lay_over(d, f, line));
+    return filed_line_decode(line, out);
 }
 
 enum gz_err supplemented_line(const struct court_desk *d, const struct filing_row *f, json_t **out)

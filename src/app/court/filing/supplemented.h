@@ -1,15 +1,17 @@
 /* A suit as it stands after its supplements, further evidence and granted amendments: whatever one
  * gives replaces that of the suit; papers are added, evidence takes the place of its number. What a
- * clerk has corrected since counts too. The plaintiff's responses (plaintiff_response.h) are added.
- */
+ * clerk has corrected since counts too.  */
 #pragma once
-#include "app/court/court_desk.h"
+#include "app/court/filing/filed_line.h"
 
 /* Does this later filing change its suit, as it stands? */
 bool        supplemented_by(const struct filing_row *later);
 /* A new reference. A defendant who was dropped keeps his place, and has "is_dropped". */
 enum gz_err supplemented_line(const struct court_desk *d, const struct filing_row *f, json_t **out);
-/* The same as it was filed, without corrections and without this later filing. */
+/* The same decoded, and with the plaintiff's responses. *out is as for filed_line_decode. */
+enum gz_err supplemented_open(const struct court_desk *d, const struct filing_row *f,
+                              struct filed_line *out);
+/* The line as it was filed, without corrections and without this later filing. */
 enum gz_err supplemented_without(const struct court_desk *d, const struct filing_row *f,
                                  int64_t later_id, json_t **out);
 /* As it would stand if this amendment were granted, without those who would be dropped. */

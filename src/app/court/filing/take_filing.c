@@ -233,14 +233,11 @@ static struct court_desk desk_of_taking(const struct taking *t, struct time now)
 /* Each side appeals for itself, so the entry says whose appeal it is. */
 static enum gz_err name_appellant(const struct taking *t, struct time now, json_t **out)
 {
-    DEFER(json_unref) json_t *line = NULL;
-    const struct court_desk   d = desk_of_taking(t, now);
-    const json_t             *one;
-    size_t                    i;
-    TRY(supplemented_line(&d, &t->f.about, &line));
-    json_array_foreach(json_object_get(line, "participants"), i, one)
-        if (*out == NULL && json_member_is(one, "role", "plaintiff"))
-            *out = json_pack("{s:I}", "party", (json_int_t)i + 1);
+    DEFER(filed_line_fini) struct filed_line line = {0};
+    const struct court_desk                  d = desk_of_taking(t, now);
+    TRY(supplemented_open(&d, &t->f.about, &line));
+    const struct filed_party *plaintiff = filed_line_party(&line, CASE_PLAINTIFF);
+    if (*out == NULL && plaintiff != NULL) *out = json_pack("{s:i}", "party", plaintiff->place);
     return GZ_OK;
 }
 

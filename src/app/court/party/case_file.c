@@ -3,7 +3,6 @@
 #include <stdio.h>
 
 #include "app/court/evidence/gate_report.h"
-#include "app/court/filed_value.h"
 #include "app/court/filing/case_sheet.h"
 #include "app/court/party/party_file.h"
 #include "app/court/party/report_pdf.h"
@@ -79,30 +78,27 @@ static enum gz_err add_case_item(struct case_file *f, const struct case_item *it
 
 static enum gz_err add_case_documents(struct case_file *f)
 {
-    DEFER(json_unref)
-    json_t       *list = f->defendant != NULL
-                             ? served_documents(f->of, f->defendant)
-                             : json_incref(json_object_get(f->of->open.line, "documents"));
-    const json_t *one;
-    size_t        i;
-    json_array_foreach(list, i, one) {
+    DEFER(pool_fini) struct pool pool = {0};
+    struct filed_documents       list = {0};
+    if (f->defendant == NULL) list = f->of->open.line.documents;
+    else TRY(served_documents(f->of, f->defendant, &pool, &list));
+    POOL_EACH(one, list) {
         DEFER(case_item_fini)
-        struct case_item item = {"文书", (int64_t)i + 1, .title = filed_text(one, "name")};
-        TRY(served_file_read(f->of, json_member_bytes(one, "sm3"), &item.content));
+        struct case_item item = {"文书", one - list.all + 1, .title = one->name};
+        TRY(served_file_read(f->of, bytes_str(one->sm3), &item.content));
         TRY(add_case_item(f, &item));
     }
     return GZ_OK;
 }
 
-static enum gz_err add_plaintiff_item(struct case_file *f, const json_t *filed)
+static enum gz_err add_plaintiff_item(struct case_file *f, const struct filed_item *filed)
 {
-    const int64_t      number = json_member_int(filed, "number");
-    const struct bytes certificate = json_member_bytes(filed, "certificate");
+    const struct bytes certificate = bytes_str(filed->certificate);
     DEFER(case_item_fini)
-    struct case_item item = {"原告证据", number, .title = filed_text(filed, "name")};
+    struct case_item item = {"原告证据", filed->number, .title = filed->name};
     if (f->defendant != NULL && served_evidence_is_private(f->of, f->defendant, filed))
         return leave_item_out(f, &item, "含有他人的身份信息，请到法院查阅");
-    TRY(served_file_read(f->of, json_member_bytes(filed, "sm3"), &item.content));
+    TRY(served_file_read(f->of, bytes_str(filed->sm3), &item.content));
     if (certificate.n > 0) TRY(served_file_read(f->of, certificate, &item.certificate));
     return add_case_item(f, &item);
 }
@@ -158,7 +154,7 @@ static enum gz_err add_defendants_papers(struct case_file *f)
 static enum gz_err add_case_report(struct case_file *f)
 {
     DEFER(buf_fini) struct buf pdf = {0}, text = {0};
-    const json_t              *results = json_object_get(f->of->open.status, "evidence");
+    const json_t              *results = f->of->open.results.stored;
     if (json_array_size(results) == 0) return GZ_OK;
     TRY(report_pdf(f->of, case_file_reader(f), &pdf));
     TRY(self_checking_add_paper(&f->page, "证据核验报告.pdf", buf_bytes(&pdf)));
@@ -172,8 +168,7 @@ static enum gz_err add_case_cover(struct case_file *f)
     DEFER(buf_fini) struct buf text = {0};
     const struct party_case   *c = f->of;
     const char                *page = directory_verify_page(c->desk.court->directory);
-    TRY(buf_add_all(&text, filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name"),
-                    " 诉 "));
+    TRY(buf_add_all(&text, open_case_plaintiff(&c->open), " 诉 "));
     for (size_t i = 0; i < c->defendants_n; i++)
         TRY(buf_add_all(&text, i > 0 ? "、" : "", c->defendants[i].name));
     TRY(buf_add_str(&text, "\n材料截至 "));
@@ -197,13 +192,13 @@ enum gz_err case_file_write(const struct party_case *c, const struct case_defend
 {
     DEFER(buf_fini) struct buf title = {0}, policy = {0};
     const struct bank         *records = c->desk.court->records;
-    TRY(buf_addf(&title, "%s案件材料%c", filed_text(c->open.status, "case_number"), 0));
+    TRY(buf_addf(&title, "%s案件材料%c", c->open.status.case_number, 0));
     DEFER(case_file_fini) struct case_file f = {c, d, .page.title = (const char *)title.p};
     TRY(add_case_cover(&f));
     TRY(add_member_names(&f));
     TRY(add_case_report(&f));
     TRY(add_case_documents(&f));
-    JSON_EACH(item, json_object_get(c->open.line, "evidence")) TRY(add_plaintiff_item(&f, item));
+    POOL_EACH(item, c->open.line.evidence) TRY(add_plaintiff_item(&f, item));
     if (d != NULL) TRY(add_defendants_papers(&f));
     if (f.left_out.n > 0)
         TRY(self_checking_add_section(&f.page, "未收入的材料", buf_bytes(&f.left_out)));

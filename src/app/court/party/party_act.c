@@ -114,7 +114,7 @@ static enum gz_err check_new_paper(struct party_action *a)
 {
     const struct case_defendant *d = a->defendant;
     struct party_event          *e = &a->typed.event;
-    if (e->item != 0 && party_case_evidence(a->of, e->item) == NULL)
+    if (e->item != 0 && filed_line_item(&a->of->open.line, e->item) == NULL)
         return refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
     e->items = e->item; /* The plaintiff's numbers may have gaps. */
     if (!a->typed.paper.is_on_paper)
@@ -135,7 +135,7 @@ static enum gz_err find_order_defendant(const struct party_case *c, const struct
                                         struct case_defendant **out, struct buf *why)
 {
     *out = party_case_defendant(c, o->place);
-    if (json_object_get(c->open.status, "case_number") == NULL)
+    if (c->open.status.case_number[0] == 0)
         return refuse(why, GZ_CONFLICT, "尚未立案：取得案号后方可办理");
     return *out != NULL ? GZ_OK : refuse(why, GZ_MISSING, "本案没有该被告");
 }

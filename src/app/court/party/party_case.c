@@ -134,7 +134,7 @@ static void mark_late_answers(struct case_defendant *d)
  * docket's, which moves past holidays as it does for the plaintiff. */
 static void apply_docket(const struct party_case *c, struct case_defendant *d)
 {
-    const struct case_course *course = &c->open.course;
+    const struct case_course *course = &c->open.status.course;
     const struct party_places places = {UINT64_C(1) << d->place, c->defendants_n};
     struct date               proof_by = {0};
     d->is_served = party_standing_on(course, places, c->open.today, &d->standing) == GZ_OK;
@@ -157,9 +157,9 @@ static enum gz_err load_defendant(struct party_case *c, struct case_defendant *d
 {
     const struct party_key   key = {c->suit.id, d->place};
     struct defendant_loading l = {c, d};
-    d->participant = json_array_get(c->open.roll, (size_t)d->place - 1);
-    d->name = json_member_str(d->participant, "name");
-    d->number = json_member_str(d->participant, "id_number");
+    d->participant = &c->open.line.parties.all[d->place - 1];
+    d->name = d->participant->name;
+    d->number = d->participant->number;
     review_name_party("被告", (size_t)(d - c->defendants) + 1, c->defendants_n, d->ordinal,
                       sizeof d->ordinal);
     const enum gz_err e = party_state_get(c->desk.db, key, &d->step);
@@ -183,7 +183,7 @@ void party_case_move(struct party_case *c, const struct court_desk *d)
 
 enum gz_err party_case_open(struct party_case *c, const struct court_desk *d, int64_t suit_id)
 {
-    const struct case_course *course = &c->open.course;
+    const struct case_course *course = &c->open.status.course;
     *c = (struct party_case){0};
     TRY(filing_row_get_id(d->db, suit_id, &c->suit));
     TRY(court_filer_of(d->court, d->db, c->suit.filer_id, &c->filer));
@@ -254,17 +254,10 @@ const struct submitted_paper *case_defendant_address(const struct case_defendant
     return newest_paper(d, PARTY_PAPER_ADDRESS);
 }
 
-const json_t *party_case_evidence(const struct party_case *c, int64_t number)
-{
-    JSON_EACH(item, json_object_get(c->open.line, "evidence"))
-        if (json_member_int(item, "number") == number) return item;
-    return NULL;
-}
-
 struct filed_suit party_case_filed(const struct party_case *c, int place)
 {
-    return (struct filed_suit){c->open.line, c->court_name,
-                               json_member_str(c->open.status, "case_number"), place};
+    return (struct filed_suit){c->open.line.stored, c->court_name, c->open.status.case_number,
+                               place};
 }
 
 enum gz_err party_case_note(const struct party_case *c, const struct case_defendant *d,

@@ -22,9 +22,9 @@ struct party_agent {
 };
 
 struct case_defendant {
-    int                   place; /* among the participants, from 1 */
-    const json_t         *participant;
-    const char           *name, *number;
+    int                       place; /* among the participants, from 1 */
+    const struct filed_party *participant;
+    const char               *name, *number;
     char                  ordinal[PARTY_ORDINAL_SIZE]; /* 被告二; 被告 if he is the only one */
     bool                  is_served;
     struct party_standing standing; /* only with is_served */
@@ -60,8 +60,6 @@ const struct submitted_paper *case_defendant_paper(const struct case_defendant *
 const struct submitted_paper *case_defendant_answer(const struct case_defendant *d);
 /* His newest confirmation of address. */
 const struct submitted_paper *case_defendant_address(const struct case_defendant *d);
-/* An item of the plaintiff's evidence, as it was filed. */
-const json_t                 *party_case_evidence(const struct party_case *c, int64_t number);
 
 /* open_case_head with "version" and "changes", by which a page can tell whether an act that it sent
  * on closing has arrived. */

@@ -321,5 +321,5 @@ enum gz_err party_enter(const struct court_desk *d, const json_t *body, int64_t 
 
 bool party_seat_is_own(const struct party_seat *s)
 {
-    return s->agent == NULL && json_member_is(s->defendant->participant, "type", "person");
+    return s->agent == NULL && s->defendant->participant->is_person;
 }

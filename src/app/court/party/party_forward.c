@@ -17,7 +17,7 @@
 
 static enum gz_err add_docket_entry(struct party_case *c, const struct docket_draft *entry)
 {
-    TRY(filing_status_change(&c->suit, c->open.status, entry));
+    TRY(filing_status_change(&c->suit, c->open.status.stored, entry));
     TRY(filing_row_set(c->desk.db, &c->suit));
     return call_back_now(c->desk.db, &c->suit, c->desk.now);
 }

@@ -17,7 +17,7 @@ static bool has_followed(const struct party_work *w, enum docket_code code)
 {
     const struct submitted_paper *p = w->paper;
     const struct time came = p->is_on_paper ? beijing_midnight(p->step.came_on) : p->received_at;
-    DOCKET_EACH(e, &w->of->open.course.docket)
+    DOCKET_EACH(e, &w->of->open.status.course.docket)
         if (e->code == code && (e->party == 0 || e->party == w->defendant->place) &&
             time_cmp(e->at, came) >= 0)
             return true;

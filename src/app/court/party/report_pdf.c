@@ -1,7 +1,6 @@
 #include "app/court/party/report_pdf.h"
 
 #include "app/court/evidence/gate_report.h"
-#include "app/court/filed_value.h"
 #include "app/court/filing/case_sheet.h"
 #include "app/court/filing/stored_reports.h"
 #include "app/court/make_receipt.h"
@@ -9,7 +8,6 @@
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 
 enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5, EXHIBIT_COLUMNS = 5 };
@@ -28,23 +26,19 @@ static struct page_row report_row(const struct bytes texts[REPORT_COLUMNS], enum
     return row;
 }
 
-static const char *item_number_text(const json_t *item, char out[TEXT_U64_SIZE])
-{
-    return text_of_u64((uint64_t)json_member_int(item, "number"), out);
-}
-
 static enum gz_err add_day_or_dash(struct date day, struct buf *out)
 {
     return day.year != 0 ? fixing_add_day(day, out) : buf_add_str(out, "—");
 }
 
 /* It ends with the check and not today, so that all sides get the same paper on any day. */
-static struct report_axis find_report_axis(const json_t *results, struct time checked_at)
+static struct report_axis find_report_axis(const struct evidence_results *results,
+                                           struct time                    checked_at)
 {
     const int64_t      checked_on = date_to_days(date_in_beijing(checked_at));
     struct report_axis axis = {checked_on - 1, checked_on};
-    JSON_EACH(checked, results) {
-        const struct fixing f = fixing_of_json(json_object_get(checked, "fixing"));
+    POOL_EACH(checked, *results) {
+        const struct fixing f = fixing_of_json(checked->fixing);
         const struct date   days[] = {f.happened, f.fixed, f.basis.since};
         for (size_t k = 0; k < COUNT_OF(days); k++) {
             const int64_t day = days[k].year == 0 ? checked_on : date_to_days(days[k]);
@@ -75,46 +69,46 @@ static struct page_timeline item_timeline(const struct fixing *f, struct report_
 }
 
 /* An unaltered file is marked by when it was recorded, as on the review page. */
-static enum gz_err write_item_row(struct writing *w, const json_t *item, const json_t *checked,
-                                  struct report_axis axis)
+static enum gz_err write_item_row(struct writing *w, const struct filed_item *item,
+                                  struct evidence_result checked, struct report_axis axis)
 {
     DEFER(buf_fini) struct buf name = {0}, happened = {0}, fixed = {0};
-    const json_t              *words = json_object_get(checked, "fixing");
-    const struct fixing        fixing = fixing_of_json(words);
-    enum gate_result           result = GATE_PENDING;
+    const struct fixing        fixing = fixing_of_json(checked.fixing);
     char                       number[TEXT_U64_SIZE];
-    (void)!gate_result_of(filed_text(checked, "result"), &result);
-    const bool is_proved = gate_result_proves(result), is_timed = is_proved && words != NULL;
-    TRY(fonts_add_text(w->fonts, json_member_bytes(item, "name"), &name));
+
+    const bool is_proved = gate_result_proves(checked.result),
+               is_timed = is_proved && checked.fixing != NULL;
+    TRY(fonts_add_text(w->fonts, bytes_str(item->name), &name));
     if (fixing.is_made) TRY(buf_add_str(&happened, "为起诉制作"));
     else TRY(add_day_or_dash(fixing.happened, &happened));
     TRY(add_day_or_dash(fixing.fixed, &fixed));
     const struct bytes texts[] = {
-        bytes_str(item_number_text(item, number)),
+        bytes_str(text_of_u64((uint64_t)item->number, number)),
         buf_bytes(&name),
         buf_bytes(&happened),
         buf_bytes(&fixed),
         bytes_str(is_timed ? "" : "—"),
-        bytes_str(is_timed ? filed_text(words, "short") : gate_result_word(result))};
+        bytes_str(is_timed ? checked.fixing_text : gate_result_word(checked.result))};
     struct page_row row = report_row(texts, PAGE_BODY);
     row.ruled = row.under = true;
     if (is_timed) row.timeline = item_timeline(&fixing, axis);
-    if (!is_proved || filed_is(words, "tone", "warn")) row.cells[RESULT_COLUMN].style = PAGE_STRONG;
+    if (!is_proved || checked.is_doubtful) row.cells[RESULT_COLUMN].style = PAGE_STRONG;
     return sheet_add(w->sheet, &row);
 }
 
-static enum gz_err write_item_table(struct writing *w, const json_t *items, const json_t *results,
+static enum gz_err write_item_table(struct writing *w, const struct open_case *c,
                                     struct time checked_at)
 {
     const struct bytes       titles[] = {BYTES_LIT("号"),           BYTES_LIT("证据"),
                                          BYTES_LIT("形成（自述）"), BYTES_LIT("存证"),
                                          BYTES_LIT("证明期间"),     BYTES_LIT("核验结果")};
-    const struct report_axis axis = find_report_axis(results, checked_at);
+    const struct report_axis axis = find_report_axis(&c->results, checked_at);
     struct page_row          head = report_row(titles, PAGE_LABEL);
     head.tinted = head.kept = true;
     head.above_pt = 10;
     TRY(sheet_add(w->sheet, &head));
-    JSON_EACH(item, items) TRY(write_item_row(w, item, filed_numbered(results, item), axis));
+    POOL_EACH(item, c->line.evidence)
+        TRY(write_item_row(w, item, evidence_result_of(&c->results, item->number), axis));
     return write_paragraph(w, PAGE_SMALL,
                            "画线的证据均与存证时一致，线的右端为核验日。粗线：可证明未改动的期间。"
                            "点线：无法证明的期间。细线：所依据的原始记录已存证的期间。");
@@ -199,13 +193,14 @@ static enum gz_err write_report_method(struct case_sheet *s, struct time at)
 }
 
 /* Joins the indented lines of a section to the line above them, to save paper. */
-static enum gz_err write_item_section(struct writing *w, const json_t *item, const json_t *lines)
+static enum gz_err write_item_section(struct writing *w, const struct filed_item *item,
+                                      const json_t *lines)
 {
     DEFER(buf_fini) struct buf title = {0}, text = {0};
     char                       number[TEXT_U64_SIZE];
     const char                *separator = "";
-    TRY(buf_add_all(&title, "证据 ", item_number_text(item, number), "　"));
-    TRY(fonts_add_text(w->fonts, json_member_bytes(item, "name"), &title));
+    TRY(buf_add_all(&title, "证据 ", text_of_u64((uint64_t)item->number, number), "　"));
+    TRY(fonts_add_text(w->fonts, bytes_str(item->name), &title));
     TRY(buf_add_byte(&title, 0));
     TRY(write_heading(w, (const char *)title.p));
     for (size_t i = 0; i < json_array_size(lines); i++) {
@@ -220,7 +215,7 @@ static enum gz_err write_item_section(struct writing *w, const json_t *item, con
 }
 
 static enum gz_err write_report_annex(struct writing *w, const struct filing_row *f,
-                                      const json_t *items, const json_t *sections)
+                                      const struct filed_line *line, const json_t *sections)
 {
     char number[TEXT_U64_SIZE];
     TRY(write_annex_title(w));
@@ -228,8 +223,9 @@ static enum gz_err write_report_annex(struct writing *w, const struct filing_row
     TRY(write_text_value(w, "回执编号", bytes_str(f->receipt_id)));
     TRY(write_text_value(w, "二维码",
                          BYTES_LIT("指向最近一次核验的存证记录，其原文见本 PDF 的附件。")));
-    JSON_EACH(item, items)
-        TRY(write_item_section(w, item, json_object_get(sections, item_number_text(item, number))));
+    POOL_EACH(item, line->evidence)
+        TRY(write_item_section(
+            w, item, json_object_get(sections, text_of_u64((uint64_t)item->number, number))));
     return GZ_OK;
 }
 
@@ -240,8 +236,8 @@ enum gz_err report_pdf(const struct party_case *c, struct paper_reader reader, s
     const struct court_desk                         *d = &c->desk;
     const struct filing_row                         *f = &c->suit;
     DEFER(buf_fini) struct buf                       verdict = {0};
-    const json_t *results = json_object_get(c->open.status, "evidence");
-    struct hash   fingerprint;
+
+    struct hash fingerprint;
     TRY(stored_reports_read(d, f, &reports));
     if (reports.newest.n == 0) return GZ_MISSING;
     const enum gz_err found =
@@ -249,16 +245,15 @@ enum gz_err report_pdf(const struct party_case *c, struct paper_reader reader, s
     if (found != GZ_MISSING) TRY(found);
 
     TRY(buf_add_str(&verdict, "原告提交 "));
-    TRY(gate_report_add_verdict(results, "\n", &verdict));
+    TRY(gate_report_add_verdict(c->open.results.stored, "\n", &verdict));
     TRY(case_sheet_open(&s, &c->open, "证据核验报告"));
     TRY(case_sheet_write_head(&s, bytes_str(f->court), found == GZ_OK ? &fingerprint : NULL));
     TRY(write_banner(&s.w, buf_bytes(&verdict)));
     TRY(case_sheet_write_parties(&s));
     TRY(write_report_method(&s, reports.newest_at));
-    TRY(write_item_table(&s.w, json_object_get(c->open.line, "evidence"), results,
-                         reports.newest_at));
+    TRY(write_item_table(&s.w, &c->open, reports.newest_at));
     TRY(write_exhibit_table(&s, c, reader));
-    TRY(write_report_annex(&s.w, f, json_object_get(c->open.line, "evidence"), reports.sections));
+    TRY(write_report_annex(&s.w, f, &c->open.line, reports.sections));
     const struct pdf_attachment attached = {"verification-report.txt", "text/plain",
                                             "最近一次核验的报告原文", buf_bytes(&reports.newest),
                                             reports.newest_at.s};

@@ -12,7 +12,7 @@
 const struct docket_entry *served_decision(const struct party_case     *c,
                                            const struct case_defendant *d)
 {
-    const struct case_course *course = &c->open.course;
+    const struct case_course *course = &c->open.status.course;
     if (d->standing.has_decision)
         return d->standing.judgment != NULL ? d->standing.judgment : course->decision;
     const bool has_first = case_course_since(course, DOCKET_BIT(DECISION_SERVED), d->place) != NULL;
@@ -21,25 +21,25 @@ const struct docket_entry *served_decision(const struct party_case     *c,
 
 /* An application for preservation must not warn him, and the other slots hold the identity papers
  * of the plaintiff's staff. */
-static bool is_served_slot(const json_t *document)
+static bool is_served_slot(const char *slot)
 {
     static const char *const slots[] = {"complaint",   "element_table", "interest_table",
                                         "calculation", "evidence_list", "amendment_request"};
     for (size_t i = 0; i < COUNT_OF(slots); i++)
-        if (json_member_is(document, "slot", slots[i])) return true;
+        if (strcmp(slot, slots[i]) == 0) return true;
     return false;
 }
 
 /* The plaintiff's response names and may quote each paper that it answers, so its document reaches
  * only a defendant who may read them all. false: no response has this document. */
 static bool is_served_response(const struct party_case *c, const struct case_defendant *d,
-                               const json_t *sm3)
+                               const char *sm3)
 {
     const struct paper_reader reader = {READER_DEFENDANT, d->place};
     size_t                    papers_n = 0;
-    JSON_EACH(joined, json_object_get(c->open.line, "responses")) {
-        if (!json_equal(json_object_get(json_object_get(joined, "shown"), "sm3"), sm3)) continue;
-        const struct paper_key        key = paper_key_decode(joined);
+    POOL_EACH(response, c->open.line.responses) {
+        if (strcmp(response->sm3, sm3) != 0) continue;
+        const struct paper_key        key = response->key;
         const struct case_defendant  *author = party_case_defendant(c, key.party);
         const struct submitted_paper *p =
             author == NULL ? NULL : case_defendant_paper(author, key.paper);
@@ -49,37 +49,40 @@ static bool is_served_response(const struct party_case *c, const struct case_def
     return papers_n > 0;
 }
 
-enum gz_err served_response_set(const struct party_case *c, const struct case_defendant *d,
-                                int64_t number, json_t *shown)
+json_t *served_response_json(const struct party_case *c, const struct case_defendant *d,
+                             int64_t number)
 {
-    plaintiff_response_set(c->open.line, (struct paper_key){d->place, number}, shown);
-    json_t *whole = json_object_get(shown, "response");
-    if (whole == NULL || is_served_response(c, d, json_object_get(whole, "sm3"))) return GZ_OK;
-    json_t *own_part = json_copy(whole);
-    (void)json_object_del(own_part, "sm3");
-    return json_object_set_new(shown, "response", own_part) == 0 ? GZ_OK : GZ_MEMORY;
+    const struct filed_response *whole =
+        plaintiff_response_find(&c->open.line, (struct paper_key){d->place, number});
+    if (whole == NULL) return NULL;
+    struct filed_response shown = *whole;
+    if (!is_served_response(c, d, shown.sm3)) shown.sm3 = "";
+    return plaintiff_response_json(&shown);
 }
 
-json_t *served_documents(const struct party_case *c, const struct case_defendant *d)
+enum gz_err served_documents(const struct party_case *c, const struct case_defendant *d,
+                             struct pool *pool, struct filed_documents *out)
 {
     const uint64_t for_all = DOCKET_BIT(HEARING) | DOCKET_BIT(PROOF_DUE) | DOCKET_BIT(WITHDRAWN) |
                              DOCKET_BIT(DEEMED_WITHDRAWN);
     const struct docket_entry *decision = served_decision(c, d);
-    json_t                    *list = json_array(), *document;
-    size_t                     i;
-    json_array_foreach(json_object_get(c->open.line, "documents"), i, document)
-        if (is_served_slot(document) || is_served_response(c, d, json_object_get(document, "sm3")))
-            (void)json_array_append(list, document);
-    DOCKET_EACH(e, &c->open.course.docket) {
+    POOL_EACH(document, c->open.line.documents)
+        if (is_served_slot(document->slot) || is_served_response(c, d, document->sm3))
+            POOL_APPEND(pool, *out, document);
+    DOCKET_EACH(e, &c->open.status.course.docket) {
         const bool is_his =
             e->party == d->place
                 ? docket_is(e, for_all | DOCKET_BIT(JURISDICTION_RULED) | DOCKET_BIT(DROPPED))
                 : e->party == 0 && docket_is(e, for_all);
-        if (is_his || (decision != NULL && (e == decision || e == c->open.course.decision)))
-            (void)json_array_extend(list,
-                                    json_object_get(docket_stored(c->open.status, e), "files"));
+        const bool is_decision =
+            decision != NULL && (e == decision || e == c->open.status.course.decision);
+        if (!is_his && !is_decision) continue;
+        JSON_EACH(file, json_object_get(docket_stored(c->open.status.stored, e), "files")) {
+            const struct filed_document document = filed_document_decode(file);
+            POOL_APPEND(pool, *out, &document);
+        }
     }
-    return list;
+    return pool_check(pool);
 }
 
 static enum gz_err read_filed_file(const struct party_case *c, struct bytes sm3, size_t max,
@@ -101,16 +104,15 @@ enum gz_err served_file_read(const struct party_case *c, struct bytes sm3, struc
 
 /* Sets the kind and the disclosed fields that a certificate states, and nothing if there is none or
  * it is malformed. It is not verified: a false one gains the filer no more than a false name. */
-static enum gz_err read_stated_record(const struct party_case *c, const json_t *sm3, json_t *out)
+static enum gz_err read_stated_record(const struct party_case *c, const char *sm3, json_t *out)
 {
     DEFER(buf_fini) struct buf wire = {0}, work = {0};
     struct certificate         certificate;
     struct entry               entry;
     struct disclosure          d;
     const char                *why;
-    if (!json_is_string(sm3)) return GZ_OK;
-    const enum gz_err e =
-        read_filed_file(c, bytes_str(json_string_value(sm3)), CERTIFICATE_SIZE_MAX, &wire);
+    if (sm3 == NULL || sm3[0] == 0) return GZ_OK;
+    const enum gz_err e = read_filed_file(c, bytes_str(sm3), CERTIFICATE_SIZE_MAX, &wire);
     if (e != GZ_OK) return e == GZ_LIMIT ? GZ_OK : e;
     const size_t room = verify_arena_size(wire.n);
     TRY(buf_reserve(&work, room));
@@ -130,19 +132,17 @@ static enum gz_err read_stated_record(const struct party_case *c, const json_t *
 /* The person behind a defendant: himself, or the head of a firm. */
 static const char *person_of_defendant(const struct case_defendant *d)
 {
-    const char *head =
-        json_member_str(json_object_get(d->participant, "elements"), "representative");
+    const char *head = json_member_str(d->participant->elements, "representative");
     return head[0] != 0 ? head : d->name;
 }
 
-static bool item_mentions(const json_t *item, const char *name)
+static bool item_mentions(const struct filed_item *item, const char *name)
 {
-    return strstr(json_member_str(item, "name"), name) != NULL ||
-           strstr(json_member_str(item, "proves"), name) != NULL;
+    return strstr(item->name, name) != NULL || strstr(item->proves, name) != NULL;
 }
 
 static bool is_own_by_wording(const struct party_case *c, const struct case_defendant *d,
-                              const json_t *item)
+                              const struct filed_item *item)
 {
     const char *own = person_of_defendant(d);
     for (size_t i = 0; i < c->defendants_n; i++) {
@@ -157,7 +157,7 @@ static bool is_own_by_wording(const struct party_case *c, const struct case_defe
 static struct personal_reader reader_of_defendant(const struct party_case     *c,
                                                   const struct case_defendant *d)
 {
-    if (!json_member_is(d->participant, "type", "person"))
+    if (!d->participant->is_person)
         return (struct personal_reader){
             .names = {bytes_str(d->name), bytes_str(person_of_defendant(d))}};
     struct personal_reader reader = {bytes_str(d->number), {bytes_str(d->name)}};
@@ -167,13 +167,13 @@ static struct personal_reader reader_of_defendant(const struct party_case     *c
 }
 
 static enum personal_owner owner_of_record(const struct party_case     *c,
-                                           const struct case_defendant *d, const json_t *item,
-                                           const json_t *record)
+                                           const struct case_defendant *d,
+                                           const struct filed_item *item, const json_t *record)
 {
     const struct personal_reader reader = reader_of_defendant(c, d);
     const struct personal_record stated = {
         json_member_bytes(record, "kind"),         json_member_bytes(record, "image_kind"),
-        json_member_bytes(record, "title"),        json_member_bytes(item, "name"),
+        json_member_bytes(record, "title"),        bytes_str(item->name),
         json_member_bytes(record, "subject.name"), json_member_bytes(record, "subject.id_number")};
     const enum personal_owner owner = personal_paper_owner(&stated, &reader);
     if (owner != PERSONAL_UNNAMED) return owner;
@@ -183,18 +183,17 @@ static enum personal_owner owner_of_record(const struct party_case     *c,
 /* A reduced copy or a printed sheet shows the records that it cites. They are all of one sort, so
  * the hundreds of certificates beneath a list of repayments need not be read. */
 bool served_evidence_is_private(const struct party_case *c, const struct case_defendant *d,
-                                const json_t *item)
+                                const struct filed_item *item)
 {
     DEFER(json_unref) json_t *paper = json_object();
-    const json_t             *cited = json_object_get(item, "records");
-    if (paper == NULL ||
-        read_stated_record(c, json_object_get(item, "certificate"), paper) != GZ_OK)
-        return true;
+    const json_t             *cited = item->records;
+    if (paper == NULL || read_stated_record(c, item->certificate, paper) != GZ_OK) return true;
     if (!json_member_is(paper, "kind", "case.exhibit") || json_array_size(cited) == 0)
         return owner_of_record(c, d, item, paper) == PERSONAL_ANOTHER;
     for (size_t i = 0; i < json_array_size(cited); i++) {
         DEFER(json_unref) json_t *record = json_copy(paper);
-        if (record == NULL || read_stated_record(c, json_array_get(cited, i), record) != GZ_OK)
+        if (record == NULL ||
+            read_stated_record(c, json_string_value(json_array_get(cited, i)), record) != GZ_OK)
             return true;
         if (json_member_is(record, "kind", "evidence.correction")) continue;
         const enum personal_owner owner = owner_of_record(c, d, item, record);

@@ -2,13 +2,14 @@
 #pragma once
 #include "app/court/party/party_case.h"
 
-/* A new list of documents {"slot", "name", "sm3"}: the complaint with its annexes and amendments,
+/* Appends to *out the complaint with its annexes and amendments,
  * the plaintiff's responses to papers that he may read, and the court's papers that have reached
- * him. NULL: out of memory. */
-json_t     *served_documents(const struct party_case *c, const struct case_defendant *d);
-/* plaintiff_response_set for his own paper. It names the document only if he may open that. */
-enum gz_err served_response_set(const struct party_case *c, const struct case_defendant *d,
-                                int64_t number, json_t *shown);
+ * him. */
+enum gz_err served_documents(const struct party_case *c, const struct case_defendant *d,
+                             struct pool *pool, struct filed_documents *out);
+/* plaintiff_response_json for his own paper. It names the document only if he may open that. */
+json_t     *served_response_json(const struct party_case *c, const struct case_defendant *d,
+                                 int64_t number);
 /* The newest decision, once he may read it. Otherwise NULL. */
 const struct docket_entry *served_decision(const struct party_case     *c,
                                            const struct case_defendant *d);
@@ -16,6 +17,6 @@ const struct docket_entry *served_decision(const struct party_case     *c,
  * (litigation/personal_paper.h). The list's wording counts where the records are silent. An
  * item whose certificate cannot be read from the vault stays closed. */
 bool        served_evidence_is_private(const struct party_case *c, const struct case_defendant *d,
-                                       const json_t *item);
+                                       const struct filed_item *item);
 /* Appends the suit's file with this SM3 in hex. The caller has checked that he may open it. */
 enum gz_err served_file_read(const struct party_case *c, struct bytes sm3, struct buf *out);

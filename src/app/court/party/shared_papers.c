@@ -68,7 +68,7 @@ static bool is_served_co_defendant(const struct party_case *c, const struct case
 {
     const struct case_defendant *d = party_case_defendant(c, place);
     return d != NULL && d != author && d->is_served &&
-           case_course_has_party(&c->open.course, place);
+           case_course_has_party(&c->open.status.course, place);
 }
 
 bool shared_paper_reaches(const struct party_case *c, const struct case_defendant *author,

@@ -18,7 +18,12 @@ static json_t *judge_filing(const char *line, const char *status)
     DEFER(json_unref) json_t *p = json_loads(policy, 0, NULL);
     json_t                   *points = NULL;
     assert_true(l != NULL && s != NULL && p != NULL);
-    const struct review_input in = {.line = l, .status = s, .policy = p, .today = {2026, 12, 21}};
+    DEFER(filed_line_fini) struct filed_line             filed = {0};
+    DEFER(evidence_results_fini) struct evidence_results results = {0};
+    assert_ok(filed_line_decode(l, &filed));
+    assert_ok(evidence_results_decode(s, &results));
+    const struct review_input in = {
+        .line = &filed, .results = &results, .policy = p, .today = {2026, 12, 21}};
     assert_ok(review_points(&in, &points));
     return points;
 }

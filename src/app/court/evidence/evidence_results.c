@@ -1,0 +1,44 @@
+#include "app/court/evidence/evidence_results.h"
+
+#include <stdlib.h>
+
+#include "host/json_value.h"
+
+static struct evidence_result decode_result(const json_t *stored)
+{
+    const json_t          *fixing = json_object_get(stored, "fixing");
+    const char            *tone = json_member_str(fixing, "tone");
+    struct evidence_result r = {.number = json_member_int(stored, "number"),
+                                .result = GATE_PENDING,
+                                .code = json_member_str(stored, "result"),
+                                .id = json_object_get(stored, "id"),
+                                .fixing = fixing,
+                                .fixing_text = json_member_str(fixing, "short"),
+                                .is_timely = strcmp(tone, "ok") == 0,
+                                .is_doubtful = strcmp(tone, "warn") == 0};
+    r.is_known = gate_result_of(r.code, &r.result) == GZ_OK;
+    return r;
+}
+
+enum gz_err evidence_results_decode(const json_t *status, struct evidence_results *out)
+{
+    const json_t           *stored = json_object_get(status, "evidence");
+    struct evidence_result *all = calloc(json_array_size(stored) + 1, sizeof *all);
+    if (all == NULL) return GZ_MEMORY;
+    *out = (struct evidence_results){stored, all, 0};
+    JSON_EACH(one, stored) all[out->n++] = decode_result(one);
+    return GZ_OK;
+}
+
+void evidence_results_fini(struct evidence_results *r)
+{
+    free(r->all);
+    *r = (struct evidence_results){0};
+}
+
+struct evidence_result evidence_result_of(const struct evidence_results *r, int64_t number)
+{
+    for (size_t i = 0; i < r->n; i++)
+        if (r->all[i].number == number) return r->all[i];
+    return decode_result(NULL);
+}

@@ -1,0 +1,103 @@
+#include "app/court/filing/filed_line.h"
+
+#include "host/json_ref.h"
+#include "host/json_value.h"
+
+void filed_line_fini(struct filed_line *l)
+{
+    json_decref(l->stored);
+    pool_fini(&l->pool);
+    *l = (struct filed_line){0};
+}
+
+struct filed_document filed_document_decode(const json_t *stored)
+{
+    return (struct filed_document){json_member_str(stored, "slot"), json_member_str(stored, "name"),
+                                   json_member_str(stored, "sm3")};
+}
+
+static void add_party(struct filed_line *l, const json_t *stored)
+{
+    const struct filed_party party = {.place = (int)l->parties.n + 1,
+                                      .role = case_role_decode(stored),
+                                      .is_person = json_member_is(stored, "type", "person"),
+                                      .is_dropped = json_member_flag(stored, "is_dropped"),
+                                      .role_name = json_member_str(stored, "role"),
+                                      .name = json_member_str(stored, "name"),
+                                      .number = json_member_str(stored, "id_number"),
+                                      .address = json_member_str(stored, "address"),
+                                      .elements = json_object_get(stored, "elements")};
+    POOL_APPEND(&l->pool, l->parties, &party);
+}
+
+static void add_item(struct filed_line *l, const json_t *stored)
+{
+    const struct filed_item item = {.number = json_member_int(stored, "number"),
+                                    .name = json_member_str(stored, "name"),
+                                    .source = json_member_str(stored, "source"),
+                                    .proves = json_member_str(stored, "proves"),
+                                    .sm3 = json_member_str(stored, "sm3"),
+                                    .certificate = json_member_str(stored, "certificate"),
+                                    .records = json_object_get(stored, "records")};
+    POOL_APPEND(&l->pool, l->evidence, &item);
+}
+
+static void add_thing(struct filed_line *l, json_t *stored)
+{
+    const struct filed_thing thing = {.number = json_member_int(stored, "number"),
+                                      .name = json_member_str(stored, "name"),
+                                      .kind = json_member_str(stored, "kind"),
+                                      .is_renewal = json_member_flag(stored, "is_renewal"),
+                                      .stored = stored};
+    POOL_APPEND(&l->pool, l->things, &thing);
+}
+
+enum gz_err filed_line_decode(json_t *stored, struct filed_line *out)
+{
+    out->stored = json_incref(stored);
+    out->roll = json_object_get(stored, "participants");
+    out->elements = json_object_get(stored, "elements");
+    out->kind = json_member_str(stored, "kind");
+    out->cause = json_member_str(stored, "cause");
+    out->amount = json_member_str(stored, "amount");
+    out->earlier_suit = json_member_str(stored, "earlier_suit");
+    JSON_EACH(one, out->roll) add_party(out, one);
+    JSON_EACH(one, json_object_get(stored, "evidence")) add_item(out, one);
+    JSON_EACH(one, json_object_get(stored, "things")) add_thing(out, one);
+    JSON_EACH(one, json_object_get(stored, "documents")) {
+        const struct filed_document document = filed_document_decode(one);
+        POOL_APPEND(&out->pool, out->documents, &document);
+    }
+    return pool_check(&out->pool);
+}
+
+enum gz_err filed_line_read(const struct court_desk *d, const struct filing_row *f,
+                            struct filed_line *out)
+{
+    DEFER(json_unref) json_t *stored = NULL;
+    TRY(desk_read_line(d, f, &stored));
+    return filed_line_decode(stored, out);
+}
+
+const struct filed_item *filed_line_item(const struct filed_line *l, int64_t number)
+{
+    POOL_EACH(item, l->evidence)
+        if (item->number == number) return item;
+    return NULL;
+}
+
+const struct filed_party *filed_line_party(const struct filed_line *l, enum case_role role)
+{
+    POOL_EACH(party, l->parties)
+        if (party->role == role) return party;
+    return NULL;
+}
+
+json_t *filed_line_names_json(const struct filed_line *l, enum case_role role)
+{
+    json_t *names = json_array();
+    POOL_EACH(party, l->parties)
+        if (party->role == role && !party->is_dropped)
+            (void)json_array_append_new(names, json_string(party->name));
+    return names;
+}
