@@ -18,9 +18,9 @@ static struct date decode_day(const json_t *object, const char *member)
     return loan_day(json_member_bytes(object, member), &day) == GZ_OK ? day : (struct date){0};
 }
 
-static struct court_fee decode_fee(json_t *fee)
+static struct charged_fee decode_fee(json_t *fee)
 {
-    return (struct court_fee){.is_charged = fee != NULL,
+    return (struct charged_fee){.is_charged = fee != NULL,
                               .amount = json_member_money(fee, "amount"),
                               .paid = json_member_money(fee, "paid"),
                               .due_by = decode_day(fee, "due_by"),
@@ -64,7 +64,7 @@ enum gz_err court_status_parse(struct bytes text, const json_t *roll, struct cou
     return court_status_decode(stored, roll, out);
 }
 
-struct money court_fee_open(const struct court_fee *fee)
+struct money court_fee_open(const struct charged_fee *fee)
 {
     struct money open;
     return money_subtract(fee->amount, fee->paid, &open) == GZ_OK ? open : money_of_fen(0);

@@ -4,7 +4,7 @@
 #include "app/docket.h"
 #include "base/money.h"
 
-struct court_fee {
+struct charged_fee {
     bool         is_charged; /* the court has sent a fee notice; otherwise the rest is empty */
     struct money amount, paid;
     struct date  due_by;
@@ -35,7 +35,7 @@ struct court_status {
     struct time             received_at;
     struct date             received_on; /* in Beijing */
     struct date             accept_by;
-    struct court_fee        fee;
+    struct charged_fee        fee;
     struct court_supplement supplement;
     struct court_site       site;
 };
@@ -52,7 +52,7 @@ enum gz_err court_status_decode(json_t *stored, const json_t *roll, struct court
 enum gz_err court_status_parse(struct bytes text, const json_t *roll, struct court_status *out);
 
 /* What is still to be paid; 0.00 if nothing is. */
-struct money court_fee_open(const struct court_fee *fee);
+struct money court_fee_open(const struct charged_fee *fee);
 /* The same of a whole status: a case that was dismissed costs no fee. */
 struct money court_status_open_fee(const struct court_status *s);
 /* Whether a judge has ruled 驳回起诉. The state stays accepted until the case system ends it. */
