@@ -24,7 +24,7 @@ static const char case_system[] =
     " \"until\":\"until\", \"result\":\"result\", \"days\":\"days\", \"room\":\"room\","
     " \"judge\":\"judge\"}}";
 
-static void check_days(const struct case_course *course, const json_t *status)
+static void check_days(const struct case_course *course)
 {
     const struct case_force force = case_course_force(course);
     if (force.stage >= FORCE_COMPUTED) require(date_is_real(force.on) && date_is_real(force.until));
@@ -34,7 +34,7 @@ static void check_days(const struct case_course *course, const json_t *status)
     }
     DOCKET_EACH(e, &course->docket) {
         require(date_is_real(case_entry_day(e)));
-        (void)told_entry_act(docket_stored(status, e));
+        (void)told_entry_act(e);
     }
 }
 
@@ -88,14 +88,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static const char *const  kinds[] = {"amendment", "evidence",    "preservation",
                                          "appeal",    "enforcement", "withdrawal"};
     DEFER(json_unref) json_t *status = json_loadb((const char *)data, size, 0, NULL);
-    DEFER(case_course_fini) struct case_course course = {0};
-    DEFER(json_unref) json_t                  *roll = json_loads(participants, 0, NULL);
-    if (filing_status_course(status, roll, &course) != GZ_OK) return 0;
-    DEFER(json_unref) json_t *trail = desk_trail_worded(status, NULL, roll);
+    DEFER(court_status_fini) struct court_status decoded = {0};
+    const struct case_course                    *course = &decoded.course;
+    DEFER(json_unref) json_t                    *roll = json_loads(participants, 0, NULL);
+    if (court_status_decode(status, roll, &decoded) != GZ_OK || course->state == 0) return 0;
+    DEFER(json_unref) json_t *trail = desk_trail_worded(&decoded, NULL, roll);
     require(json_array_size(trail) == json_array_size(json_object_get(status, "docket")));
-    for (size_t i = 0; i < COUNT_OF(kinds); i++) (void)case_course_obstacle(&course, kinds[i]);
-    check_days(&course, status);
-    read_as_form(&(struct docket_case){&course, roll, today}, status);
+    for (size_t i = 0; i < COUNT_OF(kinds); i++) (void)case_course_obstacle(course, kinds[i]);
+    check_days(course);
+    read_as_form(&(struct docket_case){course, roll, today}, status);
     read_as_event(status, roll, json_object_get(status, "said"));
     return 0;
 }

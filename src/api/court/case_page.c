@@ -89,12 +89,12 @@ static json_t *decision_json(const struct open_case *c)
 }
 
 /* After a decision: whether it is in force, and if not, why. Before: what comes next. */
-static json_t *heading_json(const struct open_case *c, const json_t *next)
+static json_t *heading_json(const struct open_case *c, const struct next_step *first)
 {
     const struct case_force *f = &c->standing.force;
     const char              *word = open_case_decision_word(c);
-    const json_t            *first = json_array_get(next, 0);
-    const int                asked = domicile_question_first(c);
+
+    const int asked = domicile_question_first(c);
     for (int place = 1; place <= c->status.course.places_n; place++)
         if (domicile_upsets_force(c, place))
             return json_sprintf("生效日期待更正：%s在内地没有住所", open_case_name(c, place));
@@ -109,14 +109,12 @@ static json_t *heading_json(const struct open_case *c, const json_t *next)
         return json_sprintf(is_force_due(c) ? "%s于%d月%d日生效，待法官确认"
                                             : "如无人上诉，%s于%d月%d日生效",
                             word, f->on.month, f->on.day);
-    struct date day;
     if (first == NULL) return json_string(court_state_label(c->status.course.state));
-    if (json_member_is(first, "group", "decide") ||
-        date_decode(json_member_bytes(first, "on"), &day) != GZ_OK)
-        return json_string(json_member_str(first, "next"));
-    if (json_member_is(first, "group", "hearing"))
-        return json_sprintf("%d月%d日 %s 开庭", day.month, day.day, json_member_str(first, "at"));
-    return json_sprintf("%s%d月%d日", json_member_str(first, "next"), day.month, day.day);
+    const struct date day = first->on;
+    if (first->kind == NEXT_HEARING)
+        return json_sprintf("%d月%d日 %s 开庭", day.month, day.day, first->at);
+    if (first->kind != NEXT_OTHERS || day.year == 0) return json_string(first->text);
+    return json_sprintf("%s%d月%d日", first->text, day.month, day.day);
 }
 
 static enum gz_err add_docket(const struct open_case *c, const json_t *policy, json_t *page)
@@ -135,17 +133,18 @@ static enum gz_err write_page(const struct open_case *c, json_t **out)
 {
     const struct bytes        rules = court_rules_on(c->desk->court->rules, c->today)->text;
     DEFER(json_unref) json_t *policy = json_loadb((const char *)rules.p, rules.n, 0, NULL);
-    DEFER(json_unref) json_t *page = NULL, *next = NULL, *requests = NULL;
-    const struct docket_case  entered = {&c->status.course, c->line.roll, c->today};
-    const unsigned            barred = account_may(&c->desk->who, ACT_DESK_RULE) ? 0 : FORM_JUDGE;
+    DEFER(json_unref) json_t *page = NULL, *requests = NULL;
+    DEFER(next_steps_fini) struct next_steps next = {0};
+    const struct docket_case                 entered = {&c->status.course, c->line.roll, c->today};
+    const unsigned barred = account_may(&c->desk->who, ACT_DESK_RULE) ? 0 : FORM_JUDGE;
     TRY(open_case_head(c, &page));
-    TRY(case_next_rows(c, &next));
+    TRY(case_next_steps(c, &next));
     TRY(shown_requests_json(c, policy, &requests));
     TRY(add_docket(c, policy, page));
     json_t *members = JSON_OBJECT_OF(
         PUT("version", c->suit->version),
         PUT("state_label", court_state_label(c->status.course.state)),
-        PUT("heading", heading_json(c, next)), PUT("requests", json_incref(requests)),
+        PUT("heading", heading_json(c, next.all)), PUT("requests", json_incref(requests)),
         PUT("parties", parties_json(c)), PUT_IF_ANY("decision", decision_json(c)),
         PUT("forms", docket_forms_json(&entered, barred)),
         PUT("progress", suit_stage_json(c->standing.stage)));

@@ -269,17 +269,17 @@ static json_t *complaint_json(const struct looking *l)
 static json_t *told_json(const struct looking *l)
 {
     DEFER(json_unref) json_t *told = NULL;
-    json_t                   *list = json_array(), *row;
-    size_t                    i;
+    json_t                   *list = json_array();
     if (told_entries_list(l->desk->db, &l->f, &told) != GZ_OK) return list;
-    json_array_foreach(told, i, row) {
-        const json_t  *entry = json_object_get(row, "entry");
-        const enum act act = told_entry_act(entry);
+    JSON_EACH(row, told) {
+        const json_t             *entry = json_object_get(row, "entry");
+        const struct docket_entry e = docket_entry_decode(entry);
+        const enum act            act = told_entry_act(&e);
         (void)json_array_append_new(
             list, json_pack("{s:O, s:b, s:s, s:s, s:O, s:O*, s:O*}", "id",
                             json_object_get(row, "id"), "is_his", account_may(&l->desk->who, act),
                             "who", role_label(permission_first_role(act)), "label",
-                            review_label(l->policy, json_member_str(entry, "code")), "at",
+                            review_label(l->policy, e.code_name), "at",
                             json_object_get(entry, "at"), "text", json_object_get(entry, "text"),
                             "files", json_object_get(entry, "files")));
     }

@@ -20,103 +20,133 @@ static const char *const watch_kinds[WATCH_KINDS] = {[WATCH_OPEN] = "open",
                                                      [WATCH_OUT] = "out",
                                                      [WATCH_INTO] = "into"};
 
+struct late_court {
+    const char *code, *name, *tier;
+    const char *row; /* the name of the row that counts it; NULL: he does not reach it */
+};
+struct late_row {
+    const char *name;
+    int64_t     counts[WATCH_KINDS];
+};
+
+/* clang-format off */
 struct late_count {
     const struct court_desk  *desk;
     const struct late_choice *choice;
     enum watch_kind           kind;
-    const json_t             *own; /* the supervisor's court in the rules */
-    json_t                   *rules;
-    json_t    *courts;   /* by code; those that he reaches have the name of their `row` */
-    json_t    *rows;     /* by name */
-    struct buf chosen;   /* struct watched_suit, whose codes belong to `rules` */
-    int64_t    next_due; /* 0: none */
+    json_t                   *rules; /* owns the texts of the courts */
+    struct { struct late_court *all; size_t n; } courts;
+    struct { struct late_row *all; size_t n; }   rows;
+    const struct late_court  *own;      /* the supervisor's */
+    const struct late_court  *counted;  /* of the last suit, since suits come court by court */
+    struct buf                chosen;   /* struct watched_suit, whose codes belong to `rules` */
+    struct pool               pool;
+    int64_t                   next_due; /* 0: none */
 };
+/* clang-format on */
 
 static void late_count_fini(struct late_count *c)
 {
     json_decref(c->rules);
-    json_decref(c->courts);
-    json_decref(c->rows);
+    pool_fini(&c->pool);
     buf_fini(&c->chosen);
 }
 
-static const json_t *court_of_code(const struct late_count *c, struct bytes code)
+/* A court that the rules do not have has empty texts and no row. */
+static const struct late_court *court_of_code(const struct late_count *c, struct bytes code)
 {
-    return json_object_getn(c->courts, (const char *)code.p, code.n);
+    static const struct late_court unknown = {"", "", "", NULL};
+    POOL_EACH(court, c->courts)
+        if (bytes_eq(bytes_str(court->code), code)) return court;
+    return &unknown;
 }
 
 static bool has_staff_rows(const struct late_count *c)
 {
-    return json_member_is(c->own, "tier", "basic");
+    return strcmp(c->own->tier, "basic") == 0;
 }
 
 /* --- the numbers ------------------------------------------------------------------------------ */
 
-static json_t *find_or_add_row(struct late_count *c, const char *name)
+/* NULL: out of memory. */
+static struct late_row *find_or_add_row(struct late_count *c, const char *name)
 {
-    json_t *row = json_object_get(c->rows, name);
-    if (row != NULL) return row;
-    row = json_pack("{s:s}", "name", name);
-    for (size_t i = 0; i < WATCH_KINDS; i++)
-        (void)json_object_set_new(row, watch_kinds[i], json_integer(0));
-    return json_object_set_new(c->rows, name, row) == 0 ? row : NULL;
+    POOL_EACH(row, c->rows)
+        if (strcmp(row->name, name) == 0) return row;
+    const struct late_row row = {.name = pool_text(&c->pool, bytes_str(name))};
+    POOL_APPEND(&c->pool, c->rows, &row);
+    return pool_check(&c->pool) == GZ_OK ? &c->rows.all[c->rows.n - 1] : NULL;
 }
 
 /* A basic court's code begins with that of its intermediate court. */
-static json_t *row_name_of_court(const struct late_count *c, const json_t *court)
+static enum gz_err name_row_of_court(struct late_count *c, struct late_court *court)
 {
-    JSON_EACH(above, json_object_get(c->rules, "courts"))
-        if (json_member_is(c->own, "tier", "high") &&
-            json_member_is(above, "tier", "intermediate") &&
-            bytes_starts(json_member_bytes(court, "code"), json_member_bytes(above, "code")))
-            return json_sprintf("%s辖区", json_member_str(above, "name"));
-    return json_incref(json_object_get(court, "name"));
+    DEFER(buf_fini) struct buf name = {0};
+    court->row = court->name;
+    if (strcmp(c->own->tier, "high") != 0) return GZ_OK;
+    POOL_EACH(above, c->courts) {
+        if (strcmp(above->tier, "intermediate") != 0 ||
+            !bytes_starts(bytes_str(court->code), bytes_str(above->code)))
+            continue;
+        TRY(buf_add_all(&name, above->name, "辖区"));
+        court->row = pool_text(&c->pool, buf_bytes(&name));
+        break;
+    }
+    return pool_check(&c->pool);
 }
 
 static enum gz_err count_watched_suit(void *ctx, const struct watched_suit *s)
 {
     struct late_count         *c = ctx;
     DEFER(buf_fini) struct buf person = {0};
-    const json_t              *court = court_of_code(c, s->court);
-    const char                *name = json_string_value(json_object_get(court, "row"));
+    if (!bytes_eq(bytes_str(c->counted->code), s->court)) c->counted = court_of_code(c, s->court);
+    const char *name = c->counted->row;
     if (name == NULL) return GZ_OK;
     if (has_staff_rows(c)) {
         TRY(desk_watch_person(c->desk, s, &person));
         TRY(buf_add_byte(&person, 0));
         name = person.n > 1 ? (const char *)person.p : "无人经办";
     }
-    json_t *count = json_object_get(find_or_add_row(c, name), watch_kinds[s->kind]);
-    if (json_integer_set(count, json_integer_value(count) + 1) != 0) return GZ_MEMORY;
+    struct late_row *row = find_or_add_row(c, name);
+    if (row == NULL) return GZ_MEMORY;
+    row->counts[s->kind]++;
     if (s->kind == WATCH_OPEN && (c->next_due == 0 || s->due_day < c->next_due))
         c->next_due = s->due_day;
     if (s->kind != c->kind || (c->choice->row != NULL && strcmp(c->choice->row, name) != 0))
         return GZ_OK;
     struct watched_suit copy = *s;
-    copy.court = json_member_bytes(court, "code");
-    copy.other_court = json_member_bytes(court_of_code(c, s->other_court), "code");
+    copy.court = bytes_str(c->counted->code);
+    copy.other_court = bytes_str(court_of_code(c, s->other_court)->code);
     return buf_add(&c->chosen, (struct bytes){(const uint8_t *)&copy, sizeof copy});
 }
 
 static enum gz_err count_reached_courts(struct late_count *c)
 {
     const struct court_desk *d = c->desk;
-    const json_t            *courts = json_object_get(c->rules, "courts");
-    JSON_EACH(court, courts) {
-        (void)json_object_del(court, "row");
-        if (json_object_set(c->courts, json_member_str(court, "code"), court) != 0)
-            return GZ_MEMORY;
+    JSON_EACH(one, json_object_get(c->rules, "courts")) {
+        const struct late_court court = {json_member_str(one, "code"), json_member_str(one, "name"),
+                                         json_member_str(one, "tier"), NULL};
+        POOL_APPEND(&c->pool, c->courts, &court);
     }
-    c->own = court_of_code(c, permit_unit(&d->permit));
-    if (c->own == NULL) return GZ_OK;
-    JSON_EACH(court, courts) {
-        const struct bytes code = json_member_bytes(court, "code");
+    TRY(pool_check(&c->pool));
+    c->counted = c->own = court_of_code(c, permit_unit(&d->permit));
+    if (c->own->code[0] == 0) return GZ_OK;
+    POOL_EACH(court, c->courts) {
+        const struct bytes code = bytes_str(court->code);
         if (!permit_reaches(&d->permit, &(struct thing){.unit = code})) continue;
-        if (json_object_set_new(court, "row", row_name_of_court(c, court)) != 0 ||
-            (!has_staff_rows(c) && find_or_add_row(c, json_member_str(court, "row")) == NULL))
-            return GZ_MEMORY;
+        TRY(name_row_of_court(c, court));
+        if (!has_staff_rows(c) && find_or_add_row(c, court->row) == NULL) return GZ_MEMORY;
         TRY(desk_watch_court(d, code, count_watched_suit, c));
     }
     return desk_watch_transfers(d, count_watched_suit, c);
+}
+
+static json_t *late_row_json(const struct late_row *row)
+{
+    json_t *json = json_pack("{s:s}", "name", row->name);
+    for (size_t i = 0; i < WATCH_KINDS; i++)
+        (void)json_object_set_new(json, watch_kinds[i], json_integer(row->counts[i]));
+    return json;
 }
 
 /* --- the list --------------------------------------------------------------------------------- */
@@ -136,7 +166,7 @@ static json_t *explain_review(const struct docket *docket)
 static json_t *explain_watched_suit(const struct late_count *c, const struct watched_suit *s,
                                     const struct docket *docket)
 {
-    const char *other = json_member_str(court_of_code(c, s->other_court), "name"), *text = "";
+    const char *other = court_of_code(c, s->other_court)->name, *text = "";
     DOCKET_EACH(e, docket)
         if (time_to_ms(e->at) == s->at_ms) text = e->text;
     const char *colon = text[0] == 0 ? "" : "：";
@@ -177,11 +207,11 @@ static enum gz_err list_watched_suit(const struct late_count *c, const struct wa
             (void)json_array_append_new(names, json_string(party->name));
     const struct date on = s->at_ms == 0 ? date_of_days(s->due_day)
                                          : date_in_beijing((struct time){.s = s->at_ms / 1000});
-    json_t           *row = json_pack(
-                  "{s:s, s:s*, s:o, s:O, s:s, s:o}", "reference", f.reference, "case_number",
-        is_here && status.case_number[0] != 0 ? status.case_number : NULL, "on", json_of_date(on),
-                  "defendants", names, "court", json_member_str(court_of_code(c, s->court), "name"), "why",
-                  explain_watched_suit(c, s, &status.course.docket));
+    json_t           *row =
+        json_pack("{s:s, s:s*, s:o, s:O, s:s, s:o}", "reference", f.reference, "case_number",
+                  is_here && status.case_number[0] != 0 ? status.case_number : NULL, "on",
+                  json_of_date(on), "defendants", names, "court", court_of_code(c, s->court)->name,
+                  "why", explain_watched_suit(c, s, &status.course.docket));
     json_member_set(row, "person", buf_bytes(&person));
     return json_array_append_new(list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -202,25 +232,22 @@ enum gz_err late_page(const struct court_desk *d, const struct late_choice *choi
     DEFER(json_unref) json_t                *rows = json_array(), *list = json_array();
     const struct bytes rules = court_rules_on(d->court->rules, date_in_beijing(d->now))->text;
     const char        *name = choice->kind == NULL ? watch_kinds[WATCH_LATE] : choice->kind;
-    json_t            *row;
     while (c.kind < WATCH_KINDS && strcmp(watch_kinds[c.kind], name) != 0) c.kind++;
     if (c.kind == WATCH_KINDS) return refuse(why, GZ_MALFORMED, "不支持该统计项目");
     c.rules = json_loadb((const char *)rules.p, rules.n, 0, NULL);
-    c.courts = json_object();
-    c.rows = json_object();
+
     TRY(count_reached_courts(&c));
-    if (c.own == NULL)
+    if (c.own->code[0] == 0)
         return refuse(why, GZ_CONFLICT, "账号所属法院不在受理规则中：请联系安全管理员");
-    json_object_foreach(c.rows, name, row)
-        if (json_array_append(rows, row) != 0) return GZ_MEMORY;
+    POOL_EACH(row, c.rows)
+        if (json_array_append_new(rows, late_row_json(row)) != 0) return GZ_MEMORY;
     struct watched_suit *chosen = (void *)c.chosen.p;
     const size_t         n = c.chosen.n / sizeof *chosen;
     if (n > 0) qsort(chosen, n, sizeof *chosen, compare_watched_suits);
     for (size_t i = choice->skip; i < n && i - choice->skip < choice->rows_max; i++)
         TRY(list_watched_suit(&c, &chosen[i], list));
-    *out =
-        json_pack("{s:s, s:O, s:o*, s:s, s:I, s:O}", "tier", json_member_str(c.own, "tier"), "rows",
-                  rows, "next_due", c.next_due == 0 ? NULL : json_of_date(date_of_days(c.next_due)),
-                  "kind", watch_kinds[c.kind], "total", (json_int_t)n, "list", list);
+    *out = json_pack("{s:s, s:O, s:o*, s:s, s:I, s:O}", "tier", c.own->tier, "rows", rows,
+                     "next_due", c.next_due == 0 ? NULL : json_of_date(date_of_days(c.next_due)),
+                     "kind", watch_kinds[c.kind], "total", (json_int_t)n, "list", list);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -1,26 +1,37 @@
 #include "app/court/desk/case_next.h"
 
+#include <stdarg.h>
+#include <stdio.h>
+
 #include "app/court/desk/domicile_question.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/request_lateness.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_object_of.h"
 #include "litigation/case/answer_extension.h"
+
+enum { NEXT_TEXT_SIZE = 2048 }; /* A name has at most 200 characters. */
 
 struct next_rows {
     const struct open_case *c;
-    json_t                 *list;
+    struct next_steps      *steps;
 };
 
-/* Takes next and on over; on may be NULL. Returns the row, borrowed. */
-static json_t *add_row(const struct next_rows *r, const char *group, const char *whose,
-                       json_t *next, json_t *on)
+#define NO_DAY ((struct date){0})
+
+/* A failed allocation is left in the pool, for case_next_steps to report. */
+[[gnu::format(printf, 4, 5)]] static void add_step(const struct next_rows *r, enum next_kind kind,
+                                                   struct date on, const char *format, ...)
 {
-    json_t *row =
-        json_pack("{s:s, s:s*, s:o, s:o*}", "group", group, "whose", whose, "next", next, "on", on);
-    return json_array_append_new(r->list, row) == 0 ? row : NULL;
+    char    text[NEXT_TEXT_SIZE];
+    va_list values;
+    va_start(values, format);
+    (void)vsnprintf(text, sizeof text, format, values);
+    va_end(values);
+    const struct next_step step = {kind, pool_text(&r->steps->pool, bytes_str(text)), .on = on};
+    POOL_APPEND(&r->steps->pool, *r->steps, &step);
 }
 
 static bool is_over(const struct open_case *c, struct date last)
@@ -47,9 +58,9 @@ static enum gz_err add_request(void *ctx, const struct filing_row *f)
         DEFER(json_unref) json_t *late = request_lateness(&r->c->status.course, f, NULL);
         const bool                is_clerks = suit_request_is_registered(f) && late == NULL;
         const char *how = is_clerks ? "待登记" : late != NULL ? "期限存疑，待裁定" : "待裁定";
-        (void)add_row(
-            r, "decide", is_clerks ? "clerk" : "judge", json_sprintf("%s，%s", kinds[i].says, how),
-            kinds[i].days == 0 ? NULL : json_of_date(working_day_after(came, kinds[i].days).date));
+        add_step(r, is_clerks ? NEXT_CLERK : NEXT_JUDGE,
+                 kinds[i].days == 0 ? NO_DAY : working_day_after(came, kinds[i].days).date,
+                 "%s，%s", kinds[i].says, how);
     }
     return GZ_OK;
 }
@@ -62,14 +73,13 @@ static void add_rulings(const struct next_rows *r)
                     DOCKET_BIT(JURISDICTION_OBJECTION) | DOCKET_BIT(JURISDICTION_RULED) |
                         DOCKET_BIT(TRANSFERRED),
                     0);
-    const struct court_fee *fee = &c->status.fee;
+    const struct charged_fee *fee = &c->status.fee;
     if (registration_referral(c->suit) == REFERRAL_OPEN)
-        (void)add_row(r, "decide", "judge", json_string("立案人员提请法官审查是否应予受理"), NULL);
+        add_step(r, NEXT_JUDGE, NO_DAY, "立案人员提请法官审查是否应予受理");
     if (docket_is(objection, DOCKET_BIT(JURISDICTION_OBJECTION)))
-        (void)add_row(r, "decide", "judge", json_string("被告提出管辖权异议，待裁定"), NULL);
+        add_step(r, NEXT_JUDGE, NO_DAY, "被告提出管辖权异议，待裁定");
     if (fee->due_by.year != 0 && is_over(c, fee->due_by) && money_fen(fee->paid) == 0)
-        (void)add_row(r, "decide", "judge", json_string("未缴纳受理费，待决定是否按撤诉处理"),
-                      NULL);
+        add_step(r, NEXT_JUDGE, NO_DAY, "未缴纳受理费，待决定是否按撤诉处理");
 }
 
 static void add_failed_services(const struct next_rows *r)
@@ -83,8 +93,7 @@ static void add_failed_services(const struct next_rows *r)
             place);
         if (docket_is(last, DOCKET_BIT(SERVICE_FAILED)) &&
             case_course_has_party(&c->status.course, place))
-            (void)add_row(r, "decide", "clerk",
-                          json_sprintf("未能送达%s，需再次送达", open_case_name(c, place)), NULL);
+            add_step(r, NEXT_CLERK, NO_DAY, "未能送达%s，需再次送达", open_case_name(c, place));
     }
 }
 
@@ -94,11 +103,9 @@ static void add_domiciles(const struct next_rows *r)
     for (int place = 1; place <= c->status.course.places_n; place++) {
         const char *name = open_case_name(c, place);
         if (domicile_question(c, place) != NULL)
-            (void)add_row(r, "decide", "clerk", json_sprintf("%s在内地有无住所，待确认", name),
-                          NULL);
+            add_step(r, NEXT_CLERK, NO_DAY, "%s在内地有无住所，待确认", name);
         if (domicile_upsets_force(c, place))
-            (void)add_row(r, "decide", "judge",
-                          json_sprintf("%s在内地没有住所，生效日期待更正", name), NULL);
+            add_step(r, NEXT_JUDGE, NO_DAY, "%s在内地没有住所，生效日期待更正", name);
     }
 }
 
@@ -110,16 +117,13 @@ static bool add_hearing(const struct next_rows *r)
         docket_last(&r->c->status.course.docket, DOCKET_BIT(HEARING), 0);
     char text[TIME_TEXT_SIZE];
     if (hearing == NULL || !hearing->has_when) return false;
-    const char       *room = hearing->room;
-    const struct time when = hearing->when;
-    json_t           *on = json_of_date(date_in_beijing(when));
-    if (is_over(r->c, date_in_beijing(when))) {
-        json_decref(on);
-        return add_row(r, "decide", "judge", json_string("已开庭，待裁判"), NULL) != NULL;
-    }
-    json_t *row = add_row(r, "hearing", NULL, json_string(room[0] != 0 ? room : "开庭"), on);
-    return json_object_set_new(row, "at",
-                               json_stringn(time_encode(when, BEIJING_MINUTES, text) + 11, 5)) == 0;
+    struct next_step step = {NEXT_HEARING, hearing->room[0] != 0 ? hearing->room : "开庭",
+                             .on = date_in_beijing(hearing->when)};
+    memcpy(step.at, time_encode(hearing->when, BEIJING_MINUTES, text) + DATE_TEXT_SIZE,
+           sizeof step.at - 1);
+    if (is_over(r->c, step.on)) add_step(r, NEXT_JUDGE, NO_DAY, "已开庭，待裁判");
+    else POOL_APPEND(&r->steps->pool, *r->steps, &step);
+    return true;
 }
 
 /* LAW 民事诉讼法#128 */
@@ -133,19 +137,15 @@ static void add_answer_time(const struct next_rows *r)
         if (!case_course_has_party(&c->status.course, place)) continue;
         if (c->status.course.roles[place - 1] != CASE_DEFENDANT) continue;
         if (served == NULL) {
-            (void)add_row(r, "others", NULL,
-                          json_sprintf("起诉状尚未送达%s", open_case_name(c, place)), NULL);
+            add_step(r, NEXT_OTHERS, NO_DAY, "起诉状尚未送达%s", open_case_name(c, place));
             return;
         }
         const int64_t own = date_to_days(
             answer_last_day(&c->status.course.docket, place, case_entry_day(served)).date);
         if (own > last) last = own;
     }
-    if (is_over(c, date_of_days(last)))
-        (void)add_row(r, "decide", "judge", json_string("答辩期已届满，待排期开庭"), NULL);
-    else
-        (void)add_row(r, "others", NULL, json_string("答辩期届满"),
-                      json_of_date(date_of_days(last)));
+    if (is_over(c, date_of_days(last))) add_step(r, NEXT_JUDGE, NO_DAY, "答辩期已届满，待排期开庭");
+    else add_step(r, NEXT_OTHERS, date_of_days(last), "答辩期届满");
 }
 
 /* --- after it --------------------------------------------------------------------------------- */
@@ -157,14 +157,11 @@ static void add_force(const struct next_rows *r)
     const char              *word = open_case_decision_word(c);
     const struct date        last = date_of_days(date_to_days(f->on) - 1);
     if (f->stage == FORCE_UNSERVED)
-        (void)add_row(r, "others", NULL,
-                      json_sprintf("%s尚未送达%s", word, open_case_name(c, f->unserved)), NULL);
-    else if (f->stage == FORCE_APPEALED)
-        (void)add_row(r, "others", NULL, json_string("当事人已上诉，待二审"), NULL);
+        add_step(r, NEXT_OTHERS, NO_DAY, "%s尚未送达%s", word, open_case_name(c, f->unserved));
+    else if (f->stage == FORCE_APPEALED) add_step(r, NEXT_OTHERS, NO_DAY, "当事人已上诉，待二审");
     else if (domicile_question_first(c) != 0) return; /* add_domiciles names what is missing */
-    else if (is_over(c, last))
-        (void)add_row(r, "decide", "judge", json_sprintf("%s生效日已到，待确认", word), NULL);
-    else (void)add_row(r, "others", NULL, json_string("上诉期届满"), json_of_date(last));
+    else if (is_over(c, last)) add_step(r, NEXT_JUDGE, NO_DAY, "%s生效日已到，待确认", word);
+    else add_step(r, NEXT_OTHERS, last, "上诉期届满");
 }
 
 static void add_course(const struct next_rows *r)
@@ -174,7 +171,7 @@ static void add_course(const struct next_rows *r)
         &c->status.course.docket, DOCKET_BIT(ENFORCEMENT) | DOCKET_BIT(ENFORCEMENT_ENDED), 0);
     const bool is_enforced = enforcement != NULL && enforcement->by != BY_FILER;
     if (is_enforced && docket_is(enforcement, DOCKET_BIT(ENFORCEMENT)))
-        (void)add_row(r, "others", NULL, json_string("执行中"), NULL);
+        add_step(r, NEXT_OTHERS, NO_DAY, "执行中");
     if (c->standing.force.stage == FORCE_CONFIRMED || is_enforced) return;
     if (c->standing.force.stage == FORCE_UNDECIDED && c->status.course.state == COURT_CONCLUDED)
         return;
@@ -187,15 +184,30 @@ static void add_course(const struct next_rows *r)
     if (!add_hearing(r)) add_answer_time(r);
 }
 
-enum gz_err case_next_rows(const struct open_case *c, json_t **out)
+enum gz_err case_next_steps(const struct open_case *c, struct next_steps *out)
 {
-    DEFER(json_unref) json_t *list = json_array();
-    struct next_rows          r = {c, list};
-    if (list == NULL) return GZ_MEMORY;
+    struct next_rows       r = {c, out};
+    const enum court_state state = c->status.course.state;
     TRY(filing_row_about(c->desk->db, c->suit->id, add_request, &r));
-    if (c->status.course.state == COURT_ACCEPTED || c->status.course.state == COURT_CONCLUDED)
-        add_course(&r);
+    if (state == COURT_ACCEPTED || state == COURT_CONCLUDED) add_course(&r);
     add_domiciles(&r);
-    *out = json_incref(list);
-    return GZ_OK;
+    return pool_check(&out->pool);
+}
+
+void next_steps_fini(struct next_steps *s)
+{
+    pool_fini(&s->pool);
+}
+
+json_t *next_step_json(const struct next_step *s)
+{
+    static const char *const groups[] = {[NEXT_JUDGE] = "decide",
+                                         [NEXT_CLERK] = "decide",
+                                         [NEXT_HEARING] = "hearing",
+                                         [NEXT_OTHERS] = "others"};
+    return JSON_OBJECT_OF(
+        PUT("group", groups[s->kind]),
+        PUT_IF(s->kind <= NEXT_CLERK, "whose", s->kind == NEXT_JUDGE ? "judge" : "clerk"),
+        PUT("next", s->text), PUT_IF_ANY("on", json_of_date_if_any(s->on)),
+        PUT_IF(s->at[0] != 0, "at", s->at));
 }

@@ -2,7 +2,26 @@
 #pragma once
 #include "app/court/filing/open_case.h"
 
-/* A new list [{"group", "next", "on", "at", "whose"}]. group: decide, hearing or others; next: a
- * sentence; on, at: its day and hour, where it has them; whose, of decide: judge or clerk. Empty:
- * the case is done. */
-enum gz_err case_next_rows(const struct open_case *c, json_t **out);
+enum next_kind {
+    NEXT_JUDGE, /* the judge has to decide */
+    NEXT_CLERK, /* the clerk has to */
+    NEXT_HEARING,
+    NEXT_OTHERS, /* the court waits for somebody else */
+};
+struct next_step {
+    enum next_kind kind;
+    const char    *text;               /* a sentence */
+    struct date    on;                 /* in the year 0 if it has no day */
+    char           at[sizeof "09:30"]; /* of a hearing; otherwise empty */
+};
+/* Without a step, the case is done. */
+struct next_steps {
+    struct next_step *all;
+    size_t            n;
+    struct pool       pool;
+};
+void        next_steps_fini(struct next_steps *s); /* for DEFER */
+/* *out starts as {0}. */
+enum gz_err case_next_steps(const struct open_case *c, struct next_steps *out);
+/* A new row {"group", "whose"?, "next", "on"?, "at"?} for a list of cases. */
+json_t     *next_step_json(const struct next_step *s);

@@ -28,6 +28,7 @@
 #include "store/court/party_rows.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/outbox.h"
+#include "app/court_status.h"
 
 enum { SUPPLEMENT_DAYS = 7, PAPER_MAX = 20 * 1024 * 1024 };
 
@@ -124,11 +125,11 @@ static enum gz_err act_supplement(struct doing *d, enum court_state to)
 }
 
 /* The request for a supplement leaves the status with the return, so the entry keeps its points. */
-static enum gz_err explain_return(struct doing *d)
+static enum gz_err explain_return(struct doing *d, const struct court_supplement *asked)
 {
-    const json_t *asked = json_object_get(d->status, "supplement"), *reason;
+    const json_t *reason;
     size_t        i;
-    json_array_foreach(json_object_get(asked, "reasons"), i, reason)
+    json_array_foreach(asked->reasons, i, reason)
         TRY(buf_add_all(&d->remark, i == 0 ? "逾期未补正：" : "；",
                         json_member_str(reason, "detail")));
     TRY(buf_add_byte(&d->remark, 0));
@@ -139,14 +140,13 @@ static enum gz_err explain_return(struct doing *d)
 /* LAW 最高人民法院关于人民法院登记立案若干问题的规定#7: only after the time for the supplement. */
 static enum gz_err act_return(struct doing *d, enum court_state to)
 {
-    const char *text =
-        json_string_value(json_object_get(json_object_get(d->status, "supplement"), "due_by"));
-    struct date due;
-    if (text == NULL || date_decode(bytes_str(text), &due) != GZ_OK)
-        return refuse(d->why, GZ_CONFLICT, "未要求过补正，不能退回");
+    DEFER(court_status_fini) struct court_status status = {0};
+    TRY(court_status_decode(d->status, NULL, &status));
+    const struct date due = status.supplement.due_by;
+    if (due.year == 0) return refuse(d->why, GZ_CONFLICT, "未要求过补正，不能退回");
     if (date_to_days(date_in_beijing(d->desk->now)) <= date_to_days(due))
         return refuse(d->why, GZ_CONFLICT, "补正期限未届满，不能退回");
-    if (d->entry.text == NULL) TRY(explain_return(d));
+    if (d->entry.text == NULL) TRY(explain_return(d, &status.supplement));
     return move_filing(d, to);
 }
 

@@ -31,6 +31,7 @@ struct entering {
     struct case_course       course;
     struct buf               text; /* what entry.text points to */
     struct docket_draft      entry;
+    enum docket_result       result; /* among its members */
     struct staged_files      staged;
     struct court_file        paper;    /* the order's, for the filer */
     struct court_original    decision; /* the same for the chain */
@@ -111,8 +112,9 @@ static enum gz_err fill_force(struct entering *e)
     char                    day[DATE_TEXT_SIZE];
     if (force.stage == FORCE_CONFIRMED)
         return refuse(e->why, GZ_CONFLICT, "生效已登记：如日期有误，请先撤销原记录");
-    const bool is_said = json_member_str(e->said, "on")[0] != 0;
-    if (is_said && date_decode(json_member_bytes(e->said, "on"), &on) != GZ_OK)
+    const struct bytes said = json_member_bytes(e->said, "on");
+    const bool         is_said = said.n > 0;
+    if (is_said && date_decode(said, &on) != GZ_OK)
         return GZ_OK; /* its form says how a day is written */
     const bool is_own = !is_computed || date_to_days(on) != date_to_days(force.on);
     if (is_own && (!is_said || e->entry.text == NULL))
@@ -138,9 +140,9 @@ static const char *decision_kind(const struct entering *e)
 {
     if (!is_decision(e->entry.code)) return NULL;
     if (is_entering(e, "dismissed")) return "裁定书";
-    return json_member_is(e->members, "result", "judgment")    ? "判决书"
-           : json_member_is(e->members, "result", "mediation") ? "调解书"
-                                                               : "裁定书";
+    return e->result == RESULT_JUDGMENT    ? "判决书"
+           : e->result == RESULT_MEDIATION ? "调解书"
+                                           : "裁定书";
 }
 
 static enum gz_err give_paper(struct entering *e)
@@ -181,7 +183,7 @@ static enum gz_err enter_double(struct entering *e, const json_t *known)
 /* One instance has one end. After the second one a case may be sent back, and be decided anew. */
 static enum gz_err check_single_end(const struct entering *e)
 {
-    if (decision_kind(e) == NULL || json_member_is(e->members, "result", "ruling")) return GZ_OK;
+    if (decision_kind(e) == NULL || e->result == RESULT_RULING) return GZ_OK;
     if (e->course.decision == NULL ||
         case_course_since(&e->course, DOCKET_BIT(APPEAL_DECISION), 0) != NULL)
         return GZ_OK;
@@ -198,7 +200,7 @@ static enum gz_err check_unusual_decision(const struct entering *e)
     if (decision_kind(e) == NULL || json_object_get(e->members, "reason") != NULL) return GZ_OK;
     if (desk_is_other_judge(e->desk, &e->course.docket))
         TRY(buf_add_str(&unusual, "本案由其他法官承办"));
-    else if (json_member_is(e->members, "result", "judgment") && hearing.year != 0 &&
+    else if (e->result == RESULT_JUDGMENT && hearing.year != 0 &&
              date_to_days(hearing) > date_to_days(date_in_beijing(e->desk->now)))
         TRY(buf_addf(&unusual, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
     else return GZ_OK;
@@ -277,11 +279,11 @@ static enum gz_err enter_step(struct entering *e)
     TRY(docket_form_read(form, &c, e->said, &e->members, e->why));
     if (json_object_set_new(e->members, DOCKET_ENTERED, json_true()) != 0) return GZ_MEMORY;
     e->entry.more = e->members;
+    e->result = docket_result_of(json_member_str(e->members, "result"));
     e->entry.when = json_member_str(e->members, "when");
     /* A bank whose program does not know the code still shows the text to its staff. */
     if (is_entering(e, "domicile") && e->entry.text == NULL)
-        e->entry.text =
-            docket_result_label(docket_result_of(json_member_str(e->members, "result")));
+        e->entry.text = docket_result_label(e->result);
     const struct docket_entry *known;
     TRY(find_known_step(e, &known));
     if (known != NULL) return enter_double(e, docket_stored(e->status, known));
@@ -363,8 +365,7 @@ enum gz_err docket_by_hand(struct court_desk *d, const struct desk_order *o, str
     TRY(is_entering(&e, "struck") ? enter_strike(&e) : enter_step(&e));
     TRY(filing_row_set(d->db, out));
     TRY(desk_note_act(d, out, e.entry.code, (struct bytes){0}));
-    if (is_entering(&e, "decision") && json_member_is(e.members, "result", "judgment"))
-        TRY(findings_enter(d, out));
+    if (is_entering(&e, "decision") && e.result == RESULT_JUDGMENT) TRY(findings_enter(d, out));
     TRY(call_back_now(d->db, out, d->now));
     TRY(staged_files_commit(&e.staged, d->db));
     if (o->paper.n > 0) d->court->recorded(d->court->ctx);

@@ -299,10 +299,14 @@ bool listed_step_next(struct bytes *steps, struct listed_step *out)
 
 static enum gz_err write_case_steps(const struct open_case *c, struct buf *out)
 {
-    DEFER(json_unref) json_t *head = NULL, *rows = NULL;
+    DEFER(json_unref) json_t                *head = NULL;
+    DEFER(next_steps_fini) struct next_steps steps = {0};
     TRY(open_case_head(c, &head));
-    TRY(case_next_rows(c, &rows));
-    JSON_EACH(row, rows) TRY(listed_step_write(head, row, out));
+    TRY(case_next_steps(c, &steps));
+    POOL_EACH(step, steps) {
+        DEFER(json_unref) json_t *row = next_step_json(step);
+        TRY(listed_step_write(head, row, out));
+    }
     return GZ_OK;
 }
 

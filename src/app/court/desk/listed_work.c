@@ -94,7 +94,7 @@ static enum gz_err make_work_row(const struct party_work *w, json_t **row)
     return failed == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* A forwarded challenge is in the docket, from which case_next_rows lists it. */
+/* A forwarded challenge is in the docket, from which case_next_steps lists it. */
 static enum gz_err write_work_row(void *out, const struct party_work *w)
 {
     DEFER(json_unref) json_t        *row = NULL;

@@ -19,21 +19,24 @@ void proved_records_fini(struct proved_records *p)
 /* The gate gives the fields of a record only where it is valid. */
 static void add_origin(const json_t *item, const json_t *record, struct proved_records *p)
 {
-    const json_t *fixing = json_object_get(item, "fixing");
-    const json_t *basis = json_object_get(fixing, "basis");
-    size_t        i = 0;
-    if (json_object_get(record, "fields") == NULL) return;
+    const json_t    *fixing = json_object_get(item, "fixing");
+    const json_t    *basis = json_object_get(fixing, "basis");
+    json_t          *fields = json_object_get(record, "fields");
+    const json_int_t number = json_member_int(item, "number");
+    size_t           i = 0;
+    if (fields == NULL) return;
     while (i < p->rows.records_n && !filed_is(p->origins[i].record, "id", filed_text(record, "id")))
         i++;
     struct proved_origin *o = &p->origins[i];
     if (i == p->rows.records_n || (record == item && !o->is_item)) {
         o->is_item = record == item;
-        o->number = json_member_int(item, "number");
+        o->number = number;
         o->is_late = json_member_flag(fixing, "is_late");
         o->record = record;
+        o->seq = json_member_int(record, "seq");
+        o->fields = fields;
     }
-    if (record == item && filed_is(item, "file", "file/2"))
-        o->second_file = json_member_int(item, "number");
+    if (record == item && filed_is(item, "file", "file/2")) o->second_file = number;
     if (record != item && json_member_flag(basis, "checked")) o->is_whole = true;
     if (i == p->rows.records_n) p->rows.records_n++;
 }
@@ -41,9 +44,7 @@ static void add_origin(const json_t *item, const json_t *record, struct proved_r
 static int compare_origins(const void *a, const void *b)
 {
     const struct proved_origin *x = a, *y = b;
-    const json_int_t            first = json_member_int(x->record, "seq");
-    const json_int_t            second = json_member_int(y->record, "seq");
-    return (first > second) - (first < second);
+    return (x->seq > y->seq) - (x->seq < y->seq);
 }
 
 static enum gz_err find_origins(const json_t *evidence, struct proved_records *p)
@@ -62,17 +63,19 @@ static enum gz_err find_origins(const json_t *evidence, struct proved_records *p
 
 /* --- as rows ---------------------------------------------------------------------------------- */
 
-static void fill_row(const json_t *record, struct voucher_field *fields, struct voucher_record *out)
+static void fill_row(const struct proved_origin *o, struct voucher_field *fields,
+                     struct voucher_record *out)
 {
-    const char *name;
-    json_t     *value;
+    const json_t *record = o->record;
+    const char   *name;
+    json_t       *value;
     *out = (struct voucher_record){.id = bytes_str(filed_text(record, "id")),
                                    .kind = bytes_str(filed_text(record, "kind")),
                                    .kind_label = bytes_str(filed_text(record, "kind_label")),
                                    .corrects = bytes_str(filed_text(record, "corrects")),
-                                   .seq = (uint64_t)json_member_int(record, "seq"),
+                                   .seq = (uint64_t)o->seq,
                                    .fields = fields};
-    json_object_foreach(json_object_get(record, "fields"), name, value)
+    json_object_foreach(o->fields, name, value)
         if (json_is_string(value))
             fields[out->fields_n++] = (struct voucher_field){
                 .name = bytes_str(name), .text = bytes_str(json_string_value(value))};
@@ -119,13 +122,12 @@ enum gz_err proved_records_read(const json_t *evidence, struct proved_records *o
     size_t                                           fields_n = 0, used = 0;
     TRY(find_origins(evidence, &p));
     const size_t n = p.rows.records_n;
-    for (size_t i = 0; i < n; i++)
-        fields_n += json_object_size(json_object_get(p.origins[i].record, "fields"));
+    for (size_t i = 0; i < n; i++) fields_n += json_object_size(p.origins[i].fields);
     p.rows.records = p.records = calloc(n + 1, sizeof *p.records);
     p.fields = calloc(fields_n + 1, sizeof *p.fields);
     if (p.records == NULL || p.fields == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
-        fill_row(p.origins[i].record, p.fields + used, &p.records[i]);
+        fill_row(&p.origins[i], p.fields + used, &p.records[i]);
         used += p.records[i].fields_n;
         link_correction(&p, i);
     }

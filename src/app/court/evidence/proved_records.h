@@ -13,6 +13,8 @@ struct proved_origin {
     bool          is_late;     /* that item was fixed very late */
     bool          is_whole;    /* it stands beneath a paper whose records were all brought */
     const json_t *record;
+    json_int_t    seq;    /* the record's number in its matter */
+    json_t       *fields; /* what the record discloses */
 };
 struct proved_records {
     struct voucher         rows;    /* each once, in the order of their matter */

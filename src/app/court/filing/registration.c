@@ -17,6 +17,7 @@
 #include "litigation/court_correction.h"
 #include "litigation/working_day.h"
 #include "store/court/desk_step.h"
+#include "app/court/filing/filed_line.h"
 
 #define CORRECTION_ABOUT BYTES_LIT("correction")
 #define PARTY_POINTER    "/participants/"
@@ -53,28 +54,45 @@ static const char *party_word(const json_t *parties, size_t at, char out[PARTY_W
     return out;
 }
 
+/* A value that a clerk may correct. */
+struct registered_value {
+    const struct registered_member *member;
+    char                            at[PARTY_WORD_SIZE], label[2 * PARTY_WORD_SIZE];
+    const char                     *text;
+};
+
+/* The values of each party come first, and then those of the case. false: there are fewer. */
+static bool read_value(const json_t *line, size_t index, struct registered_value *out)
+{
+    const json_t *parties = json_object_get(line, "participants");
+    const size_t  of_parties = json_array_size(parties) * COUNT_OF(party_members);
+    const size_t  party = index / COUNT_OF(party_members);
+    const bool    is_of_party = index < of_parties;
+    char          word[PARTY_WORD_SIZE];
+    if (index >= of_parties + COUNT_OF(case_members)) return false;
+    const struct registered_member *m = is_of_party
+                                            ? &party_members[index % COUNT_OF(party_members)]
+                                            : &case_members[index - of_parties];
+    out->member = m;
+    out->text = json_member_str(is_of_party ? json_array_get(parties, party) : line, m->name);
+    if (is_of_party) {
+        (void)snprintf(out->at, sizeof out->at, PARTY_POINTER "%zu/%s", party, m->name);
+        (void)snprintf(out->label, sizeof out->label, "%s的%s", party_word(parties, party, word),
+                       m->label);
+    } else {
+        (void)snprintf(out->at, sizeof out->at, "/%s", m->name);
+        (void)snprintf(out->label, sizeof out->label, "%s", m->label);
+    }
+    return true;
+}
+
 json_t *registration_values(const json_t *line)
 {
-    const json_t *parties = json_object_get(line, "participants"), *party;
-    json_t       *list = json_array();
-    size_t        i;
-    json_array_foreach(parties, i, party) {
-        char word[PARTY_WORD_SIZE];
-        for (size_t k = 0; k < COUNT_OF(party_members); k++) {
-            const struct registered_member *m = &party_members[k];
-            (void)json_array_append_new(
-                list, json_pack("{s:o, s:s++, s:s}", "at",
-                                json_sprintf(PARTY_POINTER "%zu/%s", i, m->name), "label",
-                                party_word(parties, i, word), "的", m->label, "value",
-                                json_member_str(party, m->name)));
-        }
-    }
-    for (size_t k = 0; k < COUNT_OF(case_members); k++) {
-        const struct registered_member *m = &case_members[k];
-        (void)json_array_append_new(list,
-                                    json_pack("{s:s+, s:s, s:s}", "at", "/", m->name, "label",
-                                              m->label, "value", json_member_str(line, m->name)));
-    }
+    json_t                 *list = json_array();
+    struct registered_value v;
+    for (size_t i = 0; read_value(line, i, &v); i++)
+        (void)json_array_append_new(
+            list, json_pack("{s:s, s:s, s:s}", "at", v.at, "label", v.label, "value", v.text));
     return list;
 }
 
@@ -106,13 +124,9 @@ static enum gz_err apply_changes(const json_t *changes, json_t *line)
 
 /* --- correcting ------------------------------------------------------------------------------- */
 
-static bool value_fits(const char *name, struct bytes text)
+static bool value_fits(size_t max, struct bytes text)
 {
-    size_t characters = 0, max = 0;
-    for (size_t k = 0; k < COUNT_OF(party_members); k++)
-        if (strcmp(party_members[k].name, name) == 0) max = party_members[k].max;
-    for (size_t k = 0; k < COUNT_OF(case_members); k++)
-        if (strcmp(case_members[k].name, name) == 0) max = case_members[k].max;
+    size_t characters = 0;
     for (size_t at = 0; at < text.n; characters++)
         if (text_is_hidden_rune(text_next_rune(text, &at))) return false;
     return characters <= max;
@@ -133,14 +147,14 @@ static bool is_party_number(struct bytes text, struct date today)
 }
 
 /* NULL: it can be so. */
-static const char *value_defect(const struct court_desk *d, const json_t *known, struct bytes text)
+static const char *value_defect(const struct court_desk *d, const struct registered_value *known,
+                                struct bytes text)
 {
     const struct date today = date_in_beijing(d->now);
-    const char       *name = value_name(json_member_str(known, "at"));
+    const char       *name = known->member->name;
     if (!text_says_something(text)) return "不能为空";
-    if (!value_fits(name, text)) return "内容过长或含有不可见字符";
-    if (bytes_eq(text, bytes_str(json_member_str(known, "value"))))
-        return "与当前登记内容相同，无需更正";
+    if (!value_fits(known->member->max, text)) return "内容过长或含有不可见字符";
+    if (bytes_eq(text, bytes_str(known->text))) return "与当前登记内容相同，无需更正";
     if (strcmp(name, "id_number") == 0 && !is_party_number(text, today))
         return "校验码错误：请对照证件逐位核对";
     if (strcmp(name, "amount") == 0 && !is_amount(text))
@@ -151,31 +165,29 @@ static const char *value_defect(const struct court_desk *d, const json_t *known,
     return NULL;
 }
 
-static const json_t *value_at(const json_t *values, const char *at)
+static bool find_value(const json_t *line, const char *at, struct registered_value *out)
 {
-    JSON_EACH(value, values)
-        if (strcmp(json_member_str(value, "at"), at) == 0) return value;
-    return NULL;
+    for (size_t i = 0; read_value(line, i, out); i++)
+        if (strcmp(out->at, at) == 0) return true;
+    return false;
 }
 
 static enum gz_err check_changes(const struct court_desk *d, const json_t *line,
                                  const json_t *changes, json_t *checked, struct buf *why)
 {
-    DEFER(json_unref) json_t *values = registration_values(line);
-    const char               *at;
-    json_t                   *value;
+
+    const char *at;
+    json_t     *value;
     json_object_foreach((json_t *)(uintptr_t)changes, at, value) {
-        const json_t *known = value_at(values, at);
-        if (known == NULL || !json_is_string(value))
+        struct registered_value known;
+        if (!find_value(line, at, &known) || !json_is_string(value))
             return refuse(why, GZ_MALFORMED,
                           "可更正的项目为 /cause、/amount，以及 /participants/序号/ 下的 name、"
                           "id_number、address、phone，均须为文本");
-        const char *defect = value_defect(d, known, bytes_str(json_string_value(value)));
-        if (defect != NULL)
-            return refuse_all(why, GZ_MALFORMED, json_member_str(known, "label"), defect);
-        json_t *one =
-            json_pack("{s:s, s:s, s:s, s:O}", "at", at, "label", json_member_str(known, "label"),
-                      "before", json_member_str(known, "value"), "value", value);
+        const char *defect = value_defect(d, &known, bytes_str(json_string_value(value)));
+        if (defect != NULL) return refuse_all(why, GZ_MALFORMED, known.label, defect);
+        json_t *one = json_pack("{s:s, s:s, s:s, s:O}", "at", at, "label", known.label, "before",
+                                known.text, "value", value);
         if (json_array_append_new(checked, one) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
@@ -184,17 +196,19 @@ static enum gz_err check_changes(const struct court_desk *d, const json_t *line,
 /* A second suit against the right person is a duplicate, and one against the wrong person is none.
  */
 enum gz_err registration_mark_parties(const struct court_desk *d, const struct filing_row *f,
-                                      const json_t *line)
+                                      json_t *line)
 {
-    struct suit_mark marks[FILING_PARTIES_MAX];
-    size_t           n = 0;
-    JSON_EACH(party, json_object_get(line, "participants")) {
-        const char *role = json_member_str(party, "role");
-        const bool  is_plaintiff = strcmp(role, "plaintiff") == 0;
-        if (json_object_get(party, "is_dropped") != NULL) continue;
-        if (n == COUNT_OF(marks) || (!is_plaintiff && strcmp(role, "defendant") != 0)) continue;
+    struct suit_mark                         marks[FILING_PARTIES_MAX];
+    size_t                                   n = 0;
+    DEFER(filed_line_fini) struct filed_line filed = {0};
+    TRY(filed_line_decode(line, &filed));
+    POOL_EACH(party, filed.parties) {
+        const bool is_plaintiff = party->role == CASE_PLAINTIFF;
+        if (party->is_dropped || n == COUNT_OF(marks) ||
+            (!is_plaintiff && party->role != CASE_DEFENDANT))
+            continue;
         marks[n++] = filing_mark(d->court, is_plaintiff ? MARK_PLAINTIFF : MARK_DEFENDANT,
-                                 bytes_str(json_member_str(party, "id_number")));
+                                 bytes_str(party->number));
     }
     TRY(suit_mark_set(d->db, f->id, MARK_PLAINTIFF, marks, n));
     return suit_mark_set(d->db, f->id, MARK_DEFENDANT, marks, n);

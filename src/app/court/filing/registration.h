@@ -18,7 +18,7 @@ enum gz_err registration_lay_over(const struct court_desk *d, const struct filin
                                   json_t *line);
 /* In a transaction: the suit is known again by the parties of this line. */
 enum gz_err registration_mark_parties(const struct court_desk *d, const struct filing_row *f,
-                                      const json_t *line);
+                                      json_t *line);
 /* A reason goes into the status, which has no personal data: in text the names, numbers and
  * addresses of line's parties become words such as 被告一. */
 enum gz_err registration_mask(const json_t *line, struct buf *text);

@@ -74,7 +74,7 @@ bool review_point_asks(const json_t *point)
 static const char *number_trouble(const struct reviewing *r, const struct filed_party *party)
 {
     const struct bytes number = bytes_str(party->number);
-    const bool         is_person = strcmp(filed_text(party, "type"), "person") == 0;
+    const bool         is_person = party->is_person;
     if (number.n == 0) return is_person ? "缺少公民身份号码" : "缺少统一社会信用代码";
     const enum check_digit found = is_person
                                        ? identity_document_check(DOCUMENTS, number, r->in->today)

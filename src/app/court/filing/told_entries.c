@@ -17,6 +17,8 @@
 #include "store/court/regained.h"
 #include "store/court/told_entry.h"
 #include "store/evidence/audit.h"
+#include "app/court_status.h"
+#include "host/json_text.h"
 
 /* --- what a filer says ------------------------------------------------------------------------ */
 
@@ -96,9 +98,9 @@ static bool fits_docket(const char *name, const json_t *value)
     return false;
 }
 
-static bool is_entry(const json_t *entry)
+static bool is_entry(const json_t *entry, const char *code)
 {
-    const char   *name, *code = json_member_str(entry, "code");
+    const char   *name;
     const json_t *value;
     if (json_object_get(entry, "at") == NULL || code[0] == 0) return false;
     if (strspn(code, "abcdefghijklmnopqrstuvwxyz0123456789_") != strlen(code)) return false;
@@ -117,12 +119,8 @@ static bool is_reason(const json_t *value)
 
 /* What a request asks for stands in the status, not in its entry, as long as nobody has answered.
  */
-static bool is_whole(const json_t *status, const json_t *entry)
+static bool is_whole_request(const json_t *asked)
 {
-    const json_t *asked = json_object_get(status, "supplement");
-    const char   *open = court_state_name(COURT_SUPPLEMENT_DUE);
-    if (strcmp(json_member_str(entry, "code"), open) != 0) return true;
-    if (strcmp(json_member_str(status, "state"), open) != 0) return true;
     const size_t members = json_member_flag(asked, "takes_replies") ? 3 : 2;
     return is_day(json_object_get(asked, "due_by")) && json_object_size(asked) == members &&
            is_list(json_object_get(asked, "reasons"), is_reason);
@@ -137,6 +135,13 @@ static const char *time_of_entry(const json_t *entry)
     return when[0] != 0 ? when : json_member_str(entry, "at");
 }
 
+/* The stored times are compared, because the court writes each moment in one way only. */
+static bool has_same_time(const json_t *a, const json_t *b)
+{
+    return json_member_is(a, "at", json_member_str(b, "at")) ||
+           strcmp(time_of_entry(a), time_of_entry(b)) == 0;
+}
+
 /* A struck step is often entered again for the same day, with one member put right. */
 static bool is_put_right(const json_t *a, const json_t *b)
 {
@@ -148,79 +153,79 @@ static bool is_put_right(const json_t *a, const json_t *b)
     return false;
 }
 
-static bool is_same_entry(const json_t *a, const json_t *b)
+/* A step that the filer was told. Everything is borrowed. */
+struct told_step {
+    json_t             *stored; /* its docket entry */
+    struct docket_entry entry;
+    const json_t       *files;
+    bool                moves;  /* entering it again moves the filing */
+    json_t *supplement, *court; /* what the filer's last status says with it; may be NULL */
+};
+
+static struct told_step step_of_entry(json_t *stored)
 {
-    const json_t *party = json_object_get(a, "party"), *other = json_object_get(b, "party");
-    return strcmp(json_member_str(a, "code"), json_member_str(b, "code")) == 0 &&
-           json_integer_value(party) == json_integer_value(other) && !is_put_right(a, b) &&
-           strcmp(json_member_str(a, "thing"), json_member_str(b, "thing")) == 0 &&
-           (strcmp(json_member_str(a, "at"), json_member_str(b, "at")) == 0 ||
-            strcmp(time_of_entry(a), time_of_entry(b)) == 0);
+    return (struct told_step){stored, docket_entry_decode(stored),
+                              .files = json_object_get(stored, "files")};
 }
 
-static bool docket_has(const json_t *docket, const json_t *entry)
+static bool docket_has(const struct court_status *own, const struct told_step *step)
 {
-    JSON_EACH(own, docket)
-        if (is_same_entry(own, entry)) return true;
-    return false;
-}
-
-static bool is_by(const json_t *entry, enum court_actor actor)
-{
-    return strcmp(json_member_str(entry, "by"), court_actor_name(actor)) == 0;
-}
-
-static bool is_of_staff(const json_t *entry)
-{
-    return is_by(entry, BY_CLERK) || is_by(entry, BY_JUDGE);
-}
-
-/* A request that was answered, or a suit that got its number, is moved on by what comes back by
- * itself; its earlier steps are history. */
-static bool is_overtaken(const json_t *docket, size_t at)
-{
-    enum court_state s;
-    for (size_t i = at + 1; i < json_array_size(docket); i++) {
-        const json_t *later = json_array_get(docket, i);
-        if (!is_of_staff(later) && court_state_of(json_member_str(later, "code"), &s) == GZ_OK)
-            return true;
+    const struct docket       *docket = &own->course.docket;
+    const struct docket_entry *told = &step->entry;
+    for (const struct docket_entry *e = docket->all; e < docket->all + docket->all_n; e++) {
+        if (strcmp(e->code_name, told->code_name) != 0 || strcmp(e->thing, told->thing) != 0)
+            continue;
+        if (e->party != told->party && (e->party > 0 || told->party > 0)) continue;
+        const json_t *stored = docket_stored(own->stored, e);
+        if (has_same_time(stored, step->stored) && !is_put_right(stored, step->stored)) return true;
     }
     return false;
 }
 
-/* "moves": it moves the filing. "supplement", "court": what the last status says with it. */
-static json_t *told_json(const json_t *status, const json_t *docket, size_t at)
+static bool is_of_staff(const struct docket_entry *e)
 {
-    json_t     *entry = json_array_get(docket, at);
-    const char *code = json_member_str(entry, "code");
-    const bool  is_asked = strcmp(code, json_member_str(status, "state")) == 0;
-    const bool  is_sent = strcmp(code, "transferred") == 0;
-    return json_pack("{s:O, s:b, s:O*, s:O*}", "entry", entry, "moves", !is_overtaken(docket, at),
-                     "supplement", is_asked ? json_object_get(status, "supplement") : NULL, "court",
-                     is_sent ? json_object_get(status, "court") : NULL);
+    return e->by == BY_CLERK || e->by == BY_JUDGE;
 }
 
-static enum gz_err add_told(struct db *db, const struct filing_row *f, const json_t *told)
+/* A request that was answered, or a suit that got its number, is moved on by what comes back by
+ * itself. Returns how many entries lie before the last such move, and so are history. */
+static size_t count_overtaken(const json_t *docket)
+{
+    enum court_state state;
+    for (size_t i = json_array_size(docket); i-- > 0;) {
+        const struct docket_entry e = docket_entry_decode(json_array_get(docket, i));
+        if (!is_of_staff(&e) && court_state_of(e.code_name, &state) == GZ_OK) return i;
+    }
+    return 0;
+}
+
+/* GZ_CORRUPT: the filing's status cannot be read. */
+static enum gz_err read_own_status(const struct filing_row *f, struct court_status *out)
+{
+    TRY(court_status_parse(buf_bytes(&f->status), NULL, out));
+    return out->stored == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+static enum gz_err add_told(struct db *db, const struct filing_row *f, const struct told_step *step)
 {
     DEFER(told_entry_fini) struct told_entry t = {.filed_id = f->id};
-    char *text = json_dumps(json_object_get(told, "entry"), JSON_COMPACT | JSON_SORT_KEYS);
+    DEFER(json_unref)
+    json_t *told = json_pack("{s:O, s:b, s:O*, s:O*}", "entry", step->stored, "moves", step->moves,
+                             "supplement", step->supplement, "court", step->court);
+    char   *text = told == NULL ? NULL : json_dumps(step->stored, JSON_COMPACT | JSON_SORT_KEYS);
     if (text == NULL) return GZ_MEMORY;
     t.sm3 = hash_of(SUITE_GM, bytes_str(text));
     free(text);
-    text = told == NULL ? NULL : json_dumps(told, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
-    const enum gz_err e = buf_add_str(&t.told, text);
-    free(text);
-    TRY(e);
+    TRY(json_add_text(told, &t.told));
     return told_entry_add(db, &t);
 }
 
 /* Papers that are not here yet are asked for when their step is entered. */
-static enum gz_err keep_papers(struct db *db, const struct filing_row *f, const json_t *entry,
-                               bool *has_all)
+static enum gz_err keep_papers(struct db *db, const struct filing_row *f,
+                               const struct told_step *step, bool *has_all)
 {
     *has_all = true;
-    JSON_EACH(paper, json_object_get(entry, "files")) {
+    JSON_EACH(paper, step->files) {
         struct hash   sm3;
         struct upload u = {0};
         TRY(text_from_hex(bytes_str(json_member_str(paper, "sm3")), sm3.b, sizeof sm3.b));
@@ -232,32 +237,32 @@ static enum gz_err keep_papers(struct db *db, const struct filing_row *f, const 
     return GZ_OK;
 }
 
-/* Each report on evidence was a record on the chain, as the receipt was. */
-static bool was_recorded(const json_t *entry)
-{
-    return is_by(entry, BY_PLATFORM) && strcmp(json_member_str(entry, "code"), "verified") == 0 &&
-           json_array_size(json_object_get(entry, "files")) > 0;
-}
-
 enum gz_err told_entries_take(struct db *db, const struct filing_row *f,
                               const struct held_filing *held)
 {
-    DEFER(json_unref) json_t *own = filing_status_load(f);
-    const json_t             *docket = json_object_get(held->status, "docket");
-    uint64_t                  records = 0;
-    size_t                    i;
-    const json_t             *entry;
-    if (own == NULL) return GZ_CORRUPT;
-    json_array_foreach(docket, i, entry) {
-        bool has_all;
-        if (i >= DOCKET_MAX) break;
-        if (!is_entry(entry) || !is_whole(held->status, entry)) continue;
-        if (docket_has(json_object_get(own, "docket"), entry)) continue;
-        TRY(keep_papers(db, f, entry, &has_all));
-        records += was_recorded(entry);
-        if (!is_of_staff(entry)) continue;
-        DEFER(json_unref) json_t *told = told_json(held->status, docket, i);
-        TRY(add_told(db, f, told));
+    DEFER(court_status_fini) struct court_status own = {0};
+    const json_t                                *docket = json_object_get(held->status, "docket");
+    const char                                  *state = json_member_str(held->status, "state");
+    json_t      *asked = json_object_get(held->status, "supplement");
+    const size_t overtaken_n = count_overtaken(docket);
+    uint64_t     records = 0;
+    TRY(read_own_status(f, &own));
+    for (size_t i = 0; i < json_array_size(docket) && i < DOCKET_MAX; i++) {
+        struct told_step           step = step_of_entry(json_array_get(docket, i));
+        const struct docket_entry *e = &step.entry;
+        const bool                 is_current = strcmp(e->code_name, state) == 0;
+        bool                       has_all;
+        if (!is_entry(step.stored, e->code_name) || docket_has(&own, &step)) continue;
+        if (is_current && e->code == DOCKET_SUPPLEMENT_DUE && !is_whole_request(asked)) continue;
+        TRY(keep_papers(db, f, &step, &has_all));
+        /* Each report on evidence was a record on the chain, as the receipt was. */
+        records +=
+            e->by == BY_PLATFORM && e->code == DOCKET_VERIFIED && json_array_size(step.files) > 0;
+        if (!is_of_staff(e)) continue;
+        step.moves = i >= overtaken_n;
+        if (is_current) step.supplement = asked;
+        if (e->code == DOCKET_TRANSFERRED) step.court = json_object_get(held->status, "court");
+        TRY(add_told(db, f, &step));
     }
     TRY(regained_add(db, records));
     return upload_keep(db, held->upload_id, f->id);
@@ -266,55 +271,59 @@ enum gz_err told_entries_take(struct db *db, const struct filing_row *f,
 /* --- who decides ------------------------------------------------------------------------------ */
 
 /* What takes a ruling or a judgment is the judge's. */
-enum act told_entry_act(const json_t *entry)
+enum act told_entry_act(const struct docket_entry *entry)
 {
-    static const char *const rulings[] = {
-        "refused",  "withdrawn", "deemed_withdrawn", "dismissed", "jurisdiction_ruled",
-        "decision", "finding",   "appeal_decision",  "preserved", "released",
-        "joined",   "dropped",   "effective"};
-    for (size_t i = 0; i < COUNT_OF(rulings); i++)
-        if (strcmp(rulings[i], json_member_str(entry, "code")) == 0) return ACT_DESK_RULE;
-    return is_by(entry, BY_JUDGE) ? ACT_DESK_RULE : ACT_DESK_DECIDE;
+    const uint64_t rulings =
+        DOCKET_BIT(REFUSED) | DOCKET_BIT(WITHDRAWN) | DOCKET_BIT(DEEMED_WITHDRAWN) |
+        DOCKET_BIT(DISMISSED) | DOCKET_BIT(JURISDICTION_RULED) | DOCKET_BIT(DECISION) |
+        DOCKET_BIT(FINDING) | DOCKET_BIT(APPEAL_DECISION) | DOCKET_BIT(PRESERVED) |
+        DOCKET_BIT(RELEASED) | DOCKET_BIT(JOINED) | DOCKET_BIT(DROPPED) | DOCKET_BIT(EFFECTIVE);
+    return docket_is(entry, rulings) || entry->by == BY_JUDGE ? ACT_DESK_RULE : ACT_DESK_DECIDE;
 }
 
-/* Has it come back by itself? An approval is for the number alone. */
-static bool is_back(const json_t *status, const json_t *entry)
+/* Goes through the steps of one filing that wait. It starts as {0}. */
+struct told_cursor {
+    struct court_status status; /* of the filing */
+    int64_t             id;
+    json_t             *row; /* owns the step */
+    struct told_step    step;
+};
+static void told_cursor_fini(struct told_cursor *c)
 {
-    return docket_has(json_object_get(status, "docket"), entry) ||
-           (strcmp(json_member_str(entry, "code"), "approved") == 0 &&
-            json_object_get(status, "case_number") != NULL);
+    court_status_fini(&c->status);
+    json_decref(c->row);
 }
 
-/* The next that waits behind *id. status: of f, as it is. */
-static enum gz_err next_told(struct db *db, const struct filing_row *f, const json_t *status,
-                             int64_t *id, json_t **told)
+/* Skips the steps that have come back by themselves, as an approval has once the case has its
+ * number. GZ_MISSING: no step is left. */
+static enum gz_err next_told(struct db *db, const struct filing_row *f, struct told_cursor *c)
 {
-    for (;;) {
+    if (c->status.stored == NULL) TRY(read_own_status(f, &c->status));
+    do {
         DEFER(told_entry_fini) struct told_entry t = {0};
-        TRY(told_entry_next(db, f->id, *id, &t));
-        *id = t.id;
-        DEFER(json_unref)
-        json_t *found = json_loadb((const char *)t.told.p, t.told.n, 0, NULL);
-        if (found == NULL) return GZ_CORRUPT;
-        if (is_back(status, json_object_get(found, "entry"))) continue;
-        *told = json_incref(found);
-        return GZ_OK;
-    }
+        TRY(told_entry_next(db, f->id, c->id, &t));
+        c->id = t.id;
+        json_decref(c->row);
+        c->row = json_loadb((const char *)t.told.p, t.told.n, 0, NULL);
+        if (c->row == NULL) return GZ_CORRUPT;
+        c->step = step_of_entry(json_object_get(c->row, "entry"));
+        c->step.moves = json_member_flag(c->row, "moves");
+        c->step.supplement = json_object_get(c->row, "supplement");
+        c->step.court = json_object_get(c->row, "court");
+    } while (docket_has(&c->status, &c->step) ||
+             (c->step.entry.code == DOCKET_APPROVED && c->status.case_number[0] != 0));
+    return GZ_OK;
 }
 
 enum gz_err told_entries_list(struct db *db, const struct filing_row *f, json_t **out)
 {
-    DEFER(json_unref) json_t *own = filing_status_load(f), *list = json_array();
-    int64_t                   id = 0;
-    enum gz_err               e;
-    if (own == NULL || list == NULL) return GZ_CORRUPT;
-    for (;;) {
-        DEFER(json_unref) json_t *told = NULL;
-        if ((e = next_told(db, f, own, &id, &told)) != GZ_OK) break;
-        const json_t   *entry = json_object_get(told, "entry");
-        const enum role whose = permission_first_role(told_entry_act(entry));
-        json_t *row = json_pack("{s:I, s:s, s:O}", "id", (json_int_t)id, "role", role_name(whose),
-                                "entry", entry);
+    DEFER(told_cursor_fini) struct told_cursor c = {0};
+    DEFER(json_unref) json_t                  *list = json_array();
+    enum gz_err                                e;
+    while ((e = next_told(db, f, &c)) == GZ_OK) {
+        const enum role whose = permission_first_role(told_entry_act(&c.step.entry));
+        json_t *row = json_pack("{s:I, s:s, s:O}", "id", (json_int_t)c.id, "role", role_name(whose),
+                                "entry", c.step.stored);
         if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
     }
     if (e != GZ_MISSING) return e;
@@ -324,9 +333,8 @@ enum gz_err told_entries_list(struct db *db, const struct filing_row *f, json_t 
 
 enum gz_err told_entries_wait(struct db *db, const struct filing_row *f, bool *out)
 {
-    DEFER(json_unref) json_t *status = filing_status_load(f), *told = NULL;
-    int64_t                   id = 0;
-    const enum gz_err         e = next_told(db, f, status, &id, &told);
+    DEFER(told_cursor_fini) struct told_cursor c = {0};
+    const enum gz_err                          e = next_told(db, f, &c);
     *out = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -361,29 +369,25 @@ struct deciding {
     struct court_desk       *desk;
     const struct desk_order *order;
     struct filing_row       *f;
-    json_t                  *status, *told;
-    const json_t            *entry;
-    int64_t                  id;
+    struct told_cursor       told;
     struct buf              *why;
 };
 static void deciding_fini(struct deciding *d)
 {
-    json_decref(d->status);
-    json_decref(d->told);
+    told_cursor_fini(&d->told);
 }
 
 static enum gz_err find_told(struct deciding *d)
 {
     for (;;) {
-        json_decref(d->told);
-        d->told = NULL;
-        const enum gz_err e = next_told(d->desk->db, d->f, d->status, &d->id, &d->told);
+
+        const enum gz_err e = next_told(d->desk->db, d->f, &d->told);
         if (e == GZ_MISSING) return refuse(d->why, e, "该申请无待当前用户补登的此节点");
         TRY(e);
-        d->entry = json_object_get(d->told, "entry");
-        const bool is_his = account_may(&d->desk->who, told_entry_act(d->entry));
+
+        const bool is_his = account_may(&d->desk->who, told_entry_act(&d->told.step.entry));
         if (d->order->entry == 0 && is_his) return GZ_OK;
-        if (d->order->entry != d->id) continue;
+        if (d->order->entry != d->told.id) continue;
         return is_his ? GZ_OK : refuse(d->why, GZ_DENIED, PERMISSION_REFUSAL);
     }
 }
@@ -392,7 +396,7 @@ static enum gz_err find_told(struct deciding *d)
 static enum gz_err link_again(const struct deciding *d)
 {
     struct case_link link;
-    if (json_object_get(d->status, "case_number") != NULL) return GZ_OK;
+    if (d->told.status.case_number[0] != 0) return GZ_OK;
     const enum gz_err e = case_link_get(d->desk->db, d->f->id, &link);
     if (e != GZ_MISSING) return e;
     link = (struct case_link){.filed_id = d->f->id,
@@ -405,9 +409,9 @@ static enum gz_err transfer_again(const struct deciding *d)
 {
     const struct court_policy *p =
         court_rules_on(d->desk->court->rules, date_in_beijing(d->desk->now));
-    const char      *court = json_member_str(d->told, "court");
+    const char      *court = json_string_value(d->told.step.court);
     struct court_row row;
-    if (court[0] == 0) return GZ_OK; /* it went on from there */
+    if (court == NULL || court[0] == 0) return GZ_OK; /* it went on from there */
     if (!court_policy_court(p, bytes_str(court), &row))
         return refuse(d->why, GZ_CONFLICT, "所指法院不存在：请否认该节点后重新移送");
     return filing_transfer(d->desk->db, d->f, row.code, d->desk->now);
@@ -415,13 +419,13 @@ static enum gz_err transfer_again(const struct deciding *d)
 
 static enum gz_err move_again(const struct deciding *d, enum court_actor by)
 {
-    const char      *code = json_member_str(d->entry, "code");
-    json_t          *asked = json_object_get(d->told, "supplement");
-    enum court_state to;
-    if (!json_member_flag(d->told, "moves")) return GZ_OK;
-    if (strcmp(code, "transferred") == 0) return transfer_again(d);
-    if (strcmp(code, "approved") == 0) return link_again(d);
-    if (court_state_of(code, &to) != GZ_OK || to == d->f->state) return GZ_OK;
+    const struct told_step *step = &d->told.step;
+    json_t                 *asked = step->supplement;
+    enum court_state        to;
+    if (!step->moves) return GZ_OK;
+    if (step->entry.code == DOCKET_TRANSFERRED) return transfer_again(d);
+    if (step->entry.code == DOCKET_APPROVED) return link_again(d);
+    if (court_state_of(step->entry.code_name, &to) != GZ_OK || to == d->f->state) return GZ_OK;
     /* Nobody has signed who did it: a filer's word must not let a clerk rule. */
     const bool may_decide =
         by == BY_JUDGE || (to == COURT_ACCEPTED && suit_request_is_registered(d->f));
@@ -432,35 +436,37 @@ static enum gz_err move_again(const struct deciding *d, enum court_actor by)
     if (court_state_move(&d->f->state, by, to) != GZ_OK)
         return refuse(d->why, GZ_CONFLICT,
                       "该申请的当前状态尚不允许该节点：请先补登前序节点，或等待办案系统分配案号");
-    return asked == NULL || json_object_set(d->status, "supplement", asked) == 0 ? GZ_OK
-                                                                                 : GZ_MEMORY;
+    return asked == NULL || json_object_set(d->told.status.stored, "supplement", asked) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
 }
 
 /* The acceptance's paper; a ruling on a request is a notice too. */
-static bool brings_notice(const json_t *entry)
+static bool brings_notice(const struct told_step *step)
 {
-    JSON_EACH(paper, json_object_get(entry, "files"))
-        if (strcmp(json_member_str(paper, "slot"), "notice") == 0) return true;
+    JSON_EACH(paper, step->files)
+        if (json_member_is(paper, "slot", "notice")) return true;
     return false;
 }
 
 static enum gz_err enter_told(const struct deciding *d)
 {
-    const enum court_actor    by = told_entry_act(d->entry) == ACT_DESK_RULE ? BY_JUDGE : BY_CLERK;
+    const enum court_actor by =
+        told_entry_act(&d->told.step.entry) == ACT_DESK_RULE ? BY_JUDGE : BY_CLERK;
     struct db                *db = d->desk->db;
     bool                      has_all;
     const struct docket_draft e = {.by = by,
-                                   .code = json_member_str(d->entry, "code"),
+                                   .code = d->told.step.entry.code_name,
                                    .at = d->desk->now,
-                                   .when = time_of_entry(d->entry),
-                                   .more = d->entry};
-    TRY(keep_papers(db, d->f, d->entry, &has_all));
-    if (brings_notice(d->entry)) TRY(notice_due_end(db, d->f->id));
+                                   .when = time_of_entry(d->told.step.stored),
+                                   .more = d->told.step.stored};
+    TRY(keep_papers(db, d->f, &d->told.step, &has_all));
+    if (brings_notice(&d->told.step)) TRY(notice_due_end(db, d->f->id));
     if (!has_all)
         return refuse(d->why, GZ_CONFLICT,
                       "该节点的文书尚未传回：请申请人重新上传，或否认该节点后重新办理");
     TRY(move_again(d, by));
-    TRY(filing_status_change(d->f, d->status, &e));
+    TRY(filing_status_change(d->f, d->told.status.stored, &e));
     TRY(filing_row_set(db, d->f));
     return call_back_now(db, d->f, d->desk->now);
 }
@@ -469,7 +475,7 @@ static enum gz_err note_decision(const struct deciding *d)
 {
     char detail[FILING_REFERENCE_MAX + FILING_CODE_MAX + 16];
     (void)snprintf(detail, sizeof detail, "%s %s %s", d->f->reference, d->order->act,
-                   json_member_str(d->entry, "code"));
+                   d->told.step.entry.code_name);
     return audit_add(d->desk->db, &(struct audit){.at_ms = time_to_ms(d->desk->now),
                                                   .action = BYTES_LIT("court_told"),
                                                   .who = bytes_str(d->desk->who.name),
@@ -483,11 +489,10 @@ enum gz_err told_entry_decide(struct court_desk *desk, const struct desk_order *
     const bool                           is_true = strcmp(o->act, "enter") == 0;
     DB_BEGIN(desk->db);
     TRY(desk_find(desk, o->reference, out, why));
-    d.status = filing_status_load(out);
-    if (d.status == NULL) return GZ_CORRUPT;
+
     TRY(find_told(&d));
     if (is_true) TRY(enter_told(&d));
-    TRY(told_entry_settle(desk->db, d.id, is_true ? TOLD_ENTERED : TOLD_REJECTED));
+    TRY(told_entry_settle(desk->db, d.told.id, is_true ? TOLD_ENTERED : TOLD_REJECTED));
     TRY(note_decision(&d));
     return db_commit(desk->db);
 }

@@ -4,13 +4,14 @@
 #pragma once
 #include "app/court/court_desk.h"
 #include "app/court/held_filing.h"
+#include "app/docket.h"
 
 /* In a transaction: what the held status says beyond f waits for a person from then on; papers that
  * it names and that are here stay with f. Each step is taken once, however often it comes. */
 enum gz_err told_entries_take(struct db *db, const struct filing_row *f,
                               const struct held_filing *held);
 /* Whoever may do this act decides about the entry. */
-enum act    told_entry_act(const json_t *entry);
+enum act    told_entry_act(const struct docket_entry *entry);
 /* Those of f that wait, in their order: [{"id","role","entry":{a docket's entry}}]. */
 enum gz_err told_entries_list(struct db *db, const struct filing_row *f, json_t **out);
 /* Does any wait that has not come back by itself? */
