@@ -6,6 +6,7 @@
 
 struct charged_fee {
     bool         is_charged; /* the court has sent a fee notice; otherwise the rest is empty */
+    bool         is_unpaid;  /* `paid` is stored as 0.00, and is not merely unreadable */
     struct money amount, paid;
     struct date  due_by;
     const char  *payment_code;

@@ -6,10 +6,10 @@
 #include "app/court/desk/docket_form.h"
 #include "app/court/desk/domicile_question.h"
 #include "app/court/desk/shown_requests.h"
+#include "app/court/party/party_case.h"
 #include "base/refusal.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "app/court/party/party_case.h"
 
 /* A new reference; NULL where there is no such entry. */
 static json_t *entry_day_json(const struct docket_entry *entry)
@@ -93,8 +93,7 @@ static json_t *heading_json(const struct open_case *c, const struct next_step *f
 {
     const struct case_force *f = &c->standing.force;
     const char              *word = open_case_decision_word(c);
-
-    const int asked = domicile_question_first(c);
+    const int                asked = domicile_question_first(c);
     for (int place = 1; place <= c->status.course.places_n; place++)
         if (domicile_upsets_force(c, place))
             return json_sprintf("生效日期待更正：%s在内地没有住所", open_case_name(c, place));

@@ -215,7 +215,6 @@ enum gz_err contest_page(const struct contest *c, json_t **out)
                   "evidence", exhibits_json(c, &evidence, NULL), "sum", sum, "issues", issues,
                   "liabilities", liabilities);
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
-
     *out = json_incref(page);
     return GZ_OK;
 }

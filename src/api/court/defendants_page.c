@@ -53,8 +53,7 @@ static json_t *service_json(const struct party_case *c, const struct case_defend
 {
     const struct filed_suit       suit = party_case_filed(c, d->place);
     const struct submitted_paper *own = case_defendant_address(d);
-
-    json_t *service =
+    json_t                       *service =
         json_pack("{s:o, s:O*, s:o*}", "filed", filed_suit_contact_json(&suit), "electronic",
                   json_object_get(d->participant->elements, "electronic_service"), "confirmed",
                   own == NULL ? NULL : contact_json(&own->content.contact));

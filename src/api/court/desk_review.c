@@ -11,6 +11,7 @@
 #include "app/court/desk/desk_trail.h"
 #include "app/court/desk/desk_watch.h"
 #include "app/court/evidence/filed_evidence.h"
+#include "app/court/filing/open_case.h"
 #include "app/court/filing/receipt_pdf.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing/review_points.h"
@@ -25,7 +26,6 @@
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
-#include "app/court/filing/open_case.h"
 
 /* A filing that is being looked at. */
 struct looking {
@@ -216,7 +216,7 @@ static enum gz_err open_filing(struct looking *l, struct bytes reference, struct
     const struct suit_in_hand suit = {&l->f, l->open.status.stored, l->open.line.stored,
                                       l->evidence};
     if (l->f.about_id == 0) TRY(suit_comparison_make(d, &suit, &l->compared));
-    return supplemented_answer(d, &l->f, l->open.status.stored, l->policy, &l->asked);
+    return supplemented_answer(d, &l->f, &l->open.status, l->policy, &l->asked);
 }
 
 static struct review_input input_of(const struct looking *l)

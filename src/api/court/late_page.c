@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "app/court/desk/desk_watch.h"
-#include "app/court_status.h"
 #include "app/court/filing/supplemented.h"
+#include "app/court_status.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
@@ -235,7 +235,6 @@ enum gz_err late_page(const struct court_desk *d, const struct late_choice *choi
     while (c.kind < WATCH_KINDS && strcmp(watch_kinds[c.kind], name) != 0) c.kind++;
     if (c.kind == WATCH_KINDS) return refuse(why, GZ_MALFORMED, "不支持该统计项目");
     c.rules = json_loadb((const char *)rules.p, rules.n, 0, NULL);
-
     TRY(count_reached_courts(&c));
     if (c.own->code[0] == 0)
         return refuse(why, GZ_CONFLICT, "账号所属法院不在受理规则中：请联系安全管理员");

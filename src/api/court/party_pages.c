@@ -83,7 +83,6 @@ static enum gz_err choose_seat(struct party_call *p)
 {
     const char *place = http_query(p->call->request, "place");
     char        digits[TEXT_U64_SIZE];
-
     p->seat = place == NULL ? &p->visit->seats[0] : NULL;
     for (size_t i = p->visit->seats_n; i-- > 0;) {
         const struct case_defendant *d = p->visit->seats[i].defendant;

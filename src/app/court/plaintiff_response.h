@@ -1,7 +1,7 @@
 /* How the court takes the plaintiff's responses (app/response.h). They need no
  * ruling: they are on file from their receipt on, and are shown beside the defendant's paper. */
 #pragma once
-#include "app/court/filing/filed_line.h"
+#include "app/court/filed_line.h"
 #include "litigation/filing.h"
 
 /* Adds the defects that the filing has in itself, whatever its kind. */

@@ -1,7 +1,7 @@
 /* Whether a later filing has missed its day. The platform takes it all the same: the desk says so,
  * and the judge decides. No clock, no store. */
 #pragma once
-#include "app/court/filing/filed_line.h"
+#include "app/court/filed_line.h"
 
 /* A sentence for the judge, a new reference. NULL: nothing is known against its day. line: the
  * request's own; without it the renewal of a freeze is not looked at. */

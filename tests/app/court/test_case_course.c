@@ -220,7 +220,9 @@ static void assert_late(const char *kind, const char *steps, const char *came, c
     DEFER(json_unref) json_t *line = read_quoted("{'things':[{'number':2,'is_renewal':true}]}");
     struct filing_row         request = {.received_ms = time_to_ms(time_at(came))};
     strcpy(request.kind, kind);
-    DEFER(json_unref) json_t *late = request_lateness(&s.course, &request, line);
+    DEFER(filed_line_fini) struct filed_line filed = {0};
+    assert_ok(filed_line_decode(line, &filed));
+    DEFER(json_unref) json_t *late = request_lateness(&s.course, &request, &filed);
     assert_string_equal(late == NULL ? "" : json_string_value(late), says);
 }
 

@@ -3,10 +3,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/filed_line.h"
 #include "base/text.h"
 #include "document/printed_text.h"
 #include "host/host.h"
-#include "host/json_value.h"
 #include "host/memory.h"
 #include "litigation/paper_make.h"
 
@@ -226,32 +226,25 @@ static const char *kind_of(const char *name)
 }
 
 /* Whose identity or guarantee it proves, if the words name one. */
-static struct bytes about_of(const struct laying *l, const char *proves)
+static struct bytes about_of(const struct filed_line *line, const char *proves)
 {
-    const json_t *parties = json_object_get(l->c->line, "participants"), *party;
-    size_t        i;
-    json_array_foreach(parties, i, party) {
-        const char *name = json_string_value(json_object_get(party, "name"));
-        if (name != NULL && name[0] != 0 && strstr(proves, name) == proves) return bytes_str(name);
-    }
+    POOL_EACH(party, line->parties)
+        if (party->name[0] != 0 && strstr(proves, party->name) == proves)
+            return bytes_str(party->name);
     return (struct bytes){0};
 }
 
 static enum gz_err take_evidence(struct laying *l)
 {
-    const json_t        *list = json_object_get(l->c->line, "evidence"), *item;
-    const size_t         n = json_array_size(list);
-    struct suit_exhibit *e = arena_array(&l->arena, n + 1, sizeof *e);
-    size_t               i;
+    DEFER(filed_line_fini) struct filed_line line = {0};
+    TRY(filed_line_decode((json_t *)(uintptr_t)l->c->line, &line));
+    struct suit_exhibit *e = arena_array(&l->arena, line.evidence.n + 1, sizeof *e);
     if (e == NULL) return GZ_MEMORY;
-    json_array_foreach(list, i, item) {
-        const char *name = json_string_value(json_object_get(item, "name"));
-        const char *proves = json_string_value(json_object_get(item, "proves"));
-        e[i].number = (uint64_t)json_member_int(item, "number");
-        e[i].kind = bytes_str(kind_of(name == NULL ? "" : name));
-        e[i].about = about_of(l, proves == NULL ? "" : proves);
-    }
-    l->facts.evidence = (struct suit_list){e, n};
+    l->facts.evidence = (struct suit_list){e, line.evidence.n};
+    POOL_EACH(item, line.evidence)
+        *e++ = (struct suit_exhibit){.number = (uint64_t)item->number,
+                                     .kind = bytes_str(kind_of(item->name)),
+                                     .about = about_of(&line, item->proves)};
     return GZ_OK;
 }
 

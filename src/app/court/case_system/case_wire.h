@@ -2,8 +2,8 @@
  * Such systems answer 200 whatever happens, and the code stands in the text. */
 #pragma once
 #include "app/court/case_system/case_system.h"
+#include "app/court/filed_line.h"
 #include "base/time.h"
-#include "app/court/filing/filed_line.h"
 
 enum { CASE_TARGET_MAX = 512 };
 

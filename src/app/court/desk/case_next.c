@@ -8,8 +8,8 @@
 #include "app/court/filing/suit_request.h"
 #include "app/court/request_lateness.h"
 #include "base/beijing.h"
-#include "host/json_ref.h"
 #include "host/json_object_of.h"
+#include "host/json_ref.h"
 #include "litigation/case/answer_extension.h"
 
 enum { NEXT_TEXT_SIZE = 2048 }; /* A name has at most 200 characters. */
@@ -78,7 +78,7 @@ static void add_rulings(const struct next_rows *r)
         add_step(r, NEXT_JUDGE, NO_DAY, "立案人员提请法官审查是否应予受理");
     if (docket_is(objection, DOCKET_BIT(JURISDICTION_OBJECTION)))
         add_step(r, NEXT_JUDGE, NO_DAY, "被告提出管辖权异议，待裁定");
-    if (fee->due_by.year != 0 && is_over(c, fee->due_by) && money_fen(fee->paid) == 0)
+    if (fee->due_by.year != 0 && is_over(c, fee->due_by) && fee->is_unpaid)
         add_step(r, NEXT_JUDGE, NO_DAY, "未缴纳受理费，待决定是否按撤诉处理");
 }
 

@@ -135,7 +135,6 @@ enum gz_err contest_open(struct contest *c, const struct court_desk *d, int64_t 
             TRY(defence_decode(paper->content.answer, &c->answers[i]));
     }
     TRY(filing_row_about(d->db, suit_id, note_amendment, c));
-
     return list_issues(c);
 }
 
@@ -171,7 +170,6 @@ static enum defence_stance stance_on_topic(const struct defence *answer, const s
 {
     enum defence_stance stance =
         topic->number == TOPIC_COSTS ? answer->other.stance : DEFENCE_AGREES;
-
     if (topic->number == TOPIC_TERM && answer->notice.stance == DEFENCE_OBJECTS)
         return DEFENCE_OBJECTS;
     for (size_t i = 0; i < DEFENCE_ROWS; i++)

@@ -12,6 +12,7 @@
 #include "app/court/filing/told_entries.h"
 #include "app/court/filing_status.h"
 #include "app/court/unfiled_cases.h"
+#include "app/court_status.h"
 #include "app/docket.h"
 #include "app/record/restored_backup.h"
 #include "base/beijing.h"
@@ -28,7 +29,6 @@
 #include "store/court/party_rows.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/outbox.h"
-#include "app/court_status.h"
 
 enum { SUPPLEMENT_DAYS = 7, PAPER_MAX = 20 * 1024 * 1024 };
 
@@ -280,18 +280,17 @@ static enum gz_err strike_former_person(struct doing *d, int place)
 /* A defendant with another number is another person, unless the clerk says otherwise. */
 static enum gz_err correct_values(struct doing *d, json_t *line)
 {
-    const json_t             *parties = json_object_get(line, "participants"), *party;
-    DEFER(json_unref) json_t *before = json_deep_copy(parties);
-    size_t                    i;
-    if (parties != NULL && before == NULL) return GZ_MEMORY;
+    DEFER(json_unref) json_t                *former = json_deep_copy(line);
+    DEFER(filed_line_fini) struct filed_line before = {0}, after = {0};
+    if (former == NULL) return GZ_MEMORY;
     TRY(registration_correct(d->desk, d->f, line, d->order->changes, d->why));
     if (d->order->is_same_person) return GZ_OK;
-    json_array_foreach(parties, i, party) {
-        const struct party_key key = {d->f->id, (int)i + 1};
-        const char            *former = json_member_str(json_array_get(before, i), "id_number");
-        if (!json_member_is(party, "role", "defendant") || former[0] == 0 ||
-            strcasecmp(former, json_member_str(party, "id_number")) == 0)
-            continue;
+    TRY(filed_line_decode(former, &before));
+    TRY(filed_line_decode(line, &after));
+    POOL_EACH(party, after.parties) {
+        const struct party_key key = {d->f->id, party->place};
+        const char            *number = before.parties.all[party->place - 1].number;
+        if (party->role != CASE_DEFENDANT || strcasecmp(number, party->number) == 0) continue;
         TRY(party_place_clear(d->desk->db, key, time_to_ms(d->desk->now)));
         TRY(strike_former_person(d, key.place));
     }

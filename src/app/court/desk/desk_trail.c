@@ -1,6 +1,7 @@
 #include "app/court/desk/desk_trail.h"
 
 #include "app/court/desk/suit_terms.h"
+#include "app/court/filed_line.h"
 #include "app/court/filer_key.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing_status.h"
@@ -12,7 +13,6 @@
 #include "host/json_value.h"
 #include "litigation/working_day.h"
 #include "store/court/desk_step.h"
-#include "app/court/filing/filed_line.h"
 
 static json_t *transfer_entry(const json_t *docket, const struct filed_transfer *t)
 {

@@ -23,26 +23,26 @@
 #include "store/court/notice_due.h"
 
 struct entering {
-    struct court_desk       *desk;
-    const struct desk_order *order;
-    struct filing_row       *suit;
-    struct buf              *why;
-    json_t                  *status, *line, *said, *members;
-    struct case_course       course;
-    struct buf               text; /* what entry.text points to */
-    struct docket_draft      entry;
-    enum docket_result       result; /* among its members */
-    struct staged_files      staged;
-    struct court_file        paper;    /* the order's, for the filer */
-    struct court_original    decision; /* the same for the chain */
+    struct court_desk        *desk;
+    const struct desk_order  *order;
+    struct filing_row        *suit;
+    struct buf               *why;
+    struct open_case          of;
+    const struct case_course *course; /* borrowed from `of` */
+    json_t                   *status; /* borrowed from `of`; the entry is added to it */
+    json_t                   *said, *members;
+    struct buf                text; /* what entry.text points to */
+    struct docket_draft       entry;
+    enum docket_result        result; /* among its members */
+    struct staged_files       staged;
+    struct court_file         paper;    /* the order's, for the filer */
+    struct court_original     decision; /* the same for the chain */
 };
 static void entering_fini(struct entering *e)
 {
-    json_decref(e->status);
-    json_decref(e->line);
+    open_case_fini(&e->of);
     json_decref(e->said);
     json_decref(e->members);
-    case_course_fini(&e->course);
     buf_fini(&e->text);
     staged_files_fini(&e->staged);
 }
@@ -83,7 +83,7 @@ bool docket_may_strike(const struct court_desk *d, const struct docket *docket, 
 
 static enum gz_err enter_strike(struct entering *e)
 {
-    const struct docket       *docket = &e->course.docket;
+    const struct docket       *docket = &e->course->docket;
     const size_t               at = (size_t)e->order->entry - 1;
     const struct docket_entry *wrong = at < docket->all_n ? &docket->all[at] : NULL;
     if (wrong == NULL)
@@ -106,7 +106,7 @@ static enum gz_err enter_strike(struct entering *e)
  * an appeal was withdrawn: then he names the day, and says why. */
 static enum gz_err fill_force(struct entering *e)
 {
-    const struct case_force force = case_course_force(&e->course);
+    const struct case_force force = case_course_force(e->course);
     const bool              is_computed = force.stage == FORCE_COMPUTED;
     struct date             on = force.on;
     char                    day[DATE_TEXT_SIZE];
@@ -123,9 +123,8 @@ static enum gz_err fill_force(struct entering *e)
             "按已登记的送达和上诉情况，无法得出该生效日期：请先补全登记，或写明日期和理由");
     json_t *known = json_pack("{s:s}", "on", date_encode(on, day));
     if (json_member_str(e->said, "until")[0] == 0 &&
-        docket_is(e->course.decision, DOCKET_BIT(DECISION)))
-        (void)json_object_set_new(known, "until",
-                                  json_of_date(case_course_pay_day(&e->course, on)));
+        docket_is(e->course->decision, DOCKET_BIT(DECISION)))
+        (void)json_object_set_new(known, "until", json_of_date(case_course_pay_day(e->course, on)));
     return json_object_update_new(e->said, known) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -156,7 +155,7 @@ static enum gz_err give_paper(struct entering *e)
                    : words[0] != 0 ? words
                                    : "法院文书");
     const struct court_decision decision = {.kind = kind,
-                                            .line = e->line,
+                                            .line = e->of.line.stored,
                                             .status = e->status,
                                             .when = e->entry.when,
                                             .paper = e->decision};
@@ -184,8 +183,8 @@ static enum gz_err enter_double(struct entering *e, const json_t *known)
 static enum gz_err check_single_end(const struct entering *e)
 {
     if (decision_kind(e) == NULL || e->result == RESULT_RULING) return GZ_OK;
-    if (e->course.decision == NULL ||
-        case_course_since(&e->course, DOCKET_BIT(APPEAL_DECISION), 0) != NULL)
+    if (e->course->decision == NULL ||
+        case_course_since(e->course, DOCKET_BIT(APPEAL_DECISION), 0) != NULL)
         return GZ_OK;
     return refuse(e->why, GZ_CONFLICT, "本案已有裁判：如登记有误，请先撤销原记录");
 }
@@ -196,9 +195,9 @@ static enum gz_err check_single_end(const struct entering *e)
 static enum gz_err check_unusual_decision(const struct entering *e)
 {
     DEFER(buf_fini) struct buf unusual = {0};
-    const struct date          hearing = case_course_hearing_day(&e->course);
+    const struct date          hearing = case_course_hearing_day(e->course);
     if (decision_kind(e) == NULL || json_object_get(e->members, "reason") != NULL) return GZ_OK;
-    if (desk_is_other_judge(e->desk, &e->course.docket))
+    if (desk_is_other_judge(e->desk, &e->course->docket))
         TRY(buf_add_str(&unusual, "本案由其他法官承办"));
     else if (e->result == RESULT_JUDGMENT && hearing.year != 0 &&
              date_to_days(hearing) > date_to_days(date_in_beijing(e->desk->now)))
@@ -249,7 +248,7 @@ static enum gz_err check_form(const struct entering *e, const struct docket_form
                       "该节点不存在或不能在此登记：可登记的节点见 court case 的 forms");
     if ((form->flags & FORM_JUDGE) != 0 && !is_judge(e->desk))
         return refuse(e->why, GZ_DENIED, "该节点须由法官登记");
-    const char *obstacle = docket_form_obstacle(form, &e->course);
+    const char *obstacle = docket_form_obstacle(form, e->course);
     if (obstacle != NULL) return refuse(e->why, GZ_CONFLICT, obstacle);
     if ((paper.n > 0 || (form->flags & FORM_PAPER) != 0) && !desk_is_paper(paper))
         return refuse(e->why, GZ_MALFORMED, "请附文书，须为 20 MB 以内的 PDF (--file FILE.pdf)");
@@ -262,7 +261,7 @@ static enum gz_err find_known_step(const struct entering *e, const struct docket
 {
     DEFER(party_case_fini) struct party_case c = {0};
     const bool may_repeat = is_entering(e, "notice") || is_entering(e, "finding");
-    *out = may_repeat ? NULL : docket_double_of(&e->course.docket, &e->entry);
+    *out = may_repeat ? NULL : docket_double_of(&e->course->docket, &e->entry);
     if (*out == NULL || (*out)->code != DOCKET_DOMICILE) return GZ_OK;
     TRY(party_case_open(&c, e->desk, e->suit->id));
     if (domicile_question(&c.open, (*out)->party) != NULL) *out = NULL;
@@ -272,8 +271,7 @@ static enum gz_err find_known_step(const struct entering *e, const struct docket
 static enum gz_err enter_step(struct entering *e)
 {
     const struct docket_form *form = docket_form_of(e->entry.code);
-    const struct docket_case  c = {&e->course, json_object_get(e->line, "participants"),
-                                   date_in_beijing(e->desk->now)};
+    const struct docket_case  c = {e->course, e->of.line.roll, date_in_beijing(e->desk->now)};
     TRY(check_form(e, form));
     if (is_entering(e, "effective")) TRY(fill_force(e));
     TRY(docket_form_read(form, &c, e->said, &e->members, e->why));
@@ -301,7 +299,7 @@ static enum gz_err read_text(struct entering *e)
     (void)json_object_del(e->said, "text");
     if (!text_says_something(e->order->text)) return GZ_OK;
     TRY(buf_add(&e->text, e->order->text));
-    TRY(supplemented_mask(e->desk, e->suit, e->line, &e->text));
+    TRY(supplemented_mask(e->desk, e->suit, e->of.line.stored, &e->text));
     TRY(buf_add_byte(&e->text, 0));
     e->entry.text = (const char *)e->text.p;
     return json_object_set_new(e->said, "text", json_string(e->entry.text)) == 0 ? GZ_OK
@@ -314,7 +312,7 @@ static enum gz_err mask_member(const struct entering *e, const char *name)
     DEFER(buf_fini) struct buf text = {0};
     TRY(buf_add(&text, json_member_bytes(e->said, name)));
     if (text.n == 0) return GZ_OK;
-    TRY(supplemented_mask(e->desk, e->suit, e->line, &text));
+    TRY(supplemented_mask(e->desk, e->suit, e->of.line.stored, &text));
     json_t *masked = json_stringn((const char *)text.p, text.n);
     return json_object_set_new(e->said, name, masked) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -327,14 +325,14 @@ static enum gz_err open_case(struct entering *e)
         return refuse(e->why, GZ_CONFLICT, "该申请属于另一案件：请在原案中办理");
     if (o->version != 0 && o->version != e->suit->version)
         return refuse(e->why, GZ_CONFLICT, "本案在打开后已有变更：请查看最新情况后再登记");
-    e->status = filing_status_load(e->suit);
+    TRY(open_case_init(&e->of, e->desk, e->suit));
+    e->status = e->of.status.stored;
+    e->course = &e->of.status.course;
     e->said = json_is_object(o->said) ? json_deep_copy(o->said) : json_object();
-    if (e->status == NULL || e->said == NULL) return GZ_CORRUPT;
+    if (e->said == NULL) return GZ_CORRUPT;
     e->entry = (struct docket_draft){.by = is_judge(e->desk) ? BY_JUDGE : BY_CLERK,
                                      .code = json_member_str(o->said, "code"),
                                      .at = e->desk->now};
-    TRY(supplemented_line(e->desk, e->suit, &e->line));
-    TRY(filing_status_course(e->status, json_object_get(e->line, "participants"), &e->course));
     TRY(mask_member(e, "room"));
     TRY(mask_member(e, "reason"));
     return read_text(e);

@@ -13,6 +13,7 @@
 #include "app/court/filing/supplemented.h"
 #include "app/court/filing_status.h"
 #include "app/court/kept_texts.h"
+#include "app/court/party/party_case.h"
 #include "app/court/unfiled_cases.h"
 #include "app/docket.h"
 #include "base/beijing.h"
@@ -23,7 +24,6 @@
 #include "host/json_text.h"
 #include "litigation/court_correction.h"
 #include "store/court/compared_suit.h"
-#include "app/court/party/party_case.h"
 #include "store/court/party_rows.h"
 
 enum { PREPARED_AT_ONCE = 64 };
@@ -151,7 +151,6 @@ static json_t *entry_of(const struct suit_lister *l, const struct filing_row *f,
     const struct filed_line *line = in->line;
     const char              *kind =
         f->state == COURT_RECEIVED && was_supplemented(status) ? "supplement" : f->kind;
-
     return JSON_OBJECT_OF(
         PUT("organisation", l->filer.name), PUT("reference", f->reference),
         PUT("version", f->version), PUT("kind", kind),
@@ -202,7 +201,7 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
     if (l->policy == NULL) l->policy = json_loadb((const char *)rules.p, rules.n, 0, NULL);
     if (l->policy == NULL) return GZ_MEMORY;
     TRY(unfiled_cases_like(d->db, &s->row, &cases));
-    TRY(supplemented_answer(d, &s->row, s->status, l->policy, &asked));
+    TRY(supplemented_answer(d, &s->row, &status, l->policy, &asked));
     TRY(suit_comparison_kept(d, &suit, &compared));
     const struct review_input in = {.line = &line,
                                     .results = &results,

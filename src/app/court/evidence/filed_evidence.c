@@ -59,7 +59,6 @@ enum gz_err filed_evidence_read(const struct court_desk *d, const struct filing_
 {
     DEFER(evidence_reading_fini) struct evidence_reading x = {.db = d->db, .filing_id = f->id};
     DEFER(json_unref) json_t                            *list = json_array();
-
     TRY(court_filer_of(d->court, d->db, f->filer_id, &x.filer));
     const enum gz_err opened = evidence_gate_open(d->court, &x.gate);
     x.gate.patience_ms = 0;

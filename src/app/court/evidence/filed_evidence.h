@@ -2,7 +2,7 @@
  * disclose: what a complaint can be compared with. Every certificate is checked anew against the
  * court's own copy of the chain, so this is for one filing that is looked at, not for a list. */
 #pragma once
-#include "app/court/filing/filed_line.h"
+#include "app/court/filed_line.h"
 
 /* line: of f, with its supplements. *out, a new reference: for each item of its evidence
  *   {"number","result","id","fixing","kind","kind_label","seq","fields":{name: text},"records":[…]}

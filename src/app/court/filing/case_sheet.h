@@ -2,9 +2,9 @@
  * It is made on request, because the case number comes after the receipt and the report. Its head
  * depends neither on the reader nor on the time. */
 #pragma once
+#include "app/court/filing/open_case.h"
 #include "document/paper_head.h"
 #include "document/pdf_archive.h"
-#include "app/court/filing/open_case.h"
 
 struct case_sheet {
     struct writing           w;

@@ -1,6 +1,5 @@
 app_sources += files(
   'case_sheet.c',
-  'filed_line.c',
   'open_case.c',
   'receipt_pdf.c',
   'registration.c',

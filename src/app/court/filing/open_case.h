@@ -1,9 +1,9 @@
 /* A suit as the desk looks at its course: read once, for its page, its row and its requests. */
 #pragma once
+#include "app/court/evidence/evidence_results.h"
+#include "app/court/filed_line.h"
 #include "app/court_status.h"
 #include "litigation/case/party_stage.h"
-#include "app/court/filing/filed_line.h"
-#include "app/court/evidence/evidence_results.h"
 
 struct open_case {
     const struct court_desk *desk;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/court/evidence/check_filing.h"
+#include "app/court/filed_line.h"
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
 #include "app/docket.h"
@@ -17,7 +18,6 @@
 #include "litigation/court_correction.h"
 #include "litigation/working_day.h"
 #include "store/court/desk_step.h"
-#include "app/court/filing/filed_line.h"
 
 #define CORRECTION_ABOUT BYTES_LIT("correction")
 #define PARTY_POINTER    "/participants/"
@@ -175,7 +175,6 @@ static bool find_value(const json_t *line, const char *at, struct registered_val
 static enum gz_err check_changes(const struct court_desk *d, const json_t *line,
                                  const json_t *changes, json_t *checked, struct buf *why)
 {
-
     const char *at;
     json_t     *value;
     json_object_foreach((json_t *)(uintptr_t)changes, at, value) {

@@ -4,7 +4,7 @@
  * have compared is joined to that. */
 #pragma once
 #include "app/court/evidence/evidence_results.h"
-#include "app/court/filing/filed_line.h"
+#include "app/court/filed_line.h"
 
 struct review_input {
     const struct filed_line       *line; /* the filing, with what was supplemented */

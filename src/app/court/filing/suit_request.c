@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/court/docket_double.h"
+#include "app/court/filed_line.h"
 #include "app/court/filing/suit_amendment.h"
 #include "app/docket.h"
 #include "base/beijing.h"
@@ -11,7 +12,6 @@
 #include "host/json_value.h"
 #include "litigation/suit_fact.h"
 #include "store/court/call_back.h"
-#include "app/court/filing/filed_line.h"
 
 static const struct bytes withdrawal = BYTES_LIT("withdrawal");
 

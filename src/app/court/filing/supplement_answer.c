@@ -2,12 +2,11 @@
 
 #include <stdio.h>
 
-#include "app/court/evidence/evidence_gate.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing/review_points.h"
 #include "base/date.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 enum { NOTE_SIZE = 2048 };
@@ -35,17 +34,16 @@ static bool is_new_file(const struct supplement_input *in, const char *digest)
 
 /* --- papers ----------------------------------------------------------------------------------- */
 
-static void take_file(const struct supplement_input *in, const json_t *file, bool is_new,
+static void take_file(const struct supplement_input *in, struct filed_document file, bool is_new,
                       struct supplement_finding *f)
 {
-    const struct bytes at = bytes_str(filed_text(in->known, filed_text(file, "sm3")));
+    const struct bytes at = bytes_str(filed_text(in->known, file.sm3));
     struct date        day;
     char               note[NOTE_SIZE];
     if (is_new) {
         set_finding(f, SUPPLEMENT_CAME, "");
         (void)json_array_append_new(f->files,
-                                    json_pack("{s:s, s:s}", "name", filed_text(file, "name"), "sm3",
-                                              filed_text(file, "sm3")));
+                                    json_pack("{s:s, s:s}", "name", file.name, "sm3", file.sm3));
         return;
     }
     if (at.n < DATE_TEXT_SIZE || date_decode(bytes_slice(at, 0, DATE_TEXT_SIZE - 1), &day) != GZ_OK)
@@ -57,9 +55,8 @@ static void take_file(const struct supplement_input *in, const json_t *file, boo
 static void find_papers(const struct supplement_input *in, const char *slot,
                         struct supplement_finding *f)
 {
-    JSON_EACH(paper, json_object_get(in->answer, "documents"))
-        if (filed_is(paper, "slot", slot))
-            take_file(in, paper, is_new_file(in, filed_text(paper, "sm3")), f);
+    POOL_EACH(paper, in->answer->documents)
+        if (strcmp(paper->slot, slot) == 0) take_file(in, *paper, is_new_file(in, paper->sm3), f);
 }
 
 /* A better copy has the number of the item that it replaces. Where an item did not verify, another
@@ -67,33 +64,32 @@ static void find_papers(const struct supplement_input *in, const char *slot,
 static void find_evidence(const struct supplement_input *in, bool is_for_verifying,
                           struct supplement_finding *f)
 {
-    JSON_EACH(item, json_object_get(in->answer, "evidence")) {
-        const json_t *old = filed_numbered(json_object_get(in->before, "evidence"), item);
-        const bool    is_new = is_new_file(in, filed_text(item, "sm3"));
-        const bool    is_other = !filed_is(old, "sm3", filed_text(item, "sm3")) ||
-                              !filed_is(old, "certificate", filed_text(item, "certificate"));
+    POOL_EACH(item, in->answer->evidence) {
+        const struct filed_item    *old = filed_line_item(in->before, item->number);
+        const struct filed_document file = {.name = item->name, .sm3 = item->sm3};
+        const bool                  is_new = is_new_file(in, item->sm3);
+        const bool                  is_other = old != NULL && (strcmp(old->sm3, item->sm3) != 0 ||
+                                              strcmp(old->certificate, item->certificate) != 0);
         if (old == NULL && is_new)
             set_finding(f, SUPPLEMENT_UNCHECKED,
                         "所提交证据使用了新序号，是否为要求补正的证据，需人工审查");
-        else take_file(in, item, old != NULL && (is_for_verifying ? is_other : is_new), f);
+        else take_file(in, file, old != NULL && (is_for_verifying ? is_other : is_new), f);
     }
 }
 
 /* The request was for the originals: another file that does not verify either is none. */
 static void check_verified(const struct supplement_input *in, struct supplement_finding *f)
 {
-    JSON_EACH(found, in->results) {
-        enum gate_result g;
-        if (gate_result_of(filed_text(found, "result"), &g) != GZ_OK) continue;
-        const bool is_bare =
-            g == GATE_UNCERTIFIED &&
-            filed_numbered(json_object_get(in->answer, "evidence"), found) != NULL &&
-            filed_text(filed_numbered(json_object_get(in->before, "evidence"), found),
-                       "certificate")[0] != 0;
+    POOL_EACH(found, *in->results) {
+        const enum gate_result   g = found->result;
+        const struct filed_item *old = filed_line_item(in->before, found->number);
+        if (!found->is_known) continue;
+        const bool is_bare = g == GATE_UNCERTIFIED && old != NULL && old->certificate[0] != 0 &&
+                             filed_line_item(in->answer, found->number) != NULL;
         if (!gate_result_hinders(g) && !is_bare) continue;
         f->result = SUPPLEMENT_MISSING;
-        (void)snprintf(f->note, sizeof f->note, "证据 %lld 当前为“%s”",
-                       (long long)json_member_int(found, "number"), gate_result_word(g));
+        (void)snprintf(f->note, sizeof f->note, "证据 %lld 当前为“%s”", (long long)found->number,
+                       gate_result_word(g));
         return;
     }
 }
@@ -123,11 +119,11 @@ static const char *change_of_defendant(const json_t *old, const json_t *party)
 /* He is known again by his number or name, since the list may have another order. */
 static void find_defendants(const struct supplement_input *in, struct supplement_finding *f)
 {
-    const json_t *earlier = json_object_get(in->before, "participants"), *party;
+    const json_t *earlier = in->before->roll, *party;
     size_t        i;
     char          note[NOTE_SIZE];
     set_finding(f, SUPPLEMENT_MISSING, "被告的名称、证件号码、住址和电话均未变更");
-    json_array_foreach(json_object_get(in->answer, "participants"), i, party) {
+    json_array_foreach(in->answer->roll, i, party) {
         if (!filed_is(party, "role", "defendant")) continue;
         const char   *number = filed_text(party, "id_number");
         const json_t *old = number[0] == 0 ? NULL : filed_row(earlier, "id_number", number);
@@ -155,10 +151,10 @@ struct service_addresses {
     struct bytes lines, line;
 };
 
-static struct service_addresses service_addresses_of(const json_t *filing)
+static struct service_addresses service_addresses_of(const struct filed_line *filing)
 {
-    return (struct service_addresses){
-        .lines = bytes_str(filed_text(json_object_get(filing, "elements"), "other_facts"))};
+    return (struct service_addresses){.lines =
+                                          bytes_str(filed_text(filing->elements, "other_facts"))};
 }
 
 /* Returns one defendant's entry, which is empty after the last one. */
@@ -171,7 +167,7 @@ static struct bytes next_service_address(struct service_addresses *a)
     return take_until(&a->line, "；");
 }
 
-static bool has_service_address(const json_t *filing, struct bytes entry)
+static bool has_service_address(const struct filed_line *filing, struct bytes entry)
 {
     struct service_addresses all = service_addresses_of(filing);
     for (struct bytes one; (one = next_service_address(&all)).n > 0;)
@@ -196,8 +192,7 @@ static void find_element(const struct supplement_input *in, const char *name,
                          struct supplement_finding *f)
 {
     const json_t *element = filed_row(json_object_get(in->policy, "elements"), "name", name);
-    const bool    is_changed = has_changed(json_object_get(in->before, "elements"),
-                                           json_object_get(in->answer, "elements"), name);
+    const bool    is_changed = has_changed(in->before->elements, in->answer->elements, name);
     char          note[NOTE_SIZE];
     (void)snprintf(note, sizeof note, "“%s”%s",
                    element == NULL ? name : filed_text(element, "label"),
@@ -213,7 +208,7 @@ static void find_claims(const struct supplement_input *in, struct supplement_fin
         "principal",   "interest",          "term_interest",  "penalty_interest", "penalty_rate",
         "annual_rate", "compound_interest", "interest_until", "interest_method"};
     for (size_t i = 0; i < COUNT_OF(elements); i++) find_element(in, elements[i], f);
-    if (has_changed(in->before, in->answer, "amount"))
+    if (has_changed(in->before->stored, in->answer->stored, "amount"))
         set_finding(f, SUPPLEMENT_CAME, "标的总额已修改，见起诉状");
     find_papers(in, "interest_table", f);
     find_papers(in, "calculation", f);
@@ -251,23 +246,24 @@ static enum gz_err add_reason(const struct supplement_input *in, const char *cod
     struct supplement_finding f = {.files = files};
     find_answer(in, code, &f);
     *came += f.result == SUPPLEMENT_CAME;
-    json_t *item = json_pack("{s:s, s:s, s:s, s:s, s:s, s:O}", "code", code, "what",
-                             review_label(in->policy, code), "result", results[f.result][0], "says",
-                             results[f.result][1], "note", f.note, "files", files);
+    const json_t *reply = filed_row(json_object_get(in->answer->stored, "replies"), "code", code);
 
-    const json_t *reply = filed_row(json_object_get(in->answer, "replies"), "code", code);
-    if (reply != NULL) (void)json_object_set(item, "reply", json_object_get(reply, "text"));
+    json_t *item = JSON_OBJECT_OF(
+        PUT("code", code), PUT("what", review_label(in->policy, code)),
+        PUT("result", results[f.result][0]), PUT("says", results[f.result][1]), PUT("note", f.note),
+        PUT("files", json_incref(files)), PUT_IF_ANY("reply", json_member_shared(reply, "text")));
     return json_array_append_new(items, item) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static json_t *list_new_files(const struct supplement_input *in)
 {
-    static const char *const lists[] = {"documents", "evidence"};
-    json_t                  *digests = json_array();
-    for (size_t i = 0; i < COUNT_OF(lists); i++)
-        JSON_EACH(file, json_object_get(in->answer, lists[i]))
-            if (is_new_file(in, filed_text(file, "sm3")))
-                (void)json_array_append(digests, json_object_get(file, "sm3"));
+    json_t *digests = json_array();
+    POOL_EACH(file, in->answer->documents)
+        if (is_new_file(in, file->sm3))
+            (void)json_array_append_new(digests, json_string(file->sm3));
+    POOL_EACH(item, in->answer->evidence)
+        if (is_new_file(in, item->sm3))
+            (void)json_array_append_new(digests, json_string(item->sm3));
     return digests;
 }
 

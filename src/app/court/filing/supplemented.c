@@ -249,38 +249,36 @@ static enum gz_err take_supplement(void *ctx, const struct filing_row *f)
     return desk_read_line(a->desk, f, &a->last);
 }
 
-/* The last request, and the entry by which a supplement ended it. false: there is no such pair. */
-static bool find_round(const json_t *status, const json_t **request, const json_t **came)
-{
-    DEFER(docket_fini) struct docket d = {0};
-    if (docket_decode(status, &d) != GZ_OK) return false;
-    const struct docket_entry *asked = docket_last(&d, DOCKET_BIT(SUPPLEMENT_DUE), 0);
-    const struct docket_entry *received = docket_last(&d, DOCKET_BIT(RECEIVED), 0);
-    *request = docket_stored(status, asked);
-    *came = docket_stored(status, received);
-    return asked != NULL && received != NULL && asked < received;
-}
-
 enum gz_err supplemented_answer(const struct court_desk *d, const struct filing_row *f,
-                                const json_t *status, const json_t *policy, json_t **out)
+                                const struct court_status *status, const json_t *policy,
+                                json_t **out)
 {
     DEFER(answering_fini) struct answering a = {.desk = d};
-    const json_t                          *request, *came;
+    const struct docket                   *docket = &status->course.docket;
+    const struct docket_entry *asked = docket_last(docket, DOCKET_BIT(SUPPLEMENT_DUE), 0);
+    const struct docket_entry *received = docket_last(docket, DOCKET_BIT(RECEIVED), 0);
+    const json_t              *came = docket_stored(status->stored, received);
     *out = NULL;
-    if (!find_round(status, &request, &came)) return GZ_OK;
+    if (asked == NULL || received == NULL || asked > received) return GZ_OK;
     a.known = json_object();
     TRY(desk_read_line(d, f, &a.before));
     TRY(note_files(a.known, a.before, f->received_ms));
     TRY(filing_row_about(d->db, f->id, take_supplement, &a));
     if (a.last == NULL) return GZ_OK;
-    const struct supplement_input in = {.before = a.before,
-                                        .answer = a.last,
+    DEFER(filed_line_fini) struct filed_line             before = {0}, answer = {0};
+    DEFER(evidence_results_fini) struct evidence_results results = {0};
+    TRY(filed_line_decode(a.before, &before));
+    TRY(filed_line_decode(a.last, &answer));
+    TRY(evidence_results_decode(status->stored, &results));
+    const struct supplement_input in = {.before = &before,
+                                        .answer = &answer,
                                         .known = a.known,
                                         .reasons = json_object_get(came, "reasons"),
-                                        .results = json_object_get(status, "evidence"),
+                                        .results = &results,
                                         .policy = policy};
     TRY(supplement_compare(&in, out));
-    json_t *times = json_pack("{s:s, s:s}", "asked_at", filed_text(request, "at"), "came_at",
-                              filed_text(came, "at"));
+    json_t *times =
+        json_pack("{s:s, s:s}", "asked_at", filed_text(docket_stored(status->stored, asked), "at"),
+                  "came_at", filed_text(came, "at"));
     return json_object_update_new(*out, times) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -2,7 +2,8 @@
  * gives replaces that of the suit; papers are added, evidence takes the place of its number. What a
  * clerk has corrected since counts too.  */
 #pragma once
-#include "app/court/filing/filed_line.h"
+#include "app/court/filed_line.h"
+#include "app/court_status.h"
 
 /* Does this later filing change its suit, as it stands? */
 bool        supplemented_by(const struct filing_row *later);
@@ -28,4 +29,5 @@ int         supplemented_put_item(json_t *list, json_t *item);
 /* Its last supplement, held against the request (supplement_answer.h), with "asked_at" and
  * "came_at". *out is NULL where none came, or where another is awaited. */
 enum gz_err supplemented_answer(const struct court_desk *d, const struct filing_row *f,
-                                const json_t *status, const json_t *policy, json_t **out);
+                                const struct court_status *status, const json_t *policy,
+                                json_t **out);

@@ -6,10 +6,12 @@
 #include "app/court/case_members.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing_status.h"
+#include "app/court_status.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "host/json_value.h"
 #include "store/court/call_back.h"
 #include "store/court/case_link.h"
@@ -17,8 +19,6 @@
 #include "store/court/regained.h"
 #include "store/court/told_entry.h"
 #include "store/evidence/audit.h"
-#include "app/court_status.h"
-#include "host/json_text.h"
 
 /* --- what a filer says ------------------------------------------------------------------------ */
 
@@ -135,7 +135,6 @@ static const char *time_of_entry(const json_t *entry)
     return when[0] != 0 ? when : json_member_str(entry, "at");
 }
 
-/* The stored times are compared, because the court writes each moment in one way only. */
 static bool has_same_time(const json_t *a, const json_t *b)
 {
     return json_member_is(a, "at", json_member_str(b, "at")) ||
@@ -380,11 +379,9 @@ static void deciding_fini(struct deciding *d)
 static enum gz_err find_told(struct deciding *d)
 {
     for (;;) {
-
         const enum gz_err e = next_told(d->desk->db, d->f, &d->told);
         if (e == GZ_MISSING) return refuse(d->why, e, "该申请无待当前用户补登的此节点");
         TRY(e);
-
         const bool is_his = account_may(&d->desk->who, told_entry_act(&d->told.step.entry));
         if (d->order->entry == 0 && is_his) return GZ_OK;
         if (d->order->entry != d->told.id) continue;
@@ -489,7 +486,6 @@ enum gz_err told_entry_decide(struct court_desk *desk, const struct desk_order *
     const bool                           is_true = strcmp(o->act, "enter") == 0;
     DB_BEGIN(desk->db);
     TRY(desk_find(desk, o->reference, out, why));
-
     TRY(find_told(&d));
     if (is_true) TRY(enter_told(&d));
     TRY(told_entry_settle(desk->db, d.told.id, is_true ? TOLD_ENTERED : TOLD_REJECTED));

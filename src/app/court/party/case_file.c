@@ -14,7 +14,6 @@
 #include "document/self_checking.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "host/json_value.h"
 
 enum { FILE_TITLE_MAX = 150 }; /* bytes; file systems take names of 255 */
 

@@ -8,7 +8,6 @@
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_value.h"
 
 enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5, EXHIBIT_COLUMNS = 5 };
 
@@ -75,8 +74,7 @@ static enum gz_err write_item_row(struct writing *w, const struct filed_item *it
     DEFER(buf_fini) struct buf name = {0}, happened = {0}, fixed = {0};
     const struct fixing        fixing = fixing_of_json(checked.fixing);
     char                       number[TEXT_U64_SIZE];
-
-    const bool is_proved = gate_result_proves(checked.result),
+    const bool                 is_proved = gate_result_proves(checked.result),
                is_timed = is_proved && checked.fixing != NULL;
     TRY(fonts_add_text(w->fonts, bytes_str(item->name), &name));
     if (fixing.is_made) TRY(buf_add_str(&happened, "为起诉制作"));
@@ -236,14 +234,12 @@ enum gz_err report_pdf(const struct party_case *c, struct paper_reader reader, s
     const struct court_desk                         *d = &c->desk;
     const struct filing_row                         *f = &c->suit;
     DEFER(buf_fini) struct buf                       verdict = {0};
-
-    struct hash fingerprint;
+    struct hash                                      fingerprint;
     TRY(stored_reports_read(d, f, &reports));
     if (reports.newest.n == 0) return GZ_MISSING;
     const enum gz_err found =
         gate_report_fingerprint(d->db, reports.newest_filing_id, reports.newest_at, &fingerprint);
     if (found != GZ_MISSING) TRY(found);
-
     TRY(buf_add_str(&verdict, "原告提交 "));
     TRY(gate_report_add_verdict(c->open.results.stored, "\n", &verdict));
     TRY(case_sheet_open(&s, &c->open, "证据核验报告"));

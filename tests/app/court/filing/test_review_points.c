@@ -86,7 +86,12 @@ static json_t *check_filing_text(const char *line)
     DEFER(json_unref) json_t *l = json_loads(line, 0, NULL), *p = json_loads(policy, 0, NULL);
     json_t                   *checks = NULL;
     assert_non_null(l);
-    const struct review_input in = {.line = l, .policy = p, .today = {2026, 12, 21}};
+    DEFER(filed_line_fini) struct filed_line filed = {0};
+    assert_ok(filed_line_decode(l, &filed));
+    const struct review_input in = {.line = &filed,
+                                    .results = &(struct evidence_results){0},
+                                    .policy = p,
+                                    .today = {2026, 12, 21}};
     assert_ok(review_checks(&in, &checks));
     return checks;
 }

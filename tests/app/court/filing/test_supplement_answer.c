@@ -26,8 +26,14 @@ static void assert_answer(const char *code, const char *line, const char *result
     json_t *rules = read_quoted(policy), *before = read_quoted(suit), *answer = read_quoted(line),
            *known = read_quoted("{'old':'2026-12-01T09:12:00+08:00'}"),
            *reasons = json_pack("[s]", code),
-           *results = json_pack("[{s:i, s:s}]", "number", 4, "result", result), *out = NULL;
-    const struct supplement_input in = {before, answer, known, reasons, results, rules};
+           *status = json_pack("{s:[{s:i, s:s}]}", "evidence", "number", 4, "result", result),
+           *out = NULL;
+    DEFER(filed_line_fini) struct filed_line             filed = {0}, supplement = {0};
+    DEFER(evidence_results_fini) struct evidence_results results = {0};
+    assert_ok(filed_line_decode(before, &filed));
+    assert_ok(filed_line_decode(answer, &supplement));
+    assert_ok(evidence_results_decode(status, &results));
+    const struct supplement_input in = {&filed, &supplement, known, reasons, &results, rules};
     char                          said[256];
     assert_ok(supplement_compare(&in, &out));
     const json_t *item = json_array_get(json_object_get(out, "items"), 0);
@@ -94,8 +100,12 @@ static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **state)
            *reasons = read_quoted("['identity_unclear','defendant_unclear']"),
            *answer = read_quoted("{'replies':[{'code':'defendant_unclear','text':'地址无误。'}]}");
     (void)state;
+    DEFER(filed_line_fini) struct filed_line filed = {0}, supplement = {0};
+    assert_ok(filed_line_decode(before, &filed));
+    assert_ok(filed_line_decode(answer, &supplement));
     assert_ok(supplement_compare(
-        &(struct supplement_input){before, answer, .reasons = reasons, .policy = rules}, &out));
+        &(struct supplement_input){&filed, &supplement, .reasons = reasons, .policy = rules},
+        &out));
     const json_t *items = json_object_get(out, "items");
     assert_string_equal(filed_text(json_array_get(items, 0), "reply"), "");
     assert_string_equal(filed_text(json_array_get(items, 1), "reply"), "地址无误。");

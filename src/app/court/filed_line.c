@@ -1,4 +1,4 @@
-#include "app/court/filing/filed_line.h"
+#include "app/court/filed_line.h"
 
 #include "host/json_ref.h"
 #include "host/json_value.h"
