@@ -21,12 +21,12 @@ static struct date decode_day(const json_t *object, const char *member)
 static struct charged_fee decode_fee(json_t *fee)
 {
     return (struct charged_fee){.is_charged = fee != NULL,
- .is_unpaid = json_member_is(fee, "paid", "0.00"),
-                              .amount = json_member_money(fee, "amount"),
-                              .paid = json_member_money(fee, "paid"),
-                              .due_by = decode_day(fee, "due_by"),
-                              .payment_code = json_member_str(fee, "payment_code"),
-                              .stored = fee};
+                                .is_unpaid = json_member_is(fee, "paid", "0.00"),
+                                .amount = json_member_money(fee, "amount"),
+                                .paid = json_member_money(fee, "paid"),
+                                .due_by = decode_day(fee, "due_by"),
+                                .payment_code = json_member_str(fee, "payment_code"),
+                                .stored = fee};
 }
 
 static struct court_supplement decode_supplement(const json_t *asked)

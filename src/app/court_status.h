@@ -21,7 +21,7 @@ struct court_supplement {
 };
 
 /* The bank writes the status of a filing on a court's website itself. */
-struct court_site {
+struct site_mark {
     bool is_used;   /* the filing went to a site */
     bool is_unseen; /* the robot has not found it in the site's list */
 };
@@ -36,9 +36,9 @@ struct court_status {
     struct time             received_at;
     struct date             received_on; /* in Beijing */
     struct date             accept_by;
-    struct charged_fee        fee;
+    struct charged_fee      fee;
     struct court_supplement supplement;
-    struct court_site       site;
+    struct site_mark        site;
 };
 #define COURT_STATUS_NONE                                                                          \
     {                                                                                              \
