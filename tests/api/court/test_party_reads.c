@@ -1,0 +1,174 @@
+/* A request of a defendant opens his case once, and once more for each transaction and its answer.
+ */
+#include "api/court/party_pages.h"
+#include "app/bank_fixture.h"
+#include "app/court/party/party_entry.h"
+#include "base/beijing.h"
+#include "call_counts.h"
+#include "host/http_call.h"
+#include "host/json_ref.h"
+#include "store/court/party_access.h"
+
+#define RECEIPT_ID "01900000-0000-7000-8000-000000000001"
+#define NUMBER     "370102199001011239"
+#define LINE_SQL   "SELECT line FROM filed"
+enum { VISIT_ID = 7 };
+
+/* The court decrypts with the vault directly. A line is sealed under its receipt's number. */
+static size_t lines_decrypted;
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names. */
+enum gz_err __real_vault_unseal(const struct vault_key *k, struct bytes about, struct bytes sealed,
+                                struct buf *plain);
+
+enum gz_err __wrap_vault_unseal(const struct vault_key *k, struct bytes about, struct bytes sealed,
+                                struct buf *plain)
+{
+    lines_decrypted += bytes_eq(about, BYTES_LIT(RECEIPT_ID));
+    return __real_vault_unseal(k, about, sealed, plain);
+}
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+
+struct visited_court {
+    struct bank_fixture f;
+    struct court_rules *rules;
+    struct court        court;
+    _Atomic int         batches;
+};
+
+static void wake_nobody(void *ctx)
+{
+    (void)ctx;
+}
+
+/* Gives the fixture the database, the kinds of records and the receipt key of a court. */
+static void turn_into_court(struct bank_fixture *f)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct key                 key;
+    const struct vault_options vaults[SIDES] = {
+        {.folder = fixture_path(f, "court-vault"), .master.path = fixture_path(f, "master")},
+        {.folder = fixture_path(f, "court-identity"),
+         .master.path = fixture_path(f, "identity-master")}};
+    db_close(&f->db);
+    for (size_t i = 0; i < SIDES; i++) vault_close(&f->vaults[i]);
+    catalog_close(&f->catalog);
+    assert_ok(catalog_open_built_in(&f->catalog, &why));
+    assert_ok(db_open_court(fixture_path(f, "court.sqlite"), &f->db, &why));
+    assert_ok(db_join_identity(f->db, fixture_path(f, "court-identity.sqlite"), &why));
+    assert_ok(vaults_open(vaults, f->db, f->vaults, &why));
+    assert_ok(db_pool_open(&f->db, &f->bank.pool));
+    const char *key_path = fixture_path(f, "receipt.pem");
+    assert_ok(signer_create(key_path, SUITE_GM, KEY_RECEIPT, f->bank.organisation, &key));
+    assert_ok(signer_open(key_path, SUITE_GM, KEY_RECEIPT, f->bank.organisation,
+                          &f->bank.receipt_signer));
+    f->bank.catalog = f->catalog;
+    f->bank.vault = f->vaults[SIDE_BUSINESS];
+    f->bank.identity = f->vaults[SIDE_IDENTITY];
+}
+
+/* Stores a registered suit whose defendant was served today and has entered. */
+static enum gz_err add_visited_suit(const struct court *c)
+{
+    static const char line[] =
+        "{\"participants\":["
+        "{\"role\":\"plaintiff\",\"type\":\"organisation\",\"name\":\"某银行\",\"id_number\":\"1\"},"
+        "{\"role\":\"defendant\",\"type\":\"person\",\"name\":\"张三\",\"id_number\":\"" NUMBER
+        "\"}]}";
+    DEFER(court_filer_fini) struct court_filer filer = {0};
+    DEFER(buf_fini) struct buf                 sealed = {0}, visit = {0};
+    DEFER(filing_row_fini)
+    struct filing_row suit = {.reference = "S",
+                              .kind = "first_instance",
+                              .court = "鲁9902",
+                              .receipt_id = RECEIPT_ID,
+                              .state = COURT_ACCEPTED,
+                              .version = 1,
+                              .received_ms = time_to_ms(clock_now())};
+    char              now[TIME_TEXT_SIZE];
+    DB_SESSION(db, c->records->pool);
+    TRY(court_filer_open(c, db, BYTES_LIT("bank"), &filer));
+    suit.filer_id = filer.id;
+    TRY(buf_addf(&suit.status,
+                 "{\"state\":\"accepted\",\"case_number\":\"1\",\"docket\":"
+                 "[{\"code\":\"served\",\"by\":\"clerk\",\"party\":2,\"at\":\"%s\"}]}",
+                 time_encode(clock_now(), BEIJING_MINUTES, now)));
+    TRY(vault_seal(&filer.key, BYTES_LIT(RECEIPT_ID), bytes_str(line), &sealed));
+    TRY(vault_seal(&filer.key, BYTES_LIT(RECEIPT_ID "/0/visit"),
+                   BYTES_LIT("{\"number\":\"" NUMBER "\"}"), &visit));
+    DB_BEGIN(db);
+    TRY(filing_row_add(db, &suit, buf_bytes(&sealed)));
+    const struct case_person defendant = {suit.id, party_person_hash(c, BYTES_LIT(NUMBER))};
+    TRY(party_visit_set(db, &defendant, VISIT_ID, buf_bytes(&visit)));
+    return db_commit(db);
+}
+
+static int open_court(void **state)
+{
+    static struct visited_court v;
+    DEFER(buf_fini) struct buf  why = {0};
+    fixture_init(&v.f);
+    turn_into_court(&v.f);
+    assert_ok(court_rules_open("", &v.rules, &why));
+    v.court = (struct court){.records = &v.f.bank,
+                             .rules = v.rules,
+                             .folder = v.f.folder,
+                             .batches = &v.batches,
+                             .recorded = wake_nobody,
+                             .changed = wake_nobody};
+    assert_ok(add_visited_suit(&v.court));
+    *state = &v;
+    return 0;
+}
+
+static int close_court(void **state)
+{
+    struct visited_court *v = *state;
+    court_rules_close(&v->rules);
+    signer_free(&v->f.bank.receipt_signer);
+    fixture_fini(&v->f);
+    return 0;
+}
+
+/* Runs the sign-in check and the route's handler, as page_site_run does. */
+static void count_request(struct visited_court *v, const char *route, const char *body_text)
+{
+    static struct http_call   without_fields;
+    struct party_site         site = {&v->court, ""};
+    const struct page_people  people = party_site_people(&site);
+    const struct page_route  *found = party_page_routes;
+    DEFER(json_unref) json_t *body = json_loads(body_text, 0, NULL), *answer = NULL;
+    struct page_call call = {.request = &(struct http_request){.internal = &without_fields},
+                             .now = clock_now(),
+                             .body = body};
+    while (strcmp(found->route, route) != 0) found++;
+    call_counts_reset();
+    lines_decrypted = 0;
+    assert_ok(people.get(people.ctx, VISIT_ID, &call));
+    assert_ok(found->handler(&site, &call, &answer));
+    call.reading.free(call.reading.data);
+    print_message("%s: %zu statements, %zu decryptions of the line\n", route, count_statements(""),
+                  lines_decrypted);
+}
+
+static void a_page_uses_the_reading_of_the_sign_in_check(void **state)
+{
+    count_request(*state, "GET /party/api/papers", "{}");
+    assert_int_equal(count_statements(LINE_SQL), 1);
+    assert_int_equal(lines_decrypted, 1);
+}
+
+static void a_paper_is_read_before_in_and_after_its_transaction(void **state)
+{
+    count_request(*state, "POST /party/api/papers",
+                  "{\"act\":\"challenge\",\"text\":\"应由被告住所地法院管辖\"}");
+    assert_int_equal(count_statements(LINE_SQL), 3);
+    assert_int_equal(lines_decrypted, 3);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_page_uses_the_reading_of_the_sign_in_check),
+        cmocka_unit_test(a_paper_is_read_before_in_and_after_its_transaction)};
+    return cmocka_run_group_tests(tests, open_court, close_court) != 0;
+}
