@@ -22,24 +22,22 @@ struct now {
     const struct litigation *l;
     const struct page_call  *call;
     struct suit_view        *v;
-
-    struct suit_demands  demands;
-    struct screened_loan today;       /* what a new draft would meet; empty where none is made */
-    json_t              *decisions;   /* reasons of the draft in hand that hold of it too */
-    json_t              *changes;     /* since the draft, that no answer has */
-    bool                 is_at_court; /* it has the suit, and waits for nothing from the bank */
-    bool                 is_waiting;  /* for better papers, and nobody has approved any yet */
-    bool                 is_outdated, is_settled;
-    bool                 wants_draft; /* that is the next step */
-    struct next_draft    mended;
-    bool                 has_mended;
-    json_t              *list;   /* of demands, as the page gets them */
-    size_t               open_n; /* of those, that hold up a draft */
+    struct suit_demands      demands;
+    struct screened_loan     today;     /* what a new draft would meet; empty where none is made */
+    json_t                  *decisions; /* reasons of the draft in hand that hold of it too */
+    json_t                  *changes;   /* since the draft, that no answer has */
+    bool                     is_at_court; /* it has the suit, and waits for nothing from the bank */
+    bool                     is_waiting;  /* for better papers, and nobody has approved any yet */
+    bool                     is_outdated, is_settled;
+    bool                     wants_draft; /* that is the next step */
+    struct next_draft        mended;
+    bool                     has_mended;
+    json_t                  *list;   /* of demands, as the page gets them */
+    size_t                   open_n; /* of those, that hold up a draft */
 };
 
 static void now_fini(struct now *n)
 {
-
     suit_demands_fini(&n->demands);
     screened_loan_fini(&n->today);
     next_draft_fini(&n->mended);
@@ -114,10 +112,8 @@ static void answer_by_seal(struct now *n)
 static enum gz_err now_read(struct now *n)
 {
     const struct suit *s = &n->v->s;
-
     TRY(suit_demands_read(n->l, n->v->facts.matter_id, &n->v->loaded, &n->demands));
     const bool wants_papers = suit_wants_new_papers(&n->v->at);
-
     n->is_at_court = n->v->at.is_filed && !wants_papers && s->state != SUIT_DROPPED;
     n->is_waiting = wants_papers && !suit_has_answering_papers(s, &n->v->at);
     n->is_outdated = n->v->check.changes.rows != NULL && !case_progress_is_over(n->v->at.progress);
@@ -290,9 +286,8 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
     const bool    has_reason = decision != NULL || json_member_flag(f, "can_decide");
     if (has_reason && !is_first_of_its_code(findings, at)) return;
     DEFER(json_unref) json_t *key = has_reason ? finding_demand_key(f) : key_of_row(f, is_todays);
-
-    struct demand_place p = place_of(n, suit, json_string_value(key));
-    json_t             *acts = json_array();
+    struct demand_place       p = place_of(n, suit, json_string_value(key));
+    json_t                   *acts = json_array();
     p.finding = f;
     const struct delivered_call call = call_behind_finding(n, f);
     if (decision == NULL && !call.is_waiting)
@@ -337,7 +332,6 @@ static void add_findings(struct now *n, enum finding_level level)
 /* Money that belongs to another loan is no reason for a new draft. */
 static void add_new_records(struct now *n)
 {
-
     if (json_array_size(n->changes) == 0 || !is_in_hand(n)) return;
     DEFER(json_unref) json_t *ids = json_array();
     JSON_EACH(record, n->v->check.changes.records)
@@ -450,7 +444,6 @@ static const char *says_without_task(const struct now *n)
 
 static const char *says_of(const struct now *n)
 {
-
     const struct suit *s = &n->v->s;
     if (s->state == SUIT_DROPPED) return s->note;
     if (n->is_at_court)
@@ -560,7 +553,6 @@ static void add_motion_acts(const struct now *n, json_t *acts)
 
 static json_t *acts_of(const struct now *n)
 {
-
     const struct suit *s = &n->v->s;
     json_t            *acts = json_array();
     if (s->state == SUIT_DRAFTED && n->v->may.approve.is_given) add_review_acts(n, acts);

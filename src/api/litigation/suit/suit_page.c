@@ -107,7 +107,6 @@ static enum gz_err show_original(struct suit_call *c, json_t **answer)
 /* Certificates and originals as they are now. */
 static enum gz_err verify_suit(struct suit_call *c, json_t **answer)
 {
-
     DEFER(json_unref) json_t *evidence = suit_evidence_all(c->view.suit);
     json_t                   *list = json_array();
     *answer = json_pack("{s:o}", "evidence", list);

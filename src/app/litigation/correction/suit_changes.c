@@ -53,7 +53,6 @@ struct recounting {
 };
 static void recounting_fini(struct recounting *x)
 {
-
     json_decref(x->kept);
     json_decref(x->corrections);
 }
