@@ -1,5 +1,6 @@
 #include "api/litigation/record_acts.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "api/litigation/repayment_acts.h"
@@ -18,6 +19,8 @@
 #include "intake/kind_field.h"
 #include "intake/masked_text.h"
 #include "litigation/suit_fact.h"
+
+enum { ADDED_FIELDS_MAX = 20 };
 
 /* One thing that staff can add. Its fields are names of the kind's, apart by blanks. Behind a name:
  * `!` it is needed here, though the kind does without; `0` an amount that is left out is zero;
@@ -74,18 +77,26 @@ json_t *record_text_json(const struct kind_field *field, struct bytes text)
     return json_sprintf("%.10s %.8s", moment, moment + sizeof "2026-01-05");
 }
 
-/* As an ActField. */
-static json_t *input_json(const struct kind_field *f, struct bytes key, struct bytes label)
+/* Hands a new value to the array `owner`, and returns it borrowed. */
+static json_t *owned_by(json_t *owner, json_t *value)
 {
-    static const char *const kinds[] = {[FIELD_ENUM] = "choice",
-                                        [FIELD_MONEY] = "money",
-                                        [FIELD_DATE] = "date",
-                                        [FIELD_FILE] = "file"};
-    json_t                  *choices = f->type == FIELD_ENUM ? json_array() : NULL;
-    for (size_t i = 0; choices != NULL && i < f->choices_n; i++)
+    return json_array_append_new(owner, value) == 0 ? value : NULL;
+}
+
+/* The result's texts and options belong to the array `owner`. */
+static struct form_field form_field_of(const struct kind_field *f, struct bytes label,
+                                       json_t *owner)
+{
+    static const enum form_type types[] = {[FIELD_ENUM] = TYPED_CHOICE,
+                                           [FIELD_MONEY] = TYPED_MONEY,
+                                           [FIELD_DATE] = TYPED_ANY_DAY,
+                                           [FIELD_FILE] = TYPED_FILE};
+    json_t                     *choices = owned_by(owner, json_array());
+    for (size_t i = 0; i < f->choices_n; i++)
         json_array_append_new(choices, json_of_bytes(f->choices[i]));
-    return json_pack("{s:o, s:o, s:s*, s:o*}", "key", json_of_bytes(key), "label",
-                     json_of_bytes(label), "kind", kinds[f->type], "choices", choices);
+    return (struct form_field){json_string_value(owned_by(owner, json_of_bytes(f->name))),
+                               json_string_value(owned_by(owner, json_of_bytes(label))),
+                               types[f->type], .options = choices};
 }
 
 /* --- 更正 --------------------------------------------------------------------------------------
@@ -106,26 +117,24 @@ static bool is_corrected_on_page(const struct kind *kind, const struct kind_fiel
 json_t *correction_act_json(const struct kind *kind, const struct kind_field *field,
                             const struct loan_facts *f, const struct voucher_record *r)
 {
-    static const struct act_field rest[] = {
-        {.key = "reason", .label = "信息来源", .hint = "例如：对照合同原件；借款人来电。"},
-        {.key = "proof", .label = "证明材料", .kind = "file", .is_optional = true}};
     if (!is_corrected_on_page(kind, field, f, r)) return NULL;
-    DEFER(json_unref) json_t *name = json_of_bytes(field->name);
-    const struct bytes        now = loan_fact(f, r, json_string_value(name));
-    json_t                   *value = input_json(field, BYTES_LIT("value"), field->label);
-    json_object_set_new(value, "known", record_text_json(field, now));
-    if (field->type == FIELD_TIME)
-        json_object_set_new(value, "hint", json_string("格式如 2026-01-05 09:30:00。"));
-    json_t *act = page_act_json(&(struct page_act){
+    DEFER(json_unref) json_t *owner = json_array();
+    struct form_field         value = form_field_of(field, field->label, owner);
+    const char               *name = value.key;
+    if (name == NULL) return NULL;
+    const struct bytes now = loan_fact(f, r, name);
+    value.key = "value";
+    value.known = json_string_value(owned_by(owner, record_text_json(field, now)));
+    if (field->type == FIELD_TIME) value.hint = "格式如 2026-01-05 09:30:00。";
+    return page_act_json(&(struct page_act){
         .key = "correct",
-        .with = json_pack("{s:o, s:O}", "record", json_of_bytes(r->id), "field", name),
+        .with = json_pack("{s:o, s:s}", "record", json_of_bytes(r->id), "field", name),
         .name = now.n == 0 ? "补填" : "更正",
         .says = "原记录不变，另行登记一条更正记录，不可删除。"
                 "欠款和此后的文书均按更正后的内容计算。",
-        .fields = rest,
-        .fields_n = COUNT_OF(rest)});
-    json_array_insert_new(json_object_get(act, "fields"), 0, value);
-    return act;
+        .fields =
+            FORM_FIELDS(value, {"reason", "信息来源", .hint = "例如：对照合同原件；借款人来电。"},
+                        {"proof", "证明材料", TYPED_FILE, .is_optional = true})});
 }
 
 enum gz_err record_act_file(struct page_call *call, const char *key, struct bytes *out)
@@ -222,19 +231,19 @@ static json_t *note_numbers(const struct loan_facts *f)
 }
 
 /* People know the day, seldom the second. A note is chosen, so that none is mistyped. */
-static json_t *added_input_json(const struct addition *a, const struct added_field *x,
-                                const struct loan_facts *f)
+static struct form_field added_form_field(const struct addition *a, const struct added_field *x,
+                                          const struct loan_facts *f, json_t *owner)
 {
-    json_t                   *input = input_json(x->field, x->field->name, x->label);
-    const bool                is_note = bytes_eq(x->field->name, BYTES_LIT("note_no"));
-    DEFER(json_unref) json_t *notes = is_note ? note_numbers(f) : NULL;
-    if (x->field->type == FIELD_TIME) json_object_set_new(input, "kind", json_string("date"));
-    if (!x->is_needed) json_object_set_new(input, "optional", json_true());
+    struct form_field input = form_field_of(x->field, x->label, owner);
+    const bool        is_note = bytes_eq(x->field->name, BYTES_LIT("note_no"));
+    const json_t     *notes = is_note ? owned_by(owner, note_numbers(f)) : NULL;
+    if (x->field->type == FIELD_TIME) input.type = TYPED_ANY_DAY;
+    input.is_optional = !x->is_needed;
     if (json_array_size(notes) == 0 || strcmp(a->kind, "loan.drawdown") == 0) return input;
-    json_object_set_new(input, "kind", json_string("choice"));
-    json_object_set(input, "choices", notes);
+    input.type = TYPED_CHOICE;
+    input.options = notes;
     if (x->is_needed && json_array_size(notes) == 1)
-        json_object_set(input, "known", json_array_get(notes, 0));
+        input.known = json_string_value(json_array_get(notes, 0));
     return input;
 }
 
@@ -245,26 +254,43 @@ static bool is_offered(const struct addition *a, const struct loan_facts *f)
 }
 
 /* A sale asks for its buyer and its notice in place of a party. LAW 民法典#546 */
-static void complete_status_act(json_t *act)
+static void complete_status_fields(struct form_field *fields, size_t n)
 {
-    static const struct act_field of_sale[] = {
-        {.key = "buyer", .label = "受让人"},
-        {.key = "notified_on",
-         .label = "转让通知送达日",
-         .kind = "date",
-         .hint = "未通知债务人的，转让对其不发生效力。尚未送达的，可日后在该记录中补填。",
-         .is_optional = true}};
-    json_t *fields = json_object_get(act, "fields"), *field;
-    size_t  i;
-    json_array_foreach(fields, i, field)
-        if (json_member_is(field, "key", "party.name"))
-            act_field_ask_when(field, "status",
-                               (const char *const[]){"破产受理", "死亡", "注销", NULL});
-    for (i = 0; i < COUNT_OF(of_sale); i++) {
-        field = act_field_json(&of_sale[i]);
-        act_field_ask_when(field, "status", (const char *const[]){"债权转让", NULL});
-        json_array_insert_new(fields, json_array_size(fields) - 1, field);
+    static const struct form_condition of_party = {"status", {"破产受理", "死亡", "注销"}},
+                                       of_sale = {"status", {"债权转让"}};
+    if (n == 0) return;
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(fields[i].key, "party.name") == 0) fields[i].when = &of_party;
+    fields[n + 1] = fields[n - 1]; /* The file stays last. */
+    fields[n - 1] = (struct form_field){"buyer", "受让人", .when = &of_sale};
+    fields[n] = (struct form_field){
+        "notified_on",
+        "转让通知送达日",
+        TYPED_ANY_DAY,
+        .is_optional = true,
+        .when = &of_sale,
+        .hint = "未通知债务人的，转让对其不发生效力。尚未送达的，可日后在该记录中补填。"};
+}
+
+static json_t *addition_act_json(const struct addition *a, const struct kind *kind,
+                                 const struct loan_facts *f)
+{
+    DEFER(json_unref) json_t *owner = json_array(), *name = json_sprintf("补录%s", a->name);
+    DEFER(json_unref) json_t *says = json_sprintf("%s登记后即上链，不可删除。", a->says);
+    const bool                is_repayment = strcmp(a->key, "loan.repayment") == 0;
+    struct form_field         fields[ADDED_FIELDS_MAX + 3] = {0}; /* two more, and the end */
+    size_t                    n = 0;
+    struct added_field        x;
+    for (struct bytes rest = bytes_str(a->fields); next_added_field(kind, &rest, &x); n++) {
+        assert(n < ADDED_FIELDS_MAX);
+        fields[n] = added_form_field(a, &x, f, owner);
+        if (fields[n].key == NULL) return NULL;
     }
+    if (is_repayment) repayment_fields_complete(fields, n);
+    if (strcmp(a->key, "loan.status") == 0) complete_status_fields(fields, n);
+    return page_act_json(&(struct page_act){
+        a->key, "add", json_pack("{s:s}", "what", a->key), .name = json_string_value(name),
+        .says = json_string_value(says), .has_preview = is_repayment, .fields = fields});
 }
 
 json_t *addition_acts_json(const struct litigation *l, const struct loan_facts *f,
@@ -272,23 +298,8 @@ json_t *addition_acts_json(const struct litigation *l, const struct loan_facts *
 {
     json_t *acts = json_array();
     for (const struct addition *a = additions; a < additions + COUNT_OF(additions); a++) {
-        if (!is_offered(a, f)) continue;
-        const struct kind        *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
-        DEFER(json_unref) json_t *name = json_sprintf("补录%s", a->name);
-        DEFER(json_unref) json_t *says = json_sprintf("%s登记后即上链，不可删除。", a->says);
-        json_t                   *fields = json_array();
-        struct added_field        x;
-        for (struct bytes rest = bytes_str(a->fields); next_added_field(kind, &rest, &x);)
-            json_array_append_new(fields, added_input_json(a, &x, f));
-        json_t *act = page_act_json(&(struct page_act){.key = a->key,
-                                                       .event = "add",
-                                                       .with = json_pack("{s:s}", "what", a->key),
-                                                       .name = json_string_value(name),
-                                                       .says = json_string_value(says)});
-        json_object_set_new(act, "fields", fields);
-        if (strcmp(a->key, "loan.repayment") == 0) repayment_act_complete(act);
-        if (strcmp(a->key, "loan.status") == 0) complete_status_act(act);
-        json_array_append_new(acts, act);
+        const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
+        if (is_offered(a, f)) json_array_append_new(acts, addition_act_json(a, kind, f));
     }
     json_array_append_new(acts, resplit_act_json(l, f, today));
     return acts;

@@ -22,9 +22,14 @@ static const struct form_field part_fields[PARTS + 1] = {{"interest", "利息", 
                                                          {"penalty", "罚息", PART},
                                                          {"compound", "复利", PART},
                                                          {"principal", "本金", PART}};
-static const struct form_field total_field = {"total", "还款金额", .type = TYPED_MONEY};
+static const struct form_field total_field = {"total", "还款金额", TYPED_MONEY,
+                                              .is_marked_needed = true};
 static const struct form_field split_field = {
-    "split", "本息拆分", TYPED_CHOICE, .is_optional = true,
+    "split",
+    "本息拆分",
+    TYPED_CHOICE,
+    .is_optional = true,
+    .known = BY_CONTRACT,
     .choices = FORM_CHOICES({BY_CONTRACT, NULL}, {BY_BOOKS, NULL})};
 
 /* The parts are in the order of part_fields. */
@@ -53,21 +58,20 @@ static enum gz_err say_split(struct loan_sums s, struct buf *out)
 
 /* --- a new repayment -------------------------------------------------------------------------- */
 
-void repayment_act_complete(json_t *act)
+void repayment_fields_complete(struct form_field *fields, size_t n)
 {
-    json_t *fields = json_object_get(act, "fields"), *field;
-    size_t  i, first = json_array_size(fields);
-    json_array_foreach(fields, i, field)
+    static const struct form_condition by_books = {"split", {BY_BOOKS}};
+    size_t                             first = n;
+    for (size_t i = 0; i < n; i++)
         for (size_t k = 0; k < PARTS; k++) {
-            if (!json_member_is(field, "key", part_fields[k].key)) continue;
-            act_field_ask_when(field, split_field.key, (const char *const[]){BY_BOOKS, NULL});
+            if (strcmp(fields[i].key, part_fields[k].key) != 0) continue;
+            fields[i].when = &by_books;
             if (i < first) first = i;
         }
-    json_t *split = form_field_json(&split_field, BY_CONTRACT);
-    json_object_del(split, "optional");
-    json_array_insert_new(fields, first, split);
-    json_array_insert_new(fields, first, form_field_json(&total_field, NULL));
-    json_object_set_new(act, "has_preview", json_true());
+    memmove(fields + first + 2, fields + first, (n - first) * sizeof *fields);
+    fields[first] = total_field;
+    fields[first + 1] = split_field;
+    fields[first + 1].is_optional = false;
 }
 
 static int64_t fen_in(const struct form *form, const char *key)

@@ -3,14 +3,15 @@
 #pragma once
 #include "api/page_site.h"
 #include "app/evidence/enter_record.h"
+#include "app/form/form_field.h"
 #include "app/litigation/litigation.h"
 #include "app/loan/loan_facts.h"
 
 #define RESPLIT_KEY "resplit"
 
-/* Adds the sum and the choice of a split to the act 补录还款, whose four parts are then asked only
- * for the books' split. */
-void        repayment_act_complete(json_t *act);
+/* Inserts the sum and the choice of a split into the n fields of 补录还款, which need room for
+ * both. The four parts are then asked only for the books' split. */
+void        repayment_fields_complete(struct form_field *fields, size_t n);
 /* Reads the sum of a repayment. If the contract splits it, sets its four parts in `body`, a copy of
  * the call's. Appends the split to *says, which a page shows before saving. A body without `total`
  * comes from a released program and stays as it is. */

@@ -51,11 +51,12 @@ static enum gz_err set_how(const struct seal_row *r, const struct sealed_part *k
     return GZ_OK;
 }
 
+static const struct form_field scan_field = {"file", "扫描件", TYPED_FILE, .hint = SCAN_HINT};
+
 static json_t *doubt_acts(const struct seal_row *r, const struct paper_seal *p,
                           const struct paper_sheets *sheets)
 {
-    static const struct act_field file = {"file", "扫描件", "file", .hint = SCAN_HINT};
-    json_t                       *acts = json_array();
+    json_t *acts = json_array();
     if (!r->may_seal) return acts;
     if (sheets->n > 0 && sheets->n == sheets->pages) {
         const struct page_act vouch = {
@@ -70,8 +71,7 @@ static json_t *doubt_acts(const struct seal_row *r, const struct paper_seal *p,
     const struct page_act scan = {.key = "scan",
                                   .with = about_paper(r, p),
                                   .name = "补扫所列页面",
-                                  .fields = &file,
-                                  .fields_n = 1};
+                                  .fields = FORM_FIELDS(scan_field)};
     json_array_append_new(acts, page_act_json(&scan));
     return acts;
 }
@@ -134,25 +134,25 @@ static bool is_seal_asked(const struct suit_standing *s)
 /* Any seal can be replaced: a court may find fault with it, and a scan may be the wrong one. */
 static json_t *suit_acts(const struct seal_row *r)
 {
-    const char *titles[SUIT_PAPERS_MAX + 3] = {SEAL_OPEN_PAPERS, SEAL_ALL_PAPERS};
-    size_t      n = 2;
-    json_t     *acts = json_array();
+    struct form_choice titles[SUIT_PAPERS_MAX + 3] = {{.word = SEAL_OPEN_PAPERS},
+                                                      {.word = SEAL_ALL_PAPERS}};
+    size_t             n = 2;
+    json_t            *acts = json_array();
     if (!r->may_seal) return acts;
     for (const struct paper_seal *p = r->seals->papers; p < r->seals->papers + r->seals->n; p++)
-        if (p->is_needed) titles[n++] = p->title;
-    const bool   is_partly = r->seals->open_n > 0 && r->seals->open_n < n - 2;
-    const bool   has_authority = suit_seals_find(r->seals, BYTES_LIT(AUTHORITY_TITLE)) != NULL;
-    const char **choices = is_partly ? titles : titles + 1;
-    const struct act_field fields[] = {{"paper", "文书", "choice", choices, .known = choices[0]},
-                                       {"file", "扫描件", "file", .hint = SCAN_HINT}};
-    struct page_act        offered[] = {
-               {.key = "seal",
-                .name = "加盖电子印章",
-                .says = has_authority ? SEAL_SAYS UNSIGNED_SAYS : SEAL_SAYS,
-                .fields = fields,
-                .fields_n = 1,
-                .done = "已盖章。"},
-               {.key = "scan", .name = "上传盖章件", .fields = fields, .fields_n = COUNT_OF(fields)}};
+        if (p->is_needed) titles[n++].word = p->title;
+    const bool is_partly = r->seals->open_n > 0 && r->seals->open_n < n - 2;
+    const bool has_authority = suit_seals_find(r->seals, BYTES_LIT(AUTHORITY_TITLE)) != NULL;
+    const struct form_choice *choices = is_partly ? titles : titles + 1;
+    const struct form_field   paper = {"paper", "文书", TYPED_CHOICE, .choices = choices,
+                                       .known = choices->word};
+    struct page_act           offered[] = {
+                  {.key = "seal",
+                   .name = "加盖电子印章",
+                   .says = has_authority ? SEAL_SAYS UNSIGNED_SAYS : SEAL_SAYS,
+                   .fields = FORM_FIELDS(paper),
+                   .done = "已盖章。"},
+                  {.key = "scan", .name = "上传盖章件", .fields = FORM_FIELDS(paper, scan_field)}};
     for (size_t i = seals_have_service(r->v->l) ? 0 : 1; i < COUNT_OF(offered); i++) {
         offered[i].with =
             json_pack("{s:[s], s:b}", "references", r->seals->suit->reference, "again", true);

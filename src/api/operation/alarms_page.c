@@ -22,6 +22,10 @@ static const struct {
     [ALARM_RED] = {"红色，立即处理", "bad"},
 };
 
+/* alarm_note checks the answer and keeps it as it was typed, for the command line too. */
+static const struct form_field note_fields[] = {
+    {"reason", "处理情况", TYPED_LONG, .hint = "请勿填写客户信息或密码"}, {0}};
+
 struct alarms_view {
     const struct page_call *call;
     struct alarm_list       list;
@@ -89,8 +93,6 @@ static json_t *story_json(const struct alarms_view *v, const struct alarm *a)
 
 static json_t *acts_json(const struct alarms_view *v, const struct alarm *a)
 {
-    static const struct act_field reason = {"reason", "处理情况", "long",
-                                            .hint = "请勿填写客户信息或密码"};
     if (!account_may(&v->call->who, ACT_ALARM_NOTE)) return json_array();
     const struct page_act note = {
         .key = "note",
@@ -99,8 +101,7 @@ static json_t *acts_json(const struct alarms_view *v, const struct alarm *a)
         .says = alarm_ends_by_note(a) ? "登记后，该告警即结束。"
                                       : "登记后不再逐级上报；告警保留至原因消除。",
         .is_main = a->noted_at.s == 0,
-        .fields = &reason,
-        .fields_n = 1};
+        .fields = note_fields};
     json_t *acts = json_pack("[o]", page_act_json(&note));
     if (a->code == ALARM_RIGHT_NEAR && account_may(&v->call->who, ACT_SUIT_LIST))
         (void)json_array_append_new(acts, page_act_json(&(struct page_act){

@@ -117,8 +117,8 @@ static enum gz_err offer_case_act(const struct procedure_view *v, const struct p
         &(struct page_act){.key = procedure_machines[p->kind]->rows[kind].name,
                            .name = is_customer_view(v) ? f->on_phone : f->label,
                            .says = f->says,
-                           .not_yet = is_explained ? procedure_refusal_text(refusal) : NULL});
-    json_object_set(act, "fields", form.fields);
+                           .not_yet = is_explained ? procedure_refusal_text(refusal) : NULL,
+                           .asked = json_incref(form.fields)});
     return json_array_append_new(acts, act) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -55,16 +55,15 @@ static json_t *account_act_json(const struct staff_site *site, const struct staf
 {
     DEFER(form_fini) struct form form = {0};
     const bool                   converts = kind == ACCOUNT_INVITE && s != NULL;
-    json_t                      *act = page_act_json(&(struct page_act){
-                             .key = account_rows[kind].name,
-                             .with =
-            kind == ACCOUNT_ALLOW ? json_pack("{sI}", "seen", (json_int_t)s->asked_event) : NULL,
-                             .name = converts ? "转为实名账号" : account_event_texts[kind].name,
-                             .says = account_event_texts[kind].says,
-                             .is_main = kind == ACCOUNT_ALLOW || kind == ACCOUNT_INVITE});
     staff_form_ask(&form, site, kind, s);
-    if (form.fields != NULL) json_object_set(act, "fields", form.fields);
-    return act;
+    return page_act_json(&(struct page_act){
+        .key = account_rows[kind].name,
+        .with =
+            kind == ACCOUNT_ALLOW ? json_pack("{sI}", "seen", (json_int_t)s->asked_event) : NULL,
+        .name = converts ? "转为实名账号" : account_event_texts[kind].name,
+        .says = account_event_texts[kind].says,
+        .is_main = kind == ACCOUNT_ALLOW || kind == ACCOUNT_INVITE,
+        .asked = json_incref(form.fields)});
 }
 
 struct staff_standing {
@@ -199,20 +198,17 @@ static void add_list_acts(const struct staff_office *o, const struct staff *all,
 static json_t *accounts_begin_acts(const struct staff_office *o, const struct staff_site *site,
                                    const struct staff *all, size_t n)
 {
-    static const struct act_field file = {"file", "人员名单", .kind = "file",
-                                          .hint = "Excel 或 CSV，表头须有工号、姓名、角色、机构。"};
-    json_t                       *acts = json_array();
+    static const struct form_field file[] = {
+        {"file", "人员名单", TYPED_FILE, .accept = ".xlsx,.csv,.txt",
+         .hint = "Excel 或 CSV，表头须有工号、姓名、角色、机构。"},
+        {0}};
+    static const struct page_act import = {
+        "import", .name = "导入人员名单", .fields = file,
+        .says = "已有账号的人员只更新培训有效期。任一行有误时，整份名单均不导入。"};
+    json_t *acts = json_array();
     if (account_may(o->by, ACT_ACCOUNT_ASK)) {
-        json_t *import = page_act_json(&(struct page_act){
-            .key = "import",
-            .name = "导入人员名单",
-            .fields = &file,
-            .fields_n = 1,
-            .says = "已有账号的人员只更新培训有效期。任一行有误时，整份名单均不导入。"});
-        json_object_set_new(json_array_get(json_object_get(import, "fields"), 0), "accept",
-                            json_string(".xlsx,.csv,.txt"));
         json_array_append_new(acts, account_act_json(site, NULL, ACCOUNT_INVITE));
-        json_array_append_new(acts, import);
+        json_array_append_new(acts, page_act_json(&import));
     }
     add_list_acts(o, all, n, acts);
     return acts;

@@ -120,15 +120,14 @@ static json_t *offer_caller_actions(const struct page_call *call, const struct c
     for (const struct caller_action *a = caller_actions; a->key != NULL; a++) {
         if (!a->is_possible(c) || !account_may(&call->who, a->permission)) continue;
         DEFER(form_fini) struct form form = {.today = date_in_beijing(call->now)};
-
-        const struct page_act act = {a->key, .name = a->name, .says = a->says,
-                                     .with = json_pack("{s:I}", "revision", (json_int_t)revision),
-                                     .is_main = json_array_size(acts) == 0};
-
-        json_t *offered = page_act_json(&act);
         if (a->ask != NULL) a->ask(&form, c);
-        if (form.fields != NULL) json_object_set(offered, "fields", form.fields);
-        json_array_append_new(acts, offered);
+        const struct page_act act = {a->key,
+                                     .name = a->name,
+                                     .says = a->says,
+                                     .with = json_pack("{s:I}", "revision", (json_int_t)revision),
+                                     .is_main = json_array_size(acts) == 0,
+                                     .asked = json_incref(form.fields)};
+        json_array_append_new(acts, page_act_json(&act));
     }
     return acts;
 }

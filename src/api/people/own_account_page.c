@@ -40,12 +40,9 @@ static enum gz_err add_absence_row(const struct absence_desk *d, json_t *rows)
     if (e == GZ_MISSING)
         return add_own_row(rows, "休假或出差", json_string("暂无角色和权限相同的同事可代办"), NULL);
     TRY(e);
-    json_t *act = page_act_json(
-        &(struct page_act){.key = "away",
-                           .name = "指定代办人",
-                           .says = "期间您的待办和期限提醒转给代办人，结束后自动转回。"});
-    json_object_set(act, "fields", form.fields);
-    return add_own_row(rows, "休假或出差", json_string("在岗"), act);
+    const struct page_act away = {"away", .name = "指定代办人", .asked = json_incref(form.fields),
+                                  .says = "期间您的待办和期限提醒转给代办人，结束后自动转回。"};
+    return add_own_row(rows, "休假或出差", json_string("在岗"), page_act_json(&away));
 }
 
 static json_t *valid_until_text(int64_t last_day)
@@ -56,20 +53,21 @@ static json_t *valid_until_text(int64_t last_day)
 
 static enum gz_err add_password_row(const struct staff *s, json_t *rows)
 {
-    static const struct act_field fields[] = {
-        {"password", "当前密码", .kind = "password"},
-        {"new_password", "新密码", "password", .hint = "至少 12 个字符，可以是一句话。"},
-        {"repeated", "确认新密码", .kind = "password"},
-        {"code", .label = "动态口令"}};
-    const bool is_named = staff_is_named(s), has_code = staff_has_second_factor(s);
+    const struct form_field code = {"code", .label = "动态口令"}, end = {0};
+    const struct form_field fields[] = {
+        {"password", "当前密码", .type = TYPED_SECRET},
+        {"new_password", "新密码", TYPED_SECRET, .hint = "至少 12 个字符，可以是一句话。"},
+        {"repeated", "确认新密码", .type = TYPED_SECRET},
+        staff_has_second_factor(s) ? code : end,
+        end};
+    const bool is_named = staff_is_named(s);
     return add_own_row(
         rows, "密码",
         is_named ? valid_until_text(s->password_on + PASSWORD_DAYS - 1) : json_string("长期有效"),
         page_act_json(&(struct page_act){.key = "password",
                                          .name = "修改密码",
                                          .done = "密码已修改，其他设备上的登录已退出。",
-                                         .fields = fields,
-                                         .fields_n = COUNT_OF(fields) - (has_code ? 0 : 1)}));
+                                         .fields = fields}));
 }
 
 static enum gz_err show_own_account(void *ctx, struct page_call *call, json_t **answer)

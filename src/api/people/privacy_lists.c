@@ -43,11 +43,9 @@ static void add_item_event(json_t *item, int64_t at_s, const char *what, const c
     json_array_insert_new(json_object_get(item, "story"), 0, event);
 }
 
-static void add_item_act(json_t *item, struct page_act act, json_t *fields)
+static void add_item_act(json_t *item, struct page_act act)
 {
-    json_t *shown = page_act_json(&act);
-    if (fields != NULL) json_object_set(shown, "fields", fields);
-    json_array_append_new(json_object_get(item, "acts"), shown);
+    json_array_append_new(json_object_get(item, "acts"), page_act_json(&act));
 }
 
 /* --- requests --------------------------------------------------------------------------------- */
@@ -83,11 +81,9 @@ static enum gz_err add_open_request(const struct request_groups *g, const struct
     }
     data_request_ask_answer(&form, r->row.what);
     if (account_may(g->x->who, ACT_CONSENT_ANSWER))
-        add_item_act(item,
-                     (struct page_act){"answer", .name = "答复客户", .is_main = true,
-                                       .says = "答复显示在客户的手机上，提交后不能修改。",
-                                       .done = "已答复"},
-                     form.fields);
+        add_item_act(item, (struct page_act){"answer", .name = "答复客户", .is_main = true,
+                                             .says = "答复显示在客户的手机上，提交后不能修改。",
+                                             .done = "已答复", .asked = json_incref(form.fields)});
     while (at > 0 && strcmp(json_member_str(json_array_get(g->open, at - 1), "due"),
                             json_member_str(item, "due")) > 0)
         at--;
@@ -119,7 +115,7 @@ static enum gz_err add_request_item(void *groups, const struct data_request *r)
         if (json_array_insert(g->answered, 0, item) != 0) return GZ_MEMORY;
     }
     (void)snprintf(link, sizeof link, "/consents/%s", r->loan);
-    add_item_act(item, (struct page_act){"loan", .name = "授权与个人信息", .to = link}, NULL);
+    add_item_act(item, (struct page_act){"loan", .name = "授权与个人信息", .to = link});
     return GZ_OK;
 }
 
@@ -155,29 +151,22 @@ static void offer_writing(const struct privacy_call *x, struct agreement_row kno
         (struct page_act){is_draft ? "edit" : "write", .name = is_draft ? "修改草稿" : "起草新版本",
                           .with = json_pack("{ss}", "agreement", agreement_keys[known.agreement]),
                           .says = "负责人发布后，客户才能看到。", .done = "已提交负责人发布",
-                          .is_main = true},
-        form.fields);
+                          .is_main = true, .asked = json_incref(form.fields)});
     if (is_draft)
         add_item_act(item,
-                     (struct page_act){"discard", .name = "删除草稿", .says = "删除后不能恢复。"},
-                     NULL);
+                     (struct page_act){"discard", .name = "删除草稿", .says = "删除后不能恢复。"});
 }
 
 static void offer_review(const struct agreement_terms *t, json_t *item)
 {
     DEFER(json_unref)
     json_t *read = json_pack("{ss% so}", "sm3", t->sm3.p, t->sm3.n, "from", json_of_date(t->from));
-    DEFER(json_unref)
-    json_t *fields = json_pack("[o]", form_field_json(agreement_return_fields, NULL));
-    add_item_act(item,
-                 (struct page_act){
-                     "publish", .name = "发布", .with = json_incref(read), .is_main = true,
-                     .says = "发布后不能修改或删除。客户已有的授权仍按原版本。", .done = "已发布"},
-                 NULL);
-    add_item_act(
-        item,
-        (struct page_act){"return", .name = "退回", .with = json_incref(read), .done = "已退回"},
-        fields);
+    add_item_act(item, (struct page_act){"publish", .name = "发布", .with = json_incref(read),
+                                         .is_main = true,
+                                         .says = "发布后不能修改或删除。客户已有的授权仍按原版本。",
+                                         .done = "已发布"});
+    add_item_act(item, (struct page_act){"return", .name = "退回", .with = json_incref(read),
+                                         .done = "已退回", .fields = agreement_return_fields});
 }
 
 static enum gz_err describe_version(const struct privacy_call *x, const struct agreement_row *r,

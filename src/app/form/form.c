@@ -7,6 +7,7 @@
 #include "document/font.h"
 #include "document/glyph.h"
 #include "document/printed_text.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "intake/field_value.h"
@@ -340,7 +341,7 @@ void form_read_field(struct form *form, const struct form_field *f)
     struct form_value v = {.form = form, .field = f};
     if (form->values == NULL) form->values = json_object();
     if (form->errors == NULL) form->errors = json_object();
-    enum gz_err e = f->type == TYPED_FILE ? GZ_OK : read_answer(&v);
+    enum gz_err e = f->type == TYPED_FILE || f->type == TYPED_SECRET ? GZ_OK : read_answer(&v);
     if (e == GZ_MALFORMED) {
         json_t *sentence =
             json_sprintf("“%s”%.*s", f->label, (int)v.wrong.n, (const char *)v.wrong.p);
@@ -371,26 +372,36 @@ enum gz_err form_read(struct form *form, const struct form_field *fields, struct
     return form_finish(form, why);
 }
 
-json_t *form_field_json(const struct form_field *f, const char *known)
+static json_t *condition_json(const struct form_condition *c)
+{
+    return json_pack("{s:s, s:[s, s*, s*]}", "key", c->key, "is", c->is[0], c->is[1], c->is[2]);
+}
+
+json_t *form_field_json(const struct form_field *f)
 {
     static const char *const kinds[] = {
-        [TYPED_LONG] = "long",     [TYPED_LINES] = "long",   [TYPED_ROWS] = "long",
-        [TYPED_DAY] = "date",      [TYPED_ANY_DAY] = "date", [TYPED_MONEY] = "money",
-        [TYPED_CHOICE] = "choice", [TYPED_PARTY] = "choice", [TYPED_FILE] = "file"};
+        [TYPED_LONG] = "long",      [TYPED_LINES] = "long",   [TYPED_ROWS] = "long",
+        [TYPED_DAY] = "date",       [TYPED_ANY_DAY] = "date", [TYPED_MONEY] = "money",
+        [TYPED_CHOICE] = "choice",  [TYPED_PARTY] = "choice", [TYPED_FILE] = "file",
+        [TYPED_SECRET] = "password"};
     json_t *choices = f->type == TYPED_CHOICE || f->type == TYPED_PARTY ? json_array() : NULL;
     for (const struct form_choice *c = f->choices; c != NULL && c->word != NULL; c++)
         json_array_append_new(choices, json_string(c->word));
     for (size_t i = 0; i < json_array_size(f->options); i++)
         json_array_append(choices, json_array_get(f->options, i));
-    return json_pack("{s:s, s:s, s:s*, s:o*, s:s*, s:s*, s:b}", "key", f->key, "label", f->label,
-                     "kind", kinds[f->type], "choices", choices, "known", known, "hint", f->hint,
-                     "optional", f->is_optional);
+    return JSON_OBJECT_OF(PUT("key", f->key), PUT("label", f->label),
+                          PUT_IF_ANY("kind", kinds[f->type]), PUT_IF_ANY("choices", choices),
+                          PUT_IF_ANY("known", f->known), PUT_IF_ANY("hint", f->hint),
+                          PUT("optional", f->is_optional), PUT_IF_ANY("accept", f->accept),
+                          PUT_IF(f->when != NULL, "when", condition_json(f->when)));
 }
 
 void form_ask(struct form *form, const struct form_field *f, const char *known)
 {
+    struct form_field shown = *f;
+    shown.known = known;
     if (form->fields == NULL) form->fields = json_array();
-    if (json_array_append_new(form->fields, form_field_json(f, known)) != 0)
+    if (json_array_append_new(form->fields, form_field_json(&shown)) != 0)
         form->failure = GZ_MEMORY;
     form_read_field(form, f);
 }

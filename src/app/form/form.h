@@ -13,51 +13,9 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/form/form_field.h"
 #include "base/buf.h"
 #include "base/date.h"
-
-/* Blanks and unseen characters at the ends of an answer are dropped; if nothing remains, the field
- * is not filled in. Figures may be full-width. Every value is a JSON string, but for two arrays. */
-enum form_type {
-    TYPED_TEXT,    /* at most `max` characters (default 100) */
-    TYPED_LONG,    /* the same in a box of several lines (default 1,000) */
-    TYPED_LINES,   /* the same, as an array of at most `lines_max` (default 20) non-empty lines */
-    TYPED_ROWS,    /* an array of at most `lines_max` objects, each read with `columns`. The answer
-                      is such an array, or lines with blanks between the columns. */
-    TYPED_DAY,     /* "2026-03-01", from 1990 up to form.today */
-    TYPED_ANY_DAY, /* the same up to 2099 */
-    TYPED_HOUR,    /* "09:00" */
-    TYPED_MONEY,   /* yuan above zero: "8,000" gives "8000.00" */
-    TYPED_WHOLE,   /* "0" to `max`; a JSON integer is accepted too */
-    TYPED_CHOICE,  /* the code of one of `choices`, or one of `options` */
-    TYPED_PARTY,   /* a name: the page offers `options`, and the caller looks the answer up */
-    TYPED_PHONE,   /* a mobile number as 11 digits, or a landline with its hyphens */
-    TYPED_NUMBER,  /* of an identity card or licence, in capitals; the caller checks its digits */
-    TYPED_FILE,    /* only offered: the caller takes the upload from the request */
-};
-/* The answer may be the word or the code. code NULL: the word is the value; "": no value. */
-struct form_choice {
-    const char *word, *code;
-};
-#define FORM_CHOICES(...) ((const struct form_choice[]){__VA_ARGS__, {0}})
-
-struct form_value;
-struct form_field {
-    const char               *key, *label; /* the member of body and values; its name on screen */
-    enum form_type            type;
-    bool                      is_optional;
-    const struct form_choice *choices; /* ends with {0} */
-    const char               *hint;    /* shown below the field */
-    unsigned                  max, lines_max;
-    bool                      may_be_zero;    /* of money */
-    bool                      may_be_unknown; /* of a telephone: 不详 is accepted */
-    const json_t             *options; /* choices known only at run time: an array of strings */
-    const struct form_field  *columns; /* ends with {0} */
-    const char               *advice;  /* replaces the type's own sentence for a wrong answer */
-    /* A further rule, run on an answer that fits the type. It returns GZ_OK, form_refuse(…), or
-     * form_set(…) to replace the value. */
-    enum gz_err (*check)(struct form_value *v);
-};
 
 /* A party signs his texts on a court paper, so each must be printable. Where staff enter the same
  * form from his paper, anything is accepted, and documents print a substitute (printed_text.h). */
@@ -87,13 +45,10 @@ struct form form_part(const struct form *whole, const json_t *body);
 enum gz_err form_read(struct form *form, const struct form_field *fields, struct buf *why);
 /* Reads one field into form->values or form->errors. */
 void        form_read_field(struct form *form, const struct form_field *f);
-/* Appends form_field_json to form->fields and reads the field. f need not outlive the call. */
+/* Appends the field, with `known`, to form->fields and reads it. f need not outlive the call. */
 void        form_ask(struct form *form, const struct form_field *f, const char *known);
 /* GZ_MALFORMED: the sentences of all wrong fields are appended to why. */
 enum gz_err form_finish(const struct form *form, struct buf *why);
-/* A new ActField (data/api/pages/bank/acts.json). known, which may be NULL, is the text that the
- * page shows in the field at first; it never stands in for a missing answer. */
-json_t     *form_field_json(const struct form_field *f, const char *known);
 
 /* One answer while a `check` function looks at it. */
 struct form_value {

@@ -179,8 +179,8 @@ enum gz_err agreement_discard(const struct privacy_call *x, int64_t id)
 
 /* --- publishing ------------------------------------------------------------------------------- */
 
-const struct form_field agreement_return_fields[] = {{"objection", "退回理由", .type = TYPED_LONG},
-                                                     {0}};
+const struct form_field agreement_return_fields[] = {
+    {"objection", "退回理由", TYPED_LONG, .is_marked_needed = true}, {0}};
 
 /* Customers are not told of a first version, or of an old one that is entered late. */
 static enum gz_err announce_version(const struct privacy_call *x, struct published_terms earlier,

@@ -84,10 +84,10 @@ static enum gz_err ask_for_export(void *ctx, struct page_call *call, json_t **an
     memcpy(x.unit, unit.p, unit.n);
     while (x.kind < EXPORT_KINDS && !json_member_is(call->body, "kind", export_kind_label(x.kind)))
         x.kind++;
-    while (export_purposes[x.purpose] != NULL &&
-           !json_member_is(call->body, "reason", export_purposes[x.purpose]))
+    while (export_purposes[x.purpose].word != NULL &&
+           !json_member_is(call->body, "reason", export_purposes[x.purpose].word))
         x.purpose++;
-    if (x.kind == EXPORT_KINDS || export_purposes[x.purpose] == NULL)
+    if (x.kind == EXPORT_KINDS || export_purposes[x.purpose].word == NULL)
         return explain_error(call, GZ_MALFORMED, "请选择导出内容和用途");
     TRY(take_litigation(ctx, call, &l));
     const struct export_work w = {l, &call->permit, call->now, &call->why};

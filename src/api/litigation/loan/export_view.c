@@ -12,8 +12,13 @@
 
 enum { EXPORTS_LISTED_S = 90 * 86400 };
 
-const char *const export_purposes[] = {"办理诉讼", "监管检查", "内外部审计", "有权机关调取",
-                                       "债权转让", "客户要求", NULL};
+const struct form_choice export_purposes[] = {{.word = "办理诉讼"},
+                                              {.word = "监管检查"},
+                                              {.word = "内外部审计"},
+                                              {.word = "有权机关调取"},
+                                              {.word = "债权转让"},
+                                              {.word = "客户要求"},
+                                              {0}};
 
 static const struct {
     const char *label, *tone, *next;
@@ -110,7 +115,7 @@ static json_t *export_facts_json(const struct export_request *x, const struct ac
     const bool is_known = (uint64_t)x->purpose < COUNT_OF(export_purposes) - 1;
     return json_pack("[{ss so} {ss ss} {ss so} {ss ss}]", "name", "申请人", "says",
                      json_sprintf("%s（%s）", asker->person, x->unit), "name", "用途", "says",
-                     is_known ? export_purposes[x->purpose] : "其他", "name", "数量", "says",
+                     is_known ? export_purposes[x->purpose].word : "其他", "name", "数量", "says",
                      json_sprintf("%d 笔贷款，%d 条记录", (int)x->loans_n, (int)x->rows_n), "name",
                      "所含信息", "says", export_kind_fields(x->kind));
 }
@@ -142,21 +147,15 @@ static enum gz_err add_export_item(const struct export_work *w, const struct exp
 
 static json_t *export_form_json(void)
 {
-    const char *kinds[EXPORT_KINDS + 1] = {0};
-    for (enum export_kind k = 0; k < EXPORT_KINDS; k++) kinds[k] = export_kind_label(k);
-    const struct act_field fields[] = {
-        {.key = "contracts",
-         .label = "合同编号",
-         .kind = "long",
-         .hint = "每行一个，可从 Excel 整列粘贴。"},
-        {.key = "kind", .label = "导出内容", .kind = "choice", .choices = kinds},
-        {.key = "reason", .label = "用途", .kind = "choice", .choices = export_purposes}};
-    return page_act_json(&(struct page_act){.key = "ask",
-                                            .name = "申请导出",
-                                            .done = "已提交，等待审批。",
-                                            .is_main = true,
-                                            .fields = fields,
-                                            .fields_n = COUNT_OF(fields)});
+    struct form_choice kinds[EXPORT_KINDS + 1] = {0};
+    for (enum export_kind k = 0; k < EXPORT_KINDS; k++) kinds[k].word = export_kind_label(k);
+    const struct form_field fields[] = {
+        {"contracts", "合同编号", TYPED_LONG, .hint = "每行一个，可从 Excel 整列粘贴。"},
+        {"kind", "导出内容", TYPED_CHOICE, .choices = kinds},
+        {"reason", "用途", TYPED_CHOICE, .choices = export_purposes},
+        {0}};
+    return page_act_json(&(struct page_act){"ask", .name = "申请导出", .done = "已提交，等待审批。",
+                                            .is_main = true, .fields = fields});
 }
 
 enum gz_err export_worklist(const struct export_work *w, json_t **out)

@@ -106,22 +106,19 @@ enum gz_err notices_json(const struct letter_desk *d, struct days_board *days, j
 
 /* --- acts ------------------------------------------------------------------------------------- */
 
-static void offer_notice_act(json_t *acts, const struct page_act *act)
-{
-    json_array_append_new(acts, page_act_json(act));
-}
-
 static void offer_ways_to_send(const json_t *letter, const char *today, json_t *acts)
 {
-    const struct act_field tracking[] = {
-        {.key = "tracking", .label = "快递单号", .hint = "支持扫描条码。"},
-        {.key = "on", .label = "寄出日", .kind = "date", .known = today}};
-    const struct act_field signed_for[] = {
-        {.key = "on", .label = "签收日", .kind = "date", .known = today},
-        {.key = "receipt", .label = "回执", .kind = "file", .hint = "收件人签字页。"}};
-    const struct act_field phone[] = {
-        {.key = "phone", .label = "手机号", .known = json_member_str(letter, "phone")},
-        {.key = "on", .label = "发出日", .kind = "date", .known = today}};
+    const struct form_field tracking[] = {{"tracking", "快递单号", .hint = "支持扫描条码。"},
+                                          {"on", "寄出日", TYPED_DAY, .known = today},
+                                          {0}};
+    const struct form_field signed_for[] = {
+        {"on", "签收日", TYPED_DAY, .known = today},
+        {"receipt", "回执", TYPED_FILE, .hint = "收件人签字页。"},
+        {0}};
+    const struct form_field phone[] = {
+        {"phone", "手机号", .known = json_member_str(letter, "phone")},
+        {"on", "发出日", TYPED_DAY, .known = today},
+        {0}};
     const bool            has_address = json_member_bytes(letter, "address").n > 0;
     const struct page_act ways[] = {
         {.key = "post",
@@ -130,37 +127,33 @@ static void offer_ways_to_send(const json_t *letter, const char *today, json_t *
          .done = "已登记寄出。取得签收回执后，请登记送达。",
          .not_yet = has_address ? NULL : "填写地址后方可邮寄。",
          .is_main = has_address,
-         .fields = tracking,
-         .fields_n = COUNT_OF(tracking)},
+         .fields = tracking},
         {.key = "hand",
          .name = "当面送达",
          .says = "请打印、盖章后当面交付，并由收件人在送达回执上签字。通知和回执随即存证。",
          .done = "已登记送达。",
-         .fields = signed_for,
-         .fields_n = COUNT_OF(signed_for)},
+         .fields = signed_for},
         {.key = "message",
          .name = "登记短信",
          .says = "本系统不发送短信：请通过本行短信平台发送下方“短信全文”，发送后在此登记。",
          .done = "已登记。取得送达报告后，请登记送达。",
-         .fields = phone,
-         .fields_n = COUNT_OF(phone)}};
-    for (size_t i = 0; i < COUNT_OF(ways); i++) offer_notice_act(acts, &ways[i]);
+         .fields = phone}};
+    for (size_t i = 0; i < COUNT_OF(ways); i++)
+        json_array_append_new(acts, page_act_json(&ways[i]));
 }
 
 static void offer_address(const json_t *letter, enum letter_state state, json_t *acts)
 {
-    const struct act_field address = {
-        .key = "address", .label = "地址", .known = json_member_str(letter, "address")};
-    const char *unsent = address.known[0] == 0 ? "填写地址" : "修改地址";
-    offer_notice_act(
-        acts, &(struct page_act){
-                  .key = state == LETTER_WRITTEN ? "address" : "again",
-                  .name = state == LETTER_WRITTEN ? unsent : "更换地址重寄",
-                  .says = "按今日数据另行起草一份，使用新编号，须重新打印。当事人记录不变。",
-                  .done = "已起草，请打印本通知。",
-                  .is_main = state == LETTER_WRITTEN ? address.known[0] == 0 : state != LETTER_SENT,
-                  .fields = &address,
-                  .fields_n = 1});
+    const char           *address = json_member_str(letter, "address");
+    const char           *unsent = address[0] == 0 ? "填写地址" : "修改地址";
+    const struct page_act act = {
+        .key = state == LETTER_WRITTEN ? "address" : "again",
+        .name = state == LETTER_WRITTEN ? unsent : "更换地址重寄",
+        .says = "按今日数据另行起草一份，使用新编号，须重新打印。当事人记录不变。",
+        .done = "已起草，请打印本通知。",
+        .is_main = state == LETTER_WRITTEN ? address[0] == 0 : state != LETTER_SENT,
+        .fields = FORM_FIELDS({"address", "地址", .known = address})};
+    json_array_append_new(acts, page_act_json(&act));
 }
 
 static void offer_outcomes(const struct opened_letter *o, struct date today, json_t *acts)
@@ -168,41 +161,37 @@ static void offer_outcomes(const struct opened_letter *o, struct date today, jso
     const struct voucher_record *report = o->course.vague_report;
     char                         day[DATE_TEXT_SIZE];
     (void)date_encode(report == NULL ? today : notice_record_day(&o->facts, report), day);
-    const struct act_field arrived[] = {
-        {.key = "on", .label = "送达日", .kind = "date", .known = report == NULL ? NULL : day},
-        {.key = "receipt",
-         .label = "回执",
-         .kind = "file",
-         .hint = "已签字的回执、快递签收记录或短信送达报告。",
-         .is_optional = report != NULL}};
-    const struct act_field failed[] = {
-        {.key = "on", .label = "拒收日", .kind = "date"},
-        {.key = "receipt", .label = "退件或改退批条", .kind = "file", .is_optional = true}};
+    const struct form_field arrived[] = {
+        {"on", "送达日", TYPED_DAY, .known = report == NULL ? NULL : day},
+        {"receipt", "回执", TYPED_FILE, .is_optional = report != NULL,
+         .hint = "已签字的回执、快递签收记录或短信送达报告。"},
+        {0}};
+    const struct form_field failed[] = {
+        {"on", "拒收日", .type = TYPED_DAY},
+        {"receipt", "退件或改退批条", TYPED_FILE, .is_optional = true},
+        {0}};
     const struct page_act outcomes[] = {
         {.key = "arrived",
          .name = "登记送达",
          .says = "通知和回执一并存证。请按回执填写送达日：登记后不可删除。",
          .done = "已登记送达。",
          .is_main = o->course.state == LETTER_SENT,
-         .fields = arrived,
-         .fields_n = COUNT_OF(arrived)},
+         .fields = arrived},
         {.key = "refused",
          .event = "failed",
          .name = "登记拒收",
          .says = "拒收是否视为送达，由法院根据证据认定：期限仍按未送达办理。",
-         .fields = failed,
-         .fields_n = COUNT_OF(failed)},
+         .fields = failed},
         {.key = "returned",
          .event = "failed",
          .name = "登记未送达",
          .says = "适用于退回、丢失或短信发送失败。期限不变。",
-         .fields = &failed[1],
-         .fields_n = 1}};
+         .fields = &failed[1]}};
     const char *const results[COUNT_OF(outcomes)] = {NULL, "拒收", "未送达"};
     for (size_t i = 0; i < (o->course.state == LETTER_SENT ? COUNT_OF(outcomes) : 1); i++) {
         struct page_act act = outcomes[i];
         if (results[i] != NULL) act.with = json_pack("{s:s}", "result", results[i]);
-        offer_notice_act(acts, &act);
+        json_array_append_new(acts, page_act_json(&act));
     }
 }
 
@@ -233,8 +222,8 @@ static json_t *notice_acts_json(const struct opened_letter *o, const struct loan
     offer_address(o->letter, state, acts);
     if (why_outdated(o, history, today) != NULL ||
         (state == LETTER_WRITTEN && json_object_get(o->letter, "doubt") != NULL))
-        offer_notice_act(acts, &rewrite);
-    if (state != LETTER_SENT) offer_notice_act(acts, &drop);
+        json_array_append_new(acts, page_act_json(&rewrite));
+    if (state != LETTER_SENT) json_array_append_new(acts, page_act_json(&drop));
     return acts;
 }
 

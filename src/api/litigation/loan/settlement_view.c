@@ -60,13 +60,10 @@ static json_t *settlement_story_json(const struct loan_settlement *s)
 
 /* --- acts ------------------------------------------------------------------------------------- */
 
-/* Returns the appended act, which the list owns. */
-static json_t *offer_settlement_act(const struct loan_settlement *s, struct page_act act,
-                                    json_t *acts)
+static void offer_settlement_act(const struct loan_settlement *s, struct page_act act, json_t *acts)
 {
     act.with = json_pack("{s:I}", "number", (json_int_t)s->machine.newest.number);
-    json_t *shown = page_act_json(&act);
-    return json_array_append_new(acts, shown) == 0 ? shown : NULL;
+    json_array_append_new(acts, page_act_json(&act));
 }
 
 static void offer_settlement_link(const char *key, const char *name, json_t *to, json_t *acts)
@@ -83,37 +80,38 @@ static json_t *settlement_acts_json(const struct loan_settlement *s, const struc
         .says = "双方均同意即达成和解并存证。按期还清的，不再收取方案以外的利息。履行期间不能起诉，"
                 "未提交法院的起诉材料随即作废；已立案的，由经办人申请调解书。",
         .done = "已同意方案。"};
-    static const struct page_act refuse = {
-        .key = "refuse", .name = "拒绝方案", .done = "已拒绝方案。"};
     static const struct page_act note = {
         .key = "note", .name = "标记已知悉", .done = "已移出待办事项。"};
     json_t *acts = json_array();
     if (settlement_try(s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED)
-        (void)offer_settlement_act(s, agree, acts);
+        offer_settlement_act(s, agree, acts);
     if (settlement_try(s, who, SETTLEMENT_REFUSE) == STEP_ACCEPTED)
-        json_object_set_new(offer_settlement_act(s, refuse, acts), "fields",
-                            json_pack("[o]", form_field_json(&settlement_reason_field, NULL)));
+        offer_settlement_act(s,
+                             (struct page_act){"refuse", .name = "拒绝方案", .done = "已拒绝方案。",
+                                               .fields = FORM_FIELDS(settlement_reason_field)},
+                             acts);
     if (!account_may(who, ACT_SETTLEMENT_PROPOSE)) return acts;
     if (s->needs_request)
         offer_settlement_link("request", "申请调解书",
                               json_sprintf("/suits/%s?motion=settlement", s->suit), acts);
-    if (s->has_news) (void)offer_settlement_act(s, note, acts);
+    if (s->has_news) offer_settlement_act(s, note, acts);
     return acts;
 }
 
 static void offer_proposal(const struct checked_settlement *c, json_t *acts)
 {
     DEFER(form_fini) struct form form = {.today = c->today};
-    const struct page_act        propose = {
-               .key = "propose",
-               .name = c->s.machine.state == SETTLEMENT_NONE ? "提出还款方案" : "提出新方案",
-               .says = "借款人在手机上即可看到，须在 15 日内且不晚于首期还款日答复；本行另须审批。"
-                              "待答复的方案随即作废，履行中的方案在新方案达成前仍然有效。",
-               .done = "已提出方案。",
-               .not_yet = settlement_obstacle(c, false)};
     settlement_plan_ask(&form, money_of_fen(c->debt.sums.total));
-    json_object_update_new(offer_settlement_act(&c->s, propose, acts),
-                           json_pack("{s:O, s:b}", "fields", form.fields, "has_preview", true));
+    const struct page_act propose = {
+        .key = "propose",
+        .name = c->s.machine.state == SETTLEMENT_NONE ? "提出还款方案" : "提出新方案",
+        .says = "借款人在手机上即可看到，须在 15 日内且不晚于首期还款日答复；本行另须审批。"
+                "待答复的方案随即作废，履行中的方案在新方案达成前仍然有效。",
+        .done = "已提出方案。",
+        .not_yet = settlement_obstacle(c, false),
+        .has_preview = true,
+        .asked = json_incref(form.fields)};
+    offer_settlement_act(&c->s, propose, acts);
 }
 
 json_t *settlement_panel_json(const struct checked_settlement *c, const struct account *who)

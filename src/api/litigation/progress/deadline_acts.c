@@ -124,33 +124,17 @@ static json_t *field_json(const struct deadline_offer *o, const char *event,
     const struct entered_member *m = at->member;
     const struct loan_history   *history = o->loan->history;
     DEFER(json_unref) json_t    *choices = choices_of(o, event, at);
-    json_t                      *known = entered_words(history, old, m);
+    DEFER(json_unref) json_t    *known = entered_words(history, old, m);
     if (known == NULL && is_needless(o, at, choices)) return NULL;
     const bool is_optional = at->is_optional && !m->is_list && strcmp(m->key, "suit") != 0;
     const bool is_draft = strcmp(event, "filed") == 0 && choices != NULL;
     if (known == NULL && m->is_list) known = entered_all_words(history, m->type);
     if (known == NULL && (is_draft || (json_array_size(choices) == 1 && !at->is_optional)))
         known = json_incref(json_array_get(choices, 0));
-    const char *kind = m->type == ENTERED_DATE ? "date" : choices != NULL ? "choice" : NULL;
-    return json_pack("{s:s, s:s, s:s*, s:O*, s:o*, s:s*, s:b}", "key", m->key, "label", at->label,
-                     "kind", kind, "choices", choices, "known", known, "hint", hint_of(at),
-                     "optional", is_optional);
-}
-
-static void add_proof_fields(const struct entered_form *form, const json_t *old, json_t *fields)
-{
-    const struct act_field scan = {.key = "proof",
-                                   .label = "证明材料",
-                                   .kind = "file",
-                                   .hint = old == NULL ? NULL : "未上传时沿用原文件。",
-                                   .is_optional = old != NULL || !form->needs_scan};
-    const struct act_field words = {
-        .key = "reason",
-        .label = old == NULL ? "说明" : "理由",
-        .hint = old != NULL || form->needs_scan ? NULL : "无证明材料的，请写明信息来源。",
-        .is_optional = old == NULL};
-    json_array_append_new(fields, act_field_json(&scan));
-    json_array_append_new(fields, act_field_json(&words));
+    const enum form_type type = choices != NULL ? TYPED_CHOICE : TYPED_TEXT;
+    return form_field_json(&(struct form_field){
+        m->key, at->label, m->type == ENTERED_DATE ? TYPED_ANY_DAY : type, is_optional,
+        .options = choices, .known = json_string_value(known), .hint = hint_of(at)});
 }
 
 /* What an act carries along. Two things may have one name; a party's number stays on the server. */
@@ -178,16 +162,21 @@ static json_t *entering_act(const struct deadline_offer *o, const struct entered
         json_array_append_new(fields, field);
         if (list != NULL && json_array_size(list) == 0) return NULL;
     }
-    add_proof_fields(form, old, fields);
+    const struct form_field proof[] = {
+        {"proof", "证明材料", TYPED_FILE, .is_optional = old != NULL || !form->needs_scan,
+         .hint = old == NULL ? NULL : "未上传时沿用原文件。"},
+        {"reason", old == NULL ? "说明" : "理由", .is_optional = old == NULL,
+         .hint = old != NULL || form->needs_scan ? NULL : "无证明材料的，请写明信息来源。"},
+        {0}};
     if (corrected != NULL) json_member_set(with, "replaces", bytes_str(corrected->record));
-    json_t *act = page_act_json(&(struct page_act){
+    return page_act_json(&(struct page_act){
         .key = form->event,
         .event = "enter",
         .with = json_incref(with),
         .name = old == NULL ? form->title : "更正",
-        .says = old == NULL ? form->says : "原记录不变，另行登记一条；期限按新记录计算。"});
-    json_object_set(act, "fields", fields);
-    return act;
+        .says = old == NULL ? form->says : "原记录不变，另行登记一条；期限按新记录计算。",
+        .asked = json_incref(fields),
+        .fields = proof});
 }
 
 json_t *deadline_acts_named(const struct deadline_offer *o, const char *events, const json_t *known)
@@ -262,18 +251,15 @@ static void add_hearing_link(const struct deadline_offer *o, const json_t *row, 
 
 static void add_asking(const struct deadline_offer *o, const json_t *row, json_t *acts)
 {
-    static const struct act_field told = {
-        .key = "reason", .label = "法院答复", .is_optional = true};
     const struct page_act a = {.key = "asked",
                                .with = row_named(o->loan->history, row),
                                .name = "登记已询问",
                                .says = "本项 7 天内不再列入“待办事项”。",
-                               .fields = &told,
-                               .fields_n = 1};
+                               .fields = FORM_FIELDS({"reason", "法院答复", .is_optional = true})};
     json_array_append_new(acts, page_act_json(&a));
 }
 
-static const struct act_field reason_field = {.key = "reason", .label = "理由", .kind = "long"};
+static const struct form_field reason_fields[] = {{"reason", "理由", .type = TYPED_LONG}, {0}};
 
 static void add_waiving(const struct deadline_offer *o, const json_t *row, const char *name,
                         json_t *acts)
@@ -282,8 +268,7 @@ static void add_waiving(const struct deadline_offer *o, const json_t *row, const
                                .with = row_named(o->loan->history, row),
                                .name = name,
                                .says = "经另一人复核同意后，本项不再提醒；此前期限照常计算。",
-                               .fields = &reason_field,
-                               .fields_n = 1};
+                               .fields = reason_fields};
     json_array_append_new(acts, page_act_json(&a));
 }
 
@@ -341,8 +326,7 @@ json_t *deadline_acts_of_row(const struct deadline_offer *o, const json_t *row)
 static void add_answer(struct page_act a, const struct entered_entry *entry, json_t *acts)
 {
     a.with = json_pack("{s:s}", "record", entry->record);
-    a.fields = a.is_main ? NULL : &reason_field;
-    a.fields_n = !a.is_main;
+    a.fields = a.is_main ? NULL : reason_fields;
     json_array_append_new(acts, page_act_json(&a));
 }
 

@@ -41,22 +41,19 @@ json_t *hearing_act_json(const struct hearing_list *all, const struct hearing *h
     DEFER(buf_fini) struct buf busy = {0};
     const struct goer_choice  *list = (const void *)choices->p;
     const bool                 has_goer = h->goer.person[0] != 0;
-    json_t                    *labels = json_array();
-    json_t *field = json_pack("{s:s, s:s, s:s, s:o}", "key", "who", "label", "出庭人员", "kind",
-                              "choice", "choices", labels);
-    for (size_t i = 0; field != NULL && i < choices->n / sizeof *list; i++) {
+    DEFER(json_unref) json_t  *labels = json_array();
+    for (size_t i = 0; i < choices->n / sizeof *list; i++) {
         json_array_append_new(labels, json_string(list[i].label));
         (void)(say_who_is_busy(all, h, &list[i].goer, &busy) == GZ_OK);
     }
-    if (field != NULL && has_goer) json_array_append_new(labels, json_string(GOER_NOBODY));
-    json_member_set(field, "hint", buf_bytes(&busy));
-    json_t *act = page_act_json(
-        &(struct page_act){.key = "attend",
-                           .with = json_pack("{s:s}", "suit", h->suit),
-                           .name = has_goer ? "更换出庭人员" : "指定出庭人员",
-                           .is_main = !has_goer || hearing_list_clash(all, h, &h->goer) != NULL});
-    json_object_set_new(act, "fields", json_pack("[o]", field));
-    return act;
+    if (has_goer) json_array_append_new(labels, json_string(GOER_NOBODY));
+    const char *hint = busy.n > 0 && buf_add_byte(&busy, 0) == GZ_OK ? (const char *)busy.p : NULL;
+    return page_act_json(&(struct page_act){
+        .key = "attend",
+        .with = json_pack("{s:s}", "suit", h->suit),
+        .name = has_goer ? "更换出庭人员" : "指定出庭人员",
+        .is_main = !has_goer || hearing_list_clash(all, h, &h->goer) != NULL,
+        .fields = FORM_FIELDS({"who", "出庭人员", TYPED_CHOICE, .options = labels, .hint = hint})});
 }
 
 /* LAW 民事诉讼法#62: whoever appears for a party hands in its power of attorney. */

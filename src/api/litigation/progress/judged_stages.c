@@ -56,8 +56,8 @@ void judged_stage_fact(struct judged_stage *stage, const char *name, json_t *wor
 
 void judged_offer_act(const struct judged_offer *o, json_t *acts, struct page_act act, json_t *form)
 {
+    act.asked = form;
     DEFER(json_unref) json_t *made = page_act_json(&act);
-    json_object_set_new(made, "fields", form);
     if (account_may(o->who, ACT_SUIT_ENTER)) json_array_append(acts, made);
 }
 

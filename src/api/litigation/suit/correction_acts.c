@@ -26,7 +26,8 @@ static json_t *offered_field(const struct next_draft *m, struct form_field f, co
     JSON_EACH(d, json_object_get(m->suit, "defendants"))
         if (f.type == TYPED_PARTY) json_array_append_new(names, json_string(defendant_name(d)));
     f.options = names;
-    return form_field_json(&f, json_string_length(shown) > 0 ? json_string_value(shown) : NULL);
+    if (json_string_length(shown) > 0) f.known = json_string_value(shown);
+    return form_field_json(&f);
 }
 
 /* Derives the act's key from its fixed members. The key is stable across polls, so an open form
@@ -52,13 +53,13 @@ void correction_offer(const struct next_draft *m, struct correction_offer o, jso
     for (const struct form_field *f = form.fields; f->key != NULL; f++)
         if (json_object_get(with, f->key) == NULL)
             json_array_append_new(fields, offered_field(m, *f, o.known));
-    json_t *act = page_act_json(&(struct page_act){.key = key,
-                                                   .event = form.event,
-                                                   .with = json_incref(with),
-                                                   .name = o.name != NULL ? o.name : form.name,
-                                                   .says = form.says});
-    if (json_array_size(fields) > 0) json_object_set(act, "fields", fields);
-    json_array_append_new(acts, act);
+    const struct page_act act = {key,
+                                 form.event,
+                                 json_incref(with),
+                                 .name = o.name != NULL ? o.name : form.name,
+                                 .says = form.says,
+                                 .asked = json_incref(fields)};
+    json_array_append_new(acts, page_act_json(&act));
 }
 
 void correction_offer_fact(const struct next_draft *m, const json_t *defendant,

@@ -226,20 +226,19 @@ const char *demand_way_done(struct bytes way)
 
 void demand_acts_drop(bool is_main, json_t *acts)
 {
-    static const struct act_field why = {.key = "reason", .label = "放弃原因", .kind = "long"};
+    const struct form_field why[] = {{"reason", "放弃原因", .type = TYPED_LONG}, {0}};
     add_act(acts, &(struct page_act){.key = "drop",
                                      .name = "放弃起诉",
                                      .says = "该编号不再使用。如需起诉，可重新起草。",
                                      .is_main = is_main,
-                                     .fields = &why,
-                                     .fields_n = 1});
+                                     .fields = why});
 }
 
 /* A suit that was drafted is given up first, and its loan then ends like any other. */
 static void offer_done(const struct demand_place *p, const struct done_way *w, json_t *acts)
 {
-    const struct act_field why = {.key = "why", .label = w->asks, .kind = "long"};
-    const bool             is_end = w->asks != NULL;
+    const struct form_field why[] = {{"why", w->asks, .type = TYPED_LONG}, {0}};
+    const bool              is_end = w->asks != NULL;
     if (is_end && p->reference[0] != 0) return demand_acts_drop(false, acts);
     add_act(acts,
             &(struct page_act){.key = w->way,
@@ -247,21 +246,19 @@ static void offer_done(const struct demand_place *p, const struct done_way *w, j
                                .with = json_pack("{s:s, s:s}", "demand", p->key, "way", w->way),
                                .name = w->name,
                                .says = w->says,
-                               .fields = &why,
-                               .fields_n = is_end});
+                               .fields = is_end ? why : NULL});
 }
 
 void demand_acts_explain(const char *key, const char *reader, const char *known, json_t *acts)
 {
     char hint[64];
     (void)snprintf(hint, sizeof hint, "该内容对%s可见。", reader);
-    const struct act_field why = {
-        .key = "why", .label = "理由", .kind = "long", .known = known, .hint = hint};
+    const struct form_field why[] = {{"why", "理由", TYPED_LONG, .known = known, .hint = hint},
+                                     {0}};
     add_act(acts, &(struct page_act){.key = "explain",
                                      .with = json_pack("{s:s}", "demand", key),
                                      .name = known == NULL ? "不修改，说明理由" : "修改理由",
-                                     .fields = &why,
-                                     .fields_n = 1});
+                                     .fields = why});
 }
 
 /* --- which ones ------------------------------------------------------------------------------- */

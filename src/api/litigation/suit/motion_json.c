@@ -125,20 +125,21 @@ static const char *what_follows_approval(const struct motion_view *v)
 
 static void offer_review(const struct motion_view *v)
 {
-    static const struct act_field reason = {"reason", "修改意见", .kind = "long"};
+    static const struct form_field reason[] = {{"reason", "修改意见", .type = TYPED_LONG}, {0}};
     if (motion_is_own(v->m, v->w->by)) return;
     if (may_do(v, MOTION_ACT_APPROVE, ACT_SUIT_REVIEW) && v->outdated.n == 0)
         offer_act(v, (struct page_act){"approve", .name = "批准", .says = what_follows_approval(v),
                                        .is_main = true});
     if (may_do(v, MOTION_ACT_RETURN, ACT_SUIT_REVIEW))
-        offer_act(v, (struct page_act){"return", .name = "退回", .fields = &reason, .fields_n = 1});
+        offer_act(v, (struct page_act){"return", .name = "退回", .fields = reason});
 }
 
 static void offer_handing_in(const struct motion_view *v)
 {
-    static const struct act_field receipt[] = {
-        {"on", "法院收件日", "date", .hint = "以收件凭证所载日期为准。"},
-        {"proof", "收件凭证", "file", .hint = "PDF、JPEG 或 PNG；上传后存证。"}};
+    static const struct form_field receipt[] = {
+        {"on", "法院收件日", TYPED_DAY, .hint = "以收件凭证所载日期为准。"},
+        {"proof", "收件凭证", TYPED_FILE, .hint = "PDF、JPEG 或 PNG；上传后存证。"},
+        {0}};
     const bool is_on_line = v->way != MOTION_AT_COUNTER, is_open = v->seals.open_n > 0;
     const bool waits = is_open && seals_are_required(v->w->l);
     if (!may_do(v, MOTION_ACT_COUNTER, ACT_SUIT_FILE)) return;
@@ -148,14 +149,14 @@ static void offer_handing_in(const struct motion_view *v)
                          .says = is_open ? "尚未盖章，法院可能不予收件。" : "提交后不可修改。",
                          .not_yet = waits ? "盖章后方可提交法院" : NULL,
                          .is_main = !waits && v->m->state == MOTION_APPROVED});
-    offer_act(v, (struct page_act){"counter", .name = "登记窗口提交",
-                                   .is_main = !is_on_line && v->outdated.n == 0, .fields = receipt,
-                                   .fields_n = COUNT_OF(receipt)});
+    offer_act(v,
+              (struct page_act){"counter", .name = "登记窗口提交",
+                                .is_main = !is_on_line && v->outdated.n == 0, .fields = receipt});
 }
 
 static enum gz_err offer_acts(const struct motion_view *v, json_t *of_seals)
 {
-    static const struct act_field reason = {"reason", "理由", .kind = "long"};
+    static const struct form_field reason[] = {{"reason", "理由", .type = TYPED_LONG}, {0}};
     if (may_do(v, MOTION_ACT_SUBMIT, ACT_SUIT_DRAFT) && v->outdated.n == 0)
         offer_act(v, (struct page_act){"submit", .name = "提交复核",
                                        .says = what_follows_approval(v), .is_main = true});
@@ -166,7 +167,7 @@ static enum gz_err offer_acts(const struct motion_view *v, json_t *of_seals)
     if (may_do(v, MOTION_ACT_DROP, ACT_SUIT_DROP))
         offer_act(v, (struct page_act){"drop", .name = "放弃本申请",
                                        .says = "本申请不再提交法院，期限照常计算。",
-                                       .fields = &reason, .fields_n = 1});
+                                       .fields = reason});
     return GZ_OK;
 }
 

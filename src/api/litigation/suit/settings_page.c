@@ -15,7 +15,15 @@
 
 enum { HISTORY_MAX = 100 };
 
-static const char *const reaches[] = {"只用于这家支行", "用于本行所有支行", NULL};
+#define FOR_BRANCH "只用于这家支行"
+#define FOR_ALL    "用于本行所有支行"
+
+/* These follow the settings in a form. Only the forms of a sub-branch ask for the first. */
+static const struct form_field change_fields[] = {
+    {"reach", "适用范围", TYPED_CHOICE, .known = FOR_BRANCH,
+     .choices = FORM_CHOICES({FOR_BRANCH, NULL}, {FOR_ALL, NULL})},
+    {"reason", "修改原因", .hint = "记入操作日志。"},
+    {0}};
 
 /* A sub-branch or a text while its forms are written. */
 struct shown_place {
@@ -59,9 +67,6 @@ static const char *known_text(const struct shown_place *p, const struct setting_
 static json_t *act_json(const struct shown_place *p, const struct setting_form *form,
                         const char *verb)
 {
-    static const struct act_field last[] = {
-        {.key = "reach", .label = "适用范围", .kind = "choice", .choices = reaches},
-        {.key = "reason", .label = "修改原因", .hint = "记入操作日志。"}};
     DEFER(json_unref) json_t *name = json_sprintf("%s%s", verb, form->name);
     DEFER(json_unref)
     json_t       *says = json_sprintf("%s保存后立即生效；尚未提交法院且内容因此变化的案件，须重新起草。",
@@ -71,21 +76,15 @@ static json_t *act_json(const struct shown_place *p, const struct setting_form *
     for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
         if (setting_form_has(form, f))
             json_array_append_new(fields, setting_field_json(f, known_text(p, f, row)));
-    if (strcmp(form->list, "branches") == 0) {
-        struct act_field reach = last[0];
-        reach.known = reaches[0];
-        json_array_append_new(fields, act_field_json(&reach));
-    }
-    json_array_append_new(fields, act_field_json(&last[1]));
-    json_t *act = page_act_json(
-        &(struct page_act){.key = form->key,
-                           .with = json_pack("{s:O, s:I}", "for", json_object_get(p->place, "for"),
-                                             "seen", (json_int_t)settings_number(p->settings)),
-                           .name = json_string_value(name),
-                           .says = json_string_value(says),
-                           .done = "已保存并生效。"});
-    json_object_set_new(act, "fields", fields);
-    return act;
+    return page_act_json(&(struct page_act){
+        .key = form->key,
+        .with = json_pack("{s:O, s:I}", "for", json_object_get(p->place, "for"), "seen",
+                          (json_int_t)settings_number(p->settings)),
+        .name = json_string_value(name),
+        .says = json_string_value(says),
+        .done = "已保存并生效。",
+        .asked = fields,
+        .fields = strcmp(form->list, "branches") == 0 ? change_fields : change_fields + 1});
 }
 
 static json_t *form_json(const struct shown_place *p, const struct setting_form *form)
@@ -169,8 +168,7 @@ static enum gz_err post_settings(void *ctx, struct page_call *call, json_t **ans
     const struct settings_changing c = {.who = &call->who,
                                         .form = setting_form_named(json_member_str(body, "act")),
                                         .names = json_object_get(body, "for"),
-                                        .is_for_all =
-                                            strcmp(json_member_str(body, "reach"), reaches[1]) == 0,
+                                        .is_for_all = json_member_is(body, "reach", FOR_ALL),
                                         .seen = (size_t)json_member_int(body, "seen"),
                                         .values = body,
                                         .reason = json_member_bytes(body, "reason"),

@@ -482,15 +482,13 @@ static void add_draft_act(const struct now *n, json_t *acts)
 
 static void add_review_acts(const struct now *n, json_t *acts)
 {
-    static const struct act_field lines = {.key = "reason",
-                                           .label = "修改意见",
-                                           .kind = "long",
-                                           .hint = "每行一项，起草人逐项答复。最多 166 个字。"};
-    DEFER(json_unref) json_t     *to = json_sprintf("/review?suit=%s", n->v->s.reference);
-    const struct page_act         review = {
-                .key = "review", .name = "前往复核", .to = json_string_value(to), .is_main = true};
-    const struct page_act back = {
-        .key = "return", .name = "退回起草人", .fields = &lines, .fields_n = 1};
+    static const struct form_field lines[] = {
+        {"reason", "修改意见", TYPED_LONG, .hint = "每行一项，起草人逐项答复。最多 166 个字。"},
+        {0}};
+    DEFER(json_unref) json_t *to = json_sprintf("/review?suit=%s", n->v->s.reference);
+    const struct page_act     review = {
+            .key = "review", .name = "前往复核", .to = json_string_value(to), .is_main = true};
+    const struct page_act back = {.key = "return", .name = "退回起草人", .fields = lines};
     if (!n->wants_draft) json_array_append_new(acts, page_act_json(&review));
     json_array_append_new(acts, page_act_json(&back));
 }

@@ -224,7 +224,8 @@ json_t *setting_field_json(const struct setting_field *f, const char *known)
     DEFER(json_unref) json_t *choices = setting_choices(f);
     struct form_field         field = field_of_setting(f, choices);
     field.is_optional = f->need != SETTING_NEEDED;
-    return form_field_json(&field, known);
+    field.known = known;
+    return form_field_json(&field);
 }
 
 /* --- a form ----------------------------------------------------------------------------------- */

@@ -61,11 +61,11 @@ enum gz_err motion_ask(struct motion_writing *d, const struct form_field *f, con
 {
     struct form_field field = *f;
     field.check = check_no_seal;
-    if (known != NULL && known[0] == 0) known = NULL;
-    if (json_array_append_new(json_object_get(d->form, "fields"), form_field_json(f, known)) != 0)
+    field.known = known != NULL && known[0] != 0 ? known : NULL;
+    if (json_array_append_new(json_object_get(d->form, "fields"), form_field_json(&field)) != 0)
         return GZ_MEMORY;
     if (d->answers == NULL) return GZ_OK;
-    DEFER(json_unref) json_t    *usual = json_pack("{s:s*}", f->key, known);
+    DEFER(json_unref) json_t    *usual = json_pack("{s:s*}", f->key, field.known);
     DEFER(form_fini) struct form form = {.body = usual, .today = d->day, .fonts = d->m->l->fonts};
     if (json_object_get(d->answers, f->key) != NULL) form.body = d->answers;
     form_read_field(&form, &field);
