@@ -75,7 +75,8 @@ enum gz_err case_checked_json(const struct litigation *l, struct loaded_suit *s,
     json_t                   *suit;
     TRY(loaded_suit_json(s, &suit));
     suit_set_summary(answer, suit);
-    json_object_set(answer, "findings", c->findings.list);
+    if (json_object_set_new(answer, "findings", suit_findings_json(&c->findings)) != 0)
+        return GZ_MEMORY;
     json_object_set(answer, "suit", suit);
     TRY(set_changes(&c->changes, answer));
     if (l->has_court) TRY(platform_capabilities_set_warnings(l->db, answer));
@@ -215,8 +216,8 @@ static enum gz_err add_loan(void *ctx, const struct overview *o)
     DEFER(json_unref) json_t *brief = opened, *detail = more;
     json_t                   *findings = json_object_get(detail, "findings");
     json_int_t                stops = 0;
-    for (size_t i = 0; i < json_array_size(findings); i++)
-        stops += finding_level_of(json_array_get(findings, i)) == FINDING_STOP;
+    JSON_EACH(stored, findings)
+        stops += json_member_is(stored, "grade", finding_level_name(FINDING_STOP));
     json_t *row = json_pack("{s:I}", "stops", stops);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         json_object_set(row, members[i], json_object_get(brief, members[i]));
@@ -256,7 +257,8 @@ static json_t *draft_row(const struct suit_draft *d, const char *outcome, const 
         json_pack("{s:s%, s:s, s:s%}", "contract_no", no.n == 0 ? "" : (const char *)no.p, no.n,
                   "outcome", outcome, "why", why->n == 0 ? "" : (const char *)why->p, why->n);
     if (f->matter[0] != 0) json_object_set_new(row, "id", json_string(f->matter));
-    if (d->loan.findings.list != NULL) json_object_set(row, "findings", d->loan.findings.list);
+    if (d->loan.findings.n > 0 || d->loan.findings.is_checked)
+        json_object_set_new(row, "findings", suit_findings_json(&d->loan.findings));
     if (d->suit.id != 0) json_object_set_new(row, "reference", json_string(d->suit.reference));
     return row;
 }

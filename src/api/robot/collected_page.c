@@ -71,12 +71,9 @@ static void set_conflicts(const struct suit_findings *findings, json_t *answer)
 {
     json_t *conflicts = json_object_get(answer, "conflicts");
     for (enum finding_level level = FINDING_STOP; level <= FINDING_NOTICE; level++)
-        for (size_t i = 0; i < json_array_size(findings->list); i++) {
-            json_t *finding = json_array_get(findings->list, i);
-            if (finding_row(finding_of(finding))->source == FINDING_FROM_CONFLICT &&
-                finding_level_of(finding) == level)
-                json_array_append(conflicts, finding);
-        }
+        POOL_EACH(one, *findings)
+            if (finding_row(one->id)->source == FINDING_FROM_CONFLICT && one->level == level)
+                json_array_append_new(conflicts, suit_finding_json(one));
 }
 
 /* Of a further paper in a file, 姓名（第1页第2份）, it takes the same value: else the first paper's

@@ -2,7 +2,7 @@
 #include "app/litigation/suit_findings.h"
 
 #include "check.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "host/json_ref.h"
 
 static void a_reason_ends_only_what_a_person_decides(void **state)
@@ -18,7 +18,7 @@ static void a_reason_ends_only_what_a_person_decides(void **state)
     assert_ok(suit_findings_add(&f, FINDING_LOAN_REST_DAY, NULL));
     suit_findings_decide(&f, reasons);
     assert_true(f.stops == 2 && f.warnings == 1);
-    const json_t *twin = suit_findings_find(&f, FINDING_LOAN_TWIN);
+    DEFER(json_unref) json_t *twin = suit_finding_json(suit_findings_find(&f, FINDING_LOAN_TWIN));
     assert_string_equal(json_member_str(twin, "decision"), "确是两笔");
     assert_string_equal(json_member_str(twin, "level"), "提醒");
     assert_null(suit_findings_find(&f, FINDING_PAPER_NOT_DUE));
@@ -32,13 +32,29 @@ static void what_an_earlier_version_kept_gets_its_row(void **state)
                              "balance", "words", "余额不同；请对账", "decision", "已对账", "level",
                              "提醒", "code", "too_large", "words", "原件过大");
     (void)state;
-    assert_ok(suit_findings_add_kept(&f, kept));
+    JSON_EACH(row, kept) assert_ok(suit_findings_add_kept(&f, row));
     assert_true(f.stops == 0 && f.warnings == 2);
-    const json_t *balance = suit_findings_find(&f, FINDING_LOAN_BALANCE);
-    assert_int_equal(finding_level_of(balance), FINDING_NOTICE);
-    assert_string_equal(json_member_str(balance, "words"), "余额不同；请对账");
-    assert_string_equal(json_member_str(balance, "decision"), "已对账");
-    assert_int_equal(finding_of(suit_findings_last(&f)), FINDING_DRAFT_TOO_LARGE);
+    const struct suit_finding *balance = suit_findings_find(&f, FINDING_LOAN_BALANCE);
+    assert_int_equal(balance->level, FINDING_NOTICE);
+    assert_string_equal(balance->words, "余额不同；请对账");
+    assert_string_equal(balance->decision, "已对账");
+    assert_int_equal(suit_findings_last(&f)->id, FINDING_DRAFT_TOO_LARGE);
+}
+
+static void a_kept_row_is_sent_as_it_was_stored(void **state)
+{
+    DEFER(suit_findings_fini) struct suit_findings f = {0};
+    DEFER(json_unref)
+    json_t *kept = json_pack("{s:s, s:s, s:s, s:s, s:s}", "source", "loan", "code", "balance",
+                             "title", "旧标题", "who", "reviewer", "since_dropped", "x");
+    DEFER(json_unref) json_t *unknown = json_pack("{s:s}", "code", "no_such_code");
+    (void)state;
+    assert_ok(suit_findings_add_kept(&f, kept));
+    DEFER(json_unref) json_t *sent = suit_finding_json(suit_findings_last(&f));
+    assert_string_equal(suit_findings_last(&f)->title, "旧标题");
+    assert_string_equal(json_member_str(sent, "who"), "reviewer");
+    assert_string_equal(json_member_str(sent, "since_dropped"), "x");
+    assert_int_equal(suit_findings_add_kept(&f, unknown), GZ_CORRUPT);
 }
 
 static void a_blank_is_no_reason(void **state)
@@ -55,6 +71,7 @@ static void a_blank_is_no_reason(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_blank_is_no_reason),
+                                       cmocka_unit_test(a_kept_row_is_sent_as_it_was_stored),
                                        cmocka_unit_test(a_reason_ends_only_what_a_person_decides),
                                        cmocka_unit_test(what_an_earlier_version_kept_gets_its_row)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

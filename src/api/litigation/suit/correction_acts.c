@@ -7,7 +7,6 @@
 #include "api/page_act.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_evidence.h"
-#include "app/litigation/suit_findings.h"
 #include "base/text.h"
 #include "core/crypto/hash.h"
 #include "host/json_path.h"
@@ -277,14 +276,14 @@ void correction_acts_of_pointer(const struct next_draft *m, const json_t *suit, 
 
 /* --- acts by finding -------------------------------------------------------------------------- */
 
-static bool names_defendant(const json_t *finding, const json_t *d)
+static bool names_defendant(const struct suit_finding *finding, const json_t *d)
 {
-    return strstr(json_member_str(finding, "reason"), defendant_name(d)) != NULL;
+    return strstr(finding->reason, defendant_name(d)) != NULL;
 }
 
 /* Offers the forms for the defendants whom the finding names, or for all if it names nobody or
  * masks the names. The list of forms ends with NULL. */
-static void offer_for_named(const struct next_draft *m, const json_t *finding,
+static void offer_for_named(const struct next_draft *m, const struct suit_finding *finding,
                             const char *const *forms, json_t *acts)
 {
     const json_t *defendants = json_object_get(m->suit, "defendants"), *d;
@@ -305,15 +304,16 @@ static void offer_for_named(const struct next_draft *m, const json_t *finding,
 
 /* The finding's values are the recorded address and the newer one. Only the defendant who has the
  * first gets the second filled in. */
-static void offer_newer_address(const struct next_draft *m, const json_t *finding, json_t *acts)
+static void offer_newer_address(const struct next_draft *m, const struct suit_finding *finding,
+                                json_t *acts)
 {
     JSON_EACH(d, json_object_get(m->suit, "defendants")) {
         const size_t at = json_array_size(acts);
         offer_named_fact(m, d, party_fact_find(json_member_str(d, "kind"), "service_address"),
                          acts);
-        if (json_equal(json_object_get(d, "address"), json_path_get(finding, "values/0/value")))
+        if (json_equal(json_object_get(d, "address"), json_path_get(finding->values, "0/value")))
             json_object_set(json_path_get(json_array_get(acts, at), "fields/0"), "known",
-                            json_path_get(finding, "values/1/value"));
+                            json_path_get(finding->values, "1/value"));
     }
 }
 
@@ -338,27 +338,27 @@ static void offer_clause_or_paper(const struct next_draft *m, const char *clause
     correction_acts_of_evidence(m, kind, "", acts);
 }
 
-static void offer_unverified(const struct next_draft *m, const json_t *suit, const json_t *finding,
-                             json_t *acts)
+static void offer_unverified(const struct next_draft *m, const json_t *suit,
+                             const struct suit_finding *finding, json_t *acts)
 {
     DEFER(json_unref) json_t *items = suit_evidence_all(suit);
     JSON_EACH(item, items)
-        if (json_equal(json_object_get(item, "id"), json_object_get(finding, "evidence_id")) &&
-            strcmp(json_member_str(item, "kind"), json_member_str(finding, "evidence_kind")) == 0)
+        if (finding->evidence_id[0] != 0 && json_member_is(item, "id", finding->evidence_id) &&
+            strcmp(json_member_str(item, "kind"), finding->evidence_kind) == 0)
             correction_offer_item(m, item, acts);
 }
 
-static void offer_for_parties(const struct next_draft *m, const json_t *finding, json_t *acts)
+static void offer_for_parties(const struct next_draft *m, const struct suit_finding *finding,
+                              json_t *acts)
 {
-    switch (finding_of(finding)) {
+    switch (finding->id) {
     case FINDING_SCREEN_GUARANTEE_OVER:
     case FINDING_SCREEN_GUARANTEE_DOUBTFUL:
         OFFER_FOR_NAMED(m, finding, acts, "guarantee", "unsued");
         break;
     case FINDING_SCREEN_GUARANTEE_SOON: OFFER_FOR_NAMED(m, finding, acts, "guarantee"); break;
     case FINDING_SCREEN_LIMITATION_OVER:
-        if (json_object_get(finding, "guarantor") != NULL)
-            OFFER_FOR_NAMED(m, finding, acts, "unsued");
+        if (finding->guarantor[0] != 0) OFFER_FOR_NAMED(m, finding, acts, "unsued");
         break;
     case FINDING_LOAN_PARTY_GONE:
     case FINDING_CONFLICT_CLOSED: OFFER_FOR_NAMED(m, finding, acts, "successor", "unsued"); break;
@@ -379,14 +379,13 @@ static void offer_for_parties(const struct next_draft *m, const json_t *finding,
 }
 
 void correction_acts_of_finding(const struct next_draft *m, const json_t *suit,
-                                const json_t *finding, json_t *acts)
+                                const struct suit_finding *finding, json_t *acts)
 {
-    switch (finding_of(finding)) {
+    switch (finding->id) {
     case FINDING_SCREEN_SETTINGS: offer_settings(m, "", acts); break;
     case FINDING_PAPER_AGENTS: offer_settings(m, "/plaintiff/agents", acts); break;
     case FINDING_PAPER_PROOF:
-        correction_acts_of_evidence(m, json_member_str(finding, "evidence_kind"),
-                                    json_member_str(finding, "evidence_about"), acts);
+        correction_acts_of_evidence(m, finding->evidence_kind, finding->evidence_about, acts);
         break;
     case FINDING_PAPER_CHECK: offer_unverified(m, suit, finding, acts); break;
     case FINDING_PAPER_ACCELERATION:
@@ -397,7 +396,7 @@ void correction_acts_of_finding(const struct next_draft *m, const json_t *suit,
         [[fallthrough]];
     case FINDING_PAPER_COURT_FEE: offer_dropping_costs(m, acts); break;
     default:
-        correction_acts_of_pointer(m, suit, json_member_str(finding, "place"), acts);
+        correction_acts_of_pointer(m, suit, finding->place, acts);
         offer_for_parties(m, finding, acts);
     }
 }

@@ -2,13 +2,14 @@
  * that report what is wrong with it. An act is posted to /api/suits/ID/events, or links to the
  * settings. The caller checks the user's permission. */
 #pragma once
+#include "app/litigation/suit_findings.h"
 #include "app/litigation/correction/next_draft.h"
 #include "app/litigation/correction/correction_form.h"
 
 /* Each function appends to the array `acts`, and appends nothing if no form can correct the
  * problem. `suit` is the draft or screening to which the finding or JSON pointer refers. */
 void correction_acts_of_finding(const struct next_draft *m, const json_t *suit,
-                                const json_t *finding, json_t *acts);
+                                const struct suit_finding *finding, json_t *acts);
 void correction_acts_of_pointer(const struct next_draft *m, const json_t *suit, const char *pointer,
                                 json_t *acts);
 /* Offers the facts of each defendant that belong to the topic: address, phone or identity. */

@@ -52,7 +52,7 @@ static const char *name_among(const struct way_name *names, const char *about)
 
 static bool offer_record(const struct demand_place *p, const char *about, json_t *acts)
 {
-    const json_t *records = json_object_get(p->finding, "records");
+    const json_t *records = p->records;
     const size_t  n = json_array_size(records);
     if (n == 0 || n > RECORD_LINKS_MAX) link_loan(p, "查看并更正记录", "", acts);
     for (size_t i = 0; n <= RECORD_LINKS_MAX && i < n; i++) {

@@ -21,12 +21,13 @@
 #include "app/litigation/filing/suit_demands.h"
 
 struct demand_place {
-    const struct next_draft *mended; /* NULL: the loan cannot be composed */
-    const struct loan_facts *facts;
-    const json_t            *suit;      /* that the demand is about; may be NULL */
-    const char              *reference; /* "": the loan has no suit */
-    const json_t            *finding;   /* NULL: a person has asked */
-    const char              *key;       /* of the demand */
+    const struct next_draft   *mended; /* NULL: the loan cannot be composed */
+    const struct loan_facts   *facts;
+    const json_t              *suit;      /* that the demand is about; may be NULL */
+    const char                *reference; /* "": the loan has no suit */
+    const struct suit_finding *finding;   /* NULL: a person has asked */
+    const json_t              *records;   /* the ids of those that it is about; may be NULL */
+    const char                *key;       /* of the demand */
 };
 /* Each appends to acts. False: one of the words is no way. */
 bool demand_acts_add(const struct demand_place *p, const char *ways, json_t *acts);

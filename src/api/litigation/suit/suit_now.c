@@ -46,17 +46,11 @@ static void now_fini(struct now *n)
     json_decref(n->list);
 }
 
-static const json_t *own_findings(const struct now *n)
-{
-    return n->v->check.findings.list;
-}
-
-static size_t count_stops(const json_t *findings)
+static size_t count_stops(const struct suit_findings *findings)
 {
     size_t stops = 0;
-    for (size_t i = 0; i < json_array_size(findings); i++)
-        stops += finding_level_of(json_array_get(findings, i)) == FINDING_STOP &&
-                 !finding_is(json_array_get(findings, i), FINDING_SCREEN_UNPUBLISHED);
+    POOL_EACH(f, *findings)
+        stops += f->level == FINDING_STOP && f->id != FINDING_SCREEN_UNPUBLISHED;
     return stops;
 }
 
@@ -69,16 +63,15 @@ static bool is_in_hand(const struct now *n)
 
 static void keep_decisions(struct now *n)
 {
-    JSON_EACH(row, own_findings(n)) {
-        json_t *reason = json_object_get(row, "decision");
+    const struct suit_findings *own = &n->v->check.findings, *todays = &n->today.findings;
+    POOL_EACH(f, *own) {
         /* What is answered on the page is the later word, and a draft takes it in by itself. */
-        if (reason == NULL ||
-            finding_demand_answer(&n->demands, n->today.findings.list, row).is_given)
+        if (f->decision == NULL || finding_demand_answer(&n->demands, todays, f->id).is_given)
             continue;
-        DEFER(json_unref) json_t *then = finding_demand_words(own_findings(n), row);
-        DEFER(json_unref) json_t *today = finding_demand_words(n->today.findings.list, row);
+        DEFER(json_unref) json_t *then = finding_demand_words(own, f->id);
+        DEFER(json_unref) json_t *today = finding_demand_words(todays, f->id);
         if (json_equal(then, today))
-            json_object_set(n->decisions, json_member_str(row, "code"), reason);
+            json_object_set_new(n->decisions, finding_row(f->id)->code, json_string(f->decision));
     }
     suit_findings_decide(&n->today.findings, n->decisions);
 }
@@ -121,10 +114,11 @@ static enum gz_err now_read(struct now *n)
     n->decisions = json_object();
     if (!is_in_hand(n)) n->demands.asked.n = 0;
     if (!n->is_waiting) answer_by_seal(n);
-    n->wants_draft = is_in_hand(n) && !n->is_settled &&
-                     (s->id == 0 || s->state == SUIT_RETURNED || n->is_outdated ||
-                      (s->state == SUIT_APPROVED && n->is_waiting) ||
-                      count_stops(own_findings(n)) > 0 || suit_demands_are_ahead(&n->demands, s));
+    n->wants_draft =
+        is_in_hand(n) && !n->is_settled &&
+        (s->id == 0 || s->state == SUIT_RETURNED || n->is_outdated ||
+         (s->state == SUIT_APPROVED && n->is_waiting) || count_stops(&n->v->check.findings) > 0 ||
+         suit_demands_are_ahead(&n->demands, s));
     if (n->wants_draft || (is_in_hand(n) && account_may(&n->call->who, ACT_SUIT_DRAFT)))
         TRY(screen_today(n));
     n->changes = suit_demands_unnamed(&n->demands, s, n->v->check.changes.rows);
@@ -194,11 +188,10 @@ static void add_asked(struct now *n, const struct demand *asked)
 }
 
 /* "请补填：被告类型" says nothing of whom. */
-static json_t *words_of_finding(const json_t *suit, const json_t *finding)
+static json_t *words_of_finding(const json_t *suit, const struct suit_finding *finding)
 {
     static const char front[] = "/defendants/";
-    const char       *place = json_member_str(finding, "place");
-    const char       *reason = json_member_str(finding, "reason");
+    const char       *place = finding->place, *reason = finding->reason;
     if (strncmp(place, front, strlen(front)) != 0) return json_string(reason);
     const json_t *d = json_array_get(json_object_get(suit, "defendants"),
                                      strtoul(place + strlen(front), NULL, 10));
@@ -208,13 +201,12 @@ static json_t *words_of_finding(const json_t *suit, const json_t *finding)
 }
 
 /* A finding's words mask addresses, but staff must read both to choose one. */
-static json_t *addresses_of_finding(const json_t *finding)
+static json_t *addresses_of_finding(const struct suit_finding *finding)
 {
     json_t *words = json_string("");
-    if (!finding_is(finding, FINDING_CONFLICT_ADDRESS) &&
-        !finding_is(finding, FINDING_CONFLICT_NEWER_ADDRESS))
+    if (finding->id != FINDING_CONFLICT_ADDRESS && finding->id != FINDING_CONFLICT_NEWER_ADDRESS)
         return words;
-    JSON_EACH(row, json_object_get(finding, "values")) {
+    JSON_EACH(row, finding->values) {
         DEFER(json_unref) json_t *front = words;
         if (front == NULL) return NULL;
         words = json_sprintf("%s%s：%s。", json_string_value(front),
@@ -224,82 +216,75 @@ static json_t *addresses_of_finding(const json_t *finding)
     return words;
 }
 
-static json_t *says_of_finding(const json_t *finding)
+static json_t *says_of_finding(const struct suit_finding *finding)
 {
     DEFER(json_unref) json_t *addresses = addresses_of_finding(finding);
     if (addresses == NULL) return NULL;
-    const char *effect = json_member_str(finding, "effect");
-    const char *remedy =
-        json_object_get(finding, "decision") != NULL ? "" : json_member_str(finding, "remedy");
+    const char *effect = finding->effect;
+    const char *remedy = finding->decision != NULL ? "" : finding->remedy;
     return json_sprintf("%s%s%s%s%s", json_string_value(addresses), effect,
                         effect[0] == 0 ? "" : "。", remedy, remedy[0] == 0 ? "" : "。");
 }
 
-static bool is_first_of_its_code(const json_t *findings, size_t at)
-{
-    const enum finding id = finding_of(json_array_get(findings, at));
-    for (size_t i = 0; i < at; i++)
-        if (finding_is(json_array_get(findings, i), id)) return false;
-    return true;
-}
-
 /* Nothing is stored under it: it keeps a form open while the page loads again. */
-static json_t *key_of_row(const json_t *finding, bool is_todays)
+static json_t *key_of_row(const struct suit_finding *finding, bool is_todays)
 {
     return json_sprintf("%s/%s/%s/%s", is_todays ? "today" : "draft",
-                        json_member_str(finding, "code"), json_member_str(finding, "place"),
-                        json_member_str(finding, "reason"));
+                        finding_row(finding->id)->code, finding->place, finding->reason);
 }
 
 /* Empty for other findings, and if the loan cannot be counted; the finding's own remedy holds then.
  */
-static struct delivered_call call_behind_finding(const struct now *n, const json_t *finding)
+static struct delivered_call call_behind_finding(const struct now          *n,
+                                                 const struct suit_finding *finding)
 {
     const struct loan_facts *f = &n->v->facts;
     struct delivered_call    call = {0};
-    if (finding_of(finding) != FINDING_LOAN_NOT_DUE ||
+    if (finding->id != FINDING_LOAN_NOT_DUE ||
         delivered_call_find(f, suit_settings_terms(n->l->settings, f),
                             date_in_beijing(n->call->now), &call) != GZ_OK)
         return (struct delivered_call){0};
     return call;
 }
 
-/* The answer that gave a finding's decision, which may be NULL. Only its reason is known if the
+/* The answer that gave a finding's decision, if it has one. Only its reason is known if the
  * decision came with a draft. */
-static struct demand_answer answer_behind(const struct now *n, const json_t *findings,
-                                          const json_t *finding, const char *decision)
+static struct demand_answer answer_behind(const struct now *n, const struct suit_findings *findings,
+                                          const struct suit_finding *finding)
 {
+    const char *decision = finding->decision;
     if (decision == NULL) return (struct demand_answer){0};
-    const struct demand_answer given = finding_demand_answer(&n->demands, findings, finding);
+    const struct demand_answer given = finding_demand_answer(&n->demands, findings, finding->id);
     if (given.why != NULL && strcmp(given.why, decision) == 0) return given;
     return (struct demand_answer){.is_given = true, .why = decision};
 }
 
 /* Of the draft in hand, or of today's screening. Only the latter's hold up a new draft: whether new
  * evidence does shows when it is linked. */
-static void add_finding(struct now *n, const json_t *suit, const json_t *findings, size_t at)
+static void add_finding(struct now *n, const json_t *suit, const struct suit_findings *findings,
+                        const struct suit_finding *f)
 {
-    const json_t *f = json_array_get(findings, at);
-    json_t       *decision = json_object_get(f, "decision");
-    const bool    is_todays = findings == n->today.findings.list;
-    const bool    is_stop = finding_level_of(f) == FINDING_STOP;
-    const bool    has_reason = decision != NULL || json_member_flag(f, "can_decide");
-    if (has_reason && !is_first_of_its_code(findings, at)) return;
-    DEFER(json_unref) json_t *key = has_reason ? finding_demand_key(f) : key_of_row(f, is_todays);
-    struct demand_place       p = place_of(n, suit, json_string_value(key));
-    json_t                   *acts = json_array();
+    const char *decision = f->decision;
+    const bool  is_todays = findings == &n->today.findings;
+    const bool  is_stop = f->level == FINDING_STOP;
+    const bool  has_reason = decision != NULL || f->can_decide;
+    if (has_reason && f != suit_findings_find(findings, f->id)) return;
+    DEFER(json_unref)
+    json_t             *key = has_reason ? finding_demand_key(f->id) : key_of_row(f, is_todays);
+    struct demand_place p = place_of(n, suit, json_string_value(key));
+    json_t             *acts = json_array();
     p.finding = f;
+    p.records = f->records;
     const struct delivered_call call = call_behind_finding(n, f);
     if (decision == NULL && !call.is_waiting)
-        (void)demand_acts_add(&p, finding_row(finding_of(f))->ways, acts);
-    if (has_reason && is_todays)
-        demand_acts_explain(p.key, "复核人", json_string_value(decision), acts);
-    const struct demand_answer given = answer_behind(n, findings, f, json_string_value(decision));
+        (void)demand_acts_add(&p, finding_row(f->id)->ways, acts);
+    if (has_reason && is_todays) demand_acts_explain(p.key, "复核人", decision, acts);
+    const struct demand_answer given = answer_behind(n, findings, f);
     n->open_n += is_stop && is_todays;
     json_array_append_new(
         n->list, JSON_OBJECT_OF(PUT("key", json_incref(key)), PUT("from", "screening"),
-                                PUT("code", json_member_shared(f, "code")),
-                                PUT("words", has_reason ? finding_demand_words(findings, f)
+                                PUT("code", finding_row(f->id)->code),
+                                PUT("words", has_reason ? finding_demand_words(findings, f->id)
                                                         : words_of_finding(suit, f)),
                                 PUT("says", call.says != NULL ? call.says : says_of_finding(f)),
                                 PUT("grade", is_stop || decision != NULL ? "stop" : "notice"),
@@ -307,26 +292,18 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
                                 PUT_IF_ANY("answer", answer_json(&given))));
 }
 
-static bool is_of_evidence(const json_t *finding)
-{
-    const struct finding_row *row = finding_row(finding_of(finding));
-    return row->group == GROUP_PROOF || row->source == FINDING_FROM_DRAFT;
-}
-
 static void add_findings(struct now *n, enum finding_level level)
 {
-    const json_t *row, *todays = n->wants_draft ? n->today.findings.list : NULL;
-    size_t        i;
-    json_array_foreach(todays, i, row) {
-        const bool is_decided = json_object_get(row, "decision") != NULL;
-        if ((is_decided ? FINDING_STOP : finding_level_of(row)) == level &&
-            !finding_is(row, FINDING_SCREEN_UNPUBLISHED))
-            add_finding(n, n->today.suit, todays, i);
+    POOL_EACH(f, n->today.findings)
+        if (n->wants_draft && (f->decision != NULL ? FINDING_STOP : f->level) == level &&
+            f->id != FINDING_SCREEN_UNPUBLISHED)
+            add_finding(n, n->today.suit, &n->today.findings, f);
+    POOL_EACH(f, n->v->check.findings) {
+        const struct finding_row *row = finding_row(f->id);
+        const bool is_of_evidence = row->group == GROUP_PROOF || row->source == FINDING_FROM_DRAFT;
+        if (n->v->s.id != 0 && f->level == level && (!n->wants_draft || is_of_evidence))
+            add_finding(n, n->v->suit, &n->v->check.findings, f);
     }
-    json_array_foreach(own_findings(n), i, row)
-        if (n->v->s.id != 0 && finding_level_of(row) == level &&
-            (!n->wants_draft || is_of_evidence(row)))
-            add_finding(n, n->v->suit, own_findings(n), i);
 }
 
 /* Money that belongs to another loan is no reason for a new draft. */
@@ -339,10 +316,9 @@ static void add_new_records(struct now *n)
             json_member_is(record, "kind", "loan.repayment_plan"))
             json_array_append(ids, json_object_get(record, "id"));
     if (json_array_size(ids) == 0) return;
-    DEFER(json_unref) json_t *named = json_pack("{s:O}", "records", ids);
-    struct demand_place       p = place_of(n, NULL, "changes");
-    json_t                   *acts = json_array();
-    p.finding = named;
+    struct demand_place p = place_of(n, NULL, "changes");
+    json_t             *acts = json_array();
+    p.records = ids;
     (void)demand_acts_add(&p, "record", acts);
     json_array_append_new(
         n->list, json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:o}", "key", p.key, "from", "changes",
@@ -354,7 +330,7 @@ static enum gz_err list_demands(struct now *n)
 {
     n->list = json_array();
     if (!is_in_hand(n)) return GZ_OK;
-    if (n->wants_draft || json_array_size(own_findings(n)) + n->demands.asked.n > 0) {
+    if (n->wants_draft || n->v->check.findings.n + n->demands.asked.n > 0) {
         const enum gz_err e =
             next_draft_open(n->l, n->v->facts.matter, date_in_beijing(n->call->now), &n->mended);
         if (e == GZ_MEMORY || e == GZ_IO) return e;
@@ -369,16 +345,14 @@ static enum gz_err list_demands(struct now *n)
 
 static json_t *fixed_json(const struct now *n)
 {
-    const json_t             *findings = n->wants_draft ? n->today.findings.list : own_findings(n);
-    DEFER(json_unref) json_t *seen = json_object();
-    json_t                   *list = json_array();
-    for (size_t i = 0; is_in_hand(n) && i < json_array_size(findings); i++) {
-        const json_t *row = json_array_get(findings, i);
-        const char   *reason = json_member_str(row, "reason");
-        if (finding_level_of(row) != FINDING_FIXED || json_object_get(seen, reason) != NULL)
-            continue;
-        json_object_set_new(seen, reason, json_true());
-        json_array_append_new(list, json_string(reason));
+    const struct suit_findings *findings =
+        n->wants_draft ? &n->today.findings : &n->v->check.findings;
+    json_t *list = json_array();
+    POOL_EACH(f, *findings) {
+        const struct suit_finding *first = findings->all;
+        if (!is_in_hand(n) || f->level != FINDING_FIXED) continue;
+        while (first->level != FINDING_FIXED || strcmp(first->reason, f->reason) != 0) first++;
+        if (first == f) json_array_append_new(list, json_string(f->reason));
     }
     return list;
 }
@@ -413,7 +387,7 @@ static json_t *title_of(const struct now *n)
 {
     const struct suit       *s = &n->v->s;
     const unsigned long long version = s->version;
-    const size_t             stops = count_stops(own_findings(n));
+    const size_t             stops = count_stops(&n->v->check.findings);
     if (s->state == SUIT_DROPPED)
         return json_string(n->v->at.status->stored != NULL ? "本案已结束" : "本案已放弃起诉");
     if (n->is_settled) return json_string("起草后记录有变更，已无逾期未还款项");
@@ -467,7 +441,7 @@ static void add_draft_act(const struct now *n, json_t *acts)
 {
     const struct suit *s = &n->v->s;
     const bool         is_asked = s->state == SUIT_RETURNED || n->is_waiting;
-    if (!n->wants_draft && count_stops(n->today.findings.list) > 0) return;
+    if (!n->wants_draft && count_stops(&n->today.findings) > 0) return;
     DEFER(json_unref)
     json_t *not_yet = n->open_n == 0 ? NULL : json_sprintf("尚有 %zu 项未处理", n->open_n);
     const struct page_act a = {.key = "draft",
@@ -635,11 +609,10 @@ static const struct demand *find_asked(const struct now *n, const char *key)
 /* The words of a finding that a person may decide. A new reference; NULL: there is none. */
 static json_t *find_decidable(const struct now *n, const char *key)
 {
-    JSON_EACH(row, n->today.findings.list) {
-        DEFER(json_unref) json_t *own = finding_demand_key(row);
-        if (own != NULL && strcmp(json_string_value(own), key) == 0 &&
-            json_member_flag(row, "can_decide"))
-            return finding_demand_words(n->today.findings.list, row);
+    POOL_EACH(f, n->today.findings) {
+        DEFER(json_unref) json_t *own = finding_demand_key(f->id);
+        if (own != NULL && strcmp(json_string_value(own), key) == 0 && f->can_decide)
+            return finding_demand_words(&n->today.findings, f->id);
     }
     return NULL;
 }

@@ -329,9 +329,10 @@ static enum gz_err set_standing(const struct litigation *l, struct suit_view *v,
 static enum gz_err begin_page(const struct litigation *l, struct suit_view *v, json_t **out)
 {
     if (v->s.id != 0) return case_checked_json(l, &v->loaded, &v->check, out);
-    *out = json_pack("{s:s, s:s, s:s, s:i, s:s, s:O?, s:O}", "reference", "", "state", "none",
+    const struct suit_findings *f = &v->check.findings;
+    *out = json_pack("{s:s, s:s, s:s, s:i, s:s, s:o?, s:O}", "reference", "", "state", "none",
                      "label", "尚未起草", "version", 0, "note", "", "findings",
-                     v->check.findings.list, "suit", v->suit);
+                     f->n > 0 || f->is_checked ? suit_findings_json(f) : NULL, "suit", v->suit);
     if (*out == NULL) return GZ_MEMORY;
     suit_set_summary(*out, v->suit);
     return GZ_OK;

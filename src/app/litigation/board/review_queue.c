@@ -49,11 +49,9 @@ enum gz_err review_marks_of(struct loaded_suit *s, const struct suit_findings *f
         const char *topic = json_member_str(row, "topic");
         marks |= strcmp(topic, "own") == 0 ? REVIEW_OWN_TEXT : REVIEW_MENDED;
     }
-    for (size_t i = 0; i < json_array_size(findings->list); i++) {
-        const json_t *finding = json_array_get(findings->list, i);
-        if (finding_level_of(finding) != FINDING_NOTICE) continue;
-        marks |= json_object_get(finding, "decision") != NULL ? REVIEW_REASON : REVIEW_NOTICE;
-    }
+    POOL_EACH(one, *findings)
+        if (one->level == FINDING_NOTICE)
+            marks |= one->decision != NULL ? REVIEW_REASON : REVIEW_NOTICE;
     *out = marks;
     return GZ_OK;
 }

@@ -132,19 +132,18 @@ static enum gz_err set_expiry(json_t *row, const struct loan_history *history, s
  * the program has not read. */
 static void set_result(json_t *row, const struct suit_findings *f)
 {
-    const enum finding_level level = f->stops > 0 ? FINDING_STOP : FINDING_NOTICE;
-    json_t                  *scans = suit_findings_find(f, FINDING_SCREEN_UNCONFIRMED);
+    const enum finding_level   level = f->stops > 0 ? FINDING_STOP : FINDING_NOTICE;
+    const struct suit_finding *scans = suit_findings_find(f, FINDING_SCREEN_UNCONFIRMED);
     if (scans == NULL) scans = suit_findings_find(f, FINDING_SCREEN_UNREAD);
     if (scans == NULL) scans = suit_findings_find(f, FINDING_SCREEN_MISREAD);
     json_object_set_new(row, "result",
                         json_string(f->stops > 0      ? "stop"
                                     : f->warnings > 0 ? "attention"
                                                       : "ready"));
-    for (size_t i = 0; i < json_array_size(f->list); i++) {
-        json_t *finding = json_array_get(f->list, i);
-        if (finding_level_of(finding) != level) continue;
-        if (scans != NULL && finding_is(finding, FINDING_PAPER_MISSING)) finding = scans;
-        json_object_set(row, "reason", json_object_get(finding, "title"));
+    POOL_EACH(one, *f) {
+        if (one->level != level) continue;
+        const bool is_on_scan = scans != NULL && one->id == FINDING_PAPER_MISSING;
+        json_object_set_new(row, "reason", json_string(is_on_scan ? scans->title : one->title));
         return;
     }
 }
@@ -179,8 +178,8 @@ enum gz_err overview_of_screening(const struct litigation *l, struct date today,
     screened_loan_name(s, row);
     set_branch(row, &s->facts);
     set_result(row, &s->findings);
-    json_object_set_new(detail, "findings",
-                        s->findings.list == NULL ? json_array() : json_incref(s->findings.list));
+    if (json_object_set_new(detail, "findings", suit_findings_json(&s->findings)) != 0)
+        return GZ_MEMORY;
     TRY(screened_rules_set(s, is_whole ? SCREENED_WHOLE : SCREENED_IN_PART, detail));
     json_object_set_new(
         row, "rules_unchecked",

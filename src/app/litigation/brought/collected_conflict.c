@@ -30,9 +30,10 @@ enum gz_err conflict_tell(struct suit_findings *out, struct conflict *c, const c
     if (json_array_size(c->values) > 1 && !c->is_clear)
         TRY(buf_add_str(&c->words, "（差异在脱敏部分）"));
     TRY(suit_findings_add_said(out, c->id, buf_bytes(&c->words), remedy));
-    json_t *finding = suit_findings_last(out);
+    struct suit_finding *finding = suit_findings_last(out);
     if (c->is_harmless) suit_findings_soften(out, finding);
-    return json_object_set(finding, "values", c->values) == 0 ? GZ_OK : GZ_MEMORY;
+    finding->values = json_incref(c->values);
+    return GZ_OK;
 }
 
 const char conflict_outdated_remedy[] = "存证记录已更正，起诉状采用更正后的内容；请通知该系统改正";

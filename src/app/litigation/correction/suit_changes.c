@@ -177,7 +177,8 @@ static enum gz_err ask_earlier(const struct recounting *x, const struct loan_sta
 
 static bool is_decided(const struct suit_findings *findings, enum finding code)
 {
-    return json_object_get(suit_findings_find(findings, code), "decision") != NULL;
+    const struct suit_finding *found = suit_findings_find(findings, code);
+    return found != NULL && found->decision != NULL;
 }
 
 /* For a draft made under other rules, adds the findings that would stop a new draft and that nobody
@@ -200,14 +201,14 @@ static enum gz_err find_adverse(const struct loan_facts *screened, const struct 
     DEFER(suit_findings_fini) struct suit_findings found = {0};
     if (now->suit == NULL) return GZ_OK;
     TRY(adverse_records_screen(&now->facts, &now->claim, now->suit, &found));
-    JSON_EACH(row, found.list) {
-        const char *record = json_string_value(json_path_get(row, "records/0"));
+    POOL_EACH(one, found) {
+        const char *record = json_string_value(json_array_get(one->records, 0));
         if (record == NULL ||
             (screened != NULL && cited_record_of(screened, bytes_str(record)) != NULL))
             continue;
         out->reasons |= CHANGE_STOPPED;
-        TRY(suit_difference_add_stop(finding_row(finding_of(row))->title,
-                                     json_member_bytes(row, "reason"), out->rows));
+        TRY(suit_difference_add_stop(finding_row(one->id)->title, bytes_str(one->reason),
+                                     out->rows));
     }
     return GZ_OK;
 }

@@ -120,7 +120,8 @@ static enum gz_err add_right_finding(const struct right_rule *rule, const json_t
         buf_bytes(&notes), buf_bytes(&other)};
     TRY(suit_findings_add(f, rule->finding, fill));
     if (guarantor == NULL) return GZ_OK;
-    return json_object_set(suit_findings_last(f), "guarantor", guarantor) == 0 ? GZ_OK : GZ_MEMORY;
+    suit_findings_last(f)->guarantor = pool_text(&f->pool, fill[0]);
+    return pool_check(&f->pool);
 }
 
 static enum gz_err apply_rule(const struct right_rule *rule, const json_t *rows, const json_t *suit,
@@ -159,10 +160,10 @@ enum gz_err right_findings_add(const struct loan_history *history, const json_t 
 
 /* --- of a draft, on a later day --------------------------------------------------------------- */
 
-static bool is_about_a_right(const json_t *finding)
+static bool is_about_a_right(enum finding id)
 {
     for (size_t i = 0; i < COUNT_OF(rules); i++)
-        if (finding_is(finding, rules[i].finding)) return true;
+        if (rules[i].finding == id) return true;
     return false;
 }
 
@@ -180,15 +181,16 @@ static enum gz_err open_suit_in_hand(struct loaded_suit *s, json_t **out)
     return GZ_OK;
 }
 
-static void carry_reason(const json_t *kept, json_t *todays, struct suit_findings *f)
+/* A reason that was given for the draft holds as long as the finding says the same. */
+static void carry_reason(const struct suit_findings *kept, struct suit_finding *todays,
+                         struct suit_findings *f)
 {
-    JSON_EACH(row, kept) {
-        json_t *decision = json_object_get(row, "decision");
-        if (decision == NULL || !finding_is(row, finding_of(todays)) ||
-            !json_member_is(row, "reason", json_member_str(todays, "reason")))
+    POOL_EACH(then, *kept) {
+        if (then->decision == NULL || then->id != todays->id ||
+            strcmp(then->reason, todays->reason) != 0)
             continue;
         suit_findings_soften(f, todays);
-        json_object_set(todays, "decision", decision);
+        todays->decision = pool_text(&f->pool, bytes_str(then->decision));
     }
 }
 
@@ -197,31 +199,25 @@ enum gz_err right_findings_renew(const struct litigation *l, struct loaded_suit 
 {
     DEFER(suit_findings_fini) struct suit_findings kept = {0};
     DEFER(loan_history_free) struct loan_history  *history = NULL;
-    DEFER(json_unref) json_t                      *others = json_array();
     json_t                                        *suit = NULL;
     TRY(loaded_suit_decided(s, &kept));
     TRY(open_suit_in_hand(s, &suit));
-    if (suit == NULL) return suit_findings_add_kept(out, kept.list);
-    for (size_t i = 0; i < json_array_size(kept.list); i++) {
-        json_t *row = json_array_get(kept.list, i);
-        if (!is_about_a_right(row) && json_array_append(others, row) != 0) return GZ_MEMORY;
-    }
-    TRY(suit_findings_add_kept(out, others));
-    const size_t first = json_array_size(out->list);
+    POOL_EACH(one, kept)
+        if (suit == NULL || !is_about_a_right(one->id)) TRY(suit_findings_add_kept(out, one->kept));
+    if (suit == NULL) return GZ_OK;
+    const size_t first = out->n;
     TRY(loan_history_read(l, s->row->matter_id, today, &history));
     TRY(right_findings_add(history, suit, today, out));
-    for (size_t i = first; i < json_array_size(out->list); i++)
-        carry_reason(kept.list, json_array_get(out->list, i), out);
-    return GZ_OK;
+    for (size_t i = first; i < out->n; i++) carry_reason(&kept, &out->all[i], out);
+    return pool_check(&out->pool);
 }
 
 enum gz_err right_findings_refuse(const struct suit_findings *f, struct buf *why)
 {
     bool is_stopped = false;
-    for (size_t i = 0; i < json_array_size(f->list); i++) {
-        const json_t *row = json_array_get(f->list, i);
-        if (!is_about_a_right(row) || finding_level_of(row) != FINDING_STOP) continue;
-        TRY(buf_add_all(why, json_member_str(row, "reason"), "。"));
+    POOL_EACH(one, *f) {
+        if (!is_about_a_right(one->id) || one->level != FINDING_STOP) continue;
+        TRY(buf_add_all(why, one->reason, "。"));
         is_stopped = true;
     }
     if (!is_stopped) return GZ_OK;

@@ -13,8 +13,8 @@ static enum gz_err add_about_record(struct suit_findings *out, enum finding id,
 {
     TRY(suit_findings_add(out, id, fill));
     json_t *records = json_pack("[s%]", r->id.p, r->id.n);
-    return json_object_set_new(suit_findings_last(out), "records", records) == 0 ? GZ_OK
-                                                                                 : GZ_MEMORY;
+    suit_findings_last(out)->records = records;
+    return records == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 /* --- identity checks -------------------------------------------------------------------------- */

@@ -21,19 +21,11 @@ static bool is_told(const struct suit_defect *d, const struct suit_findings *f)
            (d->rule == FINDING_PAPER_BANKRUPTCY && suit_findings_find(f, FINDING_LOAN_BANKRUPTCY));
 }
 
-static enum gz_err set_text(json_t *row, const char *member, struct bytes text)
-{
-    if (text.n == 0) return GZ_OK;
-    return json_object_set_new(row, member, json_stringn((const char *)text.p, text.n)) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
-}
-
 static enum gz_err judge_text(struct bytes text, bool without_proof, struct suit_findings *f)
 {
     DEFER(suit_close) struct opened_suit *suit = NULL;
     const struct suit_defects            *defects;
-    if (f->list == NULL) f->list = json_array();
+    f->is_checked = true;
     TRY(suit_open(text, &suit));
     TRY(suit_defects_of(suit, &defects));
     for (const struct suit_defect *d = defects->first; d != NULL; d = d->next) {
@@ -41,13 +33,14 @@ static enum gz_err judge_text(struct bytes text, bool without_proof, struct suit
             right_findings_replace(d->rule))
             continue;
         TRY(suit_findings_add_said(f, d->rule, d->says, NULL));
-        TRY(set_text(suit_findings_last(f), "place", d->place));
-        TRY(set_text(suit_findings_last(f), "lacks", d->lacks));
-        TRY(set_text(suit_findings_last(f), "evidence_kind", d->kind));
-        TRY(set_text(suit_findings_last(f), "evidence_about", d->about));
-        TRY(set_text(suit_findings_last(f), "evidence_id", d->id));
+        struct suit_finding *one = suit_findings_last(f);
+        if (d->place.n > 0) one->place = pool_text(&f->pool, d->place);
+        one->lacks = pool_text(&f->pool, d->lacks);
+        one->evidence_kind = pool_text(&f->pool, d->kind);
+        one->evidence_about = pool_text(&f->pool, d->about);
+        one->evidence_id = pool_text(&f->pool, d->id);
     }
-    return GZ_OK;
+    return pool_check(&f->pool);
 }
 
 json_t *suit_without_evidence(const json_t *suit)

@@ -45,17 +45,15 @@ static bool find_stricken_party(const struct loan_answer *a, const struct loan_f
 static enum gz_err add_finding(const struct loan_claim *c, const struct loan_finding *found,
                                struct suit_findings *f)
 {
-    DEFER(json_unref) json_t *records = json_array();
     TRY(suit_findings_add(f, found->code, found->fill));
-    json_t *row = suit_findings_last(f);
+    struct suit_finding *one = suit_findings_last(f);
+    one->records = json_array();
     for (size_t i = 0; i < found->records_n; i++)
-        if (json_array_append_new(records,
+        if (json_array_append_new(one->records,
                                   json_of_bytes(loan_claim_record(c, found->records[i])->id)) != 0)
             return GZ_MEMORY;
-    if (found->note != NULL &&
-        json_object_set_new(row, "note", json_of_bytes(found->note->no)) != 0)
-        return GZ_MEMORY;
-    return json_object_set(row, "records", records) == 0 ? GZ_OK : GZ_MEMORY;
+    if (found->note != NULL) one->note = pool_text(&f->pool, found->note->no);
+    return one->records == NULL ? GZ_MEMORY : pool_check(&f->pool);
 }
 
 /* Programs know `settled` by the code that it was released with, and as the first. */
@@ -78,20 +76,20 @@ enum gz_err loan_findings_add(const struct loan_claim *c, const json_t *suit,
 /* --- the bank's own figures ------------------------------------------------------------------- */
 
 /* Of one note the reason about its principal goes first, as the rows do. NULL: nobody decided. */
-static json_t *reason_for_books(const struct suit_findings *f, const struct loan_note *n)
+static const char *reason_for_books(const struct suit_findings *f, const struct loan_note *n)
 {
-    JSON_EACH(row, f->list)
-        if ((finding_is(row, FINDING_LOAN_BALANCE) || finding_is(row, FINDING_LOAN_BOOKS_LESS)) &&
-            bytes_eq(json_member_bytes(row, "note"), n->no))
-            return json_object_get(row, "decision");
+    POOL_EACH(one, *f)
+        if ((one->id == FINDING_LOAN_BALANCE || one->id == FINDING_LOAN_BOOKS_LESS) &&
+            bytes_eq(bytes_str(one->note), n->no))
+            return one->decision;
     return NULL;
 }
 
-static json_t *books_json(const struct loan_note *n, json_t *reason)
+static json_t *books_json(const struct loan_note *n, const char *reason)
 {
     const struct loan_books *b = &n->books;
     const int64_t gap = llabs(b->principal + b->interest - b->our_principal - b->our_interest);
-    return json_pack("{s:o, s:o, s:o, s:o*, s:b, s:o, s:O}", "no", json_of_bytes(n->no), "as_of",
+    return json_pack("{s:o, s:o, s:o, s:o*, s:b, s:o, s:s}", "no", json_of_bytes(n->no), "as_of",
                      json_of_date(date_of_days(b->as_of)), "principal",
                      json_of_money(money_of_fen(b->principal)), "interest",
                      b->has_interest ? json_of_money(money_of_fen(b->interest)) : NULL,
@@ -105,7 +103,7 @@ enum gz_err loan_findings_set_books(const struct loan_claim *c, const struct sui
     DEFER(json_unref) json_t *list = json_array();
     for (size_t i = 0; suit != NULL && i < c->counted.notes_n; i++) {
         const struct loan_note *n = &c->counted.notes[i];
-        json_t                 *reason = n->is_sued ? reason_for_books(f, n) : NULL;
+        const char             *reason = n->is_sued ? reason_for_books(f, n) : NULL;
         if (reason != NULL && json_array_append_new(list, books_json(n, reason)) != 0)
             return GZ_MEMORY;
     }

@@ -40,8 +40,8 @@ static bool suit_has_guarantor(const json_t *suit)
 
 static bool rule_has_finding(const struct suit_rule_group *g, const struct suit_findings *f)
 {
-    JSON_EACH(finding, f->list)
-        if (finding_row(finding_of(finding))->group == g->findings) return true;
+    POOL_EACH(one, *f)
+        if (finding_row(one->id)->group == g->findings) return true;
     return false;
 }
 

@@ -97,14 +97,16 @@ static enum gz_err reserve_suit(const struct litigation *l, const struct account
 static enum gz_err join_rules(struct screened_loan *loan)
 {
     if (loan->suit == NULL) return GZ_OK;
-    DEFER(suit_findings_fini) struct suit_findings with_rules = loan->findings;
-    with_rules.list = json_copy(loan->findings.list);
-    TRY(suit_check_rules(loan->suit, true, &with_rules));
-    if (with_rules.stops == loan->findings.stops) return GZ_OK; /* the notes are told at the end */
-    suit_findings_fini(&loan->findings);
-    loan->findings = with_rules;
-    with_rules.list = NULL;
-    return GZ_OK;
+    struct suit_findings      *f = &loan->findings;
+    const struct suit_findings before = *f;
+    const enum gz_err          e = suit_check_rules(loan->suit, true, f);
+    if (e == GZ_OK && f->stops > before.stops) return GZ_OK;
+    /* Notices are told at the end, when the rules run again. */
+    f->n = before.n;
+    f->stops = before.stops;
+    f->warnings = before.warnings;
+    f->is_checked = before.is_checked;
+    return e;
 }
 
 /* Without a courts' platform suits go to a site, which takes an original in parts, or on paper. */
@@ -219,13 +221,12 @@ static enum gz_err check_unchanged(const struct litigation *l, const struct acco
 /* What the reviewer must see too, and the papers' own rules do not tell again. */
 static json_t *decided_of(const struct suit_findings *f)
 {
-    json_t *list = json_array();
-    for (size_t i = 0; i < json_array_size(f->list); i++) {
-        json_t *finding = json_array_get(f->list, i);
-        if (finding_row(finding_of(finding))->source != FINDING_FROM_PAPER)
-            json_array_append(list, finding);
-    }
-    return list;
+    DEFER(json_unref) json_t *list = json_array();
+    POOL_EACH(one, *f)
+        if (finding_row(one->id)->source != FINDING_FROM_PAPER &&
+            json_array_append_new(list, suit_finding_json(one)) != 0)
+            return NULL;
+    return json_incref(list);
 }
 
 enum gz_err suit_draft_end(const struct litigation *l, const struct account *by, struct time now,
@@ -234,7 +235,7 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
     DEFER(json_unref) json_t *decided = decided_of(&d->loan.findings);
     const struct voucher     *seen = &d->loan.facts.rows;
     DEFER(json_unref) json_t *counted = loan_claim_kept(&d->loan.claim);
-    if (counted == NULL) return GZ_MEMORY;
+    if (decided == NULL || counted == NULL) return GZ_MEMORY;
     TRY(suit_settings_keep_terms(l->settings, counted));
     if (json_object_set_new(counted, ADVERSE_SCREENED_MEMBER, json_true()) != 0) return GZ_MEMORY;
     json_t *story = NULL;

@@ -347,28 +347,25 @@ json_t *suit_demands_unnamed(const struct suit_demands *d, const struct suit *s,
 
 /* --- findings --------------------------------------------------------------------------------- */
 
-json_t *finding_demand_key(const json_t *finding)
+json_t *finding_demand_key(enum finding id)
 {
-    return json_sprintf("finding/%s", json_member_str(finding, "code"));
+    return json_sprintf("finding/%s", finding_row(id)->code);
 }
 
-json_t *finding_demand_words(const json_t *findings, const json_t *finding)
+json_t *finding_demand_words(const struct suit_findings *findings, enum finding id)
 {
     DEFER(wiped_buf_fini) struct buf words = {0};
-    for (size_t i = 0; i < json_array_size(findings); i++) {
-        const json_t *row = json_array_get(findings, i);
-        if (!finding_is(row, finding_of(finding))) continue;
-        if (buf_add_all(&words, words.n == 0 ? "" : "；", json_member_str(row, "reason")) != GZ_OK)
+    POOL_EACH(one, *findings)
+        if (one->id == id && buf_add_all(&words, words.n == 0 ? "" : "；", one->reason) != GZ_OK)
             return NULL;
-    }
     return demand_line(buf_bytes(&words));
 }
 
-struct demand_answer finding_demand_answer(const struct suit_demands *d, const json_t *findings,
-                                           const json_t *finding)
+struct demand_answer finding_demand_answer(const struct suit_demands  *d,
+                                           const struct suit_findings *findings, enum finding id)
 {
-    DEFER(json_unref) json_t  *key = finding_demand_key(finding);
-    DEFER(json_unref) json_t  *words = finding_demand_words(findings, finding);
+    DEFER(json_unref) json_t  *key = finding_demand_key(id);
+    DEFER(json_unref) json_t  *words = finding_demand_words(findings, id);
     const struct demand_answer answer = suit_demands_answer(d, json_string_value(key));
     const bool                 holds = words != NULL && answer.words != NULL &&
                        strcmp(answer.words, json_string_value(words)) == 0;
@@ -377,14 +374,7 @@ struct demand_answer finding_demand_answer(const struct suit_demands *d, const j
 
 void suit_demands_decide(const struct suit_demands *d, struct suit_findings *f)
 {
-    DEFER(json_unref) json_t *reasons = json_object();
-    for (size_t i = 0; i < json_array_size(f->list); i++) {
-        const json_t *row = json_array_get(f->list, i);
-        const char   *why = finding_demand_answer(d, f->list, row).why;
-        if (why != NULL)
-            json_object_set_new(reasons, json_member_str(row, "code"), json_string(why));
-    }
-    suit_findings_decide(f, reasons);
+    POOL_EACH(one, *f) suit_finding_decide(f, one, finding_demand_answer(d, f, one->id).why);
 }
 
 /* --- into a draft ----------------------------------------------------------------------------- */

@@ -57,11 +57,11 @@ json_t              *suit_demands_unnamed(const struct suit_demands *d, const st
 
 /* A person's reason about a finding holds for all rows of its code, and as long as they say the
  * same. The key of that answer, and these words; both new references. */
-json_t              *finding_demand_key(const json_t *finding);
-json_t              *finding_demand_words(const json_t *findings, const json_t *finding);
+json_t              *finding_demand_key(enum finding id);
+json_t              *finding_demand_words(const struct suit_findings *findings, enum finding id);
 /* The answer is not given if there is none that holds. */
-struct demand_answer finding_demand_answer(const struct suit_demands *d, const json_t *findings,
-                                           const json_t *finding);
+struct demand_answer finding_demand_answer(const struct suit_demands  *d,
+                                           const struct suit_findings *findings, enum finding id);
 /* Stops that have such a reason become notices. */
 void                 suit_demands_decide(const struct suit_demands *d, struct suit_findings *f);
 

@@ -119,8 +119,8 @@ enum gz_err loaded_suit_decided(struct loaded_suit *s, struct suit_findings *out
 {
     DEFER(json_unref) json_t *rows = NULL;
     TRY(parse_part(s, SUIT_PART_DECIDED, &rows));
-    if (out->list == NULL) out->list = json_array();
-    return rows == NULL ? GZ_OK : suit_findings_add_kept(out, rows);
+    JSON_EACH(row, rows) TRY(suit_findings_add_kept(out, row));
+    return GZ_OK;
 }
 
 enum gz_err loaded_suit_seen_seq(struct loaded_suit *s, uint64_t *out)

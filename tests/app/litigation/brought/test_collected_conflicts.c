@@ -53,10 +53,9 @@ static void assert_found(size_t n, const char *suit_text, const char *cards, con
     DEFER(json_unref) json_t                      *suit = json_quoted(suit_text);
     DEFER(suit_findings_fini) struct suit_findings out = {0};
     assert_ok(collected_compare(&f, suit, collected, &out));
-    for (size_t i = 0; i < json_array_size(out.list); i++) {
-        const json_t *one = json_array_get(out.list, i);
-        strcat(strcat(found, json_string_value(json_object_get(one, "level"))), " ");
-        strcat(strcat(found, json_string_value(json_object_get(one, "code"))), "\n");
+    POOL_EACH(one, out) {
+        strcat(strcat(found, finding_level_label(one->level)), " ");
+        strcat(strcat(found, finding_row(one->id)->code), "\n");
     }
     assert_string_equal(found, said);
 }
@@ -183,7 +182,7 @@ static void notes_of_both_sides_are_the_same(void **state)
         DEFER(json_unref) json_t *suit = json_quoted("{'notes':[{'no':'J1'}]}");
         DEFER(suit_findings_fini) struct suit_findings out = {0};
         assert_ok(collected_compare(&f, suit, collected, &out));
-        assert_int_equal(json_array_size(out.list), all[i].n);
+        assert_int_equal(out.n, all[i].n);
     }
 }
 
@@ -214,7 +213,7 @@ static void a_repayment_that_the_records_lack_stops_the_suit(void **state)
         DEFER(json_unref) json_t                      *collected = json_quoted(text);
         DEFER(suit_findings_fini) struct suit_findings out = {0};
         assert_ok(collected_compare(&f, NULL, collected, &out));
-        assert_int_equal(json_array_size(out.list), all[i].stops);
+        assert_int_equal(out.n, all[i].stops);
     }
 }
 
@@ -231,9 +230,8 @@ static void a_licence_with_another_head_is_told(void **state)
                                     "'甲乙公司','法定代表人':'丁'}," SOURCE "}]}");
     DEFER(suit_findings_fini) struct suit_findings out = {0};
     assert_ok(collected_compare(&f, NULL, collected, &out));
-    assert_int_equal(json_array_size(out.list), 1);
-    assert_string_equal(json_string_value(json_object_get(json_array_get(out.list, 0), "code")),
-                        "conflict_name");
+    assert_int_equal(out.n, 1);
+    assert_string_equal(finding_row(out.all[0].id)->code, "conflict_name");
 }
 
 /* Somebody's telephone was corrected: he is a guarantor all the same. */
@@ -261,8 +259,9 @@ static void what_people_have_to_compare_is_not_hidden(void **state)
                     "'登记地址':'某市某区乙路2号','电话':'13800000002'}," SOURCE "}]}");
     DEFER(suit_findings_fini) struct suit_findings out = {0};
     assert_ok(collected_compare(&f, NULL, collected, &out));
-    assert_int_equal(json_array_size(out.list), 2);
-    char *said = json_dumps(out.list, 0);
+    assert_int_equal(out.n, 2);
+    DEFER(json_unref) json_t *sent = suit_findings_json(&out);
+    char                     *said = json_dumps(sent, 0);
     assert_non_null(strstr(said, "甲乙公司的电话不一致"));
     assert_non_null(strstr(said, "乙路2号"));
     assert_null(strstr(said, "13800000002"));

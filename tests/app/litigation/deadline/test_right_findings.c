@@ -27,12 +27,9 @@ static void assert_findings(const char *events, const char *suit, const char *da
     DEFER(suit_findings_fini) struct suit_findings f = {0};
     DEFER(buf_fini) struct buf                     said = {0};
     assert_ok(right_findings_add(history, sued, day_of_text(day), &f));
-    for (size_t i = 0; i < json_array_size(f.list); i++) {
-        const json_t *row = json_array_get(f.list, i);
-        assert_ok(buf_add_all(&said, json_member_str(row, "code"), " ",
-                              json_member_str(row, "grade"), ": ", json_member_str(row, "reason"),
-                              ";"));
-    }
+    POOL_EACH(one, f)
+        assert_ok(buf_add_all(&said, finding_row(one->id)->code, " ",
+                              finding_level_name(one->level), ": ", one->reason, ";"));
     assert_ok(buf_add_byte(&said, 0));
     assert_string_equal((const char *)said.p, expected);
 }

@@ -77,8 +77,8 @@ static const char *screening_says(struct sued *x, const char *answers, enum find
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     screen_suit(x, answers, &s);
-    (void)snprintf(x->why, sizeof x->why, "%s",
-                   json_member_str(suit_findings_find(&s.findings, id), "reason"));
+    const struct suit_finding *found = suit_findings_find(&s.findings, id);
+    (void)snprintf(x->why, sizeof x->why, "%s", found == NULL ? "" : found->reason);
     return x->why;
 }
 

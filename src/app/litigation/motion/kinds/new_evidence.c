@@ -113,8 +113,7 @@ static enum gz_err fit_links(struct motion_writing *d, const struct loan_facts *
     TRY(court_feed_get(l->db, &feed));
     const uint64_t max = court_file_max(&feed, "name", json_member_bytes(d->file.parties, "court"));
     TRY(evidence_links_fit(l, f, max, links, &found));
-    for (size_t i = 0; i < json_array_size(found.list); i++)
-        motion_add_notice(d, json_string(json_member_str(json_array_get(found.list, i), "words")));
+    POOL_EACH(one, found) motion_add_notice(d, json_string(one->words));
     return GZ_OK;
 }
 

@@ -257,9 +257,9 @@ static const char other_order[] =
     "民法典第561条）。合同约定先本后息的，请更正合同记录的“还款顺序”；"
     "未约定的，请在贷款详情页的“补录记录”中按合同顺序重新拆分";
 
-static bool is_of_other_note(const struct motion_writing *d, const json_t *finding)
+static bool is_of_other_note(const struct motion_writing *d, const struct suit_finding *finding)
 {
-    const struct bytes note = json_member_bytes(finding, "note");
+    const struct bytes note = bytes_str(finding->note);
     return note.n > 0 && !court_file_has_note(&d->file, note);
 }
 
@@ -270,15 +270,15 @@ enum gz_err recounted_suit_judge(struct motion_writing *d, const struct recounte
     DEFER(json_unref) json_t                      *told = json_array();
     TRY(loan_findings_add(&r->claim, r->suit, &found));
     if (!r->is_cleared) TRY(suit_check_rules(r->suit, true, &found));
-    JSON_EACH(row, found.list) {
-        const enum finding_level level = finding_level_of(row);
-        if (level == FINDING_FIXED || finding_is(row, FINDING_SCREEN_NOT_OVERDUE) ||
-            is_of_other_note(d, row))
+    POOL_EACH(one, found) {
+        if (one->level == FINDING_FIXED || one->id == FINDING_SCREEN_NOT_OVERDUE ||
+            is_of_other_note(d, one))
             continue;
-        if (level == FINDING_STOP && finding_row(finding_of(row))->who != FINDING_BY_PERSON)
-            return refuse_all(d->why, GZ_CONFLICT, "无法重新计算：", json_member_str(row, "words"),
-                              finding_is(row, FINDING_PAPER_LEDGER) ? other_order : "");
-        json_array_append(told, json_object_get(row, level == FINDING_STOP ? "reason" : "words"));
+        const bool is_stop = one->level == FINDING_STOP;
+        if (is_stop && !one->can_decide)
+            return refuse_all(d->why, GZ_CONFLICT, "无法重新计算：", one->words,
+                              one->id == FINDING_PAPER_LEDGER ? other_order : "");
+        json_array_append_new(told, json_string(is_stop ? one->reason : one->words));
     }
     *notices = json_incref(told);
     return GZ_OK;
