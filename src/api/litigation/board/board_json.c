@@ -292,10 +292,10 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     const struct court_status *status = c->standing.status;
     const struct suit_filings *filings;
     TRY(case_rules_read(l->db, &rules));
-    if (status->stored != NULL) TRY(held_suit_read(l->bank, l->db, c->suit, &held));
+    if (status->stored != NULL) TRY(held_suit_read(&c->loaded, &held));
     d.rules = rules;
     add_defects(&d, status->supplement.reasons);
-    TRY(loaded_suit_filings(&c->loaded, &filings));
+    TRY(loaded_suit_filings_of(&c->loaded, 0, &filings));
     POOL_EACH(f, *filings) TRY(add_filing(&d, &f->row));
     const struct case_row row = {c->suit->reference, &c->standing, c->brief, c->total,
                                  c->changes.rows != NULL};
@@ -370,7 +370,7 @@ enum gz_err board_withdrawal(const struct board_view *v, struct bytes reference,
     if (!fact_has_word(BYTES_LIT("paid settled other"), reason))
         return refuse(why, GZ_MALFORMED, "未选择撤诉理由：请选择后再打印");
     TRY(suit_get(v->l->db, reference, &s));
-    TRY(loaded_suit_filings(&loaded, &filings));
+    TRY(loaded_suit_filings_of(&loaded, 1u << FILING_OF_SUIT, &filings));
     TRY(loaded_suit_text(&loaded, &text));
     TRY(suit_open(text, &opened));
     const struct motion_facts w = {.reason = reason,

@@ -137,8 +137,9 @@ static enum gz_err read_court_part(const struct course_call *c, struct held_suit
                                    json_t *papers)
 {
     DEFER(filing_fini) struct filing f = {0};
-    const enum gz_err                e =
-        c->suit.id == 0 ? GZ_MISSING : held_suit_read(c->l->bank, c->l->db, &c->suit, held);
+    DEFER(loaded_suit_fini)
+    struct loaded_suit suit = loaded_suit_of(c->l->bank, c->l->db, &c->suit);
+    const enum gz_err  e = held_suit_read(&suit, held);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(filing_get(c->l->db, bytes_str(c->reference), &f));
     return court_paper_list_heads(c->l->db, f.id, note_paper_number, papers);

@@ -316,10 +316,10 @@ static enum gz_err set_filed(struct suit_view *v, json_t *page)
 static enum gz_err set_standing(const struct litigation *l, struct suit_view *v, json_t *page)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    const bool        has_all_records = v->s.id != 0 && v->facts.rows.unpublished == 0;
-    const enum gz_err e = has_all_records
-                              ? loan_history_count(l, &v->facts, v->today, &history)
-                              : loan_history_read(l, v->facts.matter_id, v->today, &history);
+    const struct loan_facts *all = v->facts.rows.unpublished == 0 ? &v->facts : NULL;
+    const enum gz_err        e = v->s.id != 0
+                                     ? loan_history_of_suit(l, &v->loaded, all, v->today, &history)
+                                     : loan_history_read(l, v->facts.matter_id, v->today, &history);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
     if (v->s.id != 0) TRY(suit_stage_set(&v->loaded, history, v->today, page));
     json_t *owed = debt_full_json(history, v->s.id == 0 ? NULL : v->s.reference, v->today);

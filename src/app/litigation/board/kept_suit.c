@@ -154,7 +154,8 @@ static enum gz_err read_case(const struct kept_suit *s, struct db *db, const jso
     DEFER(suit_filings_fini) struct suit_filings filings = {0};
     struct suit_standing                         at;
     if (s->brief == NULL || s->state == NULL || s->head.state == SUIT_DRAFTING) return GZ_OK;
-    enum gz_err e = suit_filings_load(db, s->head.id, &filings);
+    enum gz_err e = suit_filings_list(db, s->head.id, &filings);
+    if (e == GZ_OK) e = suit_filings_decode(&filings, STANDING_KINDS);
     if (e == GZ_OK) e = suit_standing_of(db, &filings, &at);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     DEFER(json_unref) json_t *brief = kept_suit_brief(s);

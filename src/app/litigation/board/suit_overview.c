@@ -217,13 +217,13 @@ static bool is_at_court(const struct suit_filings *filings, const json_t *row)
            !fact_has_word(BYTES_LIT(SUIT_ENDS), json_member_bytes(row, "entered_end"));
 }
 
-static enum gz_err set_suit_expiry(const struct litigation *l, const struct suit *s, json_t *row)
+static enum gz_err set_suit_expiry(const struct litigation *l, struct loaded_suit *s, json_t *row)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     const struct date                             today = date_in_beijing(clock_now());
-    const enum gz_err e = loan_history_read(l, s->matter_id, today, &history);
+    const enum gz_err e = loan_history_of_suit(l, s, NULL, today, &history);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    if (s->state == SUIT_APPROVED && suit_progress_is_at_counter(history, s->reference))
+    if (s->row->state == SUIT_APPROVED && suit_progress_is_at_counter(history, s->row->reference))
         json_object_set_new(row, "is_at_counter", json_true());
     return set_expiry(row, history, today);
 }
@@ -294,12 +294,12 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     TRY(entered_end_set(l, s, m, row));
     /* The filings may have changed while the loan was read. */
     loaded_suit_forget_filings(&loaded);
-    TRY(loaded_suit_filings(&loaded, &filings));
+    TRY(loaded_suit_filings_of(&loaded, STANDING_KINDS, &filings));
     TRY(suit_standing_of(l->db, filings, &at));
     suit_standing_take_ruling(&at, row);
     if (filings->n > 0 && json_object_set_new(row, "filed", suit_filed_json(filings, &at)) != 0)
         return GZ_MEMORY;
-    if (!is_at_court(filings, row)) TRY(set_suit_expiry(l, s, row));
+    if (!is_at_court(filings, row)) TRY(set_suit_expiry(l, &loaded, row));
     return overview_seal(l->bank, l->db, row, NULL, o);
 }
 

@@ -119,7 +119,7 @@ enum gz_err suit_standing_of(struct db *db, const struct suit_filings *filings,
 enum gz_err suit_standing_read(struct loaded_suit *s, struct suit_standing *out)
 {
     const struct suit_filings *filings;
-    TRY(loaded_suit_filings(s, &filings));
+    TRY(loaded_suit_filings_of(s, STANDING_KINDS, &filings));
     return suit_standing_of(s->db, filings, out);
 }
 

@@ -28,7 +28,8 @@ struct suit_standing {
     int64_t                    motion_review_ms, motion_work_ms;
     struct motion_progress     motions;
 };
-/* *out borrows from the filings, which suit_filings_load has read. */
+/* *out borrows from the filings. It needs the statuses of these kinds only. */
+enum { STANDING_KINDS = 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL };
 enum gz_err suit_standing_of(struct db *db, const struct suit_filings *filings,
                              struct suit_standing *out);
 enum gz_err suit_standing_read(struct loaded_suit *s, struct suit_standing *out);

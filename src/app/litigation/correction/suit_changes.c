@@ -313,7 +313,7 @@ static enum gz_err doubt_draft(struct recounting *x, const struct loan_news *new
     const bool                 has_same_terms =
         x->kept != NULL && suit_settings_take_terms(x->l->settings, x->kept);
     if (has_same_terms || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
-    TRY(loaded_suit_filings(x->suit, &filings));
+    TRY(loaded_suit_filings_of(x->suit, 1u << FILING_OF_SUIT, &filings));
     x->is_doubted =
         filing_is_unsent(&filings->first_instance->row) || (x->kept == NULL && news->is_joined);
     return GZ_OK;
@@ -326,7 +326,7 @@ static enum gz_err notice_unscreened(struct recounting *x)
     const struct suit_filings *filings;
     const bool                 is_screened = json_object_del(x->kept, ADVERSE_SCREENED_MEMBER) == 0;
     if (is_screened || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
-    TRY(loaded_suit_filings(x->suit, &filings));
+    TRY(loaded_suit_filings_of(x->suit, 1u << FILING_OF_SUIT, &filings));
     x->is_unscreened = filing_is_unsent(&filings->first_instance->row);
     return GZ_OK;
 }
@@ -346,7 +346,7 @@ static enum gz_err find_older_settings(struct recounting *x)
     const size_t               number = suit_settings_take_number(x->kept);
     if (number >= settings_number(x->l->settings) || x->suit->row->state == SUIT_DROPPED)
         return GZ_OK;
-    TRY(loaded_suit_filings(x->suit, &filings));
+    TRY(loaded_suit_filings_of(x->suit, 1u << FILING_OF_SUIT, &filings));
     if (filing_is_unsent(&filings->first_instance->row) ||
         filings->first_instance->status.course.state == COURT_SUPPLEMENT_DUE)
         x->older_settings = settings_shelf_at(x->l->shelf, number);
@@ -440,14 +440,14 @@ static enum gz_err add_corrected(const struct litigation *l, struct loaded_suit 
 
 /* Discards the changes if a court has decided. Nothing can be amended or withdrawn then, and
  * payments count against the judgment. */
-static enum gz_err forget_if_judged(const struct litigation *l, const struct suit *s,
+static enum gz_err forget_if_judged(const struct litigation *l, struct loaded_suit *s,
                                     struct suit_changes *c)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     const uint64_t                                seq = c->seq;
-    if (c->rows == NULL || s->state != SUIT_APPROVED) return GZ_OK;
-    TRY(loan_history_read(l, s->matter_id, date_in_beijing(clock_now()), &history));
-    if (!judgment_is_known(history, s->reference)) return GZ_OK;
+    if (c->rows == NULL || s->row->state != SUIT_APPROVED) return GZ_OK;
+    TRY(loan_history_of_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
+    if (!judgment_is_known(history, s->row->reference)) return GZ_OK;
     suit_changes_fini(c);
     c->seq = seq;
     return GZ_OK;
@@ -460,7 +460,7 @@ enum gz_err suit_changes_find(const struct litigation *l, struct loaded_suit *s,
     TRY(loaded_suit_seen_seq(s, &seen));
     TRY(find_changes(l, s, seen, true, out));
     TRY(add_corrected(l, s, out));
-    return forget_if_judged(l, s->row, out);
+    return forget_if_judged(l, s, out);
 }
 
 enum gz_err suit_changes_since(const struct litigation *l, struct loaded_suit *s, uint64_t seq,
@@ -469,7 +469,7 @@ enum gz_err suit_changes_since(const struct litigation *l, struct loaded_suit *s
     uint64_t seen = 0;
     TRY(loaded_suit_seen_seq(s, &seen));
     TRY(find_changes(l, s, seq, seq == seen, out));
-    return forget_if_judged(l, s->row, out);
+    return forget_if_judged(l, s, out);
 }
 
 /* --- reporting the changes -------------------------------------------------------------------- */

@@ -172,7 +172,7 @@ static enum gz_err open_suit_in_hand(struct loaded_suit *s, json_t **out)
 {
     const struct suit_filings *filings;
     json_t                    *suit;
-    TRY(loaded_suit_filings(s, &filings));
+    TRY(loaded_suit_filings_of(s, 0, &filings));
     POOL_EACH(f, *filings)
         if (hash_eq(f->row.approved, s->row->content) && !filing_is_unsent(&f->row)) return GZ_OK;
     if (s->row->state == SUIT_DROPPED || s->row->state == SUIT_DRAFTING) return GZ_OK;
@@ -206,7 +206,7 @@ enum gz_err right_findings_renew(const struct litigation *l, struct loaded_suit 
         if (suit == NULL || !is_about_a_right(one->id)) TRY(suit_findings_add_kept(out, one->kept));
     if (suit == NULL) return GZ_OK;
     const size_t first = out->n;
-    TRY(loan_history_read(l, s->row->matter_id, today, &history));
+    TRY(loan_history_of_suit(l, s, NULL, today, &history));
     TRY(right_findings_add(history, suit, today, out));
     for (size_t i = first; i < out->n; i++) carry_reason(&kept, &out->all[i], out);
     return pool_check(&out->pool);

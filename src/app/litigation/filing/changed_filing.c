@@ -26,7 +26,7 @@ struct changed_filing {
 static enum gz_err read_filing(struct loaded_suit *s, struct changed_filing *out)
 {
     const struct suit_filings *filings;
-    TRY(loaded_suit_filings(s, &filings));
+    TRY(loaded_suit_filings_of(s, 1u << FILING_OF_SUIT | 1u << FILING_OF_WITHDRAWAL, &filings));
     *out = (struct changed_filing){.filing = filings->first_instance};
     if (out->filing == &no_filing) return GZ_OK;
     TRY(change_task_get(s->db, out->filing->row.id, &out->task));

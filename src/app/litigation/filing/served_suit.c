@@ -73,25 +73,26 @@ struct search {
 
 /* Of the suit that is looked at. */
 struct suit_at_court {
-    const struct search *search;
-    struct suit_filings  filings;
-    struct held_suit     held;
-    json_t              *lines; /* owns those of the requests */
-    struct hash          taken; /* of the text that the court has got last */
+    const struct search       *search;
+    struct loaded_suit         suit;
+    const struct suit_filings *filings;
+    struct held_suit           held;
+    json_t                    *lines; /* owns those of the requests */
+    struct hash                taken; /* of the text that the court has got last */
 };
 static void suit_at_court_fini(struct suit_at_court *s)
 {
-    suit_filings_fini(&s->filings);
+    loaded_suit_fini(&s->suit);
     held_suit_fini(&s->held);
     json_decref(s->lines);
 }
 
-static enum gz_err read_filings(struct suit_at_court *s, int64_t suit_id)
+static enum gz_err read_filings(struct suit_at_court *s)
 {
-    TRY(suit_filings_load(s->search->db, suit_id, &s->filings));
-    POOL_EACH(f, s->filings)
+    TRY(loaded_suit_filings(&s->suit, &s->filings));
+    POOL_EACH(f, *s->filings)
         if (f->row.status.n > 0 && filing_has_suit_papers(&f->row)) s->taken = f->row.approved;
-    const struct loaded_filing *first = s->filings.first_instance;
+    const struct loaded_filing *first = s->filings->first_instance;
     return first->row.status.n == 0 ||
                    json_is_array(json_object_get(first->status.stored, "docket"))
                ? GZ_OK
@@ -202,7 +203,7 @@ static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, 
     struct party_file file = {
         .suit = out->suit, .held = &at->held, .his = his, .docket = &at->held.status.course.docket};
     at->lines = json_array();
-    POOL_EACH(f, at->filings) TRY(add_request(at, f, &file.requests));
+    POOL_EACH(f, *at->filings) TRY(add_request(at, f, &file.requests));
     TRY(party_news_of(&file, &out->standing, &out->news));
     out->places = his;
     out->numbers = numbers_of_places(held_suit_roll(&at->held, NULL), his);
@@ -216,18 +217,19 @@ static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, 
 /* The first that fits is the newest. */
 static enum gz_err look_at_suit(void *ctx, const struct suit *s)
 {
-    struct search                                 *x = ctx;
-    DEFER(suit_at_court_fini) struct suit_at_court at = {.search = x};
-    DEFER(json_unref) json_t                      *suit = NULL;
-    struct party_places                            places;
-    struct case_standing                           standing;
+    struct search *x = ctx;
+    DEFER(suit_at_court_fini)
+    struct suit_at_court      at = {.search = x, .suit = loaded_suit_of(x->bank, x->db, s)};
+    DEFER(json_unref) json_t *suit = NULL;
+    struct party_places       places;
+    struct case_standing      standing;
 
     if (x->out->earlier_served_on.year != 0) return GZ_OK;
-    TRY(read_filings(&at, s->id));
-    if (docket_last(&at.filings.first_instance->status.course.docket, DOCKET_BIT(SERVED), 0) ==
+    TRY(read_filings(&at));
+    if (docket_last(&at.filings->first_instance->status.course.docket, DOCKET_BIT(SERVED), 0) ==
         NULL)
         return GZ_OK;
-    TRY(held_suit_read(x->bank, x->db, s, &at.held));
+    TRY(held_suit_read(&at.suit, &at.held));
 
     TRY(read_suit_text(&at, s, &suit));
     TRY(add_if_joined(&at, suit));
@@ -291,7 +293,8 @@ static enum gz_err note_news_suit(void *ctx, const struct suit *s)
     const struct news_search                    *x = ctx;
     DEFER(suit_filings_fini) struct suit_filings filings = {0};
     struct site_filing                           on_site;
-    TRY(suit_filings_load(x->db, s->id, &filings));
+    TRY(suit_filings_list(x->db, s->id, &filings));
+    TRY(suit_filings_decode(&filings, 1u << FILING_OF_SUIT));
     const struct loaded_filing *f = filings.first_instance;
     if (f == &no_filing) return GZ_OK;
     const enum gz_err e = site_filing_get(x->db, f->row.id, &on_site);

@@ -135,6 +135,7 @@ static enum gz_err add_held_suit(struct held_suit *held, const char *court_name,
 
 struct gathering {
     const struct litigation *l;
+    struct loaded_suit      *open;
     struct pool              pool;
     struct held_suit        *all; /* newest first */
     size_t                   n;
@@ -148,19 +149,21 @@ static void gathering_fini(struct gathering *g)
 
 static enum gz_err gather_suit(void *ctx, const struct suit *s)
 {
-    struct gathering *g = ctx;
+    struct gathering                          *g = ctx;
+    DEFER(loaded_suit_fini) struct loaded_suit other = loaded_suit_of(g->l->bank, g->l->db, s);
     POOL_APPEND(&g->pool, *g, &(struct held_suit){0});
     TRY(pool_check(&g->pool));
-    const enum gz_err e = held_suit_read(g->l->bank, g->l->db, s, &g->all[g->n - 1]);
+    const enum gz_err e =
+        held_suit_read(loaded_suit_is(g->open, s) ? g->open : &other, &g->all[g->n - 1]);
     if (e != GZ_OK) g->n--;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
 enum gz_err docket_events_add(const struct litigation *l, int64_t matter_id,
-                              struct loan_history *history)
+                              struct loaded_suit *open, struct loan_history *history)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
-    DEFER(gathering_fini) struct gathering   g = {.l = l};
+    DEFER(gathering_fini) struct gathering   g = {.l = l, .open = open};
     TRY(suit_list_matter(l->db, matter_id, gather_suit, &g));
     if (g.n > 0) TRY(court_feed_get(l->db, &feed));
     for (size_t i = g.n; i-- > 0;) {

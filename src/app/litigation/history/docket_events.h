@@ -5,9 +5,10 @@
 #include "app/litigation/suit/held_suit.h"
 
 /* The history must have its parties and things. Defendants whom the records do not know, and the
- * things that a court has preserved, are added to them. */
+ * things that a court has preserved, are added to them. `open` may be NULL; see
+ * loan_history_of_suit. */
 enum gz_err docket_events_add(const struct litigation *l, int64_t matter_id,
-                              struct loan_history *history);
+                              struct loaded_suit *open, struct loan_history *history);
 /* Adds one suit. Each defendant in its rolls has a `key`, and its `notes` and
  * `things` are keys, or absent for all. */
 enum gz_err docket_events_add_held(const struct held_suit *held, enum course_reader reader,

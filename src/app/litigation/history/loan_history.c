@@ -150,7 +150,8 @@ static void add_recorded_event(const struct loan_facts *f, const struct loan_tur
 }
 
 static enum gz_err add_recorded_events(const struct litigation *l, const struct loan_facts *f,
-                                       const struct loan_question *q, struct loan_history *h)
+                                       struct loaded_suit *open, const struct loan_question *q,
+                                       struct loan_history *h)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct loan_course               course;
@@ -159,7 +160,7 @@ static enum gz_err add_recorded_events(const struct litigation *l, const struct 
     for (size_t i = 0; i < course.n; i++)
         if (course.turns[i].kind == EVENT_LENT && course.turns[i].on < first)
             first = course.turns[i].on;
-    TRY(loan_history_add_people(l, f, date_of_days(first), h));
+    TRY(loan_history_add_people(l, f, open, date_of_days(first), h));
     for (size_t i = 0; i < course.n; i++) add_recorded_event(f, &course.turns[i], h);
     if (course.look_again != LOAN_NEVER) h->look_again = date_of_days(course.look_again);
     return GZ_OK;
@@ -253,8 +254,8 @@ static struct bytes text_of_loan(const struct loan_facts *f, const char *field)
 
 /* a: the loan's claim, as far as it could be counted. */
 static enum gz_err make_history(const struct litigation *l, const struct loan_facts *f,
-                                const struct loan_question *q, const struct loan_answer *a,
-                                struct loan_history **out)
+                                struct loaded_suit *open, const struct loan_question *q,
+                                const struct loan_answer *a, struct loan_history **out)
 {
     DEFER(loan_history_free) struct loan_history *h = loan_history_new();
     if (h == NULL) return GZ_MEMORY;
@@ -263,8 +264,8 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     h->borrower = pool_text(&h->pool, text_of_loan(f, "borrower.name"));
     h->day = q->day;
     TRY(add_contract_sums(q, a, h));
-    TRY(add_recorded_events(l, f, q, h));
-    TRY(docket_events_add(l, f->matter_id, h));
+    TRY(add_recorded_events(l, f, open, q, h));
+    TRY(docket_events_add(l, f->matter_id, open, h));
     TRY(entered_events_add(l->db, f, h));
     TRY(docket_add_counter_costs(l, h));
     docket_mark_unknown_ends(h);
@@ -277,8 +278,9 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     return GZ_OK;
 }
 
-enum gz_err loan_history_count(const struct litigation *l, const struct loan_facts *f,
-                               struct date today, struct loan_history **out)
+static enum gz_err count_history(const struct litigation *l, const struct loan_facts *f,
+                                 struct loaded_suit *open, struct date today,
+                                 struct loan_history **out)
 {
     DEFER(buf_fini) struct buf       given = {0};
     DEFER(wiped_buf_fini) struct buf memory = {0};
@@ -287,7 +289,13 @@ enum gz_err loan_history_count(const struct litigation *l, const struct loan_fac
     const char                      *why;
     TRY(loan_records_make(f, suit_settings_terms(l->settings, f), &given, &q));
     if (loan_count(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
-    return make_history(l, f, &q, &claim, out);
+    return make_history(l, f, open, &q, &claim, out);
+}
+
+enum gz_err loan_history_count(const struct litigation *l, const struct loan_facts *f,
+                               struct date today, struct loan_history **out)
+{
+    return count_history(l, f, NULL, today, out);
 }
 
 enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
@@ -306,6 +314,15 @@ enum gz_err loan_history_read(const struct litigation *l, int64_t loan_id, struc
     return loan_history_count(l, &f, today, out);
 }
 
+enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit *s,
+                                 const struct loan_facts *f, struct date today,
+                                 struct loan_history **out)
+{
+    DEFER(loan_facts_fini) struct loan_facts read = {0};
+    if (f == NULL) TRY(loan_history_read_facts(l, s->row->matter_id, &read));
+    return count_history(l, f == NULL ? &read : f, s, today, out);
+}
+
 static bool lacks_unsigned_records(const struct loan_facts *f)
 {
     for (size_t i = 0; i < f->rows.records_n; i++)
@@ -319,5 +336,5 @@ enum gz_err loan_history_of(const struct litigation *l, const struct loan_facts 
     if (c->asked.day.year == 0)
         return loan_history_read(l, f->matter_id, date_in_beijing(clock_now()), out);
     if (lacks_unsigned_records(f)) return loan_history_read(l, f->matter_id, c->asked.day, out);
-    return make_history(l, f, &c->asked, &c->counted, out);
+    return make_history(l, f, NULL, &c->asked, &c->counted, out);
 }

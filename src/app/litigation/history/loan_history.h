@@ -6,6 +6,8 @@
 #include "app/loan/loan_claim.h"
 #include "litigation/suit_course.h"
 
+struct loaded_suit;
+
 struct history_party {
     const char       *key, *name; /* the key is an event's `party` */
     bool              is_guarantor;
@@ -91,6 +93,11 @@ enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
                                     struct loan_facts *out);
 enum gz_err loan_history_count(const struct litigation *l, const struct loan_facts *f,
                                struct date today, struct loan_history **out);
+/* For a caller that has one of the loan's suits open, which is then not read again. With f NULL
+ * the records are read here. */
+enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit *s,
+                                 const struct loan_facts *f, struct date today,
+                                 struct loan_history **out);
 /* For a caller that has counted the claim too; the history is as of the claim's day. Records that
  * f lacks, because they are unsigned or too many, are read again. */
 enum gz_err loan_history_of(const struct litigation *l, const struct loan_facts *f,

@@ -5,7 +5,7 @@
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/suit/suit_text.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/loan/party_kind.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -38,14 +38,17 @@ static void keep_dropped_things(json_t *mendings)
     }
 }
 
-static enum gz_err open_newest_suit(const struct litigation *l, int64_t loan_id, json_t **out)
+/* Copies the loan's newest suit, if it can be read, because take_drafted edits its defendants. */
+static enum gz_err copy_drafted(const struct litigation *l, int64_t loan_id,
+                                struct loaded_suit *open, json_t **out)
 {
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    DEFER(suit_fini) struct suit           s = {0};
-    DEFER(wiped_buf_fini) struct buf       text = {0};
-    enum gz_err                            e = suit_of_matter(l->db, loan_id, &s);
-    if (e == GZ_OK) e = suit_text_open(l->bank, l->db, &s, &text);
-    if (e == GZ_OK) *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(l->bank->gate);
+    DEFER(suit_fini) struct suit               s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit other = loaded_suit_of(l->bank, l->db, &s);
+    json_t                                    *suit = NULL;
+    enum gz_err                                e = suit_of_matter(l->db, loan_id, &s);
+    if (e == GZ_OK) e = loaded_suit_json(loaded_suit_is(open, &s) ? open : &other, &suit);
+    if (e == GZ_OK) *out = json_deep_copy(suit);
     return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
 }
 
@@ -71,13 +74,13 @@ static void take_drafted(const struct loan_facts *f, const json_t *drafted, json
 }
 
 static enum gz_err compose_liable(const struct litigation *l, const struct loan_facts *f,
-                                  json_t **out)
+                                  struct loaded_suit *open, json_t **out)
 {
     DEFER(json_unref) json_t *mendings = NULL, *collected = NULL, *drafted = NULL;
     TRY(suit_corrections_read(l->bank, l->db, f->matter_id, &mendings));
     keep_dropped_things(mendings);
     TRY(loan_collected(l, f, &collected));
-    TRY(open_newest_suit(l, f->matter_id, &drafted));
+    TRY(copy_drafted(l, f->matter_id, open, &drafted));
     TRY(suit_compose_liable(f, l->settings, collected, mendings, out));
     take_drafted(f, drafted, *out);
     return GZ_OK;
@@ -293,11 +296,12 @@ static enum gz_err add_things(const struct people_making *x, const json_t *colla
 }
 
 enum gz_err loan_history_add_people(const struct litigation *l, const struct loan_facts *f,
-                                    struct date since, struct loan_history *history)
+                                    struct loaded_suit *open, struct date since,
+                                    struct loan_history *history)
 {
     DEFER(json_unref) json_t  *liable = NULL;
     const struct people_making x = {f, history, since};
-    TRY(compose_liable(l, f, &liable));
+    TRY(compose_liable(l, f, open, &liable));
     JSON_EACH(d, json_object_get(liable, "defendants")) add_party(&x, d);
     add_contract_borrower(&x);
     return add_things(&x, json_object_get(liable, "collateral"));

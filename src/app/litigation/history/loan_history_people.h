@@ -5,8 +5,10 @@
 #include "app/litigation/history/loan_history.h"
 
 /* Fills the history's parties and things, and adds the guarantees, the mortgages and the demands
- * that staff have reported. Guarantees and mortgages are dated `since`. */
+ * that staff have reported. Guarantees and mortgages are dated `since`. `open` may be NULL; see
+ * loan_history_of_suit. */
 enum gz_err loan_history_add_people(const struct litigation *l, const struct loan_facts *f,
-                                    struct date since, struct loan_history *history);
+                                    struct loaded_suit *open, struct date since,
+                                    struct loan_history *history);
 /* Sets each guarantor's unproved_on, once the history has all its events. */
 void        loan_history_mark_unproved(struct loan_history *history);

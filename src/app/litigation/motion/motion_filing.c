@@ -82,9 +82,10 @@ static enum gz_err add_sealed_papers(const struct motion_work *w, struct filing_
 
 static enum gz_err make_motion_parcel(const struct motion_work *w, struct filing_parcel *p)
 {
-    DEFER(held_suit_fini) struct held_suit held = {0};
-    const struct motion                   *m = &w->motion;
-    TRY(held_suit_read(w->l->bank, w->l->db, w->suit, &held));
+    DEFER(held_suit_fini) struct held_suit     held = {0};
+    const struct motion                       *m = &w->motion;
+    DEFER(loaded_suit_fini) struct loaded_suit suit = loaded_suit_of(w->l->bank, w->l->db, w->suit);
+    TRY(held_suit_read(&suit, &held));
     p->filing = json_pack("{s:s, s:s, s:s, s:s}", "reference", m->row.reference, "kind",
                           m->row.kind, "court", held.court, "about", w->suit->reference);
     if (p->filing == NULL) return GZ_MEMORY;

@@ -18,7 +18,7 @@ static enum gz_err set_amended_total(const struct loaded_suit *s, const struct f
 enum gz_err amended_claim_set(struct loaded_suit *s, json_t *row)
 {
     const struct suit_filings *filings;
-    TRY(loaded_suit_filings(s, &filings));
+    TRY(loaded_suit_filings_of(s, 1u << FILING_OF_AMENDMENT, &filings));
     POOL_EACH(f, *filings)
         if (f->kind == FILING_OF_AMENDMENT && f->status.course.state == COURT_ACCEPTED)
             TRY(set_amended_total(s, &f->row, row));

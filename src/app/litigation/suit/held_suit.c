@@ -13,11 +13,9 @@
 #include "store/litigation/kept_status.h"
 
 struct holding {
-    const struct bank *bank;
-    struct db         *db;
-    const struct suit *suit;
-    struct held_suit  *held;
-    json_t            *status; /* owned; it is edited, and decoded at the end */
+    struct loaded_suit *suit;
+    struct held_suit   *held;
+    json_t             *status; /* owned; it is edited, and decoded at the end */
 };
 
 static void holding_fini(struct holding *h)
@@ -87,7 +85,7 @@ static enum gz_err hold_first_status(struct holding *h, const struct filing *f, 
     if (!json_is_array(json_object_get(status, "docket")) &&
         json_object_set_new(status, "docket", json_array()) != 0)
         return GZ_MEMORY;
-    TRY(join_kept_status(h->db, f->id, status));
+    TRY(join_kept_status(h->suit->db, f->id, status));
     json_decref(h->status);
     h->status = json_incref(status);
     return docket_drop_struck(status);
@@ -168,17 +166,18 @@ static void hold_costs(struct held_suit *held, const json_t *sums)
 /* A site's form has neither notes nor things: they stand in the papers that were uploaded. */
 static enum gz_err hold_site_claims(const struct holding *h, const struct filing *f)
 {
-    DEFER(suit_fini) struct suit     former = {0};
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    const struct suit               *sent = h->suit;
-    if (!hash_eq(sent->content, f->approved)) {
-        const enum gz_err e = suit_get_former(h->db, h->suit, &former);
+    DEFER(suit_fini) struct suit former = {0};
+    DEFER(loaded_suit_fini)
+    struct loaded_suit  earlier = loaded_suit_of(h->suit->bank, h->suit->db, &former);
+    struct loaded_suit *sent = h->suit;
+    json_t             *suit;
+    if (!hash_eq(sent->row->content, f->approved)) {
+        const enum gz_err e = suit_get_former(sent->db, sent->row, &former);
         if (e != GZ_OK && e != GZ_MISSING) return e;
-        if (e == GZ_OK) sent = &former;
+        if (e == GZ_OK) sent = &earlier;
     }
-    TRY(suit_text_open(h->bank, h->db, sent, &text));
-    DEFER(json_unref) json_t *suit = load_json(&text);
-    struct held_suit         *held = h->held;
+    TRY(loaded_suit_json(sent, &suit));
+    struct held_suit *held = h->held;
     held->notes = no_names(&held->pool);
     held->things = no_names(&held->pool);
     JSON_EACH(note, json_object_get(suit, "notes"))
@@ -205,7 +204,7 @@ static void hold_things(struct held_suit *held, json_t *elements)
 static enum gz_err hold_line(const struct holding *h, const struct filing *f, const json_t *status)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(filing_open_line(h->bank, h->db, f, &text));
+    TRY(filing_open_line(h->suit->bank, h->suit->db, f, &text));
     DEFER(json_unref) json_t *line = load_json(&text);
     const json_t             *application = json_object_get(line, "application");
     const json_t             *subject = json_object_get(line, "subject");
@@ -229,17 +228,16 @@ static enum gz_err hold_line(const struct holding *h, const struct filing *f, co
 }
 
 /* From its granting on, in the places that the court gives. */
-static enum gz_err hold_amendment(const struct holding *h, const struct filing *f)
+static enum gz_err hold_amendment(const struct holding *h, const struct loaded_filing *amendment)
 {
-    DEFER(wiped_buf_fini) struct buf             text = {0};
-    DEFER(court_status_fini) struct court_status status = {0};
-
-    TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
-    if (status.course.state != COURT_ACCEPTED || h->held->rolls.n == 0) return GZ_OK;
-    const char *at = json_member_str(status.stored, "received_at");
-    JSON_EACH(entry, json_object_get(status.stored, "docket"))
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct filing             *f = &amendment->row;
+    const struct court_status       *status = &amendment->status;
+    if (status->course.state != COURT_ACCEPTED || h->held->rolls.n == 0) return GZ_OK;
+    const char *at = json_member_str(status->stored, "received_at");
+    JSON_EACH(entry, json_object_get(status->stored, "docket"))
         if (json_member_is(entry, "code", "accepted")) at = json_member_str(entry, "at");
-    TRY(filing_open_line(h->bank, h->db, f, &text));
+    TRY(filing_open_line(h->suit->bank, h->suit->db, f, &text));
     DEFER(json_unref) json_t *line = load_json(&text);
     const json_t             *amended = json_object_get(line, "participants");
     hold_costs(h->held, json_object_get(line, "elements"));
@@ -256,25 +254,25 @@ static enum gz_err hold_filing(struct holding *h, const struct filing *f, enum f
     const bool                is_suit = kind == FILING_OF_SUIT;
     const bool                is_added = kind == FILING_OF_SUPPLEMENT && h->status != NULL;
     DEFER(json_unref) json_t *status = is_suit || is_added ? load_json(&f->status) : NULL;
-    if (kind == FILING_OF_AMENDMENT) return hold_amendment(h, f);
     if (!json_is_object(status)) return GZ_OK;
     TRY(is_suit ? hold_first_status(h, f, status) : hold_supplement(h, status));
     return hold_line(h, f, status);
 }
 
-enum gz_err held_suit_read(const struct bank *bank, struct db *db, const struct suit *s,
-                           struct held_suit *out)
+enum gz_err held_suit_read(struct loaded_suit *s, struct held_suit *out)
 {
-    DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(bank->gate);
-    DEFER(held_suit_fini) struct held_suit       held = {0};
-    DEFER(holding_fini) struct holding           h = {bank, db, s, &held, NULL};
-    DEFER(suit_filings_fini) struct suit_filings filings = {0};
-    TRY(suit_filings_list(db, s->id, &filings));
-    POOL_EACH(f, filings) TRY(hold_filing(&h, &f->row, f->kind));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(s->bank->gate);
+    DEFER(held_suit_fini) struct held_suit held = {0};
+    DEFER(holding_fini) struct holding     h = {s, &held, NULL};
+    const struct suit_filings             *filings;
+    TRY(loaded_suit_filings_of(s, 1u << FILING_OF_AMENDMENT, &filings));
+    POOL_EACH(f, *filings)
+        TRY(f->kind == FILING_OF_AMENDMENT ? hold_amendment(&h, f)
+                                           : hold_filing(&h, &f->row, f->kind));
     if (h.status == NULL) return GZ_MISSING;
     TRY(court_status_decode(h.status, NULL, &held.status));
-    held.reference = pool_text(&held.pool, bytes_str(s->reference));
-    held.received_on = first_received_on(&filings.first_instance->row, held.status.received_on);
+    held.reference = pool_text(&held.pool, bytes_str(s->row->reference));
+    held.received_on = first_received_on(&filings->first_instance->row, held.status.received_on);
     TRY(pool_check(&held.pool));
     *out = held;
     held = (struct held_suit){0};

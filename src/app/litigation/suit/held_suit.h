@@ -41,8 +41,7 @@ struct held_suit {
 void held_suit_fini(struct held_suit *h); /* for DEFER */
 
 /* GZ_MISSING: no court has received it. */
-enum gz_err held_suit_read(const struct bank *bank, struct db *db, const struct suit *s,
-                           struct held_suit *out);
+enum gz_err held_suit_read(struct loaded_suit *s, struct held_suit *out);
 /* Appends a roll that holds from the time `at`. It takes over `participants`. */
 enum gz_err held_suit_add_roll(struct held_suit *h, const char *at, json_t *participants);
 

@@ -48,11 +48,20 @@ enum gz_err suit_filings_list(struct db *db, int64_t suit_id, struct suit_filing
     return GZ_OK;
 }
 
+enum gz_err suit_filings_decode(struct suit_filings *f, unsigned kinds)
+{
+    POOL_EACH(one, *f)
+        if ((kinds & ~f->decoded & 1u << one->kind) != 0)
+            TRY(court_status_parse(buf_bytes(&one->row.status), NULL, &one->status));
+    f->decoded |= kinds;
+    return GZ_OK;
+}
+
 enum gz_err suit_filings_load(struct db *db, int64_t suit_id, struct suit_filings *out)
 {
     DEFER(suit_filings_fini) struct suit_filings list = {0};
     TRY(suit_filings_list(db, suit_id, &list));
-    POOL_EACH(f, list) TRY(court_status_parse(buf_bytes(&f->row.status), NULL, &f->status));
+    TRY(suit_filings_decode(&list, ~0u));
     *out = list;
     list = (struct suit_filings){0};
     return GZ_OK;
@@ -73,11 +82,22 @@ void loaded_suit_fini(struct loaded_suit *s)
     *s = (struct loaded_suit){0};
 }
 
+bool loaded_suit_is(const struct loaded_suit *s, const struct suit *row)
+{
+    return s != NULL && s->row->id == row->id && hash_eq(s->row->content, row->content);
+}
+
+enum gz_err loaded_suit_filings_of(struct loaded_suit *s, unsigned kinds,
+                                   const struct suit_filings **out)
+{
+    if (s->filings.first_instance == NULL) TRY(suit_filings_list(s->db, s->row->id, &s->filings));
+    *out = &s->filings;
+    return suit_filings_decode(&s->filings, kinds);
+}
+
 enum gz_err loaded_suit_filings(struct loaded_suit *s, const struct suit_filings **out)
 {
-    if (s->filings.first_instance == NULL) TRY(suit_filings_load(s->db, s->row->id, &s->filings));
-    *out = &s->filings;
-    return GZ_OK;
+    return loaded_suit_filings_of(s, ~0u, out);
 }
 
 void loaded_suit_forget_filings(struct loaded_suit *s)

@@ -19,12 +19,15 @@ struct suit_filings {
     struct loaded_filing       *all; /* oldest first; for POOL_EACH */
     size_t                      n;
     const struct loaded_filing *first_instance; /* &no_filing: the suit was never filed */
+    unsigned                    decoded;        /* a bit for each kind whose statuses are decoded */
 };
 void suit_filings_fini(struct suit_filings *f); /* for DEFER */
 
 /* For callers that need no text. suit_filings_list leaves every `status` empty, and is cheaper. */
 enum gz_err suit_filings_load(struct db *db, int64_t suit_id, struct suit_filings *out);
 enum gz_err suit_filings_list(struct db *db, int64_t suit_id, struct suit_filings *out);
+/* Decodes the statuses of the listed filings of these kinds, which have a bit each. */
+enum gz_err suit_filings_decode(struct suit_filings *f, unsigned kinds);
 
 struct loaded_suit {
     const struct bank *bank;
@@ -39,8 +42,14 @@ struct loaded_suit {
 struct loaded_suit loaded_suit_of(const struct bank *bank, struct db *db, const struct suit *row);
 void               loaded_suit_fini(struct loaded_suit *s); /* for DEFER; wipes */
 
+/* Whether `s`, which may be NULL, is this version of this suit. */
+bool loaded_suit_is(const struct loaded_suit *s, const struct suit *row);
+
 /* *out is borrowed until the filings are forgotten. */
 enum gz_err loaded_suit_filings(struct loaded_suit *s, const struct suit_filings **out);
+/* The same with the statuses of these kinds only, because decoding them takes time. */
+enum gz_err loaded_suit_filings_of(struct loaded_suit *s, unsigned kinds,
+                                   const struct suit_filings **out);
 /* A function that writes calls this inside its transaction, so that it reads them again. */
 void        loaded_suit_forget_filings(struct loaded_suit *s);
 

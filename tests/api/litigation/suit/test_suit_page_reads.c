@@ -22,21 +22,19 @@ static void open_page(struct sued *x)
                   count_statements(""), count_statements(LISTING), count_decryptions("S"));
 }
 
-/* The loan's history accounts for one listing and one decryption: it reads all suits of the loan by
- * itself. */
 static void a_registered_suit_is_read_once(void **state)
 {
     open_page(sued_open(state));
-    assert_int_equal(count_statements(LISTING), 2);
-    assert_int_equal(count_decryptions("S"), 2);
+    assert_int_equal(count_statements(LISTING), 1);
+    assert_int_equal(count_decryptions("S"), 1);
 }
 
 static void a_received_suit_is_read_once(void **state)
 {
     file_suit(*state, "{}");
     open_page(*state);
-    assert_int_equal(count_statements(LISTING), 2);
-    assert_int_equal(count_decryptions("S"), 2);
+    assert_int_equal(count_statements(LISTING), 1);
+    assert_int_equal(count_decryptions("S"), 1);
 }
 
 int main(int argc, char **argv)

@@ -41,12 +41,13 @@ static bool is_fit_to_print(const struct motion_writing *d, const json_t *conten
 static enum gz_err name_paper(const struct motion_writing *d, const struct filing *suit,
                               struct forwarded f, json_t **out)
 {
-    DEFER(held_suit_fini) struct held_suit held = {0};
-    DEFER(json_unref) json_t              *content = NULL;
-    const struct litigation               *l = d->m->l;
-    const json_t                          *stored = docket_stored(f.status, f.entry);
-    const json_t                          *files = json_object_get(stored, "files");
-    TRY(held_suit_read(l->bank, l->db, d->m->suit, &held));
+    DEFER(held_suit_fini) struct held_suit     held = {0};
+    DEFER(json_unref) json_t                  *content = NULL;
+    const struct litigation                   *l = d->m->l;
+    const json_t                              *stored = docket_stored(f.status, f.entry);
+    const json_t                              *files = json_object_get(stored, "files");
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, d->m->suit);
+    TRY(held_suit_read(&loaded, &held));
     const struct held_party *party = held_suit_party(&held, f.entry);
     const char              *who = party == NULL ? "" : party->name;
     if (forwarded_response_kind(f) == RESPONSE_REPLY) {
