@@ -101,13 +101,13 @@ static json_t *documents_json(const struct looking *l)
 }
 
 /* Those that the program found come ticked. */
-static json_t *reasons_json(const struct looking *l, const json_t *points)
+static json_t *reasons_json(const struct looking *l, const struct review_points *points)
 {
     json_t *list = json_array();
     JSON_EACH(reason, json_object_get(l->policy, "reasons")) {
         const char *code = json_member_str(reason, "code");
         bool        is_found = false;
-        JSON_EACH(point, points) is_found |= strcmp(json_member_str(point, "reason"), code) == 0;
+        POOL_EACH(p, *points) is_found |= p->reason != NULL && strcmp(p->reason, code) == 0;
         (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:b}", "code", code, "label",
                                                     review_label(l->policy, code), "detail",
                                                     json_member_str(reason, "detail"), "found",
@@ -232,12 +232,12 @@ static struct review_input input_of(const struct looking *l)
 
 static enum gz_err add_checks(const struct looking *l, json_t *out)
 {
-    const struct review_input in = input_of(l);
-    DEFER(json_unref) json_t *checks = NULL;
-    TRY(review_checks(&in, &checks));
+    const struct review_input                      in = input_of(l);
+    DEFER(review_points_fini) struct review_points checks = {0};
+    TRY(review_checks_find(&in, &checks));
     json_t *members =
-        json_pack("{s:o, s:O, s:O*}", "heading", review_heading(checks, l->evidence, l->asked),
-                  "checks", checks, "asked", l->asked);
+        json_pack("{s:o, s:o, s:O*}", "heading", review_heading(&checks, l->evidence, l->asked),
+                  "checks", review_checks_json(&checks), "asked", l->asked);
     return json_object_update_new(out, members) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -286,13 +286,14 @@ static json_t *told_json(const struct looking *l)
     return list;
 }
 
-static enum gz_err add_members(const struct looking *l, json_t *out, json_t *points)
+static enum gz_err add_members(const struct looking *l, json_t *out,
+                               const struct review_points *points)
 {
     json_t *docket = desk_trail_worded(&l->open.status, l->policy, l->open.line.roll);
     const struct {
         const char *name;
         json_t     *value;
-    } members[] = {{"points", json_incref(points)},
+    } members[] = {{"points", review_points_json(points)},
                    {"complaint", complaint_json(l)},
                    {"evidence", evidence_json(l)},
                    {"unproved", json_incref(json_object_get(l->reports.sections, "unproved"))},
@@ -319,14 +320,14 @@ static enum gz_err add_members(const struct looking *l, json_t *out, json_t *poi
 enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json_t **out,
                         struct buf *why)
 {
-    DEFER(looking_fini) struct looking l = {.desk = d};
-    DEFER(json_unref) json_t          *points = NULL;
+    DEFER(looking_fini) struct looking             l = {.desk = d};
+    DEFER(review_points_fini) struct review_points points = {0};
     TRY(open_filing(&l, reference, why));
     (void)!desk_watch_note_reader(d, &l.f); /* a review opens even if the disk is full */
     const struct review_input  in = input_of(&l);
     const struct filed_line   *line = &l.open.line;
     const struct court_status *status = &l.open.status;
-    TRY(review_points(&in, &points));
+    TRY(review_points_find(&in, &points));
     *out =
         JSON_OBJECT_OF(PUT("organisation", l.filer.name), PUT("reference", l.f.reference),
                        PUT("version", l.f.version), PUT("view", desk_view_name(l.view)),
@@ -341,7 +342,7 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
                        PUT_IF_ANY("supplement", json_member_shared(status->stored, "supplement")),
                        PUT_IF(status->case_number[0] != 0, "case_number", status->case_number),
                        PUT_IF_ANY("fee", json_member_shared(status->stored, "fee")));
-    return *out == NULL ? GZ_MEMORY : add_members(&l, *out, points);
+    return *out == NULL ? GZ_MEMORY : add_members(&l, *out, &points);
 }
 
 /* --- files ------------------------------------------------------------------------------------ */

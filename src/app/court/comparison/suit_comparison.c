@@ -63,7 +63,7 @@ static enum gz_err write_open(const json_t *checks, struct buf *out)
 {
     DEFER(json_unref) json_t *open = json_array();
     JSON_EACH(c, checks)
-        if (review_point_asks(c))
+        if (compared_check_asks(c))
             (void)json_array_append_new(
                 open, json_pack("{s:s, s:s, s:s, s:s}", "what", filed_text(c, "what"), "tone",
                                 filed_text(c, "tone"), "at", filed_text(c, "at"), "says",

@@ -108,17 +108,15 @@ enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, str
 /* --- its row ---------------------------------------------------------------------------------- */
 
 /* What asks for a look, the worst first. */
-static json_t *hints_of(const json_t *points)
+static json_t *hints_of(const struct review_points *points)
 {
     json_t *hints = json_array();
-    JSON_EACH(p, points) {
-        const char *tone = json_string_value(json_object_get(p, "tone"));
+    POOL_EACH(p, *points) {
         if (!review_point_asks(p)) continue;
-        json_t *hint = json_pack("{s:s, s:s++}", "tone", tone, "text",
-                                 json_string_value(json_object_get(p, "label")), "：",
-                                 json_string_value(json_object_get(p, "says")));
-        (void)(tone[0] == 'b' ? json_array_insert_new(hints, 0, hint)
-                              : json_array_append_new(hints, hint));
+        json_t *hint = json_pack("{s:s, s:s++}", "tone", point_tone_name(p->tone), "text", p->label,
+                                 "：", p->says);
+        (void)(p->tone == POINT_BAD ? json_array_insert_new(hints, 0, hint)
+                                    : json_array_append_new(hints, hint));
     }
     return hints;
 }
@@ -146,7 +144,7 @@ static bool was_supplemented(const struct court_status *status)
 
 static json_t *entry_of(const struct suit_lister *l, const struct filing_row *f,
                         const struct court_status *status, const struct review_input *in,
-                        const json_t *points)
+                        const struct review_points *points)
 {
     const struct filed_line *line = in->line;
     const char              *kind =
@@ -170,15 +168,16 @@ static json_t *entry_of(const struct suit_lister *l, const struct filing_row *f,
 }
 
 /* Only a person can tell whether a supplement is what was asked for. */
-static struct suit_summary summary_of(const struct suit_lister  *l,
-                                      const struct court_status *status,
-                                      const struct review_input *in, const json_t *points)
+static struct suit_summary summary_of(const struct suit_lister   *l,
+                                      const struct court_status  *status,
+                                      const struct review_input  *in,
+                                      const struct review_points *points)
 {
     const size_t        n = in->results->n;
     struct suit_summary s = {.is_clean = in->compared != NULL && !was_supplemented(status) &&
                                          n > 0 && count_matching(in->results) == n};
-    for (size_t i = 0; i < json_array_size(points); i++)
-        if (review_point_asks(json_array_get(points, i))) s.is_clean = false;
+    POOL_EACH(p, *points)
+        if (review_point_asks(p)) s.is_clean = false;
     memcpy(s.filer, l->filer.name, sizeof s.filer);
     if (money_decode(bytes_str(in->line->amount), &s.claim) != GZ_OK) s.claim = (struct money){0};
     return s;
@@ -191,7 +190,8 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
     const struct date         today = date_in_beijing(d->now);
     const struct bytes        rules = court_rules_on(d->court->rules, today)->text;
     const struct suit_in_hand suit = {&s->row, s->status, s->line, NULL};
-    DEFER(json_unref) json_t *points = NULL, *cases = NULL, *asked = NULL, *compared = NULL;
+    DEFER(json_unref) json_t *cases = NULL, *asked = NULL, *compared = NULL;
+    DEFER(review_points_fini) struct review_points       points = {0};
     DEFER(filed_line_fini) struct filed_line             line = {0};
     DEFER(court_status_fini) struct court_status         status = {0};
     DEFER(evidence_results_fini) struct evidence_results results = {0};
@@ -210,11 +210,11 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
                                     .asked = asked,
                                     .compared = compared,
                                     .today = today};
-    TRY(review_points(&in, &points));
-    DEFER(json_unref) json_t *entry = entry_of(l, &s->row, &status, &in, points);
+    TRY(review_points_find(&in, &points));
+    DEFER(json_unref) json_t *entry = entry_of(l, &s->row, &status, &in, &points);
     if (json_object_set_new(entry, "is_compared", json_boolean(compared != NULL)) != 0)
         return GZ_MEMORY;
-    const struct suit_summary summary = summary_of(l, &status, &in, points);
+    const struct suit_summary summary = summary_of(l, &status, &in, &points);
     TRY(buf_add(out, (struct bytes){(const uint8_t *)&summary, sizeof summary}));
     return json_add_text(entry, out);
 }

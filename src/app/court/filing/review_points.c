@@ -9,47 +9,32 @@
 #include "base/identity_document.h"
 #include "base/money.h"
 #include "host/json_object_of.h"
+#include "host/json_ref.h"
 
 enum { TEXT_SIZE = 1024 };
 
+static const char *const result_names[] = {"unchecked", "matches", "differs"};
+
 struct reviewing {
     const struct review_input *in;
-    json_t                    *rows;
+    struct review_points      *out;
     bool                       is_for_checks;
 };
-/* One row of the element table. */
-struct point {
-    const char *group, *label, *value, *tone, *says, *at, *reason;
-    const char *role;      /* of the party that the row names; NULL in all other rows */
-    const char *with;      /* what it was compared with; NULL: with nothing */
-    const char *unchecked; /* what is left to the clerk; NULL: what it says */
-    bool        is_fault;  /* it is wrong, not only worth a look */
-};
 
-static json_t *check_json(const struct point *p, const char *tone)
+void review_points_fini(struct review_points *p)
 {
-    const bool  is_open = strcmp(tone, "warn") == 0 || strcmp(tone, "bad") == 0;
-    const bool  matches = p->with != NULL && strcmp(tone, "ok") == 0;
-    const char *result = matches ? "matches" : p->is_fault ? "differs" : "unchecked";
-    const char *says = is_open || p->unchecked == NULL ? p->says : p->unchecked;
-    return json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s, s:s*}", "what", p->label, "result", result,
-                     "tone", matches || is_open ? tone : "wait", "says", says == NULL ? "" : says,
-                     "with", p->with, "at", p->at, "reason", p->reason);
+    pool_fini(&p->pool);
 }
 
-static json_t *point_json(const struct point *p, const char *tone)
+/* Copies the texts that callers write on their stack. */
+static enum gz_err add_point(const struct reviewing *r, const struct review_point *given)
 {
-    return JSON_OBJECT_OF(
-        PUT("group", p->group), PUT("label", p->label), PUT_IF_ANY("role", p->role),
-        PUT("value", p->value == NULL ? "" : p->value), PUT("tone", tone),
-        PUT_IF_ANY("says", p->says), PUT("at", p->at), PUT_IF_ANY("reason", p->reason));
-}
-
-static enum gz_err add_point(const struct reviewing *r, const struct point *p)
-{
-    const char *tone = p->tone == NULL ? "" : p->tone;
-    json_t     *j = r->is_for_checks ? check_json(p, tone) : point_json(p, tone);
-    return json_array_append_new(r->rows, j) == 0 ? GZ_OK : GZ_MEMORY;
+    struct review_point p = *given;
+    const char **const  texts[] = {&p.label, &p.value, &p.says, &p.at, &p.unchecked};
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        if (*texts[i] != NULL) *texts[i] = pool_text(&r->out->pool, bytes_str(*texts[i]));
+    POOL_APPEND(&r->out->pool, *r->out, &p);
+    return pool_check(&r->out->pool);
 }
 
 static bool was_compared(const struct reviewing *r, const char *at)
@@ -63,10 +48,27 @@ const char *review_label(const json_t *policy, const char *code)
     return label == NULL ? code : label;
 }
 
-bool review_point_asks(const json_t *point)
+const char *point_tone_name(enum point_tone tone)
 {
-    const char *tone = filed_text(point, "tone");
-    return strcmp(tone, "warn") == 0 || strcmp(tone, "bad") == 0;
+    static const char *const names[] = {"", "ok", "wait", "warn", "bad"};
+    return names[tone];
+}
+
+static enum point_tone tone_of_compared(const json_t *check)
+{
+    enum point_tone tone = POINT_BAD;
+    while (tone != POINT_UNCHECKED && !filed_is(check, "tone", point_tone_name(tone))) tone--;
+    return tone;
+}
+
+bool review_point_asks(const struct review_point *point)
+{
+    return point->tone >= POINT_WARN;
+}
+
+bool compared_check_asks(const json_t *check)
+{
+    return tone_of_compared(check) >= POINT_WARN;
 }
 
 /* --- parties ---------------------------------------------------------------------------------- */
@@ -125,18 +127,19 @@ static enum gz_err add_party(const struct reviewing *r, const struct filed_party
     (void)snprintf(place, sizeof place, "/participants/%d/%s", party->place - 1, member);
     (void)snprintf(unchecked, sizeof unchecked, "%s；%s", digit,
                    is_defendant ? "住所地已填写，准确性未核对" : "主体资格未核对");
-    return add_point(r, &(struct point){.group = "当事人",
-                                        .label = label,
-                                        .role = party->role_name,
-                                        .value = party->name,
-                                        .tone = trouble == NULL ? "ok" : "warn",
-                                        .says = trouble != NULL ? trouble
-                                                : is_defendant  ? "证件号码、住所地齐全"
-                                                                : digit,
-                                        .at = place,
-                                        .unchecked = unchecked,
-                                        .is_fault = trouble != NULL,
-                                        .reason = trouble == NULL ? NULL : "defendant_unclear"});
+    return add_point(
+        r, &(struct review_point){.group = "当事人",
+                                  .label = label,
+                                  .role = party->role_name,
+                                  .value = party->name,
+                                  .tone = trouble == NULL ? POINT_OK : POINT_WARN,
+                                  .says = trouble != NULL ? trouble
+                                          : is_defendant  ? "证件号码、住所地齐全"
+                                                          : digit,
+                                  .at = place,
+                                  .unchecked = unchecked,
+                                  .result = trouble == NULL ? POINT_LEFT_OPEN : POINT_DIFFERS,
+                                  .reason = trouble == NULL ? NULL : "defendant_unclear"});
 }
 
 static enum gz_err add_role(const struct reviewing *r, enum case_role role, const char *label)
@@ -178,25 +181,27 @@ struct sum {
 
 static enum gz_err add_sum(const struct reviewing *r, const struct sum *s, const char *whole)
 {
-    struct money total = {0}, parts = {0};
-    bool         has_parts = false;
-    char         says[TEXT_SIZE], text[MONEY_TEXT_SIZE];
-    struct point p = {.group = "请求", .label = s->label, .value = whole, .at = s->at};
+    struct money        total = {0}, parts = {0};
+    bool                has_parts = false;
+    char                says[TEXT_SIZE], text[MONEY_TEXT_SIZE];
+    struct review_point p = {.group = "请求", .label = s->label, .value = whole, .at = s->at};
     if (money_decode(bytes_str(whole), &total) != GZ_OK) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(s->parts) && s->parts[i] != NULL; i++)
         TRY(add_up(r, s->parts[i], &parts, &has_parts));
     p.unchecked = "未列明分项，无法合计";
     if (!has_parts) return add_point(r, &p);
     p.unchecked = NULL;
-    p.tone = money_cmp(total, parts) == 0 ? "ok" : "warn";
+    p.tone = POINT_OK;
+    p.result = POINT_MATCHES;
     p.says = s->fits;
     p.with = "起诉状所列分项之和";
-    if (p.tone[0] == 'w') {
+    if (money_cmp(total, parts) != 0) {
+        p.tone = POINT_WARN;
         (void)snprintf(says, sizeof says, "与分项之和不符，分项合计 %s 元",
                        money_encode(parts, text));
         p.says = says;
         p.reason = "claims_unclear";
-        p.is_fault = true;
+        p.result = POINT_DIFFERS;
     }
     return add_point(r, &p);
 }
@@ -215,20 +220,21 @@ static enum gz_err add_claims(const struct reviewing *r)
     char          text[MONEY_TEXT_SIZE];
     TRY(add_up(r, "principal", &principal, &has_principal));
     if (has_principal && !(r->is_for_checks && was_compared(r, "/elements/principal")))
-        TRY(add_point(r, &(struct point){.group = "请求",
-                                         .label = "本金",
-                                         .value = money_encode(principal, text),
-                                         .at = "/elements/principal",
-                                         .unchecked = "未与证据核对"}));
+        TRY(add_point(r, &(struct review_point){.group = "请求",
+                                                .label = "本金",
+                                                .value = money_encode(principal, text),
+                                                .at = "/elements/principal",
+                                                .unchecked = "未与证据核对"}));
     TRY(add_sum(r, &interest, filed_text(elements, "interest")));
     TRY(add_sum(r, &amount, r->in->line->amount));
     const char *security = filed_text(elements, "security_claim");
     if (security[0] == 0) return GZ_OK;
-    return add_point(r, &(struct point){.group = "请求",
-                                        .label = "担保责任",
-                                        .value = security,
-                                        .at = "/elements/security_claim",
-                                        .unchecked = "保证期间是否届满、是否本人签署，均未核对"});
+    return add_point(
+        r, &(struct review_point){.group = "请求",
+                                  .label = "担保责任",
+                                  .value = security,
+                                  .at = "/elements/security_claim",
+                                  .unchecked = "保证期间是否届满、是否本人签署，均未核对"});
 }
 
 /* --- court and papers ------------------------------------------------------------------------- */
@@ -239,39 +245,40 @@ static enum gz_err add_cases(const struct reviewing *r)
     if (json_array_size(r->in->cases) == 0) return GZ_OK;
     TRY(unfiled_cases_say(r->in->cases, &says));
     TRY(buf_add(&says, BYTES_LIT("\0")));
-    return add_point(r, &(struct point){.group = "管辖",
-                                        .label = "已有案号",
-                                        .value = "待核对",
-                                        .tone = "warn",
-                                        .says = (const char *)says.p,
-                                        .at = "/subject"});
+    return add_point(r, &(struct review_point){.group = "管辖",
+                                               .label = "已有案号",
+                                               .value = "待核对",
+                                               .tone = POINT_WARN,
+                                               .says = (const char *)says.p,
+                                               .at = "/subject"});
 }
 
 static enum gz_err add_jurisdiction(const struct reviewing *r)
 {
-    const char  *clause = filed_text(r->in->line->elements, "jurisdiction_clause");
-    const char  *earlier = r->in->line->earlier_suit;
-    const bool   is_agreed = clause[0] != 0;
-    struct point p = {.group = "管辖",
-                      .label = "约定管辖",
-                      .value = is_agreed ? clause : "未约定",
-                      .tone = is_agreed ? "" : "wait",
-                      .says = is_agreed ? NULL : "请审查被告住所地、合同履行地",
-                      .at = "/elements/jurisdiction_clause",
-                      .unchecked = is_agreed ? "系统不解析条款含义，未核对" : NULL};
+    const char         *clause = filed_text(r->in->line->elements, "jurisdiction_clause");
+    const char         *earlier = r->in->line->earlier_suit;
+    const bool          is_agreed = clause[0] != 0;
+    struct review_point p = {.group = "管辖",
+                             .label = "约定管辖",
+                             .value = is_agreed ? clause : "未约定",
+                             .tone = is_agreed ? POINT_UNCHECKED : POINT_WAIT,
+                             .says = is_agreed ? NULL : "请审查被告住所地、合同履行地",
+                             .at = "/elements/jurisdiction_clause",
+                             .unchecked = is_agreed ? "系统不解析条款含义，未核对" : NULL};
     TRY(add_point(r, &p));
     /* What the evidence says of other suits takes the place of what the filer named. */
     const json_t *other = filed_row(r->in->compared, "at", "/subject");
-    if (earlier[0] == 0 && other != NULL && (r->is_for_checks || review_point_asks(other)))
+    if (earlier[0] == 0 && other != NULL && (r->is_for_checks || compared_check_asks(other)))
         return GZ_OK;
-    p = (struct point){.group = "管辖",
-                       .label = "重复起诉",
-                       .value = earlier[0] == 0 ? "未发现" : earlier,
-                       .tone = earlier[0] == 0 ? "ok" : "warn",
-                       .says = earlier[0] == 0 ? "收件时，平台上无就同一标的起诉同一被告的其他案件"
-                                               : "据申请人说明，曾就同一标的起诉",
-                       .at = "/subject",
-                       .unchecked = "仅比对申请人填写的编号，未按证据核对"};
+    p = (struct review_point){.group = "管辖",
+                              .label = "重复起诉",
+                              .value = earlier[0] == 0 ? "未发现" : earlier,
+                              .tone = earlier[0] == 0 ? POINT_OK : POINT_WARN,
+                              .says = earlier[0] == 0
+                                          ? "收件时，平台上无就同一标的起诉同一被告的其他案件"
+                                          : "据申请人说明，曾就同一标的起诉",
+                              .at = "/subject",
+                              .unchecked = "仅比对申请人填写的编号，未按证据核对"};
     return add_point(r, &p);
 }
 
@@ -293,33 +300,33 @@ static enum gz_err add_papers(const struct reviewing *r)
             continue;
         }
         const json_t *reason = filed_row(json_object_get(policy, "reasons"), "slot", name);
-        TRY(add_point(
-            r, &(struct point){.group = "材料",
-                               .label = review_label(policy, name),
-                               .value = "未提交",
-                               .tone = "warn",
-                               .says = "受理规则要求提交该材料",
-                               .at = "/documents",
-                               .is_fault = true,
-                               .reason = json_string_value(json_object_get(reason, "code"))}));
+        TRY(add_point(r, &(struct review_point){
+                             .group = "材料",
+                             .label = review_label(policy, name),
+                             .value = "未提交",
+                             .tone = POINT_WARN,
+                             .says = "受理规则要求提交该材料",
+                             .at = "/documents",
+                             .result = POINT_DIFFERS,
+                             .reason = json_string_value(json_object_get(reason, "code"))}));
     }
     if (there < n || n == 0) return GZ_OK;
     (void)snprintf(count, sizeof count, "%zu 种均已提交", n);
-    return add_point(r, &(struct point){.group = "材料",
-                                        .label = "必备材料",
-                                        .value = count,
-                                        .tone = "ok",
-                                        .says = "种类齐全，内容未核对，需人工审查",
-                                        .at = "/documents"});
+    return add_point(r, &(struct review_point){.group = "材料",
+                                               .label = "必备材料",
+                                               .value = count,
+                                               .tone = POINT_OK,
+                                               .says = "种类齐全，内容未核对，需人工审查",
+                                               .at = "/documents"});
 }
 
 /* --- evidence --------------------------------------------------------------------------------- */
 
-static const char *tone_of(enum gate_result g)
+static enum point_tone tone_of(enum gate_result g)
 {
-    if (g == GATE_MATCHES) return "ok";
-    if (g == GATE_PENDING) return "wait";
-    return gate_result_hinders(g) ? "bad" : "warn";
+    if (g == GATE_MATCHES) return POINT_OK;
+    if (g == GATE_PENDING) return POINT_WAIT;
+    return gate_result_hinders(g) ? POINT_BAD : POINT_WARN;
 }
 
 /* Those that match and were fixed in time have their own pane alone. */
@@ -335,15 +342,15 @@ static enum gz_err add_evidence(const struct reviewing *r)
         if ((g == GATE_MATCHES && !is_doubtful) || (r->is_for_checks && !hinders)) continue;
         (void)snprintf(label, sizeof label, "证据 %lld", (long long)found->number);
         (void)snprintf(at, sizeof at, "/evidence/%lld", (long long)found->number);
-        TRY(add_point(
-            r, &(struct point){.group = "证据",
-                               .label = label,
-                               .value = item == NULL ? "" : item->name,
-                               .tone = is_doubtful ? "warn" : tone_of(g),
-                               .says = is_doubtful ? found->fixing_text : gate_result_word(g),
-                               .at = at,
-                               .reason = hinders ? "evidence_differs" : NULL,
-                               .is_fault = hinders}));
+        TRY(add_point(r, &(struct review_point){
+                             .group = "证据",
+                             .label = label,
+                             .value = item == NULL ? "" : item->name,
+                             .tone = is_doubtful ? POINT_WARN : tone_of(g),
+                             .says = is_doubtful ? found->fixing_text : gate_result_word(g),
+                             .at = at,
+                             .reason = hinders ? "evidence_differs" : NULL,
+                             .result = hinders ? POINT_DIFFERS : POINT_LEFT_OPEN}));
     }
     return GZ_OK;
 }
@@ -353,12 +360,12 @@ static enum gz_err add_evidence(const struct reviewing *r)
 static enum gz_err add_compared(const struct reviewing *r)
 {
     JSON_EACH(c, r->in->compared) {
-        if (!review_point_asks(c)) continue;
-        TRY(add_point(r,
-                      &(struct point){.group = "核对",
+        if (!compared_check_asks(c)) continue;
+        TRY(add_point(
+            r, &(struct review_point){.group = "核对",
                                       .label = filed_text(c, "what"),
                                       .value = filed_text(c, "filed"),
-                                      .tone = filed_text(c, "tone"),
+                                      .tone = tone_of_compared(c),
                                       .says = filed_text(c, "says"),
                                       .at = filed_text(c, "at"),
                                       .reason = json_string_value(json_object_get(c, "reason"))}));
@@ -374,12 +381,13 @@ static enum gz_err add_unanswered(const struct reviewing *r)
         char says[TEXT_SIZE];
         (void)snprintf(says, sizeof says, "“%s”%s", filed_text(item, "what"),
                        is_missing ? "未提交" : "是否已提交，需人工审查");
-        TRY(add_point(r, &(struct point){.group = "补正",
-                                         .label = "已要求的补正",
-                                         .tone = "warn",
-                                         .says = says,
-                                         .at = "/supplement",
-                                         .reason = is_missing ? filed_text(item, "code") : NULL}));
+        TRY(add_point(
+            r, &(struct review_point){.group = "补正",
+                                      .label = "已要求的补正",
+                                      .tone = POINT_WARN,
+                                      .says = says,
+                                      .at = "/supplement",
+                                      .reason = is_missing ? filed_text(item, "code") : NULL}));
     }
     return GZ_OK;
 }
@@ -398,27 +406,61 @@ static enum gz_err add_own(const struct reviewing *r)
     return add_evidence(r);
 }
 
-enum gz_err review_points(const struct review_input *in, json_t **out)
+enum gz_err review_points_find(const struct review_input *in, struct review_points *out)
 {
-    const struct reviewing r = {.in = in, .rows = json_array()};
-    if (r.rows == NULL) return GZ_MEMORY;
-    *out = r.rows;
+    const struct reviewing r = {.in = in, .out = out};
     TRY(add_own(&r));
     TRY(add_compared(&r));
     return add_unanswered(&r);
 }
 
-enum gz_err review_checks(const struct review_input *in, json_t **out)
+enum gz_err review_checks_find(const struct review_input *in, struct review_points *out)
 {
-    const struct reviewing r = {.in = in,
-                                .rows = in->compared == NULL ? json_array()
-                                                             : json_deep_copy(in->compared),
-                                .is_for_checks = true};
-    if (r.rows == NULL) return GZ_MEMORY;
-    *out = r.rows;
+    const struct reviewing r = {.in = in, .out = out, .is_for_checks = true};
+    JSON_EACH(c, in->compared) {
+        struct review_point p = {.compared = c, .tone = tone_of_compared(c)};
+        for (enum point_result result = 0; result < COUNT_OF(result_names); result++)
+            if (filed_is(c, "result", result_names[result])) p.result = result;
+        TRY(add_point(&r, &p));
+    }
     TRY(add_own(&r));
-    return add_point(
-        &r, &(struct point){.label = "正文和原件",
-                            .says = "系统仅读取填报的要素和通知的送达日期，不读取其余正文和 PDF",
-                            .at = "/elements/claims_text"});
+    return add_point(&r, &(struct review_point){
+                             .label = "正文和原件",
+                             .says = "系统仅读取填报的要素和通知的送达日期，不读取其余正文和 PDF",
+                             .at = "/elements/claims_text"});
+}
+
+/* --- as pages get them ------------------------------------------------------------------------ */
+
+json_t *review_points_json(const struct review_points *points)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    POOL_EACH(p, *points) {
+        json_t *row = JSON_OBJECT_OF(
+            PUT("group", p->group), PUT("label", p->label), PUT_IF_ANY("role", p->role),
+            PUT("value", p->value == NULL ? "" : p->value), PUT("tone", point_tone_name(p->tone)),
+            PUT_IF_ANY("says", p->says), PUT("at", p->at), PUT_IF_ANY("reason", p->reason));
+        if (json_array_append_new(list, row) != 0) return NULL;
+    }
+    return json_incref(list);
+}
+
+static json_t *check_json(const struct review_point *p)
+{
+    if (p->compared != NULL) return json_deep_copy(p->compared);
+    const bool            is_open = review_point_asks(p);
+    const char           *says = is_open || p->unchecked == NULL ? p->says : p->unchecked;
+    const enum point_tone tone = is_open || p->result == POINT_MATCHES ? p->tone : POINT_WAIT;
+    return JSON_OBJECT_OF(PUT("what", p->label), PUT("result", result_names[p->result]),
+                          PUT("tone", point_tone_name(tone)), PUT("says", says == NULL ? "" : says),
+                          PUT_IF_ANY("with", p->with), PUT("at", p->at),
+                          PUT_IF_ANY("reason", p->reason));
+}
+
+json_t *review_checks_json(const struct review_points *checks)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    POOL_EACH(p, *checks)
+        if (json_array_append_new(list, check_json(p)) != 0) return NULL;
+    return json_incref(list);
 }

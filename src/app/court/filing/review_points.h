@@ -15,16 +15,42 @@ struct review_input {
     const json_t *compared; /* checks against the evidence and other suits; may be NULL */
     struct date   today;
 };
-/* [{"group","label","value","tone","says","at","reason"}]: tone is ok, warn, bad or wait, or ""
- * where nothing was checked; at: a place in the line, a JSON pointer; says and reason may be
- * absent. All that is open stands here with the tone warn or bad. */
-enum gz_err review_points(const struct review_input *in, json_t **out);
-/* The same by what was compared with what: [{"what","result","tone","says","at",…}], where result
- * is differs, unchecked or matches, and a row that matches names its counterpart in "with". A value
- * that is there, or whose check digit fits, is unchecked. */
-enum gz_err review_checks(const struct review_input *in, json_t **out);
-/* Does a point or a check ask for a look? */
-bool        review_point_asks(const json_t *point);
+
+enum point_tone { POINT_UNCHECKED, POINT_OK, POINT_WAIT, POINT_WARN, POINT_BAD };
+enum point_result { POINT_LEFT_OPEN, POINT_MATCHES, POINT_DIFFERS };
+
+/* One row of the element table. A text that it lacks is NULL. */
+struct review_point {
+    const char       *group, *label, *value, *says;
+    const char       *at;        /* a place in the line, as a JSON pointer */
+    const char       *reason;    /* with which the filing would be sent back */
+    const char       *role;      /* of the party that the row names */
+    const char       *with;      /* what it was compared with */
+    const char       *unchecked; /* what is left to the clerk, if `says` does not tell it */
+    const json_t     *compared;  /* the input's check that this row passes on */
+    enum point_tone   tone;
+    enum point_result result; /* a value that is merely there, or well formed, is left open */
+};
+struct review_points {
+    struct review_point *all;
+    size_t               n;
+    struct pool          pool;
+};
+void review_points_fini(struct review_points *p); /* for DEFER */
+
+/* Lists the points by element. Whatever is open has the tone warn or bad. *out borrows from the
+ * input. */
+enum gz_err review_points_find(const struct review_input *in, struct review_points *out);
+/* Lists them by what was compared with what. */
+enum gz_err review_checks_find(const struct review_input *in, struct review_points *out);
+/* The two lists as pages get them. New references; NULL: no memory. */
+json_t     *review_points_json(const struct review_points *points);
+json_t     *review_checks_json(const struct review_points *checks);
+
+const char *point_tone_name(enum point_tone tone);
+/* Whether a point asks for a look, and the same of a check as suit_comparison.h stores it. */
+bool        review_point_asks(const struct review_point *point);
+bool        compared_check_asks(const json_t *check);
 /* The Chinese word of a code, else the code. */
 const char *review_label(const json_t *policy, const char *code);
 /* 被告一 where there are several: the n-th of all, from 1. */

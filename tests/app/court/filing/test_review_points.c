@@ -16,7 +16,7 @@ static json_t *judge_filing(const char *line, const char *status)
 {
     DEFER(json_unref) json_t *l = json_loads(line, 0, NULL), *s = json_loads(status, 0, NULL);
     DEFER(json_unref) json_t *p = json_loads(policy, 0, NULL);
-    json_t                   *points = NULL;
+    DEFER(review_points_fini) struct review_points points = {0};
     assert_true(l != NULL && s != NULL && p != NULL);
     DEFER(filed_line_fini) struct filed_line             filed = {0};
     DEFER(evidence_results_fini) struct evidence_results results = {0};
@@ -24,8 +24,8 @@ static json_t *judge_filing(const char *line, const char *status)
     assert_ok(evidence_results_decode(s, &results));
     const struct review_input in = {
         .line = &filed, .results = &results, .policy = p, .today = {2026, 12, 21}};
-    assert_ok(review_points(&in, &points));
-    return points;
+    assert_ok(review_points_find(&in, &points));
+    return review_points_json(&points);
 }
 
 static const json_t *point_at(const json_t *points, const char *at)
@@ -41,7 +41,7 @@ static void assert_asks(const json_t *points, const char *at, const char *reason
 {
     const json_t *p = point_at(points, at);
     assert_non_null(p);
-    assert_true(review_point_asks(p));
+    assert_true(compared_check_asks(p));
     assert_string_equal(json_string_value(json_object_get(p, "reason")), reason);
 }
 
@@ -59,7 +59,7 @@ static void a_sound_filing_asks_for_nothing(void **state)
     size_t        i;
     const json_t *p;
     (void)state;
-    json_array_foreach(points, i, p) assert_false(review_point_asks(p));
+    json_array_foreach(points, i, p) assert_false(compared_check_asks(p));
 }
 
 static void all_that_does_not_fit_is_named(void **state)
@@ -81,10 +81,10 @@ static void all_that_does_not_fit_is_named(void **state)
     assert_asks(points, "/evidence/7", "evidence_differs");
 }
 
-static json_t *check_filing_text(const char *line)
+static json_t *check_filing_text(const char *line, const json_t *evidence, json_t **heading)
 {
     DEFER(json_unref) json_t *l = json_loads(line, 0, NULL), *p = json_loads(policy, 0, NULL);
-    json_t                   *checks = NULL;
+    DEFER(review_points_fini) struct review_points checks = {0};
     assert_non_null(l);
     DEFER(filed_line_fini) struct filed_line filed = {0};
     assert_ok(filed_line_decode(l, &filed));
@@ -92,8 +92,9 @@ static json_t *check_filing_text(const char *line)
                                     .results = &(struct evidence_results){0},
                                     .policy = p,
                                     .today = {2026, 12, 21}};
-    assert_ok(review_checks(&in, &checks));
-    return checks;
+    assert_ok(review_checks_find(&in, &checks));
+    *heading = review_heading(&checks, evidence, NULL);
+    return review_checks_json(&checks);
 }
 
 static bool says_anywhere(const json_t *checks, const char *words)
@@ -105,13 +106,14 @@ static bool says_anywhere(const json_t *checks, const char *words)
 
 static void what_is_only_there_does_not_match(void **state)
 {
+    DEFER(json_unref) json_t *heading = NULL;
     DEFER(json_unref)
     json_t *checks = check_filing_text(
         "{\"kind\":\"first_instance\",\"documents\":[{\"slot\":\"identity\"}],"
         "\"participants\":[{\"role\":\"defendant\",\"type\":\"organisation\",\"name\":\"乙\","
         "\"id_number\":\"92379999MA00000026\",\"address\":\"某区某街1号\"}],\"elements\":{"
-        "\"principal\":\"60.00\",\"jurisdiction_clause\":\"第十条\",\"security_claim\":\"连带\"}}");
-    DEFER(json_unref) json_t *heading = review_heading(checks, NULL, NULL);
+        "\"principal\":\"60.00\",\"jurisdiction_clause\":\"第十条\",\"security_claim\":\"连带\"}}",
+        NULL, &heading);
     (void)state;
     assert_true(says_anywhere(checks, "校验通过") && says_anywhere(checks, "齐全"));
     /* Numbers that pass, papers that are there, clauses that nobody read. */
@@ -121,15 +123,16 @@ static void what_is_only_there_does_not_match(void **state)
 
 static void only_a_check_digit_passes(void **state)
 {
+    DEFER(json_unref) json_t *heading = NULL;
+    DEFER(json_unref)
+    json_t *evidence = json_loads("[{\"result\":\"late\",\"fixing\":{\"is_late\":true}}]", 0, NULL);
     DEFER(json_unref)
     json_t *checks = check_filing_text(
         "{\"kind\":\"first_instance\",\"participants\":["
         "{\"role\":\"plaintiff\",\"type\":\"person\",\"id_number\":\"E12345678\"},"
         "{\"role\":\"defendant\",\"type\":\"organisation\","
-        "\"id_number\":\"92379999MA00000027\"}]}");
-    DEFER(json_unref)
-    json_t *evidence = json_loads("[{\"result\":\"late\",\"fixing\":{\"is_late\":true}}]", 0, NULL),
-           *heading = review_heading(checks, evidence, NULL);
+        "\"id_number\":\"92379999MA00000027\"}]}",
+        evidence, &heading);
     (void)state;
     /* A passport, which has no check digit, and a code with a wrong one. */
     NEVER_SAYS("校验通过", assert_false(says_anywhere(checks, "校验通过")));
