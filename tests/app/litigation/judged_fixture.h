@@ -52,8 +52,9 @@ static inline void read_debt(struct judged_desk *d)
     loan_history_free(&d->history);
     judged_debt_fini(&d->debt);
     assert_ok(loan_history_read(&l, d->sued.suit.matter_id, day_of_text(d->today), &d->history));
-    const enum gz_err e =
-        judged_debt_read(&l, &d->sued.suit, d->history, day_of_text(d->today), &d->debt);
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l.bank, l.db, &d->sued.suit);
+    const enum gz_err                          e =
+        judged_debt_read(&l, &loaded, d->history, day_of_text(d->today), &d->debt);
     assert_true(e == GZ_OK || e == GZ_MISSING);
 }
 

@@ -1,16 +1,14 @@
 #include "api/litigation/progress/course_call.h"
 
 #include "app/litigation/board/choose_goer.h"
-#include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
-#include "base/wiped_buf.h"
 #include "host/json_value.h"
 #include "store/evidence/search.h"
 
 void course_call_fini(struct course_call *c)
 {
     buf_fini(&c->choices);
-    json_decref(c->text);
+    loaded_suit_fini(&c->loaded);
     hearing_list_fini(&c->all);
     hearing_fini(&c->hearing);
     suit_fini(&c->suit);
@@ -21,13 +19,15 @@ void course_call_fini(struct course_call *c)
 static enum gz_err read_named_suit(struct course_call *c, const struct page_call *call,
                                    const char *suit)
 {
-    struct db  *db = c->l->db;
+    struct db *db = c->l->db;
+    c->loaded = loaded_suit_of(c->l->bank, db, &c->suit);
     enum gz_err e = suit_get(db, call->names[0], &c->suit);
     int64_t     matter_id = c->suit.matter_id;
     c->reference = e == GZ_OK ? c->suit.reference : suit;
     if (e == GZ_MISSING && suit != NULL) e = search_matter(db, call->names[0], &matter_id);
     TRY(e);
-    TRY(loan_deadlines_read(c->l, &call->permit, matter_id, date_in_beijing(call->now), &c->loan));
+    TRY(loan_deadlines_of_suit(c->l, &call->permit, matter_id, &c->loaded,
+                               date_in_beijing(call->now), &c->loan));
     if (c->suit.id != 0) return GZ_OK;
     if (loan_history_suit(c->loan.history, suit)->reference[0] == 0) return GZ_MISSING;
     e = suit_get(db, bytes_str(suit), &c->suit);
@@ -37,10 +37,7 @@ static enum gz_err read_named_suit(struct course_call *c, const struct page_call
 static enum gz_err read_suit_text(struct course_call *c)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(c->l->bank->gate);
-    DEFER(wiped_buf_fini) struct buf       text = {0};
-    TRY(suit_text_open(c->l->bank, c->l->db, &c->suit, &text));
-    c->text = json_loadb((const char *)text.p, text.n, 0, NULL);
-    return c->text == NULL ? GZ_CORRUPT : GZ_OK;
+    return loaded_suit_json(&c->loaded, &c->text);
 }
 
 static enum gz_err read_coming_hearing(const struct suits_page *p, const struct page_call *call,

@@ -4,15 +4,17 @@
 #include "api/litigation/suits_page.h"
 #include "app/litigation/board/hearing_list.h"
 #include "app/litigation/deadline/loan_deadlines.h"
+#include "app/litigation/suit/loaded_suit.h"
 
 struct course_call {
     struct litigation    *l;
     struct loan_deadlines loan;
     const char           *reference; /* of the suit */
     struct suit           suit;      /* id 0: only entries know it */
-    struct hearing        hearing;   /* facts NULL: none is coming, and the rest is empty */
+    struct loaded_suit    loaded;
+    struct hearing        hearing; /* facts NULL: none is coming, and the rest is empty */
     struct hearing_list   all;
-    json_t               *text;    /* the suit's; NULL: it has none */
+    json_t               *text;    /* borrowed from `loaded`; NULL: it has none */
     struct buf            choices; /* of who may go (choose_goer.h) */
 };
 void        course_call_fini(struct course_call *c); /* for DEFER */

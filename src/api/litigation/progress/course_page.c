@@ -133,16 +133,14 @@ static enum gz_err note_paper_number(void *numbers, const struct court_paper *p)
 }
 
 /* A suit that went to the counter has neither docket nor papers. */
-static enum gz_err read_court_part(const struct course_call *c, struct held_suit *held,
-                                   json_t *papers)
+static enum gz_err read_court_part(struct course_call *c, struct held_suit *held, json_t *papers)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit suit = loaded_suit_of(c->l->bank, c->l->db, &c->suit);
-    const enum gz_err  e = held_suit_read(&suit, held);
+    const struct suit_filings *filings;
+    const enum gz_err          e = held_suit_read(&c->loaded, held);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(filing_get(c->l->db, bytes_str(c->reference), &f));
-    return court_paper_list_heads(c->l->db, f.id, note_paper_number, papers);
+    TRY(loaded_suit_filings_of(&c->loaded, 0, &filings));
+    return court_paper_list_heads(c->l->db, filings->first_instance->row.id, note_paper_number,
+                                  papers);
 }
 
 static enum gz_err get_course(void *ctx, struct page_call *call, json_t **answer)
@@ -154,7 +152,7 @@ static enum gz_err get_course(void *ctx, struct page_call *call, json_t **answer
     struct hearing_goer                        goer;
     TRY(course_call_open(ctx, call, http_query(call->request, "suit"), &c));
     TRY(read_court_part(&c, &held, papers));
-    TRY(suit_stage_read(c.l->db, &c.suit, c.reference, c.loan.history, c.loan.today, &standing));
+    TRY(suit_stage_read(&c.loaded, c.reference, c.loan.history, c.loan.today, &standing));
 
     TRY(case_rules_read(c.l->db, &rules));
     TRY(hearing_goer_get(c.l->db, c.loan.facts.matter_id, c.reference, &goer));

@@ -20,12 +20,14 @@
 struct days_call {
     struct litigation    *l;
     struct suit           suit; /* id 0: the path names a loan */
+    struct loaded_suit    loaded;
     struct loan_deadlines loan;
 };
 
 static void days_call_fini(struct days_call *c)
 {
     loan_deadlines_fini(&c->loan);
+    loaded_suit_fini(&c->loaded);
     suit_fini(&c->suit);
     litigation_give(&c->l);
 }
@@ -34,12 +36,13 @@ static enum gz_err open_days(const struct suits_page *p, struct page_call *call,
                              struct days_call *out)
 {
     TRY(litigation_take(p->site->pool, &out->l, &call->why));
+    out->loaded = loaded_suit_of(out->l->bank, out->l->db, &out->suit);
     enum gz_err e = suit_get(out->l->db, call->names[0], &out->suit);
     int64_t     matter_id = out->suit.matter_id;
     if (e == GZ_MISSING) e = search_matter(out->l->db, call->names[0], &matter_id);
     if (e == GZ_OK)
-        e = loan_deadlines_read(out->l, &call->permit, matter_id, date_in_beijing(call->now),
-                                &out->loan);
+        e = loan_deadlines_of_suit(out->l, &call->permit, matter_id, &out->loaded,
+                                   date_in_beijing(call->now), &out->loan);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "贷款或案件不存在，或属于其他支行");
     return e;
 }
@@ -53,7 +56,7 @@ static enum gz_err get_days(void *ctx, struct page_call *call, json_t **answer)
     DEFER(json_unref) json_t   *page = deadline_view_json(c.l->db, &offer);
     if (page == NULL) return GZ_MEMORY;
     TRY(possible_events_set(&offer, page));
-    if (c.suit.id != 0) TRY(next_decision_set(c.l, &c.suit, &offer, page));
+    if (c.suit.id != 0) TRY(next_decision_set(c.l, &c.loaded, &offer, page));
     *answer = json_incref(page);
     return GZ_OK;
 }

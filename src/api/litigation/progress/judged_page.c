@@ -13,6 +13,7 @@
 struct judged_call {
     struct litigation    *l;
     struct suit           suit;
+    struct loaded_suit    loaded;
     struct loan_deadlines loan;
     bool                  is_judged;
     struct judged_debt    debt;
@@ -22,6 +23,7 @@ static void judged_call_fini(struct judged_call *c)
 {
     judged_debt_fini(&c->debt);
     loan_deadlines_fini(&c->loan);
+    loaded_suit_fini(&c->loaded);
     suit_fini(&c->suit);
     litigation_give(&c->l);
 }
@@ -31,12 +33,14 @@ static enum gz_err open_judged(const struct suits_page *p, struct page_call *cal
 {
     const struct date today = date_in_beijing(call->now);
     TRY(litigation_take(p->site->pool, &out->l, &call->why));
+    out->loaded = loaded_suit_of(out->l->bank, out->l->db, &out->suit);
     enum gz_err e = suit_get(out->l->db, call->names[0], &out->suit);
     if (e == GZ_OK)
-        e = loan_deadlines_read(out->l, &call->permit, out->suit.matter_id, today, &out->loan);
+        e = loan_deadlines_of_suit(out->l, &call->permit, out->suit.matter_id, &out->loaded, today,
+                                   &out->loan);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);
-    e = judged_debt_read(out->l, &out->suit, out->loan.history, today, &out->debt);
+    e = judged_debt_read(out->l, &out->loaded, out->loan.history, today, &out->debt);
     out->is_judged = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }

@@ -55,7 +55,7 @@ static const struct stage_outlook {
 
 struct next_search {
     const struct litigation     *l;
-    const struct suit           *s;
+    struct loaded_suit          *s;
     const struct deadline_offer *o;
     const json_t                *page;
 };
@@ -67,7 +67,7 @@ static int find_open_row(const struct next_search *x, const char *member, const 
     const json_t *row;
     size_t        i;
     json_array_foreach(x->o->loan->rows, i, row)
-        if (strcmp(deadline_row_suit(row), x->s->reference) == 0 &&
+        if (strcmp(deadline_row_suit(row), x->s->row->reference) == 0 &&
             json_member_is(row, "who", "bank") && json_member_is(row, "state", "running") &&
             !json_member_flag(row, "waits_for_review") && json_member_bytes(row, member).n > 0 &&
             fact_has_word(bytes_str(values), json_member_bytes(row, member)))
@@ -100,7 +100,7 @@ static json_t *card_of_row(const struct next_search *x, int place)
 static json_t *card_of_part(const struct next_search *x)
 {
     DEFER(json_unref)
-    json_t *to = json_sprintf("/suits/%s?view=course&enter=judgment", x->s->reference);
+    json_t *to = json_sprintf("/suits/%s?view=course&enter=judgment", x->s->row->reference);
     const struct page_act link = {.key = "part", .name = "前往登记", .to = json_string_value(to)};
     json_t               *acts = json_array();
     if (account_may(x->o->who, ACT_SUIT_ENTER)) json_array_append_new(acts, page_act_json(&link));
@@ -112,7 +112,7 @@ static json_t *card_of_part(const struct next_search *x)
  * then a last day within a month, then an open question. */
 static json_t *card_of(const struct next_search *x, enum suit_stage stage)
 {
-    const struct history_suit *suit = loan_history_suit(x->o->loan->history, x->s->reference);
+    const struct history_suit *suit = loan_history_suit(x->o->loan->history, x->s->row->reference);
     const int                  urgent = find_open_row(x, "level", "red orange");
     const int                  near = find_open_row(x, "level", "yellow");
     const int                  enforce = find_open_row(x, "code", "enforce");
@@ -125,18 +125,18 @@ static json_t *card_of(const struct next_search *x, enum suit_stage stage)
                          "对方未付清。申请越晚，查找财产越困难。", "row", enforce);
     if (near >= 0) return card_of_row(x, near);
     json_array_foreach(json_object_get(x->page, "asks"), i, ask)
-        if (json_member_is(ask, "suit", x->s->reference))
+        if (json_member_is(ask, "suit", x->s->row->reference))
             return json_pack("{s:s, s:s, s:i}", "title", json_member_str(ask, "title"), "says",
                              json_member_str(ask, "says"), "ask", (int)i);
     return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
                      outlooks[stage].says, "is_waiting", true);
 }
 
-enum gz_err next_decision_set(const struct litigation *l, const struct suit *s,
+enum gz_err next_decision_set(const struct litigation *l, struct loaded_suit *s,
                               const struct deadline_offer *o, json_t *page)
 {
     struct case_standing standing;
-    TRY(suit_stage_read(l->db, s, s->reference, o->loan->history, o->loan->today, &standing));
+    TRY(suit_stage_read(s, s->row->reference, o->loan->history, o->loan->today, &standing));
     if (outlooks[standing.stage].title == NULL) return GZ_OK;
     json_t *card = card_of(&(struct next_search){l, s, o, page}, standing.stage);
     return json_object_set_new(page, "next", card) == 0 ? GZ_OK : GZ_MEMORY;

@@ -2,12 +2,12 @@
  * from whose rows and questions they choose; data/api/pages/bank/days.json describes them. */
 #pragma once
 #include "api/litigation/progress/deadline_acts.h"
-#include "store/litigation/suit.h"
+#include "app/litigation/suit/loaded_suit.h"
 
 /* Sets "next": the one thing that staff should decide now about this suit, or else what the suit
  * waits for. It sets nothing while the papers are in the bank's hands (suit_now.h), or once the
  * suit has ended without a decision. Call it outside of a transaction. */
-enum gz_err next_decision_set(const struct litigation *l, const struct suit *s,
+enum gz_err next_decision_set(const struct litigation *l, struct loaded_suit *s,
                               const struct deadline_offer *o, json_t *page);
 /* Sets "possible": the keys of those "acts" that fit the stages of the loan's suits. The server
  * takes the others too, because courts do not report every step. */

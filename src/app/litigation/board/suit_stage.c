@@ -137,13 +137,12 @@ static enum gz_err find_stage(struct loaded_suit *s, const char *reference,
     return GZ_OK;
 }
 
-enum gz_err suit_stage_read(struct db *db, const struct suit *s, const char *reference,
+enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
                             const struct loan_history *h, struct date day,
                             struct case_standing *out)
 {
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = {.db = db, .row = s};
     *out = (struct case_standing){0};
-    return find_stage(&loaded, reference, h, day, &out->stage);
+    return find_stage(s, reference, h, day, &out->stage);
 }
 
 enum gz_err suit_stage_set(struct loaded_suit *s, const struct loan_history *h, struct date day,

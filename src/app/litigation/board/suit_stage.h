@@ -7,7 +7,7 @@
 
 /* Gathers the bank's facts for case_standing_on. The history is as of that day. s is the stored
  * suit, or has the id 0 if only entered events know the reference. Only out->stage is filled. */
-enum gz_err suit_stage_read(struct db *db, const struct suit *s, const char *reference,
+enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
                             const struct loan_history *h, struct date day,
                             struct case_standing *out);
 /* The same for a loaded suit. It sets the member "progress" of a page. */

@@ -15,8 +15,9 @@ void loan_deadlines_fini(struct loan_deadlines *d)
     *d = (struct loan_deadlines){0};
 }
 
-enum gz_err loan_deadlines_read(const struct litigation *l, const struct permit *who,
-                                int64_t matter_id, struct date today, struct loan_deadlines *out)
+enum gz_err loan_deadlines_of_suit(const struct litigation *l, const struct permit *who,
+                                   int64_t matter_id, struct loaded_suit *open, struct date today,
+                                   struct loan_deadlines *out)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines d = {.today = today};
     struct matter                                    m;
@@ -24,11 +25,17 @@ enum gz_err loan_deadlines_read(const struct litigation *l, const struct permit 
     TRY(matter_get_id(l->db, matter_id, &m));
     TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(m.handle), &d.facts));
     TRY(entered_events_read(l->db, &d.facts, &d.entries));
-    TRY(loan_history_count(l, &d.facts, today, &d.history));
+    TRY(loan_history_of_suit(l, open, &d.facts, today, &d.history));
     TRY(deadline_rows_of(d.history, today, NULL, &d.rows));
     *out = d;
     d = (struct loan_deadlines){0};
     return GZ_OK;
+}
+
+enum gz_err loan_deadlines_read(const struct litigation *l, const struct permit *who,
+                                int64_t matter_id, struct date today, struct loan_deadlines *out)
+{
+    return loan_deadlines_of_suit(l, who, matter_id, NULL, today, out);
 }
 
 const struct entered_entry *loan_deadlines_entry(const struct loan_deadlines *d, const char *record)

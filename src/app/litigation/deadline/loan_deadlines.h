@@ -18,6 +18,10 @@ void        loan_deadlines_fini(struct loan_deadlines *d); /* for DEFER */
  */
 enum gz_err loan_deadlines_read(const struct litigation *l, const struct permit *who,
                                 int64_t matter_id, struct date today, struct loan_deadlines *out);
+/* The same for a caller that has one of the loan's suits open, which is then not read again. */
+enum gz_err loan_deadlines_of_suit(const struct litigation *l, const struct permit *who,
+                                   int64_t matter_id, struct loaded_suit *open, struct date today,
+                                   struct loan_deadlines *out);
 /* Borrowed. NULL: no entry has this evidence number. */
 const struct entered_entry *loan_deadlines_entry(const struct loan_deadlines *d,
                                                  const char                  *record);

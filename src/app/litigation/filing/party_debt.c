@@ -164,8 +164,9 @@ static enum gz_err add_judged_sums(const struct litigation *l, const struct serv
     DEFER(json_unref) json_t                     *keys = json_array();
     struct loan_debt                              next;
     TRY(suit_get(l->db, bytes_str(s->reference), &suit));
-    TRY(loan_history_read(l, suit.matter_id, today, &history));
-    TRY(judged_debt_read(l, &suit, history, today, &now));
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, &suit);
+    TRY(loan_history_of_suit(l, &loaded, NULL, today, &history));
+    TRY(judged_debt_read(l, &loaded, history, today, &now));
     TRY(loan_debt_on(history, (struct debt_scope){.suit = suit.reference}, date_after(today),
                      &next));
     JSON_EACH(number, s->numbers) {

@@ -94,7 +94,7 @@ enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
 enum gz_err loan_history_count(const struct litigation *l, const struct loan_facts *f,
                                struct date today, struct loan_history **out);
 /* For a caller that has one of the loan's suits open, which is then not read again. With f NULL
- * the records are read here. */
+ * the records are read here; otherwise s may be NULL. */
 enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit *s,
                                  const struct loan_facts *f, struct date today,
                                  struct loan_history **out);

@@ -189,26 +189,24 @@ static enum gz_err ask_as_at_counter(const struct asking *x)
     return GZ_OK;
 }
 
-enum gz_err asked_claim_read(const struct litigation *l, const struct suit *s,
+enum gz_err asked_claim_read(const struct litigation *l, struct loaded_suit *s,
                              const struct loan_history *history, struct pool *pool,
                              struct asked_claim *out)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    DEFER(wiped_buf_fini) struct buf       text = {0};
-    TRY(suit_text_open(l->bank, l->db, s, &text));
-    DEFER(json_unref) json_t *suit = load_text(&text);
-    const struct loan_event  *decided = suit_progress_last(history, s->reference, ON(DECIDED));
+    const struct suit_filings             *filings;
+    json_t                                *suit;
+    TRY(loaded_suit_json(s, &suit));
+    const struct loan_event *decided = suit_progress_last(history, s->row->reference, ON(DECIDED));
     *out = (struct asked_claim){
-        .sums.fee = money_fen(loan_history_suit(history, s->reference)->fee.sum),
+        .sums.fee = money_fen(loan_history_suit(history, s->row->reference)->fee.sum),
         .days = decided != NULL && decided->has_number ? decided->number : -1};
-    ask_liable(history, s->reference, suit, pool, out);
+    ask_liable(history, s->row->reference, suit, pool, out);
     ask_sums(suit, out);
     TRY(ask_things(suit, pool, out));
-    struct asking x = {l, s, out};
-
-    DEFER(suit_filings_fini) struct suit_filings filings = {0};
-    TRY(suit_filings_load(l->db, s->id, &filings));
-    POOL_EACH(f, filings) TRY(ask_as_filed(&x, f));
+    struct asking x = {l, s->row, out};
+    TRY(loaded_suit_filings(s, &filings));
+    POOL_EACH(f, *filings) TRY(ask_as_filed(&x, f));
     TRY(ask_as_at_counter(&x));
     return pool_check(pool);
 }

@@ -4,7 +4,7 @@
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/operative_part.h"
 #include "litigation/daily_interest.h"
-#include "store/litigation/suit.h"
+#include "app/litigation/suit/loaded_suit.h"
 
 struct sued_party {
     const char    *key, *name;
@@ -27,7 +27,7 @@ struct asked_claim {
     } liable;
 };
 /* Call this outside of a transaction. *out borrows from the history and the pool. */
-enum gz_err asked_claim_read(const struct litigation *l, const struct suit *s,
+enum gz_err asked_claim_read(const struct litigation *l, struct loaded_suit *s,
                              const struct loan_history *history, struct pool *pool,
                              struct asked_claim *out);
 /* A new object with the members of an operative part that gives all of it (judgment_entries.h).

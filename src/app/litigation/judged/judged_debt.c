@@ -75,21 +75,21 @@ static enum gz_err add_part(const struct loan_history *history, const struct ope
     return judged_orders_set(d);
 }
 
-enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s,
+enum gz_err judged_debt_read(const struct litigation *l, struct loaded_suit *s,
                              const struct loan_history *history, struct date day,
                              struct judged_debt *out)
 {
-    const struct judgment      j = judgment_of(history, s->reference);
-    const struct judged_entry *entry = judgment_part(history, s->reference);
+    const struct judgment      j = judgment_of(history, s->row->reference);
+    const struct judged_entry *entry = judgment_part(history, s->row->reference);
     if (j.on.year == 0) return GZ_MISSING;
     *out =
-        (struct judged_debt){.suit = loan_history_suit(history, s->reference),
+        (struct judged_debt){.suit = loan_history_suit(history, s->row->reference),
                              .day = day,
                              .decided_on = j.on,
                              .paper = j.paper == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT : j.paper,
                              .is_second = j.is_second};
     TRY(asked_claim_read(l, s, history, &out->pool, &out->asked));
-    TRY(loan_debt_on(history, (struct debt_scope){.suit = s->reference}, day, &out->counted));
+    TRY(loan_debt_on(history, (struct debt_scope){.suit = s->row->reference}, day, &out->counted));
     out->is_paid = out->counted.sums.paid_on != OWED_NEVER;
     if (out->counted.pay_by.year != 0)
         out->enforce_from = date_of_days(day_number(out->counted.pay_by) + 1);

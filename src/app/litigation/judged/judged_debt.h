@@ -55,7 +55,7 @@ void judged_debt_fini(struct judged_debt *d); /* for DEFER */
 
 /* Call this outside of a transaction, with *out zeroed. The debt borrows from the history.
  * GZ_MISSING: the suit has not been decided on its merits. */
-enum gz_err           judged_debt_read(const struct litigation *l, const struct suit *s,
+enum gz_err           judged_debt_read(const struct litigation *l, struct loaded_suit *s,
                                        const struct loan_history *history, struct date day,
                                        struct judged_debt *out);
 /* How much less the operative part gives than was asked. */

@@ -129,8 +129,9 @@ static void read_loan_page(struct life *l)
     assert_ok(loan_history_read(&x->l, l->facts.matter_id, l->day, &l->history));
     l->page = loan_page_json(&x->l, &l->facts, &x->officer, l->day);
     l->total = text_in(l->page, "loan/owed/total");
-    if (x->suit.id != 0)
-        assert_ok(suit_stage_read(x->l.db, &x->suit, "S", l->history, l->day, &standing));
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    if (x->suit.id != 0) assert_ok(suit_stage_read(&loaded, "S", l->history, l->day, &standing));
     l->stage = standing.stage;
     stages_seen |= UINT64_C(1) << l->stage;
 }
@@ -211,7 +212,9 @@ static void check_suit_page(struct life *l)
            json_equal(json_object_get(page, "progress"), json_path_get(l->page, "loan/progress")));
     if (!l->is_decided || l->is_sold) return;
     DEFER(judged_debt_fini) struct judged_debt debt = {0};
-    assert_ok(judged_debt_read(&x->l, &x->suit, l->history, l->day, &debt));
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    assert_ok(judged_debt_read(&x->l, &loaded, l->history, l->day, &debt));
     course = judged_view_json(&debt);
     expect_same(l, BY_COURSE, text_in(course, "owed/total"));
 }
@@ -379,7 +382,9 @@ static void enter_step(struct life *l, judged_ask                               
     const json_t                              *field;
     size_t                                     i;
     read_loan_page(l);
-    assert_ok(judged_debt_read(&x->l, &x->suit, l->history, l->day, &debt));
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    assert_ok(judged_debt_read(&x->l, &loaded, l->history, l->day, &debt));
     struct judged_entering entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
         .suit = {.history = l->history, .reference = "S", .debt = &debt, .today = l->day},

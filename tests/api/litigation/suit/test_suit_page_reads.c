@@ -1,8 +1,17 @@
 /* The page of a suit reads the suit once, however many of its parts need it. */
+#include "api/litigation/progress/course_page.h"
+#include "api/litigation/progress/deadline_page.h"
+#include "api/litigation/progress/judged_page.h"
+#include "api/litigation/suit/motion_page.h"
 #include "api/litigation/suit/suit_now.h"
+#include "api/litigation/suit/seal_page.h"
+#include "api/litigation/suit/suit_page.h"
+#include "api/litigation/suits_page.h"
 #include "app/litigation/motion/cosigned_suit.h"
+#include "app/litigation/settings_shelf.h"
 #include "base/beijing.h"
 #include "call_counts.h"
+#include "host/http_call.h"
 
 #define LISTING "FROM filing WHERE suit_id"
 
@@ -37,10 +46,63 @@ static void a_received_suit_is_read_once(void **state)
     assert_int_equal(count_decryptions("S"), 1);
 }
 
+/* The routes that the case page asks after the suit itself, with how often each may read it. */
+static void the_other_routes_read_it_no_more_often(void **state)
+{
+    struct sued      *x = sued_open(state);
+    struct case_site  site = {0};
+    struct suits_page page = {.bank = x->l.bank, .site = &site};
+    struct seal_page  seals;
+    const struct {
+        const char              *name;
+        const struct page_route *routes;
+        void                    *ctx;
+        size_t                   listings, decryptions;
+    } all[] = {
+        {"GET /api/suits/{id}/course", course_page_routes, &page, 1, 1},
+        {"GET /api/suits/{id}/days", deadline_page_routes, &page, 1, 1},
+        {"GET /api/suits/{id}/judged", judged_page_routes, &page, 1, 1},
+        {"GET /api/suits/{id}/motions", motion_routes, &page, 9, 9},
+        {"GET /api/suits/{id}/facts", suit_page_routes, &site, 9, 9},
+        {"GET /api/seals/{reference}", seal_routes, &seals, 9, 9},
+    };
+    DEFER(buf_fini) struct buf why = {0};
+    struct litigation          common = {.bank = x->l.bank, .has_court = true};
+    court_enters(x, "decision", "2025-03-18", ",'result':'judgment'");
+    publish_all(x);
+    assert_ok(settings_shelf_open(x->l.bank, x->l.db, x->settings, &common.shelf));
+    assert_ok(litigation_pool_new(&common, &site.pool, &why));
+    assert_ok(suit_board_new(x->l.bank, &page.board));
+    seal_page_init(&seals, &page);
+    assert_ok(seal_piles_new(site.pool, &seals.piles));
+    for (size_t i = 0; i < COUNT_OF(all); i++) {
+        DEFER(json_unref) json_t *answer = NULL;
+        const struct page_route  *route = all[i].routes;
+        struct http_call          http = {0};
+        struct page_call          call = {.request = &(struct http_request){.internal = &http},
+                                          .who = x->officer,
+                                          .permit.act = ACT_SUIT_READ,
+                                          .names = &BYTES_LIT("S"),
+                                          .now = beijing_midnight(day_of_text(x->today))};
+        while (strcmp(route->route, all[i].name) != 0) route++;
+        call_counts_reset();
+        assert_ok(route->handler(all[i].ctx, &call, &answer));
+        print_message("%s: %zu listings, %zu decryptions\n", all[i].name, count_statements(LISTING),
+                      count_decryptions("S"));
+        assert_in_range(count_statements(LISTING), 0, all[i].listings);
+        assert_in_range(count_decryptions("S"), 1, all[i].decryptions);
+    }
+    seal_page_fini(&seals);
+    suit_board_free(&page.board);
+    litigation_pool_free(&site.pool);
+    settings_shelf_close(&common.shelf);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {SUED_TEST(a_registered_suit_is_read_once),
-                                       SUED_TEST(a_received_suit_is_read_once)};
+                                       SUED_TEST(a_received_suit_is_read_once),
+                                       SUED_TEST(the_other_routes_read_it_no_more_often)};
     assert(argc > 1);
     if (!sued_prepare(argv)) return 1;
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -8,8 +8,10 @@ static void assert_stage(struct judged_desk *d, const char *status, const char *
     struct case_standing standing;
     set_status(&d->sued, COURT_KNOWS_ALL, status);
     read_debt(d);
-    assert_ok(suit_stage_read(litigation_of(d).db, &d->sued.suit, "S", d->history,
-                              day_of_text(d->today), &standing));
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded =
+        loaded_suit_of(litigation_of(d).bank, litigation_of(d).db, &d->sued.suit);
+    assert_ok(suit_stage_read(&loaded, "S", d->history, day_of_text(d->today), &standing));
     assert_string_equal(suit_stage_words(standing.stage).label, label);
 }
 

@@ -476,7 +476,9 @@ static void enter_judged(struct sued *x, enum gz_err (*step)(struct judged_enter
     DEFER(loan_history_free) struct loan_history *history = (struct loan_history *)m.history;
     DEFER(judged_debt_fini) struct judged_debt    debt = {0};
     DEFER(buf_fini) struct buf                    why = {0};
-    assert_ok(judged_debt_read(&x->l, &x->suit, history, m.today, &debt));
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    assert_ok(judged_debt_read(&x->l, &loaded, history, m.today, &debt));
     struct judged_entering entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
         .suit = {.history = history, .reference = "S", .debt = &debt, .today = m.today},
