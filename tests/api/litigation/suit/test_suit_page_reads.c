@@ -62,15 +62,16 @@ static void the_other_routes_read_it_no_more_often(void **state)
         {"GET /api/suits/{id}/course", course_page_routes, &page, 1, 1},
         {"GET /api/suits/{id}/days", deadline_page_routes, &page, 1, 1},
         {"GET /api/suits/{id}/judged", judged_page_routes, &page, 1, 1},
-        {"GET /api/suits/{id}/motions", motion_routes, &page, 9, 9},
-        {"GET /api/suits/{id}/facts", suit_page_routes, &site, 9, 9},
-        {"GET /api/seals/{reference}", seal_routes, &seals, 9, 9},
+        {"GET /api/suits/{id}/motions", motion_routes, &page, 3, 3},
+        {"GET /api/suits/{id}/facts", suit_page_routes, &site, 1, 2},
+        {"GET /api/seals/{reference}", seal_routes, &seals, 1, 2},
     };
     DEFER(buf_fini) struct buf why = {0};
     struct litigation          common = {.bank = x->l.bank, .has_court = true};
     court_enters(x, "decision", "2025-03-18", ",'result':'judgment'");
     publish_all(x);
     assert_ok(settings_shelf_open(x->l.bank, x->l.db, x->settings, &common.shelf));
+    fixture_open_pool(&x->loan.b->f);
     assert_ok(litigation_pool_new(&common, &site.pool, &why));
     assert_ok(suit_board_new(x->l.bank, &page.board));
     seal_page_init(&seals, &page);
@@ -89,7 +90,7 @@ static void the_other_routes_read_it_no_more_often(void **state)
         assert_ok(route->handler(all[i].ctx, &call, &answer));
         print_message("%s: %zu listings, %zu decryptions\n", all[i].name, count_statements(LISTING),
                       count_decryptions("S"));
-        assert_in_range(count_statements(LISTING), 0, all[i].listings);
+        assert_in_range(count_statements(LISTING), 1, all[i].listings);
         assert_in_range(count_decryptions("S"), 1, all[i].decryptions);
     }
     seal_page_fini(&seals);
