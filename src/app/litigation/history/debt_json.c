@@ -37,14 +37,6 @@ struct known_sum debt_total(const struct loan_history *h, const char *suit, stru
 
 /* --- parts ------------------------------------------------------------------------------------ */
 
-enum { DEBT_PARTS = 6 };
-struct debt_parts {
-    struct debt_part {
-        const char *name;
-        int64_t     fen;
-    } all[DEBT_PARTS];
-};
-
 /* The parts add up to the total. Courts often award penalty and compound interest in one sum with
  * the interest, so the three are one part. */
 static struct debt_parts parts_of_debt(const struct owed_debt *s)
@@ -91,12 +83,17 @@ static json_t *true_or_absent(bool is_so)
 
 /* The contract's sums are those of the history's day, which a list may still hold after midnight.
  */
+static struct date day_of_debt(const struct loan_history *h, const struct loan_debt *d,
+                               struct date day)
+{
+    return loan_sums_total(d->contract) > 0 ? h->day : day;
+}
+
 static json_t *brief_of_debt(const struct loan_history *h, const struct loan_debt *d,
                              struct date day)
 {
-    const bool is_contracts = loan_sums_total(d->contract) > 0;
     return json_pack("{s:s, s:o, s:o*, s:o*, s:o*, s:o*}", "basis", debt_bases[d->basis].code, "on",
-                     json_of_date(is_contracts ? h->day : day), "total",
+                     json_of_date(day_of_debt(h, d, day)), "total",
                      has_stated_sum(d) ? json_of_money(money_of_fen(d->sums.total)) : NULL,
                      "is_estimate", true_or_absent(d->is_estimate || d->is_doubtful), "is_sold",
                      true_or_absent(d->is_all_sold), "is_written_off",
@@ -125,6 +122,18 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
     else if (d->is_estimate) TRY(buf_add_str(out, "金额为估算。"));
     if (d->is_sold) TRY(buf_add_str(out, "其中部分借据已转让。"));
     return d->is_written_off ? buf_add_str(out, "贷款已核销，债权仍存续。") : GZ_OK;
+}
+
+enum gz_err debt_state(const struct loan_history *h, struct date day, struct stated_debt *out,
+                       struct buf *says)
+{
+    const struct loan_debt d = count_or_unknown(h, NULL, day);
+    *out = (struct stated_debt){.on = day_of_debt(h, &d, day)};
+    if (has_stated_sum(&d)) {
+        out->total = (struct known_sum){true, money_of_fen(d.sums.total)};
+        out->parts = parts_of_debt(&d.sums);
+    }
+    return explain_debt(h, &d, says);
 }
 
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day)

@@ -5,8 +5,6 @@
 #include "base/wiped_buf.h"
 #include "document/page_text.h"
 #include "document/printed_text.h"
-#include "host/json_ref.h"
-#include "host/json_value.h"
 
 static enum gz_err write_yuan(struct writing *w, const char *label, int64_t amount_fen,
                               enum page_style style)
@@ -53,16 +51,20 @@ static enum gz_err write_recoveries(struct writing *w, const struct history_suit
     return write_yuan(w, "回款合计", sum, PAGE_STRONG);
 }
 
-static enum gz_err write_debt(struct writing *w, const json_t *owed)
+static enum gz_err write_debt(struct writing *w, const struct loan_history *history,
+                              struct date today)
 {
+    DEFER(buf_fini) struct buf says = {0};
+    struct stated_debt         owed;
+    char                       on[DATE_TEXT_SIZE];
+    TRY(debt_state(history, today, &owed, &says));
+    TRY(buf_add_byte(&says, 0));
     TRY(write_heading(w, "当前欠款"));
-    TRY(write_value(w, "截至", json_member_bytes(owed, "on"), PAGE_BODY));
-    JSON_EACH(part, json_object_get(owed, "parts"))
-        TRY(write_yuan(w, json_member_str(part, "name"),
-                       money_fen(json_member_money(part, "amount")), PAGE_BODY));
-    if (json_object_get(owed, "total") != NULL)
-        TRY(write_yuan(w, "欠款合计", money_fen(json_member_money(owed, "total")), PAGE_STRONG));
-    return write_paragraph(w, PAGE_BODY, json_member_str(owed, "says"));
+    TRY(write_value(w, "截至", bytes_str(date_encode(owed.on, on)), PAGE_BODY));
+    for (const struct debt_part *p = owed.parts.all; p < owed.parts.all + DEBT_PARTS; p++)
+        if (p->fen != 0) TRY(write_yuan(w, p->name, p->fen, PAGE_BODY));
+    if (owed.total.is_known) TRY(write_yuan(w, "欠款合计", money_fen(owed.total.sum), PAGE_STRONG));
+    return write_paragraph(w, PAGE_BODY, (const char *)says.p);
 }
 
 static enum gz_err write_recovered_loan(const void *ctx, struct writing *w)
@@ -75,9 +77,7 @@ static enum gz_err write_recovered_loan(const void *ctx, struct writing *w)
         is_decided |= judgment_is_known(history, suit->reference);
         if (suit->judged != NULL) TRY(write_recoveries(w, suit, loan->today));
     }
-    if (!is_decided) return GZ_OK;
-    DEFER(json_unref) json_t *owed = debt_full_json(history, NULL, loan->today);
-    return owed == NULL ? GZ_MEMORY : write_debt(w, owed);
+    return is_decided ? write_debt(w, history, loan->today) : GZ_OK;
 }
 
 struct voucher_closing recoveries_closing(const struct recovered_loan *loan)
