@@ -8,7 +8,7 @@ static const struct {
     const char *name, *title, *consequence, *act;
     unsigned    whose;
 } kinds[] = {
-#define DAY_TASK_ROW(constant, name, whose, title, consequence, act)                               \
+#define DAY_TASK_ROW(constant, name, whose, title, consequence, act, ...)                          \
     {name, title, consequence, act, whose},
     DAY_TASKS(DAY_TASK_ROW)
 #undef DAY_TASK_ROW
@@ -84,33 +84,33 @@ static const struct {
     {FILING_TASK_RESPONSE_DUE, DAY_RESPONSE_DUE},
 };
 
-static uint32_t kinds_told(uint32_t told)
+static uint64_t kinds_told(uint32_t told)
 {
-    uint32_t found = 0;
+    uint64_t found = 0;
     for (size_t i = 0; i < COUNT_OF(told_kinds); i++)
-        if ((told & 1u << told_kinds[i].told) != 0) found |= 1u << told_kinds[i].kind;
+        if ((told & 1u << told_kinds[i].told) != 0) found |= DAY_BIT(told_kinds[i].kind);
     return found;
 }
 
 /* It is for whoever has drafted the suit, and after its last day for reviewers too. */
-static uint32_t kinds_changed(const struct day_case *c, enum day_person who, struct date today)
+static uint64_t kinds_changed(const struct day_case *c, enum day_person who, struct date today)
 {
     if ((c->told & 1u << FILING_TASK_CHANGED) == 0) return 0;
-    if (who == DAY_OFFICER) return c->is_own ? 1u << DAY_CHANGED : 0;
-    if (c->has_reason) return 1u << DAY_CONFIRM;
-    return is_earlier(c->change_due, today) ? 1u << DAY_CHANGED : 0;
+    if (who == DAY_OFFICER) return c->is_own ? DAY_BIT(DAY_CHANGED) : 0;
+    if (c->has_reason) return DAY_BIT(DAY_CONFIRM);
+    return is_earlier(c->change_due, today) ? DAY_BIT(DAY_CHANGED) : 0;
 }
 
 /* Of the papers themselves: who has them now. */
-static uint32_t kinds_drafted(const struct day_case *c)
+static uint64_t kinds_drafted(const struct day_case *c)
 {
     switch (c->suit) {
     case SUIT_DRAFTED:
-        if (c->is_changed) return 1u << DAY_REDRAFT;
-        if (c->lacks_facts) return 1u << DAY_COMPLETE;
-        return c->is_own ? 0 : 1u << DAY_APPROVE;
-    case SUIT_APPROVED: return c->is_filed ? 0 : 1u << (c->is_changed ? DAY_REDRAFT : DAY_HAND_IN);
-    case SUIT_RETURNED: return 1u << DAY_REVISE;
+        if (c->is_changed) return DAY_BIT(DAY_REDRAFT);
+        if (c->lacks_facts) return DAY_BIT(DAY_COMPLETE);
+        return c->is_own ? 0 : DAY_BIT(DAY_APPROVE);
+    case SUIT_APPROVED: return c->is_filed ? 0 : DAY_BIT(c->is_changed ? DAY_REDRAFT : DAY_HAND_IN);
+    case SUIT_RETURNED: return DAY_BIT(DAY_REVISE);
     case SUIT_DROPPED:
     case SUIT_DRAFTING: return 0;
     }
@@ -134,25 +134,25 @@ struct day_task day_task_of(const struct day_case *c, enum day_task_kind kind)
     return t;
 }
 
-uint32_t day_case_needs(const struct day_case *c, enum day_person who, struct date today)
+uint64_t day_case_needs(const struct day_case *c, enum day_person who, struct date today)
 {
-    uint32_t needed = kinds_told(c->told) | kinds_changed(c, who, today) | kinds_drafted(c) |
-                      (c->is_unknown ? 1u << DAY_UNKNOWN : 0);
+    uint64_t needed = kinds_told(c->told) | kinds_changed(c, who, today) | kinds_drafted(c) |
+                      (c->is_unknown ? DAY_BIT(DAY_UNKNOWN) : 0);
     /* Who has put the suit away, to sue again or not, has seen how it ended. */
-    if (c->suit == SUIT_DROPPED) needed &= ~(1u << DAY_STOPPED);
-    if (c->motion_review_on.year != 0) needed |= 1u << DAY_MOTION_REVIEW;
-    if (c->motion_work_on.year != 0) needed |= 1u << DAY_MOTION;
+    if (c->suit == SUIT_DROPPED) needed &= ~DAY_BIT(DAY_STOPPED);
+    if (c->motion_review_on.year != 0) needed |= DAY_BIT(DAY_MOTION_REVIEW);
+    if (c->motion_work_on.year != 0) needed |= DAY_BIT(DAY_MOTION);
     for (size_t k = 0; k < DAY_TASK_KINDS && needed >> k != 0; k++)
-        if ((kinds[k].whose & who) == 0) needed &= ~(1u << k);
+        if ((kinds[k].whose & who) == 0) needed &= ~DAY_BIT(k);
     return needed;
 }
 
 void day_add_case(const struct day_case *c, enum day_person who, struct date today,
                   struct day_list *out)
 {
-    const uint32_t needed = day_case_needs(c, who, today);
+    const uint64_t needed = day_case_needs(c, who, today);
     for (size_t k = 0; k < DAY_TASK_KINDS && needed >> k != 0; k++) {
-        if ((needed & 1u << k) == 0) continue;
+        if ((needed & DAY_BIT(k)) == 0) continue;
         struct day_task t = day_task_of(c, (enum day_task_kind)k);
         t.group = group_of(t.due, today);
         put_task(out, &t);

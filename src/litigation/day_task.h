@@ -46,8 +46,8 @@ struct day_list {
     struct day_task tasks[DAY_TASK_KINDS * DAY_GROUPS]; /* by group, then by weight */
 };
 
-/* What this case needs of this person: 1 << enum day_task_kind. */
-uint32_t        day_case_needs(const struct day_case *c, enum day_person who, struct date today);
+/* What this case needs of this person, as a set of DAY_BIT. */
+uint64_t        day_case_needs(const struct day_case *c, enum day_person who, struct date today);
 /* One of them, without its group. */
 struct day_task day_task_of(const struct day_case *c, enum day_task_kind kind);
 /* Adds every task that this case has for this person. */

@@ -13,12 +13,10 @@
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 
-enum {
-    WEEK_DAYS = 7,
-    INSTALMENT_NOTICE_DAYS = 30,
-    OF_REVIEWERS = 1u << DAY_APPROVE | 1u << DAY_CONFIRM | 1u << DAY_MOTION_REVIEW,
-    OF_CHANGES = 1u << DAY_CHANGED | 1u << DAY_CONFIRM | 1u << DAY_REDRAFT,
-};
+enum { WEEK_DAYS = 7, INSTALMENT_NOTICE_DAYS = 30 };
+
+#define OF_REVIEWERS (DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_CONFIRM) | DAY_BIT(DAY_MOTION_REVIEW))
+#define OF_CHANGES   (DAY_BIT(DAY_CHANGED) | DAY_BIT(DAY_CONFIRM) | DAY_BIT(DAY_REDRAFT))
 
 enum gz_err duty_list_begin(struct duty_list *l)
 {
@@ -56,7 +54,7 @@ static enum gz_err keep_duty(struct duty_list *l, const struct duty *d)
 static struct duty waiting_duty(const struct day_task *t)
 {
     struct duty d = {.way = duty_way_of_task(t->kind),
-                     .group = (OF_CHANGES >> t->kind & 1) != 0 ? DUTIES_CHANGE : DUTIES_OPEN,
+                     .group = (OF_CHANGES & DAY_BIT(t->kind)) != 0 ? DUTIES_CHANGE : DUTIES_OPEN,
                      .task = t->kind,
                      .is_waiting = true,
                      .on = t->due,
@@ -72,11 +70,11 @@ static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
     const struct day_task t = day_task_of(&w->state, kind);
     struct duty           d = waiting_duty(&t);
     d.loan_id = w->loan_id;
-    d.is_shared = (OF_REVIEWERS >> kind & 1) != 0;
+    d.is_shared = (OF_REVIEWERS & DAY_BIT(kind)) != 0;
     if (!d.is_shared)
         TRY(duty_roster_owner(
             &l->roster, &(struct duty_claim){d.loan_id, d.code, s->lent_by, w->drafter}, &d.owner));
-    d.is_mine = (w->his_tasks >> kind & 1) != 0 ||
+    d.is_mine = (w->his_tasks & DAY_BIT(kind)) != 0 ||
                 (!d.is_shared && (d.owner == 0 || duty_list_is_his(l, d.owner)));
     if (kind == DAY_APPROVE && !d.is_mine) d.way = duty_way_named(WAY_AWAIT_REVIEW);
     if (kind == DAY_MOTION_REVIEW && !d.is_mine) d.way = duty_way_named(WAY_MOTION_IN_REVIEW);
@@ -88,11 +86,11 @@ static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
 
 /* What the drafter has to do, and what a reviewer. A change that waits for the one's confirmation
  * is not the other's task as well. */
-static uint32_t tasks_of_anybody(const struct kept_case *c, struct date today)
+static uint64_t tasks_of_anybody(const struct kept_case *c, struct date today)
 {
     struct day_case state = c->day;
     state.has_reason = c->reason_by != 0;
-    const uint32_t reviews = day_case_needs(&state, DAY_REVIEWER, today) & OF_REVIEWERS;
+    const uint64_t reviews = day_case_needs(&state, DAY_REVIEWER, today) & OF_REVIEWERS;
     state.is_own = !state.has_reason;
     return reviews | day_case_needs(&state, DAY_OFFICER, today);
 }
@@ -115,7 +113,7 @@ enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s)
     if (account_may(l->who, ACT_SUIT_REVIEW))
         w.his_tasks = day_case_needs(&w.state, DAY_REVIEWER, l->today);
     for (enum day_task_kind k = 0; k < DAY_TASK_KINDS && w.tasks >> k != 0; k++)
-        if ((w.tasks >> k & 1) != 0) TRY(add_suit_task(l, s, &w, k));
+        if ((w.tasks & DAY_BIT(k)) != 0) TRY(add_suit_task(l, s, &w, k));
     return buf_add(&l->works, (struct bytes){(const uint8_t *)&w, sizeof w});
 }
 
@@ -482,9 +480,9 @@ static void settle_tasks(struct duty_list *l)
 {
     struct duty_work *works;
     for (size_t i = duty_list_works(l, &works); i-- > 0;)
-        for (int k = 0; k < __builtin_popcount(works[i].tasks); k++) {
+        for (int k = 0; k < __builtin_popcountll(works[i].tasks); k++) {
             struct duty *d = duty_list_at(l, works[i].first_duty + (size_t)k);
-            if ((works[i].told >> d->task & 1) != 0) d->way = NULL;
+            if ((works[i].told & DAY_BIT(d->task)) != 0) d->way = NULL;
             if (d->task == DAY_FEE || d->task == DAY_SUPPLEMENT)
                 d->on = day_task_of(&works[i].state, d->task).due;
         }

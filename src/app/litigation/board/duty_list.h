@@ -14,9 +14,9 @@ struct duty_work {
     struct day_case      state; /* as this person sees it, with the last days that it has to keep */
     struct case_progress progress;
     struct motion_progress motions;
-    uint32_t tasks, his_tasks; /* 1 << enum day_task_kind: anybody's; a reviewer's turn */
-    size_t   first_duty;       /* its tasks follow from there */
-    uint32_t told;             /* those of them that a row of the last days tells */
+    uint64_t               tasks, his_tasks; /* sets of DAY_BIT: anybody's, and his as a reviewer */
+    size_t                 first_duty;       /* its tasks follow from there */
+    uint64_t               told;             /* those of them that a row of the last days tells */
 };
 
 struct duty_list {

@@ -4,13 +4,11 @@
 
 #include "host/json_value.h"
 
-enum {
-    /* What keeps papers from the court. */
-    OF_PAPERS = 1u << DAY_APPROVE | 1u << DAY_HAND_IN | 1u << DAY_REDRAFT | 1u << DAY_REVISE |
-                1u << DAY_COMPLETE,
-};
-/* Its highest bit does not fit into an enum constant. */
-#define OF_SENDING (1u << DAY_UNTAKEN | 1u << DAY_STUCK | 1u << DAY_UNKNOWN)
+/* The tasks that keep papers from the court: at the bank, and on their way. */
+#define OF_PAPERS                                                                                  \
+    (DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) | DAY_BIT(DAY_REDRAFT) | DAY_BIT(DAY_REVISE) |    \
+     DAY_BIT(DAY_COMPLETE))
+#define OF_SENDING (DAY_BIT(DAY_UNTAKEN) | DAY_BIT(DAY_STUCK) | DAY_BIT(DAY_UNKNOWN))
 
 static bool is_earlier(struct date a, struct date b)
 {
@@ -18,11 +16,11 @@ static bool is_earlier(struct date a, struct date b)
 }
 
 /* The weightiest of these tasks gives the row its way, and the row tells them all from now on. */
-static const struct duty_way *take_tasks(struct day_row *r, uint32_t kinds)
+static const struct duty_way *take_tasks(struct day_row *r, uint64_t kinds)
 {
-    const uint32_t found = r->has_page ? r->work->tasks & kinds : 0;
+    const uint64_t found = r->has_page ? r->work->tasks & kinds : 0;
     if (found == 0) return NULL;
-    const enum day_task_kind kind = (enum day_task_kind)__builtin_ctz(found);
+    const enum day_task_kind kind = (enum day_task_kind)__builtin_ctzll(found);
     r->work->told |= found;
     r->duty.is_mine = (r->work->his_tasks & found) != 0;
     return kind == DAY_APPROVE && !r->duty.is_mine ? duty_way_named(WAY_AWAIT_REVIEW)
@@ -79,7 +77,7 @@ static const struct duty_way *way_of_guarantee(struct duty_list *l, struct day_r
 static const struct duty_way *way_of_supplement(struct day_row *r)
 {
     if (!r->has_page) return duty_way_named(WAY_OF_SUIT);
-    const struct duty_way *asked = take_tasks(r, 1u << DAY_SUPPLEMENT);
+    const struct duty_way *asked = take_tasks(r, DAY_BIT(DAY_SUPPLEMENT));
     const struct duty_way *papers = take_papers(r);
     r->work->state.supplement_due = r->duty.on;
     if (papers != NULL) return papers;
@@ -92,7 +90,7 @@ static const struct duty_way *way_of_fee(struct day_row *r)
 {
     r->duty.amount = loan_history_suit(r->loan->history, json_member_str(r->row, "suit"))->fee.sum;
     if (!r->has_page || money_fen(r->work->state.fee) == 0) return duty_way_named(WAY_OF_SUIT);
-    (void)take_tasks(r, 1u << DAY_FEE);
+    (void)take_tasks(r, DAY_BIT(DAY_FEE));
     r->work->state.fee_due = r->duty.on;
     r->duty.amount = r->work->state.fee;
     return duty_way_of_task(DAY_FEE);
@@ -115,7 +113,7 @@ static const struct duty_way *take_motion(struct duty_work *w, enum motion_kind 
     if (state == 0) return NULL;
     if (state == MOTION_SENDING) return duty_way_named(WAY_MOTION_SENDING);
     if (state == MOTION_REVIEW) return duty_way_named(WAY_MOTION_IN_REVIEW);
-    w->told |= 1u << DAY_MOTION;
+    w->told |= DAY_BIT(DAY_MOTION);
     return duty_way_named(WAY_MOTION_DRAFTED);
 }
 
@@ -140,9 +138,9 @@ static const struct duty_way *way_of_motion(struct day_row *r)
 {
     const struct duty_way *way = take_motion(r->work, r->duty.motion->kind);
     if (way == duty_way_named(WAY_MOTION_IN_REVIEW) &&
-        (r->work->his_tasks >> DAY_MOTION_REVIEW & 1) != 0)
-        return take_tasks(r, 1u << DAY_MOTION_REVIEW);
-    if (way == duty_way_named(WAY_MOTION_IN_REVIEW)) r->work->told |= 1u << DAY_MOTION_REVIEW;
+        (r->work->his_tasks & DAY_BIT(DAY_MOTION_REVIEW)) != 0)
+        return take_tasks(r, DAY_BIT(DAY_MOTION_REVIEW));
+    if (way == duty_way_named(WAY_MOTION_IN_REVIEW)) r->work->told |= DAY_BIT(DAY_MOTION_REVIEW);
     if (way != NULL) return way;
     return duty_way_named(motion_progress_has_renewal(&r->work->motions, r->row)
                               ? WAY_RENEWAL_ASKED
@@ -156,7 +154,7 @@ static const struct duty_way *way_of_duty(const struct duty_list *l, struct day_
     if (day_row_is(r, "supplement")) return way_of_supplement(r);
     if (day_row_is(r, "fee")) return way_of_fee(r);
     if (day_row_is(r, "hearing")) return way_of_hearing(l, r);
-    if (day_row_is(r, "refusal")) (void)take_tasks(r, 1u << DAY_STOPPED);
+    if (day_row_is(r, "refusal")) (void)take_tasks(r, DAY_BIT(DAY_STOPPED));
     r->duty.motion = r->has_page ? row_motion_of(r->loan->history, r->row) : NULL;
     if (r->duty.motion != NULL) return way_of_motion(r);
     if (day_row_is(r, "refusal") || day_row_is(r, "appeal") || day_row_is(r, "jurisdiction_appeal"))
