@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "app/litigation/board/board_value.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 enum { WEEK = 7, FORTNIGHT = 14, MONDAY = 4 /* days from 1970-01-01, a Thursday, to the first */ };
@@ -29,32 +29,34 @@ static bool is_last_day(const struct duty *d)
     return duty_has_day(d) && !d->is_waiting;
 }
 
-/* Those of one kind follow one another. */
-static void count_item(json_t *items, const char *what, size_t more)
+static void add_item(json_t *items, const char *what, size_t n)
 {
-    json_t *last = json_array_get(items, json_array_size(items) - 1);
-    json_t *n = json_object_get(last, "n");
-    if (strcmp(what, json_member_str(last, "what")) == 0)
-        json_integer_set(n, json_integer_value(n) + (json_int_t)more);
-    else if (more > 0)
-        json_array_append_new(items, json_pack("{s:s, s:I}", "what", what, "n", (json_int_t)more));
+    if (n > 0) json_array_append_new(items, JSON_OBJECT_OF(PUT("what", what), PUT("n", n)));
 }
 
-/* Everybody's, by what ends. */
+/* Counts everybody's duties of a day by what ends. Those of one kind follow one another. */
 static json_t *items_json(const struct duty_list *l, struct date day, bool with_court)
 {
     DEFER(json_unref) json_t *others = json_array();
-    size_t                    n[COUNT_OF(suit_days)] = {0};
+    size_t                    n[COUNT_OF(suit_days)] = {0}, of_kind = 0;
+    const char               *kind = "";
     const struct duty        *d;
     for (size_t i = 0; (d = calendar_duty(l, i)) != NULL; i++) {
         size_t k = 0;
         if (memcmp(&d->on, &day, sizeof day) != 0 || d->is_waiting) continue;
         while (k < COUNT_OF(suit_days) && strcmp(d->code, suit_days[k].code) != 0) k++;
         if (k < COUNT_OF(suit_days)) n[k] += with_court || is_last_day(d);
-        else if (is_last_day(d)) count_item(others, duty_list_text(l, d->text.kind), 1);
+        if (k < COUNT_OF(suit_days) || !is_last_day(d)) continue;
+        if (strcmp(kind, duty_list_text(l, d->text.kind)) != 0) {
+            add_item(others, kind, of_kind);
+            kind = duty_list_text(l, d->text.kind);
+            of_kind = 0;
+        }
+        of_kind++;
     }
+    add_item(others, kind, of_kind);
     json_t *items = json_array();
-    for (size_t k = 0; k < COUNT_OF(suit_days); k++) count_item(items, suit_days[k].what, n[k]);
+    for (size_t k = 0; k < COUNT_OF(suit_days); k++) add_item(items, suit_days[k].what, n[k]);
     json_array_extend(items, others);
     return items;
 }

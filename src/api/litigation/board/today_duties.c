@@ -183,7 +183,7 @@ static enum gz_err list_row(const struct duty_row *r, const struct duty_view *v,
 
 /* *at: where the group begins, and afterwards the next one. */
 static enum gz_err list_group(const struct duty_list *l, const struct duty_view *v, size_t *at,
-                              json_t *to)
+                              json_t *duties, json_t *listed)
 {
     const size_t          size = duty_list_size(l), begin = *at;
     const enum duty_group g = duty_list_at(l, begin)->group;
@@ -191,14 +191,13 @@ static enum gz_err list_group(const struct duty_list *l, const struct duty_view 
     while (*at < size && duty_list_at(l, *at)->group == g) {
         struct duty_row r = {l, duty_list_at(l, *at), 1};
         while (*at + r.n < size && duty_is_alike(r.first, r.first + r.n)) r.n++;
-        if (rows++ < v->rows) TRY(list_row(&r, v, json_object_get(to, "duties")));
+        if (rows++ < v->rows) TRY(list_row(&r, v, duties));
         *at += r.n;
     }
     json_t *group =
         json_pack("{s:s, s:s, s:I, s:I}", "name", groups[g].name, "title", groups[g].title, "rows",
                   (json_int_t)rows, "n", (json_int_t)(*at - begin));
-    return json_array_append_new(json_object_get(to, "duty_groups"), group) == 0 ? GZ_OK
-                                                                                 : GZ_MEMORY;
+    return json_array_append_new(listed, group) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static bool is_in_view(const void *view, const struct duty *d)
@@ -223,10 +222,12 @@ static json_t *counts_json(const struct duty_list *l, enum duty_whose whose)
 enum gz_err today_set_duties(struct duty_list *l, const struct duty_view *v, json_t *to)
 {
     if (v->whose == SHOW_NONE) return GZ_OK;
-    if (json_object_update_new(to, json_pack("{s:[], s:[], s:o}", "duties", "duty_groups",
-                                             "duty_counts", counts_json(l, v->whose))) != 0)
+    DEFER(json_unref) json_t *duties = json_array();
+    DEFER(json_unref) json_t *listed = json_array();
+    if (json_object_update_new(to, json_pack("{s:O, s:O, s:o}", "duties", duties, "duty_groups",
+                                             listed, "duty_counts", counts_json(l, v->whose))) != 0)
         return GZ_MEMORY;
     duty_list_keep(l, is_in_view, v);
-    for (size_t at = 0; at < duty_list_size(l);) TRY(list_group(l, v, &at, to));
+    for (size_t at = 0; at < duty_list_size(l);) TRY(list_group(l, v, &at, duties, listed));
     return GZ_OK;
 }

@@ -89,13 +89,13 @@ static json_t *groups_json(const struct day_list *l)
     static const char *const names[DAY_GROUPS] = {"due", "week", "open", "later"};
     static const char *const titles[DAY_GROUPS] = {"今日到期", "7 天内到期", "待处理", "此后到期"};
     json_t                  *groups = json_array();
-    for (size_t i = 0; i < l->n; i++) {
+    for (size_t i = 0; i < l->n;) {
         const enum day_group g = l->tasks[i].group;
-        if (i == 0 || l->tasks[i - 1].group != g)
-            json_array_append_new(groups, json_pack("{s:s, s:s, s:[]}", "name", names[g], "title",
-                                                    titles[g], "tasks"));
-        json_t *group = json_array_get(groups, json_array_size(groups) - 1);
-        json_array_append_new(json_object_get(group, "tasks"), task_json(&l->tasks[i]));
+        json_t              *tasks = json_array();
+        for (; i < l->n && l->tasks[i].group == g; i++)
+            json_array_append_new(tasks, task_json(&l->tasks[i]));
+        json_array_append_new(groups, JSON_OBJECT_OF(PUT("name", names[g]), PUT("title", titles[g]),
+                                                     PUT("tasks", tasks)));
     }
     return groups;
 }

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "host/host.h"
@@ -36,11 +35,11 @@ enum duty_urgency duty_urgency_of(const json_t *row)
     return strcmp(json_member_str(row, "state"), "over") == 0 ? DUTY_OVER : DUTY_YELLOW;
 }
 
-/* Of the row's own suit, else of the loan's newest. */
-static enum gz_err find_drafter(struct db *db, int64_t loan_id, const json_t *row, int64_t *out)
+/* Of the duty's own suit, else of the loan's newest. */
+static enum gz_err find_drafter(struct db *db, int64_t loan_id, const char *suit, int64_t *out)
 {
     DEFER(suit_fini) struct suit s = {0};
-    const struct bytes           reference = json_member_bytes(row, "suit");
+    const struct bytes           reference = bytes_str(suit);
     enum gz_err                  e = reference.n == 0 ? GZ_MISSING : suit_get(db, reference, &s);
     if (e == GZ_MISSING) e = suit_of_matter(db, loan_id, &s);
     *out = e == GZ_OK ? s.drafted_by : 0;
@@ -52,17 +51,16 @@ enum gz_err duty_absences_read(struct db *db, struct stand_ins *out)
     return stand_ins_read(db, date_to_days(date_in_beijing(clock_now())), out);
 }
 
-enum gz_err duty_holder_get(const struct duty_place *at, int64_t loan_id, const json_t *row,
+enum gz_err duty_holder_get(const struct duty_place *at, struct duty_look look, const char *suit,
                             struct duty_holder *out)
 {
     struct db         *db = at->db;
-    struct duty_look   look = {loan_id, json_member_str(row, "code"), board_date(row, "last"),
-                               duty_urgency_of(row), 0};
+    const int64_t      loan_id = look.loan_id;
     struct loan_branch lent_by;
     struct account     a;
     TRY(loan_branch_of(at->bank, db, loan_id, &lent_by));
     const enum gz_err e = duty_handover_get(db, loan_id, look.code, &look.account);
-    TRY(e == GZ_MISSING ? find_drafter(db, loan_id, row, &look.account) : e);
+    TRY(e == GZ_MISSING ? find_drafter(db, loan_id, suit, &look.account) : e);
     if (look.account != 0) {
         TRY(account_get_id(db, look.account, &a));
         if (!duty_suits_account(look.code, &lent_by, &a, at->house)) look.account = 0;

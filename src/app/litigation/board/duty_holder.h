@@ -22,9 +22,10 @@ struct duty_holder {
      * that nobody has: to anybody. */
     bool    has_looked;
 };
-/* row: of deadline_rows.h. It reads the database, outside of the key gate, and so is better called
- * behind a visit of the board than within. GZ_MISSING: the loan was destroyed. */
-enum gz_err duty_holder_get(const struct duty_place *at, int64_t loan_id, const json_t *row,
+/* `look` names the duty, and its account is ignored. `suit` is a reference, or "". The function
+ * reads the database outside the key gate, so call it after a visit of the board and not during
+ * one. GZ_MISSING: the loan was destroyed. */
+enum gz_err duty_holder_get(const struct duty_place *at, struct duty_look look, const char *suit,
                             struct duty_holder *out);
 
 /* Reads the absences as of today. */

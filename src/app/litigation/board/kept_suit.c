@@ -46,16 +46,15 @@ void kept_suit_fini(struct kept_suit *s)
 
 enum gz_err kept_suit_set_head(struct kept_suit *s, const struct suit_head *head)
 {
+    json_decref(s->drafter);
+    s->drafter = json_stringn((const char *)head->drafter.p, head->drafter.n);
     DEFER(json_unref)
-    json_t *state = json_pack("{s:s, s:s, s:s, s:s%, s:I}", "reference", head->reference, "state",
+    json_t *state = json_pack("{s:s, s:s, s:s, s:O, s:I}", "reference", head->reference, "state",
                               suit_state_name(head->state), "label", suit_state_label(head->state),
-                              "drafted_by", head->drafter.p, head->drafter.n, "drafted_ms",
-                              (json_int_t)head->drafted_ms);
+                              "drafted_by", s->drafter, "drafted_ms", (json_int_t)head->drafted_ms);
     if (state == NULL) return GZ_MEMORY;
     TRY(replace_members(&s->state, state));
     if (s->reference[0] == 0) memcpy(s->reference, head->reference, sizeof s->reference);
-    json_decref(s->drafter);
-    s->drafter = json_incref(json_object_get(state, "drafted_by"));
     s->head = *head;
     s->head.drafter = (struct bytes){0};
     return GZ_OK;
@@ -166,7 +165,7 @@ static enum gz_err read_case(const struct kept_suit *s, struct db *db, const jso
     suit_standing_take_ruling(&at, brief);
     const bool is_in_hand = suit_has_papers_in_hand(&(struct suit){.state = s->head.state}, &at);
     struct case_row row = {s->head.reference, &at, brief, {0}, s->is_changed && is_in_hand};
-    (void)(money_decode(json_member_bytes(brief, "total"), &row.total) == GZ_OK);
+    if (s->claimed.is_known) row.total = s->claimed.sum;
     *out = case_of(s, &row);
     out->filing = filing;
     if (!at.is_filed && s->head.state != SUIT_APPROVED) return GZ_OK;

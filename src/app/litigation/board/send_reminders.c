@@ -2,13 +2,14 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "app/litigation/board/duty_holder.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_ref.h"
+#include "host/json_member.h"
 #include "host/json_value.h"
 #include "litigation/reminder_text.h"
 #include "store/litigation/reminder_mark.h"
@@ -21,7 +22,9 @@ enum {
 /* Rows of a loan that a message would say in the same words have one name. */
 struct due_duty {
     int64_t              loan_id;
-    const json_t        *row; /* as copy_due_rows has made it */
+    char                *loan, *suit, *code, *kind; /* owned; none of them is personal */
+    enum duty_urgency    urgency;
+    bool                 is_at_suit; /* it is done on the suit's page */
     char                 name[REMINDER_DUTY_SIZE];
     struct loan_branch   lent_by;
     struct reminder_duty duty;
@@ -32,10 +35,9 @@ struct reminder_round {
     struct reminding     *r;
     struct db            *db;
     struct reminder_clock clock;
-    json_t               *rows;     /* keeps those of the duties */
-    struct buf            branches; /* a struct loan_branch for each of them */
-    size_t                duties_n;
+    struct buf            due; /* holds the duties */
     struct due_duty      *duties;
+    size_t                duties_n;
     struct reminder_line *lines;        /* room for as many */
     struct account       *staff;        /* of each mailbox; id 0: he gets no mail */
     bool                  is_mail_away; /* the server has not answered in this round */
@@ -43,55 +45,57 @@ struct reminder_round {
 
 static void reminder_round_fini(struct reminder_round *x)
 {
-    json_decref(x->rows);
-    buf_fini(&x->branches);
-    free(x->duties);
+    for (size_t i = 0; i < x->duties_n; i++) {
+        free(x->duties[i].loan);
+        free(x->duties[i].suit);
+        free(x->duties[i].code);
+        free(x->duties[i].kind);
+    }
+    buf_fini(&x->due);
     free(x->lines);
     free(x->staff);
 }
 
 /* --- what is due ------------------------------------------------------------------------------ */
 
-/* As if nobody had it, or had looked. False: the row has no level. */
-static bool read_row_duty(const json_t *row, struct reminder_duty *out)
+/* Adds the row if its day calls for a reminder, as if nobody had the duty or had looked at it. */
+static enum gz_err add_due_duty(struct reminder_round *x, const struct listed_days *loan,
+                                const json_t *row)
 {
-    const char *level = json_member_str(row, "level");
-    *out = (struct reminder_duty){.level = strcmp(level, "red") == 0      ? REMINDER_RED
-                                           : strcmp(level, "orange") == 0 ? REMINDER_ORANGE
-                                                                          : REMINDER_YELLOW,
-                                  .is_held = strcmp(json_member_str(row, "state"), "held") == 0};
-    if (time_minute_decode(json_member_bytes(row, "time"), &out->minute) != GZ_OK) out->minute = 0;
-    return level[0] != 0 && date_decode(json_member_bytes(row, "last"), &out->last) == GZ_OK;
+    const char     *level = json_member_str(row, "level"), *last = json_member_str(row, "last");
+    struct due_duty d = {.loan_id = loan->loan_id,
+                         .urgency = duty_urgency_of(row),
+                         .lent_by = *loan->lent_by,
+                         .duty.is_held = json_member_is(row, "state", "held")};
+    d.duty.level = d.urgency == DUTY_RED      ? REMINDER_RED
+                   : d.urgency == DUTY_ORANGE ? REMINDER_ORANGE
+                                              : REMINDER_YELLOW;
+    if (time_minute_decode(json_member_bytes(row, "time"), &d.duty.minute) != GZ_OK)
+        d.duty.minute = 0;
+    if (level[0] == 0 || date_decode(bytes_str(last), &d.duty.last) != GZ_OK ||
+        reminder_reason_of(&d.duty, x->clock) == REMINDER_NONE)
+        return GZ_OK;
+    TRY(buf_add(&x->due, (struct bytes){(const uint8_t *)&d, sizeof d}));
+    x->duties = (void *)x->due.p;
+    struct due_duty *kept = &x->duties[x->duties_n++];
+    kept->loan = strdup(loan->history->id);
+    kept->suit = strdup(json_member_str(row, "suit"));
+    kept->code = strdup(json_member_str(row, "code"));
+    kept->kind = strdup(json_member_str(row, "kind"));
+    if (kept->loan == NULL || kept->suit == NULL || kept->code == NULL || kept->kind == NULL)
+        return GZ_MEMORY;
+    (void)snprintf(kept->name, sizeof kept->name, "%lld %s %s %s %s", (long long)d.loan_id,
+                   kept->code, last, level, kept->suit);
+    /* A held right names the suit that holds it, but is saved on the loan's page. A suit that staff
+     * have entered, such as one from the counter, stands there too. */
+    const struct history_suit *suit = loan_history_suit(loan->history, kept->suit);
+    kept->is_at_suit = !d.duty.is_held && suit->reference[0] != 0 && !suit->is_entered;
+    return GZ_OK;
 }
 
-/* A suit that staff have entered, such as one from the counter, stands on its loan's page. */
-static bool has_suit_page(const struct loan_history *history, const json_t *row)
+static enum gz_err add_due_duties(void *round, const struct listed_days *loan)
 {
-    const struct history_suit *suit = loan_history_suit(history, json_member_str(row, "suit"));
-    return suit->reference[0] != 0 && !suit->is_entered;
-}
-
-/* A held right names the suit that holds it, but is saved on the loan's page. Only these members
- * leave the board: none of them is personal. */
-static enum gz_err copy_due_rows(void *ctx, const struct listed_days *loan)
-{
-    static const char *const members[] = {"code", "kind", "last", "level", "state", "suit", "time"};
-    struct reminder_round   *x = ctx;
-    JSON_EACH(row, loan->rows) {
-        struct reminder_duty d;
-        if (!read_row_duty(row, &d) || reminder_reason_of(&d, x->clock) == REMINDER_NONE) continue;
-        json_t *copy = json_pack("{s:I, s:s, s:b}", "loan_id", (json_int_t)loan->loan_id, "loan",
-                                 loan->history->id, "is_at_suit",
-                                 !d.is_held && has_suit_page(loan->history, row));
-        if (json_array_append_new(x->rows, copy) != 0) return GZ_MEMORY;
-        TRY(buf_add(&x->branches,
-                    (struct bytes){(const uint8_t *)loan->lent_by, sizeof *loan->lent_by}));
-        for (size_t k = 0; k < COUNT_OF(members); k++) {
-            const char *text = json_string_value(json_object_get(row, members[k]));
-            if (text != NULL && json_object_set_new(copy, members[k], json_string(text)) != 0)
-                return GZ_MEMORY;
-        }
-    }
+    JSON_EACH(row, loan->rows) TRY(add_due_duty(round, loan, row));
     return GZ_OK;
 }
 
@@ -103,31 +107,15 @@ static bool has_mailbox(const struct reminder_round *x, int64_t account)
 }
 
 /* A loan too damaged to tell who has it is nobody's: it is told, and keeps no other from it. */
-static enum gz_err read_due_duty(const struct reminder_round *x, size_t i, struct due_duty *d)
+static enum gz_err read_holder(const struct reminder_round *x, struct due_duty *d)
 {
-    const json_t           *row = json_array_get(x->rows, i);
     const struct duty_place at = {x->r->bank, x->db, x->r->house(x->r->ctx, BYTES_LIT(""))};
+    const struct duty_look  look = {d->loan_id, d->code, d->duty.last, d->urgency, 0};
     struct duty_holder      holder;
-    *d = (struct due_duty){json_member_int(row, "loan_id"), .row = row};
-    (void)read_row_duty(row, &d->duty);
-    (void)snprintf(d->name, sizeof d->name, "%lld %s %s %s %s", (long long)d->loan_id,
-                   json_member_str(row, "code"), json_member_str(row, "last"),
-                   json_member_str(row, "level"), json_member_str(row, "suit"));
-    memcpy(&d->lent_by, x->branches.p + i * sizeof d->lent_by, sizeof d->lent_by);
-    const enum gz_err e = duty_holder_get(&at, d->loan_id, row, &holder);
+    const enum gz_err       e = duty_holder_get(&at, look, d->suit, &holder);
     if (e != GZ_OK) return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
     d->duty.has_looked = holder.has_looked;
     d->duty.owner = has_mailbox(x, holder.account) ? holder.account : 0;
-    return GZ_OK;
-}
-
-static enum gz_err read_due_duties(struct reminder_round *x)
-{
-    x->duties_n = json_array_size(x->rows);
-    x->duties = calloc(x->duties_n, sizeof *x->duties);
-    x->lines = calloc(x->duties_n, sizeof *x->lines);
-    if (x->duties == NULL || x->lines == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < x->duties_n; i++) TRY(read_due_duty(x, i, &x->duties[i]));
     return GZ_OK;
 }
 
@@ -210,15 +198,13 @@ static enum gz_err mark_told(const struct reminder_round *x, const char *reader)
 
 static struct reminder_line line_of_duty(const struct due_duty *d, struct reminder_clock clock)
 {
-    const bool is_at_suit = json_member_flag(d->row, "is_at_suit");
-    const bool is_uncounted = strcmp(json_member_str(d->row, "code"), DAYS_UNKNOWN_CODE) == 0;
-    return (struct reminder_line){.loan = json_member_str(d->row, "loan"),
-                                  .suit = is_at_suit ? json_member_str(d->row, "suit") : "",
-                                  .code = json_member_str(d->row, "code"),
-                                  .kind = json_member_str(d->row, "kind"),
+    return (struct reminder_line){.loan = d->loan,
+                                  .suit = d->is_at_suit ? d->suit : "",
+                                  .code = d->code,
+                                  .kind = d->kind,
                                   .last = d->duty.last,
                                   .reason = reminder_reason_of(&d->duty, clock),
-                                  .is_uncounted = is_uncounted};
+                                  .is_uncounted = strcmp(d->code, DAYS_UNKNOWN_CODE) == 0};
 }
 
 /* who NULL: the chat. Returns how many lines his digest has; 0: it is not his turn. The rows of a
@@ -313,11 +299,13 @@ enum gz_err reminders_send(struct reminding *r, struct time now)
     DB_SESSION(db, r->bank->pool);
     DEFER(reminder_round_fini)
     struct reminder_round x = {
-        r, db, {now.s, w->first_minute, w->last_call_minute}, .rows = json_array()};
-    TRY(days_board_each(r->board, NULL, date_in_beijing(now), copy_due_rows, &x));
-    if (json_array_size(x.rows) == 0) return GZ_OK;
+        .r = r, .db = db, .clock = {now.s, w->first_minute, w->last_call_minute}};
+    TRY(days_board_each(r->board, NULL, date_in_beijing(now), add_due_duties, &x));
+    if (x.duties_n == 0) return GZ_OK;
+    x.lines = calloc(x.duties_n, sizeof *x.lines);
+    if (x.lines == NULL) return GZ_MEMORY;
     TRY(read_staff(&x));
-    TRY(read_due_duties(&x));
+    for (size_t i = 0; i < x.duties_n; i++) TRY(read_holder(&x, &x.duties[i]));
     /* Where the disk takes nothing, last days are told all the same. */
     const enum gz_err marked = mark_unseen(&x);
     if (w->chat.link.url[0] != 0) TRY(remind_reader(&x, w->mailboxes_n));

@@ -6,6 +6,7 @@
 #include "api/litigation/board/today_calendar.h"
 #include "app/bank_fixture.h"
 #include "app/litigation/board/choose_goer.h"
+#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/hand_duties.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
@@ -473,8 +474,11 @@ static bool was_looked_at(const struct account *owner)
 {
     DEFER(json_unref) json_t *rows = listed_rows(2);
     struct duty_holder        h;
-    assert_ok(duty_holder_get(&(struct duty_place){&w.f.bank, w.f.db, {0}}, 2,
-                              json_array_get(rows, 0), &h));
+    const json_t             *row = json_array_get(rows, 0);
+    const struct duty_look    look = {2, json_member_str(row, "code"), board_date(row, "last"),
+                                      duty_urgency_of(row), 0};
+    assert_ok(duty_holder_get(&(struct duty_place){&w.f.bank, w.f.db, {0}}, look,
+                              json_member_str(row, "suit"), &h));
     assert_int_equal(h.account, owner == NULL ? 0 : owner->id);
     return h.has_looked;
 }
