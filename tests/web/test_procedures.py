@@ -115,6 +115,32 @@ def check_access(w):
         w.customer.call("GET", "compensations/fund")[0]] == [400, 400, 404])
 
 
+def check_to_do(w, number):
+    """The complaint `number` is overdue, and the turn of consumer protection."""
+    def keys(name, query):
+        return [row["key"] for row in w[name].ask(f"today?{query}")["work_due"]]
+
+    for name in ("officer", "far", "chief"):
+        business = w[name].ask("business")
+        for whose in ("mine", "all"):
+            rows = [row for row in business["due"] if whose == "all" or row["is_mine"]]
+            today = w[name].ask(f"today?duties={whose}")
+            due = today["duty_counts"]["must"] + sum(row["on"] <= today["today"] for row in rows)
+            check(f"the to-do list of {name} has and counts the worklists' deadlines: {whose}",
+                  (today["work_due"], today["due_now"]) == (rows, due)
+                  and number not in str(today["duties"]), today)
+    check("a sub-branch's to-do list has only the complaints that it reaches",
+          [number in keys(name, "duties=all") for name in ("officer", "far")] == [True, False])
+    today = w["officer"].ask("today?duties=all")
+    last = next(row["on"] for row in today["work_due"] if row["key"] == number)
+    check("a chosen day narrows the deadlines",
+          [number in keys("officer", f"duties=all&on={on}") for on in (last, "2026-01-01")]
+          == [True, False])
+    check("an overdue complaint counts as due, also for a role without suits",
+          today["due_now"] > today["duty_counts"]["must"]
+          and w["protection"].ask("business")["due_now"] > 0, today)
+
+
 def check_stop(w):
     says("the loan system is told of the stop",
          Api(w.chain).get("/v1/business"), "stopped")
@@ -144,7 +170,10 @@ def check_letter(w):
          w.command("chief", "grievance", "assign", number, "to=protection"), "回避")
     handler.ask(f"{path}/events", {"act": "assign", "to": "protection"})
     says("the history has the handler by name", handler.ask(path)["story"], "处理人：白若兰。")
+    check_to_do(w, number)
     handler.ask(f"{path}/events", {"act": "pause", "why": "appraisal"})
+    check("a pause takes the complaint off the to-do list at once",
+          number not in str(w["officer"].ask("today?duties=all")["work_due"]))
     check("a paused complaint still marks its loan, within the sub-branch's reach",
           [[one["key"] for one in w[name].ask("business")["open_grievances"]]
            for name in ("officer", "far")] == [[number], []])

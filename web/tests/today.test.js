@@ -67,7 +67,7 @@ test('nothing due: it says so, and names the next date', async () => {
     const today = await answer.json()
     const next = { date: '2031-03-05', items: [{ what: '开庭', n: 1 }] }
     const none = { duties: [], duty_groups: [], duty_counts: { must: 0, changed: 0, own: 0 } }
-    const json = { ...today, ...none, must: 0, unseen: 0, jobs: [], since: [], next }
+    const json = { ...today, ...none, must: 0, due_now: 0, unseen: 0, jobs: [], since: [], next }
     return route.fulfill({ response: answer, json })
   })
   await page.getByRole('heading', { name: '本人今日无到期事项' }).waitFor()

@@ -5,9 +5,11 @@
 #include "api/page_form.h"
 #include "api/person_request.h"
 #include "app/audit_note.h"
+#include "app/litigation/board/procedure_duties.h"
 #include "app/operation/exit_undone.h"
 #include "app/procedure/procedure_act.h"
 #include "app/record/issue_certificate.h"
+#include "base/beijing.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -15,7 +17,6 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/evidence/matter.h"
-#include "store/operation/work_due.h"
 
 /* The first segment of the path that names a list. */
 static enum procedure_kind procedure_of_call(const struct page_call *call)
@@ -146,35 +147,16 @@ static enum gz_err get_attachment(void *ctx, struct page_call *call, json_t **an
     return buf_add(&call->reply->body, buf_bytes(&content));
 }
 
-struct due_listing {
+struct grievance_listing {
     const struct procedure_user *u;
     json_t                      *list;
 };
 
-static enum gz_err list_work_due(void *ctx, const struct work_due *due)
-{
-    const struct due_listing *l = ctx;
-    char                      at[TIME_TEXT_SIZE];
-    const enum gz_err         e =
-        procedure_user_admit(l->u, &(struct procedure_row){.matter_id = due->loan_id});
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    struct matter loan = {0};
-    if (due->loan_id != 0) TRY(matter_get_id(l->u->db, due->loan_id, &loan));
-    procedure_time_encode(due->at.s, at);
-    json_t *row =
-        json_pack("{ss% ss% ss% so so* sb}", "list", due->list.p, due->list.n, "key", due->key.p,
-                  due->key.n, "what", due->what.p, due->what.n, "on", json_sprintf("%.10s", at),
-                  "hour", due->has_hour ? json_sprintf("%.5s", at + DATE_TEXT_SIZE) : NULL,
-                  "is_mine", (due->roles & account_role_bit(l->u->who)) != 0);
-    if (due->loan_id != 0) json_member_set(row, "loan", bytes_str(loan.handle));
-    return json_array_append_new(l->list, row) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
 /* A paused or answered complaint has no deadline for staff, and is open all the same. */
 static enum gz_err list_open_grievance(void *ctx, const struct procedure_row *row)
 {
-    const struct due_listing *l = ctx;
-    struct matter             loan;
+    const struct grievance_listing *l = ctx;
+    struct matter                   loan;
     const enum gz_err e = row->matter_id == 0 ? GZ_MISSING : procedure_user_admit(l->u, row);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(matter_get_id(l->u->db, row->matter_id, &loan));
@@ -185,18 +167,23 @@ static enum gz_err list_open_grievance(void *ctx, const struct procedure_row *ro
 static enum gz_err get_business(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct procedure_site *site = ctx;
-    DEFER(json_unref) json_t    *list = json_array(), *grievances = json_array();
+    DEFER(json_unref) json_t    *grievances = json_array();
     DB_SESSION(db, site->bank->pool);
     struct procedure_user u = {site->bank, db, &call->who, call->permit};
+    DEFER(duty_list_fini)
+    struct duty_list l = {.who = &call->who,
+                          .today = date_in_beijing(call->now),
+                          .roster.at = {.bank = site->bank, .db = db}};
+    TRY(duty_list_read_procedures(&l, &call->permit));
     u.permit.act = ACT_PROCESS_READ;
-    if (account_may(&call->who, ACT_PROCESS_READ)) {
-        TRY(work_due_each(db, list_work_due, &(struct due_listing){&u, list}));
+    if (account_may(&call->who, ACT_PROCESS_READ))
         TRY(procedure_rows_each(db, PROCEDURE_GRIEVANCE, PROCEDURE_NOT_ENDED, list_open_grievance,
-                                &(struct due_listing){&u, grievances}));
-    }
+                                &(struct grievance_listing){&u, grievances}));
     TRY(business_state_json(db, answer));
-    if (json_object_set(*answer, "open_grievances", grievances) != 0) return GZ_MEMORY;
-    return json_object_set(*answer, "due", list) == 0 ? GZ_OK : GZ_MEMORY;
+    json_t *work = json_pack("{sO so sI}", "open_grievances", grievances, "due",
+                             procedure_duties_json(&l, true, (struct date){0}), "due_now",
+                             (json_int_t)duty_list_due_now(&l, false));
+    return json_object_update_new(*answer, work) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 // clang-format off

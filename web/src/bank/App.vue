@@ -8,7 +8,7 @@ import BusinessStop from './BusinessStop.vue'
 import PublishStop from './PublishStop.vue'
 import SectionTabs from './SectionTabs.vue'
 import { useAlarmsToAct } from './alarms/standing'
-import { countDueToday } from './business'
+import { business } from './business'
 import { helpFor } from './help'
 import { menu, type EntryName } from './menu'
 import { useRobotsWaiting } from './robots/waiting'
@@ -24,7 +24,7 @@ const nav = computed<NavItem[]>(() => {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
     loans: { also: ['/notices'] },
     today: {
-      count: (today.value?.must ?? 0) + countDueToday('mine'),
+      count: (may('suit.list') ? today : business).value?.due_now ?? 0,
       hot: true,
       also: ['/hearings'],
     },

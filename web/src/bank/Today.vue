@@ -7,7 +7,6 @@ import { dayOf, daysBetween, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
 import ListOutput from '../common/ListOutput.vue'
 import { describeFilter, type Column } from '../common/list-output'
-import { countDueToday, workDue } from './business'
 import { bank } from './client'
 import DutyRow from './duties/DutyRow.vue'
 import Fortnight from './duties/Fortnight.vue'
@@ -55,10 +54,10 @@ const groups = computed(() =>
     return { ...group, duties, unlisted: group.rows - duties.length }
   }),
 )
-const work = computed(() => workDue(whose.value).filter(({ on }) => !day.value || on === day.value))
+const work = computed(() => today.value?.work_due ?? [])
 const heading = computed(() => {
   if (!today.value) return '待办事项'
-  const must = today.value.duty_counts!.must + countDueToday(whose.value)
+  const must = today.value.due_now
   if (must) return `${must} 项待办须今日办结`
   if (today.value.unseen) return '期限计算尚未完成'
   return whose.value === 'mine' ? '本人今日无到期事项' : '今日无到期事项'

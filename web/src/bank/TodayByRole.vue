@@ -2,13 +2,13 @@
 import { computed } from 'vue'
 import Blank from '../common/Blank.vue'
 import { may } from '../common/session'
-import { business, reloadBusiness, workDue } from './business'
+import { business, reloadBusiness } from './business'
 import WorkDue from './duties/WorkDue.vue'
 import Head from './parts/Head.vue'
 import Today from './Today.vue'
 
 /** A role that may not list suits sees only the deadlines of its own worklists. */
-const work = computed(() => workDue('mine'))
+const work = computed(() => (business.value?.due ?? []).filter((due) => due.is_mine))
 void reloadBusiness()
 </script>
 

@@ -15,8 +15,3 @@ export const reloadBusiness = async (): Promise<void> => {
     .then(async (answer) => (answer.ok ? ((await answer.json()) as Business) : business.value))
     .catch(() => business.value)
 }
-
-export const workDue = (whose: 'mine' | 'all') =>
-  (business.value?.due ?? []).filter((due) => whose === 'all' || due.is_mine)
-export const countDueToday = (whose: 'mine' | 'all') =>
-  workDue(whose).filter(({ on }) => on <= (session.value?.today ?? '')).length

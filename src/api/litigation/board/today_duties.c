@@ -5,6 +5,7 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/duty_words.h"
+#include "app/litigation/board/procedure_duties.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -203,7 +204,7 @@ static enum gz_err list_group(const struct duty_list *l, const struct duty_view 
 static bool is_in_view(const void *view, const struct duty *d)
 {
     const struct duty_view *v = view;
-    return (v->whose == SHOW_ALL || d->is_mine) &&
+    return d->group != DUTIES_PROCEDURE && (v->whose == SHOW_ALL || d->is_mine) &&
            (v->on.year == 0 || (duty_has_day(d) && date_to_days(d->on) == date_to_days(v->on)));
 }
 
@@ -224,8 +225,10 @@ enum gz_err today_set_duties(struct duty_list *l, const struct duty_view *v, jso
     if (v->whose == SHOW_NONE) return GZ_OK;
     DEFER(json_unref) json_t *duties = json_array();
     DEFER(json_unref) json_t *listed = json_array();
-    if (json_object_update_new(to, json_pack("{s:O, s:O, s:o}", "duties", duties, "duty_groups",
-                                             listed, "duty_counts", counts_json(l, v->whose))) != 0)
+    if (json_object_update_new(to, json_pack("{s:o, s:O, s:O, s:o}", "work_due",
+                                             procedure_duties_json(l, v->whose == SHOW_ALL, v->on),
+                                             "duties", duties, "duty_groups", listed, "duty_counts",
+                                             counts_json(l, v->whose))) != 0)
         return GZ_MEMORY;
     duty_list_keep(l, is_in_view, v);
     for (size_t at = 0; at < duty_list_size(l);) TRY(list_group(l, v, &at, duties, listed));

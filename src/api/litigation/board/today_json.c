@@ -250,6 +250,8 @@ enum gz_err today_json(const struct today_sources *from, struct duty_list *l, js
     *out = answer_json(&t);
     if (*out == NULL) return GZ_MEMORY;
     json_object_set_new(*out, "has_reminders", json_boolean(from->page->has_reminders));
+    const size_t due_now = duty_list_due_now(l, from->view.whose == SHOW_ALL);
+    json_object_set_new(*out, "due_now", json_integer((json_int_t)due_now));
     TRY(today_set_calendar(l, from->view.whose, *out));
     return today_set_duties(l, &from->view, *out);
 }

@@ -12,6 +12,7 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "store/operation/change_count.h"
+#include "store/operation/work_due.h"
 
 /* The list is the caller's unless l->who is set. */
 static enum gz_err read_duties(const struct suits_page *p, struct db *db, struct page_call *call,
@@ -33,6 +34,21 @@ struct today_question {
     struct today_sources from;
 };
 
+/* No trigger counts these rows. There are few, one for each open item of a worklist. */
+static enum gz_err version_add_work_due(void *version, const struct work_due *due)
+{
+    const struct bytes texts[] = {due->list, due->key, due->what};
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
+        version_add_number(version, texts[i].n);
+        hasher_add(version, texts[i]);
+    }
+    version_add_number(version, (uint64_t)due->loan_id);
+    version_add_number(version, due->roles);
+    version_add_number(version, (uint64_t)due->at.s);
+    version_add_number(version, due->has_hour);
+    return GZ_OK;
+}
+
 /* Whatever build_today reads must be covered here. test_today_page.c fails when a build reads a
  * table that neither a board follows nor a trigger counts. */
 static enum gz_err read_today_version(void *ctx, struct hasher *version)
@@ -53,7 +69,7 @@ static enum gz_err read_today_version(void *ctx, struct hasher *version)
     version_add_number(version, (uint64_t)date_to_days(today));
     version_add_number(version, p->site->wants_import(p->site->ctx));
     hasher_add(version, (struct bytes){(const uint8_t *)&x->from.robots, sizeof x->from.robots});
-    return GZ_OK;
+    return work_due_each(x->db, version_add_work_due, version);
 }
 
 /* A kept answer is two JSON objects with a NUL between them. The first has the members that

@@ -4,14 +4,15 @@
 #include "app/litigation/board/row_motion.h"
 #include "store/litigation/duty.h"
 
-/* In the order of the page. */
+/* In the order of the list. The page shows the procedures' rows in a panel of their own. */
 #define DUTY_GROUPS(X)                                                                             \
     X(DUE, "due", "今日到期")                                                                      \
     X(CHANGE, "change", "案件变动，暂缓办理")                                                      \
     X(WEEK, "week", "7 天内到期")                                                                  \
     X(MONTH, "month", "30 天内到期")                                                               \
     X(COURT, "court", "待向法院催办")                                                              \
-    X(OPEN, "open", "无期限，待决定")
+    X(OPEN, "open", "无期限，待决定")                                                              \
+    X(PROCEDURE, "procedure", "工单期限")
 
 enum duty_group {
 #define DUTY_GROUP_ENUM(constant, name, title) DUTIES_##constant,

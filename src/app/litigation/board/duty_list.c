@@ -6,6 +6,7 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/duty_way_choice.h"
+#include "app/litigation/board/procedure_duties.h"
 #include "app/litigation/board/settlement_duties.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
@@ -37,14 +38,20 @@ void duty_list_fini(struct duty_list *l)
 }
 
 /* The boards lend their texts only while they are visited. */
-enum gz_err duty_list_keep_text(struct duty_list *l, const char *text, size_t *at)
+enum gz_err duty_list_keep_bytes(struct duty_list *l, struct bytes text, size_t *at)
 {
-    if (text == NULL || text[0] == 0) return GZ_OK;
+    if (text.n == 0) return GZ_OK;
     *at = l->texts.n;
-    return buf_add(&l->texts, (struct bytes){(const uint8_t *)text, strlen(text) + 1});
+    TRY(buf_add(&l->texts, text));
+    return buf_add_byte(&l->texts, 0);
 }
 
-static enum gz_err keep_duty(struct duty_list *l, const struct duty *d)
+enum gz_err duty_list_keep_text(struct duty_list *l, const char *text, size_t *at)
+{
+    return text == NULL ? GZ_OK : duty_list_keep_bytes(l, bytes_str(text), at);
+}
+
+enum gz_err duty_list_add(struct duty_list *l, const struct duty *d)
 {
     return buf_add(&l->duties, (struct bytes){(const uint8_t *)d, sizeof *d});
 }
@@ -81,7 +88,7 @@ static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
     if (kind == DAY_CHANGED) d.way = duty_way_of_change(w);
     TRY(duty_list_keep_text(l, json_string_value(s->borrower), &d.text.who));
     TRY(duty_list_keep_text(l, s->reference, &d.text.suit));
-    return keep_duty(l, &d);
+    return duty_list_add(l, &d);
 }
 
 /* What the drafter has to do, and what a reviewer. A change that waits for the one's confirmation
@@ -249,7 +256,7 @@ static enum gz_err keep_day_row(struct duty_list *l, struct day_row *r)
     TRY(duty_roster_owner(&l->roster, &claim, &d->owner));
     d->is_mine = d->is_mine || d->owner == 0 || duty_list_is_his(l, d->owner);
     TRY(keep_words(l, r));
-    return keep_duty(l, d);
+    return duty_list_add(l, d);
 }
 
 /* Two notes, or two guarantors, that need the same on the same day are one duty. first: where
@@ -318,7 +325,7 @@ static enum gz_err add_status_review(struct duty_list *l, const struct listed_da
     r.duty.loan_id = loan->loan_id;
     r.duty.is_shared = r.duty.is_mine = true;
     TRY(keep_words(l, &r));
-    return keep_duty(l, &r.duty);
+    return duty_list_add(l, &r.duty);
 }
 
 static bool has_listed_row(const struct listed_days *loan, const char *code, const char *reference)
@@ -498,7 +505,7 @@ enum gz_err duty_list_add_task(struct duty_list *l, const struct day_task *t)
     d.text.who = l->texts.n;
     TRY(buf_addf(&l->texts, "%zu %s", t->n, day_task_title(t->kind)));
     TRY(buf_add_byte(&l->texts, 0));
-    TRY(keep_duty(l, &d));
+    TRY(duty_list_add(l, &d));
     for (; at > 0 && compare_kinds(duty_list_at(l, at - 1), &d, l->today) > 0; at--)
         *duty_list_at(l, at) = *duty_list_at(l, at - 1);
     *duty_list_at(l, at) = d;
@@ -541,5 +548,23 @@ enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct
     TRY(suit_board_each(suits, who, &(struct board_look){0}, duty_list_add_suit, l));
     TRY(days_board_each(days, who, l->today, duty_list_add_days, l));
     TRY(duty_list_add_settlements(l, who));
-    return duty_list_end(l);
+    TRY(duty_list_end(l));
+    return duty_list_add_procedures(l, who);
+}
+
+enum gz_err duty_list_read_procedures(struct duty_list *l, const struct permit *who)
+{
+    TRY(buf_add_byte(&l->texts, 0));
+    return duty_list_add_procedures(l, who);
+}
+
+size_t duty_list_due_now(const struct duty_list *l, bool of_everybody)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < duty_list_size(l); i++) {
+        const struct duty *d = duty_list_at(l, i);
+        n += (duty_has_day(d) || d->group == DUTIES_PROCEDURE) && (of_everybody || d->is_mine) &&
+             date_to_days(d->on) <= date_to_days(l->today);
+    }
+    return n;
 }

@@ -35,6 +35,8 @@ struct duty_list {
 /* who, today and roster.at are set, and the rest is zero. The list is sorted then. */
 enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct days_board *days,
                            const struct permit *who);
+/* Reads only the procedures' rows, which need no board. */
+enum gz_err duty_list_read_procedures(struct duty_list *l, const struct permit *who);
 void        duty_list_fini(struct duty_list *l); /* for DEFER: wipes */
 
 /* The steps of that, in their order. The hearings are read behind the first. */
@@ -45,12 +47,16 @@ enum gz_err duty_list_end(struct duty_list *l);
 
 /* Copies a text into the list, and sets *at to its place unless it is NULL or empty. */
 enum gz_err duty_list_keep_text(struct duty_list *l, const char *text, size_t *at);
+enum gz_err duty_list_keep_bytes(struct duty_list *l, struct bytes text, size_t *at);
+enum gz_err duty_list_add(struct duty_list *l, const struct duty *d);
 /* What belongs to no suit, at its place: t->n things of t->kind. */
 enum gz_err duty_list_add_task(struct duty_list *l, const struct day_task *t);
-void duty_list_keep(struct duty_list *l, bool (*is_kept)(const void *ctx, const struct duty *d),
-                    const void       *ctx);
+void   duty_list_keep(struct duty_list *l, bool (*is_kept)(const void *ctx, const struct duty *d),
+                      const void       *ctx);
+/* Counts the person's duties, or everybody's, that end today or have ended. */
+size_t duty_list_due_now(const struct duty_list *l, bool of_everybody);
 /* Do they stand in one row? Such duties follow one another. */
-bool duty_is_alike(const struct duty *a, const struct duty *b);
+bool   duty_is_alike(const struct duty *a, const struct duty *b);
 
 /* Compare accounts with the list's person only here. The list is then the same for all people of
  * one permit who are not in `named`. */

@@ -16,6 +16,7 @@ app_sources += files(
   'hearing_list.c',
   'kept_suit.c',
   'look_at_loans.c',
+  'procedure_duties.c',
   'record_figures.c',
   'review_queue.c',
   'row_motion.c',

@@ -56,7 +56,7 @@ static enum gz_err add_settlement_duty(const struct settled_loan *x, struct duty
     TRY(duty_list_keep_text(l, x->s->contract_no, &d.text.contract_no));
     TRY(duty_list_keep_text(l, x->s->handle, &d.text.loan));
     TRY(duty_list_keep_text(l, loss, &d.text.loss));
-    return buf_add(&l->duties, (struct bytes){(const uint8_t *)&d, sizeof d});
+    return duty_list_add(l, &d);
 }
 
 /* A chief may approve any offer, but is asked only for those that a reviewer may not. */

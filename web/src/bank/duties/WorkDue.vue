@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import type { workDue } from '../business'
 import Due from '../parts/Due.vue'
+import type { Schemas } from '../today'
 
 /** The deadlines of complaints and the other worklists, the earliest first. */
-defineProps<{ items: ReturnType<typeof workDue> }>()
+defineProps<{ items: Schemas['WorkDue'][] }>()
 </script>
 
 <template>
