@@ -3,10 +3,9 @@
  * Texts are "" when unknown, never NULL. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/litigation.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/loan/loan_claim.h"
 #include "litigation/suit_course.h"
-
-struct loaded_suit;
 
 struct history_party {
     const char       *key, *name; /* the key is an event's `party` */
@@ -93,8 +92,7 @@ enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
                                     struct loan_facts *out);
 enum gz_err loan_history_count(const struct litigation *l, const struct loan_facts *f,
                                struct date today, struct loan_history **out);
-/* For a caller that has one of the loan's suits open, which is then not read again. With f NULL
- * the records are read here; otherwise s may be NULL. */
+/* The suit s, which is open already, is not read again. Either s or the records f may be NULL. */
 enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit *s,
                                  const struct loan_facts *f, struct date today,
                                  struct loan_history **out);
