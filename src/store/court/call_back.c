@@ -2,7 +2,8 @@
 
 #include "store/db/sql.h"
 
-enum gz_err call_back_set(struct db *db, const struct call_back *c)
+/* In a transaction: in place of an older version. */
+static enum gz_err call_back_set(struct db *db, const struct call_back *c)
 {
     static const char sql[] = "INSERT INTO call_back (filed_id, filer_id, version, tries, next_ms)"
                               " VALUES (?, ?, ?, ?, ?)"

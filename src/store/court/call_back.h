@@ -7,8 +7,6 @@ struct call_back {
     uint64_t version, tries;
     int64_t  next_ms;
 };
-/* In a transaction: in place of an older version. */
-enum gz_err call_back_set(struct db *db, const struct call_back *c);
 /* Of this filer's, the one that is due first. GZ_MISSING: none. */
 enum gz_err call_back_first(struct db *db, int64_t filer_id, struct call_back *out);
 /* In a transaction: this version was told, or is given up; a newer one stays. */

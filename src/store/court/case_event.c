@@ -17,10 +17,7 @@ enum gz_err case_event_keep(struct db *db, const struct early_event *e)
 
 enum gz_err case_event_waits(struct db *db, struct bytes receipt_id, bool *out)
 {
-    DB_QUERY(q, db, "SELECT 1 FROM case_event WHERE receipt_id = ?", receipt_id);
-    const enum gz_err e = statement_row(&q);
-    *out = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(out, db, "SELECT 1 FROM case_event WHERE receipt_id = ?", receipt_id);
 }
 
 enum gz_err case_event_first(struct db *db, struct case_event *out)

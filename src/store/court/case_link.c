@@ -47,9 +47,7 @@ enum gz_err case_link_first(struct db *db, bool is_taken, struct case_link *out)
 
 enum gz_err case_feed_get(struct db *db, uint64_t *after)
 {
-    DB_FIRST_ROW(q, db, "SELECT after_event FROM case_feed WHERE id = 1");
-    *after = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(after, db, "SELECT after_event FROM case_feed WHERE id = 1");
 }
 
 enum gz_err case_feed_set(struct db *db, uint64_t after)

@@ -17,8 +17,5 @@ enum gz_err case_seen_hearing(struct db *db, int64_t filed_id, int64_t after_s, 
 {
     static const char sql[] =
         "SELECT 1 FROM case_seen WHERE filed_id = ? AND hearing_set_s > ? AND hearing_set_s <= ?";
-    DB_QUERY(q, db, sql, filed_id, after_s, until_s);
-    const enum gz_err e = statement_row(&q);
-    *out = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(out, db, sql, filed_id, after_s, until_s);
 }

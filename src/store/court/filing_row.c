@@ -65,9 +65,7 @@ static enum gz_err read_row(const struct statement *q, struct filing_row *out)
 
 enum gz_err filing_row_last_place(struct db *db, uint64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT coalesce(max(place), 0) FROM filed");
-    *out = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT coalesce(max(place), 0) FROM filed");
 }
 
 /* One transaction at a time writes, so places follow the order of commits. */
@@ -144,10 +142,8 @@ enum gz_err filing_row_get_line(struct db *db, int64_t id, struct buf *out)
 enum gz_err filing_row_find_line(struct db *db, int64_t filer_id, const struct hash *sm3,
                                  int64_t *id)
 {
-    DB_FIRST_ROW(q, db, "SELECT id FROM filed WHERE filer_id = ? AND sm3 = ? LIMIT 1", filer_id,
-                 BLOB(BYTES_OF(sm3->b)));
-    *id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(id, db, "SELECT id FROM filed WHERE filer_id = ? AND sm3 = ? LIMIT 1", filer_id,
+                    BLOB(BYTES_OF(sm3->b)));
 }
 
 /* --- lists ------------------------------------------------------------------------------------ */

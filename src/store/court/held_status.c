@@ -14,10 +14,9 @@ enum gz_err held_status_set(struct db *db, int64_t filer_id, struct bytes refere
 static enum gz_err get_upload_id(struct db *db, int64_t filer_id, struct bytes reference,
                                  int64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT upload_id FROM held_status WHERE filer_id = ? AND reference = ?",
-                 filer_id, reference);
-    *out = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db,
+                    "SELECT upload_id FROM held_status WHERE filer_id = ? AND reference = ?",
+                    filer_id, reference);
 }
 
 enum gz_err held_status_get(struct db *db, int64_t filer_id, struct bytes reference,

@@ -18,9 +18,7 @@ enum gz_err kept_file_get(struct db *db, int64_t id, struct kept_file *out)
 
 enum gz_err kept_file_next(struct db *db, int64_t filed_id, int64_t *id)
 {
-    DB_FIRST_ROW(q, db,
-                 "SELECT id FROM kept_file WHERE filed_id = ? AND id > ? ORDER BY id LIMIT 1",
-                 filed_id, *id);
-    *id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(id, db,
+                    "SELECT id FROM kept_file WHERE filed_id = ? AND id > ? ORDER BY id LIMIT 1",
+                    filed_id, *id);
 }

@@ -4,9 +4,7 @@
 
 enum gz_err regained_get(struct db *db, uint64_t *records)
 {
-    DB_FIRST_ROW(q, db, "SELECT records FROM regained WHERE id = 1");
-    *records = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(records, db, "SELECT records FROM regained WHERE id = 1");
 }
 
 enum gz_err regained_add(struct db *db, uint64_t records)

@@ -76,10 +76,7 @@ enum gz_err upload_keep(struct db *db, int64_t upload_id, int64_t filed_id)
 
 enum gz_err upload_holds_blob(struct db *db, const char *blob, bool *holds)
 {
-    DB_QUERY(q, db, "SELECT 1 FROM upload WHERE blob = ?", blob);
-    const enum gz_err e = statement_row(&q);
-    *holds = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(holds, db, "SELECT 1 FROM upload WHERE blob = ?", blob);
 }
 
 static enum gz_err find_old(struct db *db, int64_t before_ms, struct upload *out)

@@ -54,3 +54,54 @@ enum gz_err sql_insert(struct db *db, const char *sql, const struct sql_value *v
     sql_bind(&q, values);
     return statement_insert(&q, id);
 }
+
+enum gz_err sql_change_one(struct db *db, const char *sql, const struct sql_value *values)
+{
+    uint64_t changed = 0;
+    TRY(sql_run(db, sql, values, &changed));
+    return changed == 1 ? GZ_OK : GZ_MISSING;
+}
+
+static enum gz_err read_first_row(struct db *db, const char *sql, const struct sql_value *values,
+                                  struct statement *q)
+{
+    TRY(statement_read(db, sql, q));
+    sql_bind(q, values);
+    return statement_row(q);
+}
+
+enum gz_err sql_read_i64(struct db *db, const char *sql, const struct sql_value *values,
+                         int64_t *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(read_first_row(db, sql, values, &q));
+    *out = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err sql_read_u64(struct db *db, const char *sql, const struct sql_value *values,
+                         uint64_t *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(read_first_row(db, sql, values, &q));
+    *out = column_u64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err sql_read_flag(struct db *db, const char *sql, const struct sql_value *values, bool *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(read_first_row(db, sql, values, &q));
+    *out = column_i64(&q, 0) != 0;
+    return GZ_OK;
+}
+
+enum gz_err sql_has_row(struct db *db, const char *sql, const struct sql_value *values, bool *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    sql_bind(&q, values);
+    const enum gz_err e = statement_row(&q);
+    *out = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}

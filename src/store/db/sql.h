@@ -17,6 +17,13 @@
 #define DB_RUN(db, sql, ...)             sql_run((db), (sql), SQL_VALUES(__VA_ARGS__), NULL)
 #define DB_CHANGE(changed, db, sql, ...) sql_run((db), (sql), SQL_VALUES(__VA_ARGS__), (changed))
 #define DB_INSERT(id, db, sql, ...)      sql_insert((db), (sql), SQL_VALUES(__VA_ARGS__), (id))
+/* It returns GZ_MISSING unless exactly one row was changed. */
+#define DB_CHANGE_ONE(db, sql, ...) sql_change_one((db), (sql), SQL_VALUES(__VA_ARGS__))
+
+/* Reads the first column of the first row into an int64_t, a uint64_t or a bool. It returns
+ * GZ_MISSING if there is no row. */
+#define DB_VALUE(out, db, sql, ...)   SQL_READER(out)((db), (sql), SQL_VALUES(__VA_ARGS__), (out))
+#define DB_HAS_ROW(out, db, sql, ...) sql_has_row((db), (sql), SQL_VALUES(__VA_ARGS__), (out))
 
 /* Declares the statement q, which ends with its block. It returns on an error, as TRY does. */
 #define DB_QUERY(q, db, sql, ...)                                                                  \
@@ -62,6 +69,8 @@ struct sql_value sql_of_blob(struct sql_blob v);
     struct sql_blob: sql_of_blob, struct bytes: sql_of_text,                                       \
     const char *: sql_of_str, char *: sql_of_str,                                                  \
     uint64_t: sql_of_u64, default: sql_of_i64)(v)
+#define SQL_READER(out) _Generic((out),                                                            \
+    int64_t *: sql_read_i64, uint64_t *: sql_read_u64, bool *: sql_read_flag)
 #define SQL_VALUES(...) ((const struct sql_value[]){EACH_ARGUMENT(SQL_VALUE, __VA_ARGS__) {0}})
 /* clang-format on */
 
@@ -69,3 +78,11 @@ void        sql_bind(struct statement *q, const struct sql_value *values);
 enum gz_err sql_run(struct db *db, const char *sql, const struct sql_value *values,
                     uint64_t *changed);
 enum gz_err sql_insert(struct db *db, const char *sql, const struct sql_value *values, int64_t *id);
+enum gz_err sql_change_one(struct db *db, const char *sql, const struct sql_value *values);
+enum gz_err sql_read_i64(struct db *db, const char *sql, const struct sql_value *values,
+                         int64_t *out);
+enum gz_err sql_read_u64(struct db *db, const char *sql, const struct sql_value *values,
+                         uint64_t *out);
+enum gz_err sql_read_flag(struct db *db, const char *sql, const struct sql_value *values,
+                          bool *out);
+enum gz_err sql_has_row(struct db *db, const char *sql, const struct sql_value *values, bool *out);

@@ -116,10 +116,9 @@ enum gz_err delivery_next(struct db *db, struct delivery *out)
 
 enum gz_err delivery_is_open(struct db *db, int64_t before_ms, bool *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT EXISTS (SELECT 1 FROM delivery WHERE state <= 2 AND given_ms < ?)",
-                 before_ms);
-    *out = column_i64(&q, 0) != 0;
-    return GZ_OK;
+    return DB_VALUE(out, db,
+                    "SELECT EXISTS (SELECT 1 FROM delivery WHERE state <= 2 AND given_ms < ?)",
+                    before_ms);
 }
 
 enum gz_err delivery_next_of_folder(struct db *db, int64_t after, struct delivery *out)
@@ -152,10 +151,7 @@ enum gz_err delivery_list(struct db *db, struct bytes folder, int64_t before,
 
 static enum gz_err find_folder(struct db *db, const char *sql, struct bytes folder, bool *out)
 {
-    DB_QUERY(q, db, sql, folder);
-    const enum gz_err e = statement_row(&q);
-    *out = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(out, db, sql, folder);
 }
 
 enum gz_err delivery_needs(struct db *db, struct bytes folder, bool *out)
@@ -187,9 +183,7 @@ enum gz_err delivery_count_unpublished(struct db *db, int64_t batch_id, uint64_t
         "  FROM u, place WHERE log_index > u.size - 4096 AND log_index + count > u.size)"
         " SELECT count(*) FROM run JOIN record r ON r.id BETWEEN run.a AND run.z"
         " WHERE +r.batch_id = ?"; /* without the sign SQLite builds an index of all records first */
-    DB_FIRST_ROW(q, db, sql, batch_id);
-    *n = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(n, db, sql, batch_id);
 }
 
 /* --- reports ---------------------------------------------------------------------------------- */

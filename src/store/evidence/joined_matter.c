@@ -43,16 +43,12 @@ enum gz_err joined_matter_next(struct db *db, int64_t loan_id, int64_t *matter_i
 {
     static const char sql[] =
         "SELECT id FROM matter WHERE id IN " MATTERS_OF("?1") " AND +id > ?2 ORDER BY +id LIMIT 1";
-    DB_FIRST_ROW(q, db, sql, loan_id, *matter_id);
-    *matter_id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(matter_id, db, sql, loan_id, *matter_id);
 }
 
 static enum gz_err count_both(struct db *db, int64_t loan_id, int64_t other_id, uint64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), loan_id, other_id);
-    *out = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), loan_id, other_id);
 }
 
 static enum gz_err put_joined(struct db *db, int64_t matter_id, struct joined_loan loan)

@@ -48,9 +48,7 @@ enum gz_err loan_name_alike(struct db *db, const struct loan_name *name, int64_t
         " ON r.kind = 'loan.contract' AND r.matter_id = " LOAN_OF("n.matter_id")
         " WHERE n.parts = ? AND n.folded <> ? LIMIT 1";
     // clang-format on
-    DB_FIRST_ROW(q, db, sql, name->parts, BLOB(BYTES_OF(name->folded)));
-    *loan_id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(loan_id, db, sql, name->parts, BLOB(BYTES_OF(name->folded)));
 }
 
 /* --- matters of earlier versions -------------------------------------------------------------- */

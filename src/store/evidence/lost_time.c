@@ -40,11 +40,9 @@ enum gz_err lost_time_listed(struct db *db, int64_t begun_ms)
 
 enum gz_err lost_time_covers(struct db *db, int64_t at_ms, int64_t late_ms, bool *covers)
 {
-    DB_QUERY(q, db, "SELECT 1 FROM lost_time WHERE since_ms <= ?1 AND found_ms + ?2 >= ?1 LIMIT 1",
-             at_ms, late_ms);
-    const enum gz_err e = statement_row(&q);
-    *covers = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(
+        covers, db, "SELECT 1 FROM lost_time WHERE since_ms <= ?1 AND found_ms + ?2 >= ?1 LIMIT 1",
+        at_ms, late_ms);
 }
 
 enum gz_err lost_time_sum(struct db *db, uint64_t *lost, int64_t *since_ms)

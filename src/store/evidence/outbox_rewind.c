@@ -5,11 +5,6 @@
 /* Rows of place that have an index from ?1 on. */
 #define REACHING " WHERE log_index > ?1 - " RUN_MAX " AND log_index + count > ?1"
 
-static enum gz_err run_from(struct db *db, const char *sql, uint64_t from)
-{
-    return DB_RUN(db, sql, from);
-}
-
 /* GZ_MISSING: none of the submissions from seq on has an answer. */
 static enum gz_err find_first_index(struct db *db, uint64_t seq, uint64_t *index)
 {
@@ -40,8 +35,8 @@ static enum gz_err leave_places(struct db *db, uint64_t index, uint64_t *records
             TRY(wait_again(db, column_i64(&q, 0) + (int64_t)i));
     }
     if (e != GZ_MISSING) return e;
-    TRY(run_from(db, "DELETE FROM place WHERE log_index >= ?", index));
-    return run_from(db, "UPDATE place SET count = ?1 - log_index" REACHING, index);
+    TRY(DB_RUN(db, "DELETE FROM place WHERE log_index >= ?", index));
+    return DB_RUN(db, "UPDATE place SET count = ?1 - log_index" REACHING, index);
 }
 
 enum gz_err outbox_rewind(struct db *db, uint64_t seq, uint64_t *records)
@@ -51,8 +46,8 @@ enum gz_err outbox_rewind(struct db *db, uint64_t seq, uint64_t *records)
     *records = 0;
     if (e != GZ_MISSING) TRY(e);
     if (e == GZ_OK) TRY(leave_places(db, index, records));
-    TRY(run_from(db, "DELETE FROM submission_answer WHERE seq >= ?", seq));
-    return run_from(db, "DELETE FROM submission WHERE seq >= ?", seq);
+    TRY(DB_RUN(db, "DELETE FROM submission_answer WHERE seq >= ?", seq));
+    return DB_RUN(db, "DELETE FROM submission WHERE seq >= ?", seq);
 }
 
 enum gz_err outbox_carry(struct db *db, const struct outbox_submission *s)
@@ -62,15 +57,11 @@ enum gz_err outbox_carry(struct db *db, const struct outbox_submission *s)
 
 enum gz_err outbox_is_carried(struct db *db, uint64_t seq, bool *is_carried)
 {
-    DB_QUERY(q, db, "SELECT 1 FROM submission WHERE seq = ? AND records = '" CARRIED "'", seq);
-    const enum gz_err e = statement_row(&q);
-    *is_carried = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(is_carried, db,
+                      "SELECT 1 FROM submission WHERE seq = ? AND records = '" CARRIED "'", seq);
 }
 
 enum gz_err outbox_get_index(struct db *db, uint64_t seq, uint64_t *index)
 {
-    DB_FIRST_ROW(q, db, "SELECT log_index FROM submission_answer WHERE seq = ?", seq);
-    *index = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(index, db, "SELECT log_index FROM submission_answer WHERE seq = ?", seq);
 }

@@ -12,28 +12,21 @@ enum gz_err stray_add(struct db *db, struct bytes uuid, int64_t loan_id, enum st
     return DB_RUN(db, sql, uuid, loan_id, reason);
 }
 
-static enum gz_err write_with_id(struct db *db, const char *sql, int64_t id)
-{
-    return DB_RUN(db, sql, id);
-}
-
 enum gz_err stray_remove_loan(struct db *db, int64_t loan_id)
 {
-    return write_with_id(db, "DELETE FROM stray WHERE loan_id = ?", loan_id);
+    return DB_RUN(db, "DELETE FROM stray WHERE loan_id = ?", loan_id);
 }
 
 enum gz_err stray_remove_noted(struct db *db, int64_t note_id)
 {
     static const char sql[] =
         "DELETE FROM stray WHERE record_id = (SELECT about FROM annotation WHERE record_id = ?)";
-    return write_with_id(db, sql, note_id);
+    return DB_RUN(db, sql, note_id);
 }
 
 enum gz_err stray_loan_has(struct db *db, int64_t loan_id, bool *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT EXISTS (SELECT 1 FROM stray WHERE loan_id = ?)", loan_id);
-    *out = column_i64(&q, 0) != 0;
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT EXISTS (SELECT 1 FROM stray WHERE loan_id = ?)", loan_id);
 }
 
 enum gz_err stray_next(struct db *db, const struct stray_query *query, struct stray *out)
@@ -80,7 +73,7 @@ enum gz_err stray_feed_next(struct db *db, struct unlooked_record out[STRAY_LOT]
 
 enum gz_err stray_feed_set(struct db *db, int64_t record_id)
 {
-    return write_with_id(db, "UPDATE stray_feed SET after_record = ?", record_id);
+    return DB_RUN(db, "UPDATE stray_feed SET after_record = ?", record_id);
 }
 
 enum gz_err stray_next_drawdown(struct db *db, int64_t loan_id, int64_t *record_id)
@@ -92,7 +85,5 @@ enum gz_err stray_next_drawdown(struct db *db, int64_t loan_id, int64_t *record_
         " AND NOT EXISTS (SELECT 1 FROM correction c WHERE c.corrects = r.id)"
         " ORDER BY +r.id DESC LIMIT 1";
     // clang-format on
-    DB_FIRST_ROW(q, db, sql, loan_id, *record_id);
-    *record_id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(record_id, db, sql, loan_id, *record_id);
 }

@@ -14,9 +14,7 @@ enum gz_err duty_handover_get(struct db *db, int64_t loan_id, const char *code, 
 {
     static const char sql[] =
         "SELECT coalesce(account_id, 0) FROM duty_handover WHERE loan_id = ? AND code = ?";
-    DB_FIRST_ROW(q, db, sql, loan_id, code);
-    *account = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(account, db, sql, loan_id, code);
 }
 
 enum gz_err duty_handover_list(struct db *db, struct buf *out)
@@ -33,20 +31,12 @@ enum gz_err duty_handover_list(struct db *db, struct buf *out)
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static void bind_look(struct statement *q, const struct duty_look *l)
-{
-    DB_BIND(q, l->loan_id, l->code, date_to_days(l->last), l->urgency, l->account);
-}
-
 enum gz_err duty_look_add(struct db *db, const struct duty_look *l)
 {
-    static const char                     sql[] = "INSERT OR IGNORE INTO duty_look"
-                                                  " (loan_id, code, last_day, urgency, account_id)"
-                                                  " VALUES (?, ?, ?, ?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_look(&q, l);
-    return statement_run(&q, NULL);
+    static const char sql[] = "INSERT OR IGNORE INTO duty_look"
+                              " (loan_id, code, last_day, urgency, account_id)"
+                              " VALUES (?, ?, ?, ?, ?)";
+    return DB_RUN(db, sql, l->loan_id, l->code, date_to_days(l->last), l->urgency, l->account);
 }
 
 enum gz_err duty_look_find(struct db *db, const struct duty_look *l, bool *is_there)
@@ -54,10 +44,6 @@ enum gz_err duty_look_find(struct db *db, const struct duty_look *l, bool *is_th
     static const char sql[] = "SELECT EXISTS (SELECT 1 FROM duty_look WHERE loan_id = ?1"
                               " AND code = ?2 AND last_day = ?3 AND urgency = ?4"
                               " AND ?5 IN (0, account_id))";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_look(&q, l);
-    TRY(statement_row(&q));
-    *is_there = column_i64(&q, 0) != 0;
-    return GZ_OK;
+    return DB_VALUE(is_there, db, sql, l->loan_id, l->code, date_to_days(l->last), l->urgency,
+                    l->account);
 }

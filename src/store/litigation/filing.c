@@ -178,7 +178,5 @@ enum gz_err filing_due(struct db *db, int64_t now_s, int64_t *ids, size_t max, s
 
 enum gz_err filing_next_due(struct db *db, int64_t *at_s)
 {
-    DB_FIRST_ROW(q, db, "SELECT due_s" DUE " ORDER BY due_s LIMIT 1");
-    *at_s = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(at_s, db, "SELECT due_s" DUE " ORDER BY due_s LIMIT 1");
 }

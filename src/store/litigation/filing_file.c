@@ -31,11 +31,6 @@ enum gz_err filing_file_add(struct db *db, struct filing_file *f)
                      f->record, BLOB(buf_bytes(&f->sealed)), BLOB(BYTES_OF(end.b)));
 }
 
-static enum gz_err run_on(struct db *db, const char *sql, int64_t id)
-{
-    return DB_RUN(db, sql, id);
-}
-
 enum gz_err filing_file_set_uploaded(struct db *db, int64_t id, int64_t now_ms)
 {
     return DB_RUN(db, "UPDATE filing_file SET uploaded_ms = ? WHERE id = ?", now_ms, id);
@@ -43,12 +38,12 @@ enum gz_err filing_file_set_uploaded(struct db *db, int64_t id, int64_t now_ms)
 
 enum gz_err filing_file_remove_all(struct db *db, int64_t filing_id)
 {
-    return run_on(db, "DELETE FROM filing_file WHERE filing_id = ?", filing_id);
+    return DB_RUN(db, "DELETE FROM filing_file WHERE filing_id = ?", filing_id);
 }
 
 enum gz_err filing_file_forget_uploads(struct db *db, int64_t filing_id)
 {
-    return run_on(db, "UPDATE filing_file SET uploaded_ms = 0 WHERE filing_id = ?", filing_id);
+    return DB_RUN(db, "UPDATE filing_file SET uploaded_ms = 0 WHERE filing_id = ?", filing_id);
 }
 
 static enum gz_err read_filing_file(struct statement *q, int64_t filing_id, struct filing_file *out)
@@ -92,11 +87,9 @@ enum gz_err filing_file_get(struct db *db, int64_t filing_id, struct hash conten
 
 enum gz_err filing_file_was_sent(struct db *db, struct hash content, bool *was_sent)
 {
-    DB_QUERY(q, db, "SELECT 1 FROM filing_file WHERE content = ? AND uploaded_ms > 0 LIMIT 1",
-             BLOB(BYTES_OF(content.b)));
-    const enum gz_err e = statement_row(&q);
-    *was_sent = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(was_sent, db,
+                      "SELECT 1 FROM filing_file WHERE content = ? AND uploaded_ms > 0 LIMIT 1",
+                      BLOB(BYTES_OF(content.b)));
 }
 
 enum gz_err filing_file_records(struct db *db, int64_t filing_id, filing_record_visitor visit,

@@ -13,10 +13,8 @@ enum gz_err filing_todo_put(struct db *db, const struct filing_todo *t)
 
 enum gz_err filing_todo_done(struct db *db, int64_t filing_id, enum filing_task task)
 {
-    uint64_t changed = 0;
-    TRY(DB_CHANGE(&changed, db, "DELETE FROM filing_task WHERE filing_id = ? AND code = ?",
-                  filing_id, task));
-    return changed == 1 ? GZ_OK : GZ_MISSING;
+    return DB_CHANGE_ONE(db, "DELETE FROM filing_task WHERE filing_id = ? AND code = ?", filing_id,
+                         task);
 }
 
 struct passing {
@@ -57,7 +55,5 @@ enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visit
 
 enum gz_err filing_todo_exists(struct db *db, enum filing_task task, bool *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT EXISTS (SELECT 1 FROM filing_task WHERE code = ?)", task);
-    *out = column_i64(&q, 0) != 0;
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT EXISTS (SELECT 1 FROM filing_task WHERE code = ?)", task);
 }

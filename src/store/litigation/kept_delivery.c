@@ -3,21 +3,16 @@
 #include "store/db/sql.h"
 #include "store/loan_matters.h"
 
-static enum gz_err insert_kept_pair(struct db *db, const char *sql, const char *record, int64_t id)
-{
-    return DB_RUN(db, sql, record, id);
-}
-
 enum gz_err kept_evidence_add(struct db *db, const char *record, int64_t matter_id)
 {
-    return insert_kept_pair(db, "INSERT INTO kept_evidence (uuid, matter_id) VALUES (?, ?)", record,
-                            matter_id);
+    return DB_RUN(db, "INSERT INTO kept_evidence (uuid, matter_id) VALUES (?, ?)", record,
+                  matter_id);
 }
 
 enum gz_err kept_delivery_end(struct db *db, const struct kept_delivery *d)
 {
-    return insert_kept_pair(db, "INSERT INTO kept_delivery (uuid, suit_id) VALUES (?, ?)",
-                            d->record, d->suit_id);
+    return DB_RUN(db, "INSERT INTO kept_delivery (uuid, suit_id) VALUES (?, ?)", d->record,
+                  d->suit_id);
 }
 
 enum gz_err kept_delivery_next(struct db *db, struct kept_delivery *d)

@@ -28,7 +28,5 @@ enum gz_err kept_life_changes(struct db *db, int64_t after, size_t max, kept_lif
 
 enum gz_err kept_life_has_failed(struct db *db, bool *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT EXISTS (SELECT 1 FROM kept_life WHERE has_failed <> 0)");
-    *out = column_i64(&q, 0) != 0;
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT EXISTS (SELECT 1 FROM kept_life WHERE has_failed <> 0)");
 }

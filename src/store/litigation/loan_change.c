@@ -2,16 +2,9 @@
 
 #include "store/db/sql.h"
 
-static enum gz_err read_last(struct db *db, const char *sql, int64_t *out)
-{
-    DB_FIRST_ROW(q, db, sql);
-    *out = column_i64(&q, 0);
-    return GZ_OK;
-}
-
 enum gz_err loan_changes_last(struct db *db, int64_t *place)
 {
-    return read_last(db, "SELECT max(place) FROM loan_change", place);
+    return DB_VALUE(place, db, "SELECT max(place) FROM loan_change");
 }
 
 enum gz_err loan_changes_after(struct db *db, int64_t *place, matter_visitor visit, void *ctx)
@@ -28,5 +21,5 @@ enum gz_err loan_changes_after(struct db *db, int64_t *place, matter_visitor vis
 
 enum gz_err loan_records_last(struct db *db, int64_t *id)
 {
-    return read_last(db, "SELECT max(id) FROM record", id);
+    return DB_VALUE(id, db, "SELECT max(id) FROM record");
 }

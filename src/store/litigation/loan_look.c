@@ -31,11 +31,6 @@ enum gz_err look_feed_get(struct db *db, struct look_feed *out)
     return GZ_OK;
 }
 
-static enum gz_err run_between(struct db *db, const char *sql, int64_t after, int64_t last)
-{
-    return DB_RUN(db, sql, after, last);
-}
-
 static enum gz_err store_feed(struct db *db, const struct look_feed *f)
 {
     static const char sql[] = "UPDATE look_feed SET after_record = ?, after_change = ?, terms = ?,"
@@ -71,10 +66,10 @@ enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const st
         "  UNION ALL SELECT matter_id FROM suit)";
     // clang-format on
     const bool is_all = to->terms != from->terms || to->day < from->day;
-    if (is_all) TRY(run_between(db, all, 1, 1));
-    if (is_all || to->settings != from->settings) TRY(run_between(db, listed, 0, 0));
-    TRY(run_between(db, changes, from->after_change, to->after_change));
-    TRY(run_between(db, records, from->after_record, to->after_record));
+    if (is_all) TRY(DB_RUN(db, all, 1, 1));
+    if (is_all || to->settings != from->settings) TRY(DB_RUN(db, listed, 0, 0));
+    TRY(DB_RUN(db, changes, from->after_change, to->after_change));
+    TRY(DB_RUN(db, records, from->after_record, to->after_record));
     return store_feed(db, to);
 }
 
@@ -169,5 +164,5 @@ enum gz_err loan_look_end(struct db *db, const struct loan_look *look, int64_t n
     *is_overtaken = e == GZ_MISSING || (!is_own && column_i64(&q, 1) > 1);
     statement_end(&q);
     if (!is_own) return GZ_OK;
-    return run_between(db, next_ms == LOOK_GONE ? gone : next, look->loan_id, next_ms);
+    return DB_RUN(db, next_ms == LOOK_GONE ? gone : next, look->loan_id, next_ms);
 }

@@ -48,7 +48,5 @@ enum gz_err loan_mending_list(struct db *db, int64_t matter_id, loan_mending_vis
 
 enum gz_err loan_mending_last(struct db *db, int64_t matter_id, int64_t *id)
 {
-    DB_FIRST_ROW(q, db, "SELECT coalesce(max(id), 0)" OF_LOAN, matter_id);
-    *id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(id, db, "SELECT coalesce(max(id), 0)" OF_LOAN, matter_id);
 }

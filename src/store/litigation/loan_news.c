@@ -45,7 +45,5 @@ enum gz_err loan_has_kind(struct db *db, int64_t matter_id, struct bytes kind, b
 {
     static const char sql[] = "SELECT EXISTS (SELECT 1 FROM record WHERE matter_id IN " MATTERS_OF(
         LOAN_OF("?1")) " AND kind || '' = ?2)";
-    DB_FIRST_ROW(q, db, sql, matter_id, kind);
-    *out = column_i64(&q, 0) != 0;
-    return GZ_OK;
+    return DB_VALUE(out, db, sql, matter_id, kind);
 }

@@ -81,10 +81,7 @@ enum gz_err motion_row_get(struct db *db, struct bytes reference, struct motion_
 
 enum gz_err motion_row_exists(struct db *db, struct bytes reference, bool *out)
 {
-    DB_QUERY(q, db, "SELECT 1 FROM motion WHERE reference = ?", reference);
-    const enum gz_err e = statement_row(&q);
-    *out = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(out, db, "SELECT 1 FROM motion WHERE reference = ?", reference);
 }
 
 static enum gz_err add_heads(struct statement *q, struct buf *out)

@@ -26,9 +26,7 @@ static struct row_sum overview_sum(const struct overview *o)
 
 static enum gz_err next_place(struct db *db, uint64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT coalesce(max(place), 0) + 1 FROM overview");
-    *out = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT coalesce(max(place), 0) + 1 FROM overview");
 }
 
 /* The trigger overview_forgotten sees only rows that are inserted. */

@@ -26,16 +26,11 @@ static struct row_sum part_sum(const struct sealed_part *p)
     return sum;
 }
 
-static enum gz_err run_on_suit(struct db *db, const char *sql, int64_t suit_id)
-{
-    return DB_RUN(db, sql, suit_id);
-}
-
 static enum gz_err make_room_for_paper(struct db *db, const struct sealed_part *p)
 {
     TRY(DB_RUN(db, "DELETE" OF_PAPER, p->suit_id, BLOB(BYTES_OF(p->text.b))));
     if (p->is_of_motion) return GZ_OK;
-    return run_on_suit(db, "INSERT OR IGNORE INTO unfiled_seal (suit_id) VALUES (?)", p->suit_id);
+    return DB_RUN(db, "INSERT OR IGNORE INTO unfiled_seal (suit_id) VALUES (?)", p->suit_id);
 }
 
 enum gz_err sealed_part_put(struct db *db, const struct sealed_part *p)
@@ -88,13 +83,10 @@ enum gz_err sealed_part_list(struct db *db, int64_t suit_id, struct hash text,
 
 enum gz_err sealed_parts_note_filed(struct db *db, int64_t suit_id)
 {
-    return run_on_suit(db, "DELETE FROM unfiled_seal WHERE suit_id = ?", suit_id);
+    return DB_RUN(db, "DELETE FROM unfiled_seal WHERE suit_id = ?", suit_id);
 }
 
 enum gz_err sealed_parts_have_new(struct db *db, int64_t suit_id, bool *out)
 {
-    DB_QUERY(q, db, "SELECT 1 FROM unfiled_seal WHERE suit_id = ?", suit_id);
-    const enum gz_err e = statement_row(&q);
-    *out = e == GZ_OK;
-    return e == GZ_MISSING ? GZ_OK : e;
+    return DB_HAS_ROW(out, db, "SELECT 1 FROM unfiled_seal WHERE suit_id = ?", suit_id);
 }

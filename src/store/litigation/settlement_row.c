@@ -46,9 +46,8 @@ enum gz_err settlement_row_state(struct db *db, int64_t loan_id, enum settlement
 
 enum gz_err settlement_loan_version(struct db *db, int64_t loan_id, int64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT " LOAN_VERSION("m.id") " FROM matter m WHERE m.id = ?", loan_id);
-    *out = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT " LOAN_VERSION("m.id") " FROM matter m WHERE m.id = ?",
+                    loan_id);
 }
 
 static enum gz_err collect_settled_loans(struct statement *q, struct buf *out)

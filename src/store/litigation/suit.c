@@ -148,10 +148,8 @@ enum gz_err suit_get_former(struct db *db, const struct suit *s, struct suit *ou
 
 enum gz_err suit_count(struct db *db, struct bytes front, uint64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT count(*) FROM suit WHERE substr(reference, 1, ?) = ?", front.n,
-                 front);
-    *out = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT count(*) FROM suit WHERE substr(reference, 1, ?) = ?", front.n,
+                    front);
 }
 
 static enum gz_err visit_suits(struct statement *q, suit_visitor visit, void *ctx)

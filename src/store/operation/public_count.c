@@ -44,7 +44,5 @@ enum gz_err public_last_report(struct db *db, const char *prefix, int64_t *recor
 {
     static const char sql[] = "SELECT id FROM record WHERE source = 'guzheng' AND number >= ?1"
                               " AND number < ?1 || '~' ORDER BY +id DESC LIMIT 1";
-    DB_FIRST_ROW(q, db, sql, prefix);
-    *record_id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(record_id, db, sql, prefix);
 }

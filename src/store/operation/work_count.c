@@ -9,9 +9,7 @@
 
 enum gz_err work_published_size(struct db *db, uint64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT " PUBLISHED_SIZE);
-    *out = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT " PUBLISHED_SIZE);
 }
 
 enum gz_err work_published_runs(struct db *db, uint64_t from,
@@ -38,9 +36,7 @@ enum gz_err work_oldest_unpublished(struct db *db, int64_t *received_ms)
     static const char sql[] = "SELECT coalesce(min(received_ms), 0) FROM record WHERE id IN ("
                               "(SELECT min(record_id) FROM outbox), (SELECT record_id FROM place"
                               " WHERE log_index >= " PUBLISHED_SIZE " ORDER BY log_index LIMIT 1))";
-    DB_FIRST_ROW(q, db, sql);
-    *received_ms = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(received_ms, db, sql);
 }
 
 enum gz_err work_count(struct db *db, int64_t suits_since_s, struct work_counts *out)
@@ -81,7 +77,5 @@ enum gz_err work_last_drilled(struct db *db, const char *name, int64_t *ended_s)
     char first[WORK_DRILL_NUMBER_SIZE], last[WORK_DRILL_NUMBER_SIZE];
     work_drill_number(name, WORK_PASSED, 0, first);
     work_drill_number(name, WORK_PASSED, INT64_C(999999999999), last);
-    DB_FIRST_ROW(q, db, sql, first, last);
-    *ended_s = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(ended_s, db, sql, first, last);
 }

@@ -102,10 +102,8 @@ enum gz_err account_set(struct db *db, const struct account *a)
         "UPDATE account SET person = ?, branch = ?, role = ?, password = ?,"
         " disabled = ?, failures = ?, failed_ms = ?, row_sum = ? WHERE id = ?";
     const struct hash sum = account_sum(a);
-    uint64_t          changed = 0;
-    TRY(DB_CHANGE(&changed, db, sql, a->person, a->branch, a->role, a->password, a->is_disabled,
-                  a->failures, a->failed_ms, BLOB(BYTES_OF(sum.b)), a->id));
-    return changed == 1 ? GZ_OK : GZ_MISSING;
+    return DB_CHANGE_ONE(db, sql, a->person, a->branch, a->role, a->password, a->is_disabled,
+                         a->failures, a->failed_ms, BLOB(BYTES_OF(sum.b)), a->id);
 }
 
 static enum gz_err list_accounts(struct db *db, enum role left_out, account_visitor visit,

@@ -36,14 +36,9 @@ enum gz_err agreement_row_add(struct db *db, const struct agreement_row *r)
 {
     static const char sql[] =
         "INSERT INTO agreement_text (" AGREEMENT_COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    const char *const texts[] = {r->version, r->scope, r->receivers, r->body, r->needed, r->free};
-    DEFER(statement_end) struct statement q = {0};
-    int64_t                               id;
-    TRY(statement_write(db, sql, &q));
-    DB_BIND(&q, r->agreement, date_to_days(r->from));
-    for (size_t i = 0; i < COUNT_OF(texts); i++) bind_text(&q, bytes_str(texts[i]));
-    DB_BIND(&q, r->written_by, r->written_s);
-    return statement_insert(&q, &id);
+    int64_t id;
+    return DB_INSERT(&id, db, sql, r->agreement, date_to_days(r->from), r->version, r->scope,
+                     r->receivers, r->body, r->needed, r->free, r->written_by, r->written_s);
 }
 
 enum gz_err agreement_row_remove_draft(struct db *db, int64_t id)

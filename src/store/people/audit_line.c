@@ -1,9 +1,9 @@
 #include "store/people/audit_line.h"
 
 #include "base/beijing.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/db/schema.h"
 #include "store/db/sql.h"
 #include "store/loan_matters.h"
@@ -67,7 +67,7 @@ enum gz_err audit_line_append(struct db *db, const json_t *line, struct audit_he
 static enum gz_err visit_audit_line(const struct statement *q, audit_line_visitor visit, void *ctx)
 {
     const struct bytes          text = column_bytes(q, 3);
-    DEFER(json_unref) json_t   *json = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t   *json = json_parse(text);
     const struct search_columns columns = search_columns_of(json);
     const struct hash           hash = stored_hash(column_bytes(q, 1));
     const struct audit_head     previous = {.hash = stored_hash(column_bytes(q, 2))};
@@ -126,9 +126,7 @@ static const char *search_sql(const struct audit_query *query)
 
 static enum gz_err read_line_day(struct db *db, int64_t n, int64_t *day)
 {
-    DB_FIRST_ROW(q, db, "SELECT l.day FROM audit_line l WHERE l.id = ?", n);
-    *day = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(day, db, "SELECT l.day FROM audit_line l WHERE l.id = ?", n);
 }
 
 enum gz_err audit_lines_find(struct db *db, const struct audit_query *query,

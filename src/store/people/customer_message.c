@@ -93,17 +93,12 @@ static enum gz_err find_older_message(struct db *db, int64_t before_s)
     return statement_row(&q);
 }
 
-static enum gz_err delete_messages(struct db *db, const char *sql, int64_t parameter)
-{
-    return DB_RUN(db, sql, parameter);
-}
-
 enum gz_err customer_messages_expire(struct db *db, struct time now)
 {
     const enum gz_err e = find_older_message(db, now.s - KEPT_FOR_S);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     DB_BEGIN(db);
-    TRY(delete_messages(db, "DELETE FROM customer_message WHERE made_s < ?", now.s - KEPT_FOR_S));
+    TRY(DB_RUN(db, "DELETE FROM customer_message WHERE made_s < ?", now.s - KEPT_FOR_S));
     return db_commit(db);
 }
 
@@ -113,14 +108,12 @@ enum gz_err customer_messages_forget(struct db *db, int64_t matter_id)
         "DELETE FROM customer_message WHERE person IN (SELECT p.person FROM person_loan p"
         " WHERE p.matter_id = ?1 AND NOT EXISTS"
         " (SELECT 1 FROM person_loan o WHERE o.person = p.person AND o.matter_id <> ?1))";
-    return delete_messages(db, sql, matter_id);
+    return DB_RUN(db, sql, matter_id);
 }
 
 enum gz_err customer_loan_next(struct db *db, int64_t *matter_id)
 {
     static const char sql[] =
         "SELECT matter_id FROM person_loan WHERE matter_id > ? ORDER BY matter_id LIMIT 1";
-    DB_FIRST_ROW(q, db, sql, *matter_id);
-    *matter_id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(matter_id, db, sql, *matter_id);
 }

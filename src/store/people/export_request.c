@@ -11,24 +11,15 @@ enum gz_err export_request_add(struct db *db, struct export_request *x, struct b
     static const char sql[] =
         "INSERT INTO export_request (kind, state, purpose, loans_n, rows_n, asked_by, asked_s,"
         " unit, selection) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    const int64_t numbers[] = {x->kind,   x->state,    x->purpose, x->loans_n,
-                               x->rows_n, x->asked_by, x->asked_s};
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    for (size_t i = 0; i < COUNT_OF(numbers); i++) bind_i64(&q, numbers[i]);
-    DB_BIND(&q, x->unit, selection);
-    return statement_insert(&q, &x->id);
+    return DB_INSERT(&x->id, db, sql, x->kind, x->state, x->purpose, x->loans_n, x->rows_n,
+                     x->asked_by, x->asked_s, x->unit, selection);
 }
 
 enum gz_err export_request_set(struct db *db, const struct export_request *x)
 {
     static const char sql[] = "UPDATE export_request SET state = ?, decided_by = ?,"
                               " decided_s = ?, ended_s = ? WHERE id = ?";
-    const int64_t     numbers[] = {x->state, x->decided_by, x->decided_s, x->ended_s, x->id};
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    for (size_t i = 0; i < COUNT_OF(numbers); i++) bind_i64(&q, numbers[i]);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, x->state, x->decided_by, x->decided_s, x->ended_s, x->id);
 }
 
 static enum gz_err read_export_request(const struct statement *q, struct export_request *out)

@@ -67,21 +67,14 @@ enum gz_err branch_records_after(struct db *db, int64_t after,
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err read_id(struct db *db, const char *sql, int64_t *out)
-{
-    DB_FIRST_ROW(q, db, sql);
-    *out = column_i64(&q, 0);
-    return GZ_OK;
-}
-
 enum gz_err branch_records_last(struct db *db, int64_t *id)
 {
-    return read_id(db, "SELECT max(id) FROM record INDEXED BY record_branch WHERE " OF_BRANCH, id);
+    return DB_VALUE(id, db, "SELECT max(id) FROM record INDEXED BY record_branch WHERE " OF_BRANCH);
 }
 
 enum gz_err branch_feed_get(struct db *db, int64_t *after)
 {
-    return read_id(db, "SELECT after_record FROM branch_feed", after);
+    return DB_VALUE(after, db, "SELECT after_record FROM branch_feed");
 }
 
 enum gz_err branch_feed_set(struct db *db, int64_t after)

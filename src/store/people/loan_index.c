@@ -5,20 +5,13 @@
 
 static_assert(LOAN_INDEX_PART == 256, "as the statements below have it");
 
-static enum gz_err run_with(struct db *db, const char *sql, int64_t value)
-{
-    return DB_RUN(db, sql, value);
-}
-
 /* --- a loan ----------------------------------------------------------------------------------- */
 
 /* 0: it has no row. */
 static enum gz_err get_as_of(struct db *db, int64_t loan_id, int64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT coalesce(max(as_of), 0) FROM loan_label WHERE loan_id = ?",
-                 loan_id);
-    *out = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT coalesce(max(as_of), 0) FROM loan_label WHERE loan_id = ?",
+                    loan_id);
 }
 
 static enum gz_err put_label(struct db *db, const struct indexed_loan *loan)
@@ -49,17 +42,16 @@ enum gz_err loan_index_put(struct db *db, const struct indexed_loan *loan)
     TRY(get_as_of(db, loan->id, &had));
     if (had >= loan->as_of) return GZ_OK;
     if (had != 0)
-        TRY(run_with(db, "DELETE FROM loan_key WHERE part = ?1 / 256 AND loan_id = ?1", loan->id));
+        TRY(DB_RUN(db, "DELETE FROM loan_key WHERE part = ?1 / 256 AND loan_id = ?1", loan->id));
     for (size_t i = 0; i < loan->keys_n; i++) TRY(add_key(db, loan->id, loan->keys[i]));
     return put_label(db, loan);
 }
 
 enum gz_err loan_index_remove(struct db *db, int64_t matter_id)
 {
-    TRY(run_with(db, "DELETE FROM loan_key WHERE loan_id IN " MATTERS_OF(LOAN_OF("?1")),
-                 matter_id));
-    return run_with(db, "DELETE FROM loan_label WHERE loan_id IN " MATTERS_OF(LOAN_OF("?1")),
-                    matter_id);
+    TRY(DB_RUN(db, "DELETE FROM loan_key WHERE loan_id IN " MATTERS_OF(LOAN_OF("?1")), matter_id));
+    return DB_RUN(db, "DELETE FROM loan_label WHERE loan_id IN " MATTERS_OF(LOAN_OF("?1")),
+                  matter_id);
 }
 
 /* --- asking ----------------------------------------------------------------------------------- */
@@ -128,5 +120,5 @@ enum gz_err loan_index_next(struct db *db, struct loan_index_lot *out)
 
 enum gz_err loan_index_advance(struct db *db, int64_t record_id)
 {
-    return run_with(db, "UPDATE label_feed SET after_record = max(after_record, ?)", record_id);
+    return DB_RUN(db, "UPDATE label_feed SET after_record = max(after_record, ?)", record_id);
 }

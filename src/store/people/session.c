@@ -2,21 +2,11 @@
 
 #include "store/db/sql.h"
 
-static enum gz_err remove_expired(struct db *db, const char *sql, int64_t until_s)
-{
-    return DB_RUN(db, sql, until_s);
-}
-
-static enum gz_err change_sessions(struct db *db, const char *sql, int64_t first, int64_t second)
-{
-    return DB_RUN(db, sql, first, second);
-}
-
 enum gz_err session_add(struct db *db, struct session_row *s)
 {
     static const char sql[] = "INSERT INTO session (token, door, who, ends_s, seen_s, code_s,"
                               " is_replaced) VALUES (?, ?, ?, ?, ?, ?, 0)";
-    TRY(remove_expired(db, "DELETE FROM session WHERE ends_s <= ?", s->seen_s));
+    TRY(DB_RUN(db, "DELETE FROM session WHERE ends_s <= ?", s->seen_s));
     return DB_INSERT(&s->id, db, sql, BLOB(BYTES_OF(s->token.b)), s->door, s->who, s->ends_s,
                      s->seen_s, s->code_s);
 }
@@ -46,18 +36,17 @@ bool session_store_is_busy(struct db *db)
 
 enum gz_err session_note_seen(struct db *db, int64_t id, int64_t now_s)
 {
-    return change_sessions(db, "UPDATE session SET seen_s = ? WHERE id = ?", now_s, id);
+    return DB_RUN(db, "UPDATE session SET seen_s = ? WHERE id = ?", now_s, id);
 }
 
 enum gz_err session_note_code(struct db *db, int64_t id, int64_t now_s)
 {
-    return change_sessions(db, "UPDATE session SET code_s = ? WHERE id = ?", now_s, id);
+    return DB_RUN(db, "UPDATE session SET code_s = ? WHERE id = ?", now_s, id);
 }
 
 enum gz_err session_mark_replaced(struct db *db, int64_t door, int64_t who)
 {
-    return change_sessions(db, "UPDATE session SET is_replaced = 1 WHERE door = ? AND who = ?",
-                           door, who);
+    return DB_RUN(db, "UPDATE session SET is_replaced = 1 WHERE door = ? AND who = ?", door, who);
 }
 
 enum gz_err session_end(struct db *db, const struct hash *token)
@@ -67,7 +56,7 @@ enum gz_err session_end(struct db *db, const struct hash *token)
 
 enum gz_err session_end_others(struct db *db, int64_t who, int64_t kept_id)
 {
-    return change_sessions(db, "DELETE FROM session WHERE who = ? AND id <> ?", who, kept_id);
+    return DB_RUN(db, "DELETE FROM session WHERE who = ? AND id <> ?", who, kept_id);
 }
 
 enum gz_err session_end_all(struct db *db, int64_t who)

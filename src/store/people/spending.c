@@ -2,26 +2,18 @@
 
 #include "store/db/sql.h"
 
-static void bind_spending_key(struct statement *q, const struct spending_key *key, int64_t day)
-{
-    DB_BIND(q, key->spender, budget_of(key->kind)->name, day);
-}
-
 static enum gz_err sum_spending(struct db *db, const struct spending_key *key, int64_t days,
                                 struct spending *out)
 {
     static const char sql[] =
         "SELECT steps, bytes FROM spending WHERE spender = ? AND budget = ? AND spent_on > ?";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_spending_key(&q, key, key->day - days);
+    DB_QUERY(q, db, sql, key->spender, budget_of(key->kind)->name, key->day - days);
     *out = (struct spending){0};
-    while ((e = statement_row(&q)) == GZ_OK) {
+    DB_EACH_ROW(q) {
         out->steps += column_i64(&q, 0);
         out->bytes += column_i64(&q, 1);
     }
-    return e == GZ_MISSING ? GZ_OK : e;
+    return GZ_OK;
 }
 
 enum gz_err spending_get(struct db *db, const struct spending_key *key, struct spending *day,
@@ -42,10 +34,6 @@ enum gz_err spending_add(struct db *db, const struct spending_key *key, int64_t 
         "INSERT INTO spending (spender, budget, spent_on, steps, bytes) VALUES (?, ?, ?, 1, ?)"
         " ON CONFLICT (spender, budget, spent_on) DO UPDATE SET steps = spending.steps + 1,"
         " bytes = spending.bytes + excluded.bytes";
-    DEFER(statement_end) struct statement q = {0};
     TRY(remove_old_spending(db, key->day));
-    TRY(statement_write(db, sql, &q));
-    bind_spending_key(&q, key, key->day);
-    bind_i64(&q, bytes);
-    return statement_run(&q, NULL);
+    return DB_RUN(db, sql, key->spender, budget_of(key->kind)->name, key->day, bytes);
 }

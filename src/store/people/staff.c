@@ -63,16 +63,11 @@ enum gz_err staff_list(struct db *db, struct buf *out)
     return GZ_OK;
 }
 
-static enum gz_err write_staff_rows(struct db *db, const char *sql, int64_t value)
-{
-    return DB_RUN(db, sql, value);
-}
-
 enum gz_err staff_put(struct db *db, const struct staff *s)
 {
     static const char sql[] = "INSERT INTO staff (account_id, " STAFF_COLUMNS ")"
                               " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    TRY(write_staff_rows(db, "DELETE FROM staff WHERE account_id = ?", s->account.id));
+    TRY(DB_RUN(db, "DELETE FROM staff WHERE account_id = ?", s->account.id));
     if (s->life.state == ACCOUNT_NONE) return GZ_OK;
     return DB_RUN(db, sql, s->account.id, s->life.number, s->life.state, s->life.asked,
                   s->life.asked_by, s->life.asked_post.role, s->life.asked_post.unit,
@@ -167,14 +162,14 @@ enum gz_err staff_sweep_begin(struct db *db, int64_t today)
 {
     static const char sql[] = "INSERT INTO staff_sweep (id, first_day, last_day) VALUES (1, ?, 0)"
                               " ON CONFLICT (id) DO NOTHING";
-    return write_staff_rows(db, sql, today);
+    return DB_RUN(db, sql, today);
 }
 
 enum gz_err staff_sweep_note(struct db *db, int64_t today)
 {
     static const char sql[] = "INSERT INTO staff_sweep (id, first_day, last_day) VALUES (1, ?1, ?1)"
                               " ON CONFLICT (id) DO UPDATE SET last_day = excluded.last_day";
-    return write_staff_rows(db, sql, today);
+    return DB_RUN(db, sql, today);
 }
 
 enum gz_err former_password_add(struct db *db, const struct account *a)
@@ -183,7 +178,7 @@ enum gz_err former_password_add(struct db *db, const struct account *a)
         "DELETE FROM former_password WHERE account_id = ?1 AND id NOT IN"
         " (SELECT id FROM former_password WHERE account_id = ?1 ORDER BY id DESC LIMIT 3)";
     static_assert(FORMER_PASSWORDS_MAX == 3 + 1, "the statement leaves room for one");
-    TRY(write_staff_rows(db, forget, a->id));
+    TRY(DB_RUN(db, forget, a->id));
     return DB_RUN(db, "INSERT INTO former_password (account_id, hash) VALUES (?, ?)", a->id,
                   a->password);
 }

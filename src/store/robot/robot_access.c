@@ -55,10 +55,8 @@ enum gz_err robot_account_put(struct db *db, const struct robot_account *a)
 
 enum gz_err robot_account_remove(struct db *db, struct bytes system, struct bytes name)
 {
-    uint64_t changed = 0;
-    TRY(DB_CHANGE(&changed, db, "DELETE FROM robot_account WHERE system = ? AND name = ?", system,
-                  name));
-    return changed == 1 ? GZ_OK : GZ_MISSING;
+    return DB_CHANGE_ONE(db, "DELETE FROM robot_account WHERE system = ? AND name = ?", system,
+                         name);
 }
 
 static enum gz_err find_free(struct db *db, const struct robot_account_wish *wish, int64_t now_ms,
@@ -146,9 +144,7 @@ enum gz_err robot_permission_put(struct db *db, const struct robot_permission *p
 
 enum gz_err robot_permission_remove(struct db *db, struct bytes system)
 {
-    uint64_t changed = 0;
-    TRY(DB_CHANGE(&changed, db, "DELETE FROM robot_permission WHERE system = ?", system));
-    return changed == 1 ? GZ_OK : GZ_MISSING;
+    return DB_CHANGE_ONE(db, "DELETE FROM robot_permission WHERE system = ?", system);
 }
 
 enum gz_err robot_permission_get(struct db *db, struct bytes system, struct robot_permission *out)
@@ -168,21 +164,15 @@ enum gz_err robot_permission_get(struct db *db, struct bytes system, struct robo
 
 enum gz_err robot_visit_add(struct db *db, struct bytes system, int64_t now_ms)
 {
-    DEFER(statement_end) struct statement add = {0}, forget = {0};
-    TRY(statement_write(db, "INSERT INTO robot_visit (system, at_ms) VALUES (?, ?)", &add));
-    DB_BIND(&add, system, now_ms);
-    TRY(statement_run(&add, NULL));
-    TRY(statement_write(db, "DELETE FROM robot_visit WHERE system = ? AND at_ms < ?", &forget));
-    DB_BIND(&forget, system, now_ms - VISITS_KEPT_MS);
-    return statement_run(&forget, NULL);
+    TRY(DB_RUN(db, "INSERT INTO robot_visit (system, at_ms) VALUES (?, ?)", system, now_ms));
+    return DB_RUN(db, "DELETE FROM robot_visit WHERE system = ? AND at_ms < ?", system,
+                  now_ms - VISITS_KEPT_MS);
 }
 
 enum gz_err robot_visit_count(struct db *db, struct bytes system, int64_t since_ms, uint64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT count(*) FROM robot_visit WHERE system = ? AND at_ms >= ?", system,
-                 since_ms);
-    *out = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT count(*) FROM robot_visit WHERE system = ? AND at_ms >= ?",
+                    system, since_ms);
 }
 
 /* --- robots ----------------------------------------------------------------------------------- */

@@ -51,11 +51,9 @@ enum gz_err robot_file_visit(struct db *db, int64_t id, robot_file_visitor visit
 
 enum gz_err robot_file_newest(struct db *db, int64_t task_id, int64_t *id)
 {
-    DB_FIRST_ROW(q, db,
-                 "SELECT coalesce(max(id), 0) FROM robot_file WHERE task_id = ? AND kind = 1",
-                 task_id);
-    *id = column_i64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(id, db,
+                    "SELECT coalesce(max(id), 0) FROM robot_file WHERE task_id = ? AND kind = 1",
+                    task_id);
 }
 
 enum gz_err robot_file_remove(struct db *db, int64_t task_id, enum robot_file_kind kind)

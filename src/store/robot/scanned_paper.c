@@ -95,10 +95,8 @@ enum gz_err scanned_paper_list(struct db *db, enum scanned_state state, size_t m
 enum gz_err scanned_paper_count(struct db *db, int64_t matter_id, enum scanned_state state,
                                 uint64_t *out)
 {
-    DB_FIRST_ROW(q, db, "SELECT count(*) FROM scanned_paper WHERE state = ? AND matter_id = ?",
-                 state, matter_id);
-    *out = column_u64(&q, 0);
-    return GZ_OK;
+    return DB_VALUE(out, db, "SELECT count(*) FROM scanned_paper WHERE state = ? AND matter_id = ?",
+                    state, matter_id);
 }
 
 enum gz_err scanned_paper_list_matter(struct db *db, int64_t matter_id, scanned_paper_visitor visit,
