@@ -8,8 +8,8 @@
 #include "app/audit_note.h"
 #include "host/host.h"
 #include "host/http_observer.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/db/commit_hook.h"
 
 enum { CUSTOMER_DOORS = AT_PHONE | AT_PARTY_PAGES };
@@ -177,7 +177,7 @@ static void count_committed_lines(void)
 
 static void note_refusal(struct audit_entry *x, const struct http_reply *reply)
 {
-    DEFER(json_unref) json_t *problem = json_loadb((char *)reply->body.p, reply->body.n, 0, NULL);
+    DEFER(json_unref) json_t *problem = json_parse(buf_bytes(&reply->body));
     audit_copy_text(json_member_bytes(problem, "code"), x->result, sizeof x->result);
     if (x->result[0] == 0) (void)snprintf(x->result, sizeof x->result, "%d", reply->status);
 }

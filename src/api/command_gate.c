@@ -7,6 +7,7 @@
 #include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static _Thread_local const struct account      *admitted_person;
 static _Thread_local const struct command_gate *passed_gate;
@@ -39,7 +40,7 @@ static bool names_user_with_code(const struct command_gate *g, const json_t *bod
 static enum gz_err begin_command_session(const struct command_gate *g, const struct http_request *r,
                                          json_t **answer, struct buf *why)
 {
-    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *body = json_parse(r->body);
     const struct time         now = clock_now();
     struct page_session       session;
     struct account            who;
@@ -128,7 +129,7 @@ static enum gz_err admit_named_person(const struct command_gate *g, const struct
 static enum gz_err admit_command(const struct command_gate *g, struct page_call *call)
 {
     const struct http_request *r = call->request;
-    DEFER(json_unref) json_t  *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t  *body = json_parse(r->body);
     struct routed              found;
     if (route_find(g->door, r, body, &found) != GZ_OK) {
         people_refresh();

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "compliance/masking.h"
+#include "host/json_value.h"
 
 static enum mask mask_of_member(const char *name)
 {
@@ -16,12 +17,10 @@ static enum mask mask_of_member(const char *name)
 static enum gz_err mask_member(json_t *object, const char *name, const json_t *value)
 {
     DEFER(buf_fini) struct buf masked = {0};
-    if (strcmp(name, "readings") == 0)
-        return json_object_set_new(object, name, json_array()) == 0 ? GZ_OK : GZ_MEMORY;
+    if (strcmp(name, "readings") == 0) return json_put(object, name, json_array());
     if (mask_of_member(name) == MASK_NONE || json_string_length(value) == 0) return GZ_OK;
     TRY(mask_add(mask_of_member(name), bytes_str(json_string_value(value)), &masked));
-    json_t *text = json_stringn((const char *)masked.p, masked.n);
-    return json_object_set_new(object, name, text) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(object, name, json_stringn((const char *)masked.p, masked.n));
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as our own answers are. */

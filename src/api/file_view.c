@@ -8,8 +8,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "document/recognition/pdf_tool.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static bool answers_with_file(const struct route *route)
 {
@@ -119,7 +119,7 @@ enum gz_err file_view_apply(const struct file_view *v, struct page_call *call)
 enum gz_err file_view_spell_refusal(struct http_reply *reply)
 {
     if (reply->status < 400) return GZ_OK;
-    DEFER(json_unref) json_t *problem = json_loadb((char *)reply->body.p, reply->body.n, 0, NULL);
+    DEFER(json_unref) json_t *problem = json_parse(buf_bytes(&reply->body));
     reply->body.n = 0;
     reply->content_type = "text/plain; charset=utf-8";
     return buf_add(&reply->body, json_member_bytes(problem, "detail"));

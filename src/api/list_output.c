@@ -56,8 +56,7 @@ static enum gz_err stamp_printed_list(void *ctx, struct page_call *call, json_t 
     (void)ctx;
     TRY(explain_list_error(note_list(call->body, &rows_n), &call->why));
     TRY(export_stamp_add(call, &stamp));
-    *answer = json_pack("{ss%}", "stamp", stamp.p, stamp.n);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{ss%}", "stamp", stamp.p, stamp.n));
 }
 
 const struct page_route list_print_route = {"POST /api/lists/print", stamp_printed_list};
@@ -118,7 +117,7 @@ static enum gz_err take_list_lines(struct list_file *f, struct bytes piece)
 {
     for (struct bytes end; bytes_take_line(&piece, &end); f->line.n = 0) {
         TRY(buf_add(&f->line, end));
-        DEFER(json_unref) json_t *line = json_loadb((const char *)f->line.p, f->line.n, 0, NULL);
+        DEFER(json_unref) json_t *line = json_parse(buf_bytes(&f->line));
         TRY(f->sheet == NULL ? take_list_head(f, line) : take_list_row(f, line));
     }
     return f->line.n + piece.n > LIST_LINE_MAX ? GZ_LIMIT : buf_add(&f->line, piece);

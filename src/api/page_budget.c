@@ -6,7 +6,6 @@
 #include "host/client_network.h"
 #include "host/host.h"
 #include "host/http_public.h"
-#include "litigation/working_day.h"
 #include "store/people/spending.h"
 
 enum { MINUTE_S = 60, DAY_S = 86400, MB_SHIFT = 20 };

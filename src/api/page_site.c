@@ -1,6 +1,5 @@
 #include "api/page_site.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "api/audit_request.h"
@@ -20,14 +19,12 @@
 #include "app/people/second_factor.h"
 #include "app/people/staff_notices.h"
 #include "base/beijing.h"
-#include "base/date.h"
 #include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
-#include "litigation/working_day.h"
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
@@ -187,7 +184,7 @@ static enum gz_err check_credentials(const struct page_site *s, struct page_call
     const struct http_request *r = call->request;
     if (r->body.n > SIGN_IN_BODY_MAX)
         return refuse(&call->why, GZ_LIMIT, "填写的内容过长，请核对后重新登录。");
-    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *body = json_parse(r->body);
     struct sign_in_pass       pass = sign_in_pass_of(s->door, r, body, call->now);
     if (s->takes_only_tickets && pass.way != WAY_PHONE_TICKET)
         return refuse(&call->why, GZ_DENIED,
@@ -436,7 +433,7 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
     struct page_budget budget = {s->door, s->pool, &call, budget_of_path(s, r),
                                  .bytes = size_of_files(files)};
     TRY(page_budget_admit(&budget));
-    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *body = json_parse(r->body);
     if (route_find(s->door, r, body, found) != GZ_OK ||
         (files != NULL && found->route->act == ACT_SESSION))
         return page_write_problem(reply, 404, "missing", BYTES_LIT("该地址不存在"), NULL);

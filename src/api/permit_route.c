@@ -6,8 +6,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/people/guarded_act.h"
 
 enum { ORDER_DIGEST_SIZE = 2 * HASH_SIZE + 1 };
@@ -28,7 +28,7 @@ static enum gz_err digest_order(struct bytes order, char out[ORDER_DIGEST_SIZE])
 enum gz_err permit_route_answer(struct db *db, const struct http_request *r,
                                 struct http_reply *reply)
 {
-    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *body = json_parse(r->body);
     const struct account     *who = command_gate_person();
     DEFER(json_unref) json_t *answer = json_pack("{ss}", "user", who == NULL ? "" : who->name);
     if (who != NULL && json_member_is(body, "act", permission_of(ACT_LOAN_ORDER)->name)) {

@@ -1,12 +1,12 @@
 #include "api/person_request.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "api/command_gate.h"
 #include "app/advice.h"
 #include "app/audit_note.h"
 #include "app/outage.h"
+#include "base/owned.h"
 #include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/host.h"
@@ -50,16 +50,9 @@ enum gz_err request_admit(struct db *db, const struct route *route, const json_t
     return refuse(why, GZ_DENIED, permission_refusal(route->act));
 }
 
-/* The password stands in the body, and personal data in the answer. */
-static void free_wiped(char **text)
-{
-    if (*text != NULL) explicit_bzero(*text, strlen(*text));
-    free(*text);
-}
-
 static enum gz_err write_answer(const json_t *answer, struct http_reply *reply)
 {
-    DEFER(free_wiped) char *text = json_dumps(answer, JSON_COMPACT);
+    DEFER(free_secret_text) char *text = json_dumps(answer, JSON_COMPACT);
     return text == NULL ? GZ_MEMORY : buf_add_str(&reply->body, text);
 }
 

@@ -61,7 +61,7 @@ enum gz_err court_status_decode(json_t *stored, const json_t *roll, struct court
 enum gz_err court_status_parse(struct bytes text, const json_t *roll, struct court_status *out)
 {
     DEFER(json_unref)
-    json_t *stored = text.n == 0 ? NULL : json_loadb((const char *)text.p, text.n, 0, NULL);
+    json_t *stored = json_parse(text);
     return court_status_decode(stored, roll, out);
 }
 

@@ -199,7 +199,7 @@ static bool is_same_entry(const json_t *a, const json_t *b)
 
 bool docket_has_entry(const json_t *list, const json_t *stored)
 {
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (is_same_entry(stored, json_array_get(list, i))) return true;
+    JSON_EACH(item, list)
+        if (is_same_entry(stored, item)) return true;
     return false;
 }

@@ -1,6 +1,6 @@
 #include "app/docket_roll.h"
 
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 static bool has_same_text(const json_t *a, const json_t *b, const char *member)
 {
@@ -32,9 +32,8 @@ static size_t find_amended_place(const json_t *roll, const json_t *amended, cons
 
 json_t *docket_roll_amend(const json_t *roll, const json_t *amended)
 {
-    json_t *list = json_deep_copy(roll), *one;
-    size_t  i;
-    json_array_foreach(amended, i, one) {
+    json_t *list = json_deep_copy(roll);
+    JSON_EACH(one, amended) {
         const size_t place = find_amended_place(list, amended, one);
         json_t      *copy = json_deep_copy(one);
         if ((place == 0 ? json_array_append_new(list, copy)

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/date.h"
+#include "base/date_text.h"
 #include "host/json_value.h"
 #include "litigation/court_correction.h"
 
@@ -40,7 +40,7 @@ static enum gz_err add_periods(const struct docket_entry *e, struct buf *out)
     if (e->days > 0) TRY(buf_addf(out, "生效后%d日内履行", e->days));
     if (e->until.year == 0) return GZ_OK;
     TRY(begin_part(out));
-    return buf_addf(out, "至%d年%d月%d日止", e->until.year, e->until.month, e->until.day);
+    return buf_addf(out, "至%s止", date_in_chinese(e->until).text);
 }
 
 static const char *member_words(const char *name)
@@ -66,9 +66,8 @@ static enum gz_err add_details(const struct docket_entry *e, const char *who,
     TRY(add_part(out, "", e->text, ""));
     TRY(add_periods(e, out));
     TRY(add_part(out, "法官", e->judge, ""));
-    for (size_t i = 0; i < json_array_size(set_aside); i++)
-        TRY(add_part(out, "办案系统所载的",
-                     member_words(json_string_value(json_array_get(set_aside, i))),
+    JSON_EACH(item, set_aside)
+        TRY(add_part(out, "办案系统所载的", member_words(json_string_value(item)),
                      "无法识别，请核对"));
     return GZ_OK;
 }

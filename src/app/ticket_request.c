@@ -2,7 +2,7 @@
 
 #include "core/base64.h"
 #include "host/host.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 enum { TICKET_NUMBER_MAX = 32, TICKET_ABOUT_MAX = 300, TICKET_BYTES = 32 };
 
@@ -21,8 +21,7 @@ const char *ticket_request_fault(const json_t *body, struct time now)
     struct entry_answer answer = {0};
     bool fits = is_party_number(json_object_get(body, "number")) && json_is_array(firms) &&
                 json_array_size(firms) <= TICKET_FIRMS_MAX;
-    for (size_t i = 0; i < json_array_size(firms); i++)
-        fits &= is_party_number(json_array_get(firms, i));
+    JSON_EACH(firm, firms) fits &= is_party_number(firm);
     if (!fits) return "number 须为 1 至 32 位数字或大写字母，firms 须为至多 100 个此类号码的列表";
     if (about != NULL && (!json_is_string(about) || json_string_length(about) > TICKET_ABOUT_MAX))
         return "about 须为案号，至多 300 字节";

@@ -35,7 +35,7 @@ static uint64_t ask_height(struct engine_watch *w, struct bytes node)
     if (http_get(w->http, url, ENGINE_WATCH_ASK_MS, ENGINE_WATCH_ANSWER_MAX, &a) != GZ_OK ||
         a.status != 200)
         return 0;
-    status = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    status = json_parse(buf_bytes(&a.body));
     const json_int_t height = json_member_int(status, "height");
     return height < 0 ? 0 : (uint64_t)height;
 }

@@ -1,6 +1,7 @@
 #include "document/certificate_facts.h"
 
 #include "base/beijing.h"
+#include "base/date_text.h"
 #include "base/money.h"
 #include "core/json.h"
 #include "document/paper_head.h"
@@ -68,7 +69,7 @@ static enum gz_err add_part_value(struct fonts *fonts, const struct disclosure *
     if (form == PART_YUAN && money_decode(buf_bytes(&text), &amount) == GZ_OK)
         return money_add_grouped(amount, out);
     if (form == PART_DAY && date_decode(buf_bytes(&text), &day) == GZ_OK)
-        return fixing_add_day(day, out);
+        return date_add_chinese(day, out);
     return buf_add(out, buf_bytes(&text));
 }
 
@@ -96,7 +97,7 @@ static enum gz_err add_minute(struct date day, struct time t, struct buf *out)
 {
     char text[TIME_TEXT_SIZE];
     if (day.year == 0) return GZ_OK;
-    TRY(fixing_add_day(day, out));
+    TRY(date_add_chinese(day, out));
     return buf_addf(out, " %.5s", time_encode(t, BEIJING_MINUTES, text) + DATE_TEXT_SIZE);
 }
 
@@ -108,7 +109,7 @@ static enum gz_err write_days(struct writing *w, const struct certificate_page *
     const struct fixing        *f = &page->words.fixing;
     const struct time           proven = {(int64_t)verify_time_shown(r, r->proven_time), 0};
     if (r->has_occurred_at) TRY(add_minute(f->happened, r->occurred_at, &happened));
-    else if (f->happened.year != 0) TRY(fixing_add_day(f->happened, &happened));
+    else if (f->happened.year != 0) TRY(date_add_chinese(f->happened, &happened));
     TRY(buf_add_str(&happened, happened.n > 0 ? "（提交机构自称）"
                                : f->is_made   ? "为起诉制作"
                                               : "发生时间未载明"));

@@ -5,8 +5,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/json.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* For the row that tells of what was left out, and the closing brace. */
 enum { LAST_ROW_CHARACTERS = 40, LAST_ROW_BYTES = 3 * LAST_ROW_CHARACTERS };
@@ -34,9 +34,8 @@ enum gz_err read_fields_encode(const json_t *fields, size_t characters_max, size
     DEFER(wiped_buf_fini) struct buf text = {0};
     size_t                           left_out = 0;
     if (characters_max < LAST_ROW_CHARACTERS || bytes_max < LAST_ROW_BYTES) return GZ_OK;
-    for (size_t i = 0; i < json_array_size(fields); i++) {
-        const json_t *field = json_array_get(fields, i);
-        const size_t  before = text.n;
+    JSON_EACH(field, fields) {
+        const size_t before = text.n;
         if (json_member_bytes(field, "text").n == 0) continue;
         TRY(encode_row(field, &text));
         if (text.n + LAST_ROW_BYTES <= bytes_max &&

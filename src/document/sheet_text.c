@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 
@@ -19,11 +20,6 @@ struct runes {
 static struct runes runes_of(const struct buf *b)
 {
     return (struct runes){(const uint32_t *)(const void *)b->p, b->n / sizeof(uint32_t)};
-}
-
-static bool is_digit_rune(uint32_t rune)
-{
-    return rune >= '0' && rune <= '9';
 }
 
 static bool is_letter_rune(uint32_t rune)
@@ -54,7 +50,7 @@ static uint32_t fold_rune(uint32_t rune)
     if (rune >= 'A' && rune <= 'Z') rune += 'a' - 'A';
     if (rune == 'o') return '0';
     if (rune == 'i' || rune == 'l') return '1';
-    return is_digit_rune(rune) || is_letter_rune(rune) || is_han_rune(rune) ? rune : GAP;
+    return ascii_is_digit(rune) || is_letter_rune(rune) || is_han_rune(rune) ? rune : GAP;
 }
 
 static enum gz_err add_rune(struct buf *to, uint32_t rune)
@@ -74,8 +70,8 @@ enum gz_err sheet_text_read(struct bytes lines, struct sheet_text *out)
     if (!text_is_utf8(lines)) return GZ_MALFORMED;
     for (size_t at = 0; at < lines.n;) {
         const uint32_t given = text_next_rune(lines, &at), rune = fold_rune(given);
-        const bool     is_in_figure = (given == ',' || given == '.') && is_digit_rune(before) &&
-                                  at < lines.n && is_digit_rune(lines.p[at]);
+        const bool     is_in_figure = (given == ',' || given == '.') && ascii_is_digit(before) &&
+                                  at < lines.n && ascii_is_digit(lines.p[at]);
         if (!is_in_figure) TRY(add_rune(&t.marked, rune));
         if (rune == GAP) continue;
         if (rune != LINE_END) TRY(add_rune(&t.flat, rune));
@@ -127,10 +123,10 @@ static struct runes find_lost_figure(const struct sheet_text *t, const struct sh
     const struct runes r = runes_of(&t->marked);
     for (size_t from = 0, to = 0; from < r.n; from = to + 1) {
         bool has_letter = false;
-        for (to = from; is_digit_rune(r.p[to]);) to++;
+        for (to = from; ascii_is_digit(r.p[to]);) to++;
         if (to - from == ID_DIGITS && r.p[to] == 'x' && !has_runes(other, r.p + from, ID_DIGITS))
             return (struct runes){r.p + from, ID_DIGITS};
-        for (to = from; is_digit_rune(r.p[to]) || is_letter_rune(r.p[to]); to++)
+        for (to = from; ascii_is_digit(r.p[to]) || is_letter_rune(r.p[to]); to++)
             has_letter |= is_letter_rune(r.p[to]) && to > from + 1;
         if (has_letter || to - from < digits_min) continue;
         const size_t n = to - from + (to - from < ADDED_DIGITS_MIN && is_han_rune(r.p[to]));

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
+
 enum {
     TITLE_MAX = 16,  /* characters of a title that is kept whole, with its marks */
     OPTION_MAX = 16, /* of an option before its box */
@@ -29,11 +31,6 @@ bool text_is_box(uint32_t rune)
     return rune == 0x25a1 || rune == 0x2610 || rune == 0x2611;
 }
 
-static bool is_digit(uint32_t rune)
-{
-    return rune >= '0' && rune <= '9';
-}
-
 /* Letters, digits and what stands between them in numbers, addresses and codes. */
 static bool is_of_word(uint32_t rune)
 {
@@ -57,12 +54,13 @@ static bool may_not_end(uint32_t rune)
 static bool is_within_number(const uint32_t *runes, size_t i)
 {
     const uint32_t here = runes[i], before = runes[i - 1];
-    const bool     after_unit = i >= 2 && is_digit(runes[i - 2]);
+    const bool     after_unit = i >= 2 && ascii_is_digit(runes[i - 2]);
     if ((is_of_word(before) || text_is_box(before)) && is_of_word(here)) return true;
-    if (is_digit(before)) return is_one_of(U"元年月日天项笔页个期号时分秒份条款万亿", here);
-    if (before == ' ') return i >= 3 && runes[i - 2] == '.' && is_digit(runes[i - 3]); /* 2. … */
+    if (ascii_is_digit(before)) return is_one_of(U"元年月日天项笔页个期号时分秒份条款万亿", here);
+    if (before == ' ')
+        return i >= 3 && runes[i - 2] == '.' && ascii_is_digit(runes[i - 3]); /* 2. … */
     if (before == '/') return here == U'年' && i >= 2 && runes[i - 2] == '%';
-    return after_unit && ((is_one_of(U"年月", before) && is_digit(here)) || before == U'个');
+    return after_unit && ((is_one_of(U"年月", before) && ascii_is_digit(here)) || before == U'个');
 }
 
 static void tie_characters(bool *tied, size_t from, size_t until)

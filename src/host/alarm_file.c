@@ -14,6 +14,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 
 enum { ALARMS_FILE_MAX = 4 * 1024 * 1024, FILE_MODE = 0600 };
 
@@ -52,7 +53,7 @@ static enum gz_err restore_lasting(void)
     DEFER(alarm_list_fini) struct alarm_list list = {0};
     DEFER(buf_fini) struct buf               text = {0};
     TRY(file_read(files.alarms, ALARMS_FILE_MAX, &text));
-    DEFER(json_unref) json_t *kept = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *kept = json_parse(buf_bytes(&text));
     if (!json_is_array(kept)) return GZ_CORRUPT;
     TRY(alarm_list_decode(kept, &list));
     for (size_t i = 0; i < list.n; i++) alarm_restore(&list.alarms[i]);

@@ -69,8 +69,7 @@ enum gz_err alarm_list_decode(const json_t *array, struct alarm_list *out)
 {
     struct alarm_list list = {.alarms = calloc(json_array_size(array) + 1, sizeof *list.alarms)};
     if (list.alarms == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < json_array_size(array); i++)
-        list.n += alarm_decode(json_array_get(array, i), &list.alarms[list.n]) == GZ_OK;
+    JSON_EACH(item, array) list.n += alarm_decode(item, &list.alarms[list.n]) == GZ_OK;
     *out = list;
     return GZ_OK;
 }

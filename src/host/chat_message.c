@@ -8,6 +8,7 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { CHAT_ANSWER_MAX = 64 * 1024, SIGN_BYTES = 32, SIGN_TEXT_SIZE = 45, STAMP_SIZE = 24 };
 enum { TOO_MANY_REQUESTS = 429 };
@@ -77,7 +78,7 @@ static bool is_rate_code(enum chat_kind kind, json_int_t code)
 static enum gz_err check_chat_answer(enum chat_kind kind, long status, struct bytes answer,
                                      struct buf *why)
 {
-    DEFER(json_unref) json_t *said = json_loadb((const char *)answer.p, answer.n, 0, NULL);
+    DEFER(json_unref) json_t *said = json_parse(answer);
     const json_t *code = json_object_get(said, kind == CHAT_FEISHU ? "code" : "errcode");
     if (code == NULL && kind == CHAT_FEISHU) code = json_object_get(said, "StatusCode");
     if (status == 200 && json_is_integer(code) && json_integer_value(code) == 0) return GZ_OK;

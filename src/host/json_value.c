@@ -25,6 +25,23 @@ struct money json_member_money(const json_t *object, const char *name)
     return money_decode(json_member_bytes(object, name), &sum) == GZ_OK ? sum : money_of_fen(0);
 }
 
+struct bytes json_string_bytes(const json_t *value)
+{
+    return (struct bytes){(const uint8_t *)json_string_value(value), json_string_length(value)};
+}
+
+bool json_array_has(const json_t *array, const json_t *value)
+{
+    JSON_EACH(item, array)
+        if (json_equal(item, value)) return true;
+    return false;
+}
+
+json_t *json_parse(struct bytes text)
+{
+    return json_loadb((const char *)text.p, text.n, 0, NULL);
+}
+
 json_t *json_of_bytes(struct bytes text)
 {
     return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
@@ -79,4 +96,14 @@ json_t *json_of_bytes_if_any(struct bytes text)
 json_t *json_of_date_if_any(struct date day)
 {
     return day.year == 0 ? NULL : json_of_date(day);
+}
+
+enum gz_err json_append(json_t *array, json_t *value)
+{
+    return json_array_append_new(array, value) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err json_put(json_t *object, const char *name, json_t *value)
+{
+    return json_object_set_new(object, name, value) == 0 ? GZ_OK : GZ_MEMORY;
 }

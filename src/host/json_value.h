@@ -15,6 +15,12 @@ bool         json_member_flag(const json_t *object, const char *name);
 struct date  json_member_date(const json_t *object, const char *name);
 struct money json_member_money(const json_t *object, const char *name);
 
+/* The text of a string, borrowed from it. For any other value, p is NULL. */
+struct bytes json_string_bytes(const json_t *value);
+bool         json_array_has(const json_t *array, const json_t *value);
+/* A new reference. NULL: the text is empty or no JSON object or array, or memory ran out. */
+json_t      *json_parse(struct bytes text);
+
 /* Loops over an array, which may be NULL. It declares `item`, which borrows each element in turn.
  * `break` and `continue` work as usual. */
 #define JSON_EACH(item, array)                                                                     \
@@ -44,3 +50,12 @@ json_t *json_of_ms_or_null(int64_t ms); /* as json_of_time */
 /* These return NULL for it, so that an optional member is left out. */
 json_t *json_of_bytes_if_any(struct bytes text);
 json_t *json_of_date_if_any(struct date day);
+
+/* These take the value over, even if they fail. A NULL value gives GZ_MEMORY. */
+enum gz_err               json_append(json_t *array, json_t *value);
+enum gz_err               json_put(json_t *object, const char *name, json_t *value);
+static inline enum gz_err json_keep(json_t **place, json_t *value)
+{
+    *place = value;
+    return value == NULL ? GZ_MEMORY : GZ_OK;
+}

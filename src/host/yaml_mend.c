@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "base/owned.h"
+
 enum { COLUMNS_MAX = 64, LINES_MAX = 65536 };
 
 static const char page_blank[] = "此处有网页专用的空格：请改成英文的空格",
@@ -299,11 +301,6 @@ static size_t count_typed_lines(struct bytes text)
     return n;
 }
 
-static void free_lines(struct typed_line **lines)
-{
-    free(*lines);
-}
-
 enum gz_err yaml_mend_lines(struct bytes text, struct yaml_widths widths, struct buf *out,
                             bool *is_mixed)
 {
@@ -312,7 +309,7 @@ enum gz_err yaml_mend_lines(struct bytes text, struct yaml_widths widths, struct
     bool           has_blanks = false, has_tabs = false;
     *is_mixed = false;
     if (n > LINES_MAX) return buf_add(out, text);
-    DEFER(free_lines) struct typed_line *lines = calloc(n, sizeof *lines);
+    DEFER(free_owned) struct typed_line *lines = calloc(n, sizeof *lines);
     if (lines == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         struct bytes line;

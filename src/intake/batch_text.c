@@ -6,7 +6,6 @@
 
 #include "base/wiped_buf.h"
 #include "intake/cell_split.h"
-#include "intake/charset.h"
 #include "intake/charset_sign.h"
 #include "intake/row_reader.h"
 #include "intake/typed_cell.h"

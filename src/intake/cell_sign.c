@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/text.h"
 
@@ -11,11 +12,6 @@ enum {
     SIGN_MAX = 24, /* bytes: longer texts are values */
     DAY_MAX = 24,
 };
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
 
 static bool is_letter(uint8_t c)
 {
@@ -88,7 +84,7 @@ static const uint64_t second_bytes =
 static bool may_be_sign(struct bytes text)
 {
     const uint8_t c = text.p[0];
-    if (text.n > SIGN_MAX || is_digit(c)) return false;
+    if (text.n > SIGN_MAX || ascii_is_digit(c)) return false;
     if (c < 0x80) return strchr("-/\\NnUuDd(<[{\"'", c) != NULL;
     return text.n >= 3 && (second_bytes >> (text.p[1] & 63) & 1) != 0;
 }
@@ -128,7 +124,7 @@ static bool may_have_star(struct bytes text)
 static bool has_crosses(struct bytes text)
 {
     for (size_t from = 0, to; from < text.n; from = to + 1) {
-        for (to = from; to < text.n && (is_letter(text.p[to]) || is_digit(text.p[to]));) to++;
+        for (to = from; to < text.n && (is_letter(text.p[to]) || ascii_is_digit(text.p[to]));) to++;
         size_t crosses = 0;
         while (from + crosses < to && (text.p[from + crosses] | 0x20) == 'x') crosses++;
         if (crosses >= 2 && from + crosses == to && to - from < text.n) return true;
@@ -159,7 +155,7 @@ bool cell_sign_is_masked(struct bytes text, enum masked_text is)
 static bool take_number(struct bytes *text, size_t min, size_t max)
 {
     size_t n = 0;
-    while (n < max && n < text->n && is_digit(text->p[n])) n++;
+    while (n < max && n < text->n && ascii_is_digit(text->p[n])) n++;
     if (n < min) return false;
     *text = bytes_slice(*text, n, text->n);
     return true;
@@ -221,8 +217,8 @@ static bool may_be_day(struct bytes text)
 {
     size_t n = 0;
     if (text.n < 5 || text.n > DAY_MAX) return false;
-    if (!is_digit(text.p[0])) return text.p[3] == '-';
-    while (n < 4 && is_digit(text.p[n])) n++;
+    if (!ascii_is_digit(text.p[0])) return text.p[3] == '-';
+    while (n < 4 && ascii_is_digit(text.p[n])) n++;
     const uint8_t c = text.p[n];
     return c == '-' || c == '/' || c >= 0x80;
 }

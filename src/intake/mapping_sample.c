@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "base/refusal.h"
-#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "intake/charset.h"
 #include "intake/charset_sign.h"

@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
+
 enum {
     BEGIN_SIZE = 4096,                /* in which a PDF has its first object */
     SIGNED_WITHIN = 1024 * 1024,      /* of the end: what the last signature says that it covers */
@@ -21,17 +23,12 @@ static struct bytes skip_blanks(struct bytes text)
     return bytes_slice(text, n, text.n);
 }
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
 /* Takes blanks and a number off the front. False: none stands there. */
 static bool take_number(struct bytes *text, uint64_t *out)
 {
     const struct bytes from = skip_blanks(*text);
     size_t             n = 0;
-    for (*out = 0; n < from.n && n < NUMBER_MAX && is_digit(from.p[n]); n++)
+    for (*out = 0; n < from.n && n < NUMBER_MAX && ascii_is_digit(from.p[n]); n++)
         *out = *out * 10 + from.p[n] - '0';
     *text = bytes_slice(from, n, from.n);
     return n > 0;
@@ -49,7 +46,7 @@ static bool has_object(struct original_reader *r, uint64_t from, uint64_t to)
 {
     for (uint64_t at; original_find(r, from, to, BYTES_LIT(" obj"), &at); from = at + 1) {
         const struct bytes before = original_bytes(r, at - 1, 1);
-        if (before.n > 0 && is_digit(before.p[0])) return true;
+        if (before.n > 0 && ascii_is_digit(before.p[0])) return true;
     }
     return false;
 }
@@ -163,7 +160,7 @@ static bool misses_references(struct original_reader *r, uint64_t end)
     struct bytes text = original_bytes(r, at + word.n, NUMBER_MAX + 2);
     if (!take_number(&text, &start)) return false;
     const struct bytes before = original_bytes(r, start - 1, 1);
-    if (before.n > 0 && is_digit(before.p[0])) return true;
+    if (before.n > 0 && ascii_is_digit(before.p[0])) return true;
     text = original_bytes(r, start, 2 * NUMBER_MAX);
     return !bytes_starts(skip_blanks(text), BYTES_LIT("xref")) &&
            !is_reference(text, BYTES_LIT("obj"));

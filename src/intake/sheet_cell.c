@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/ascii.h"
 #include "base/money.h"
 #include "intake/cell_sign.h"
 
@@ -12,11 +13,6 @@ enum {
 };
 
 static const uint64_t fen_max = UINT64_C(1000000000000000); /* of money_decode */
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
 
 static bool take_literal(struct bytes *text, const char *literal)
 {
@@ -29,16 +25,6 @@ static void skip_blanks(struct bytes *text)
 {
     while (take_literal(text, " ")) {
     }
-}
-
-/* One to max digits; how many there were, 0: none. */
-static size_t take_digits(struct bytes *text, size_t max, int *out)
-{
-    size_t n = 0;
-    for (*out = 0; n < max && n < text->n && is_digit(text->p[n]); n++)
-        *out = *out * 10 + (text->p[n] - '0');
-    *text = bytes_slice(*text, n, text->n);
-    return n;
 }
 
 /* --- how a cell is shown ---------------------------------------------------------------------- */
@@ -115,9 +101,9 @@ static bool read_number(struct bytes text, struct number *out)
     bool          has_point = false;
     int           exponent = 0;
     size_t        at = 0;
-    if (text.n == 0 || text.n > NUMBER_SIZE_MAX || !is_digit(text.p[0])) return false;
+    if (text.n == 0 || text.n > NUMBER_SIZE_MAX || !ascii_is_digit(text.p[0])) return false;
     if (text.n > 1 && text.p[0] == '0' && text.p[1] != '.') return false;
-    for (; at < text.n && (is_digit(text.p[at]) || (text.p[at] == '.' && !has_point)); at++) {
+    for (; at < text.n && (ascii_is_digit(text.p[at]) || (text.p[at] == '.' && !has_point)); at++) {
         has_point = has_point || text.p[at] == '.';
         if (text.p[at] == '.') continue;
         if (n.digits > UINT64_MAX / 100) return false;
@@ -125,7 +111,7 @@ static bool read_number(struct bytes text, struct number *out)
         n.places += has_point;
     }
     struct bytes rest = bytes_slice(text, at, text.n);
-    if (take_literal(&rest, "E-") && take_digits(&rest, 2, &exponent) == 0) return false;
+    if (take_literal(&rest, "E-") && ascii_take_digits(&rest, 2, &exponent) == 0) return false;
     n.places += (unsigned)exponent;
     if (rest.n > 0 || text.p[at - 1] == '.' || !round_number(&n)) return false;
     *out = n;

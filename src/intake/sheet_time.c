@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/date.h"
-#include "base/text.h"
 
 enum {
     SERIAL_FIRST = 32874, /* 1990-01-01 as a spreadsheet counts days */
@@ -13,11 +13,6 @@ enum {
     FRACTION_MAX = 9,
     MADE_SIZE = 72,
 };
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
 
 /* --- the same in one alphabet ----------------------------------------------------------------- */
 
@@ -99,8 +94,8 @@ struct spelling {
 static void put_letter(struct spelling *s, char c)
 {
     const bool behind_blank = s->n > 0 && s->p[s->n - 1] == ' ';
-    if (c == ' ' && (s->n == 0 || !is_digit((uint8_t)s->p[s->n - 1]))) return;
-    if (behind_blank && !is_digit((uint8_t)c)) s->n--;
+    if (c == ' ' && (s->n == 0 || !ascii_is_digit((uint8_t)s->p[s->n - 1]))) return;
+    if (behind_blank && !ascii_is_digit((uint8_t)c)) s->n--;
     s->p[s->n++] = c;
 }
 
@@ -108,7 +103,7 @@ static void put_letter(struct spelling *s, char c)
 static char take_digit(struct bytes *text)
 {
     const struct bytes wide = BYTES_LIT("\xef\xbc"); /* of ０ to ９, then 0x90 to 0x99 */
-    const size_t       n = is_digit(text->p[0]) ? 1 : 3;
+    const size_t       n = ascii_is_digit(text->p[0]) ? 1 : 3;
     if (n > text->n ||
         (n == 3 && (!bytes_starts(*text, wide) || text->p[2] < 0x90 || text->p[2] > 0x99)))
         return 0;
@@ -156,7 +151,7 @@ static bool take_spelt(struct spelling *s, char c)
 static size_t count_digits(const struct spelling *s)
 {
     size_t n = 0;
-    while (is_digit((uint8_t)s->p[s->at + n])) n++;
+    while (ascii_is_digit((uint8_t)s->p[s->at + n])) n++;
     return n;
 }
 
@@ -175,7 +170,7 @@ static bool take_day(struct spelling *s, struct date *out)
 {
     if (!take_number(s, 4, 4, &out->year)) return false;
     const char mark = s->p[s->at];
-    if (is_digit((uint8_t)mark))
+    if (ascii_is_digit((uint8_t)mark))
         return take_number(s, 2, 2, &out->month) && take_number(s, 2, 2, &out->day);
     if (mark == 0 || strchr("/-.Y", mark) == NULL) return false;
     s->at++;
@@ -301,7 +296,7 @@ static bool is_in_form(struct bytes text, size_t n)
     const struct bytes form = BYTES_LIT("0000-00-00 00:00:00");
     if (text.n != n) return false;
     for (size_t i = 0; i < n; i++)
-        if (form.p[i] == '0' ? !is_digit(text.p[i]) : text.p[i] != form.p[i]) return false;
+        if (form.p[i] == '0' ? !ascii_is_digit(text.p[i]) : text.p[i] != form.p[i]) return false;
     return true;
 }
 
@@ -335,15 +330,6 @@ bool sheet_time_lacks_seconds(struct bytes cell)
 
 /* --- what is lost ----------------------------------------------------------------------------- */
 
-static size_t take_digits(struct bytes *text, size_t max, int *out)
-{
-    size_t n = 0;
-    for (*out = 0; n < max && n < text->n && is_digit(text->p[n]); n++)
-        *out = *out * 10 + (text->p[n] - '0');
-    *text = bytes_slice(*text, n, text->n);
-    return n;
-}
-
 static bool take_mark(struct bytes *text)
 {
     if (text->n == 0 || (text->p[0] != '/' && text->p[0] != '-' && text->p[0] != '.')) return false;
@@ -355,8 +341,9 @@ static bool take_mark(struct bytes *text)
 static bool has_day_first(struct bytes text)
 {
     int none;
-    return take_digits(&text, 2, &none) > 0 && take_mark(&text) &&
-           take_digits(&text, 2, &none) > 0 && take_mark(&text) && take_digits(&text, 4, &none) > 0;
+    return ascii_take_digits(&text, 2, &none) > 0 && take_mark(&text) &&
+           ascii_take_digits(&text, 2, &none) > 0 && take_mark(&text) &&
+           ascii_take_digits(&text, 4, &none) > 0;
 }
 
 enum cell_defect sheet_time_trap(enum sheet_time form, struct bytes text)
@@ -364,7 +351,7 @@ enum cell_defect sheet_time_trap(enum sheet_time form, struct bytes text)
     int           number;
     struct moment m;
     struct bytes  rest = text;
-    const size_t  n = take_digits(&rest, 5, &number);
+    const size_t  n = ascii_take_digits(&rest, 5, &number);
     const bool    is_whole = rest.n == 0 || rest.p[0] == '.';
     if (n == 5 && number >= SERIAL_FIRST && number <= SERIAL_LAST && is_whole)
         return CELL_DATE_SERIAL;

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/check_digit.h"
 #include "base/text.h"
 #include "intake/cell_sign.h"
@@ -173,15 +174,10 @@ bool typed_cell_is_empty(enum sheet_cell form, struct bytes text, enum cell_defe
 
 /* --- numbers ---------------------------------------------------------------------------------- */
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
 static bool are_digits(struct bytes text)
 {
     for (size_t i = 0; i < text.n; i++)
-        if (!is_digit(text.p[i])) return false;
+        if (!ascii_is_digit(text.p[i])) return false;
     return text.n > 0;
 }
 
@@ -218,7 +214,7 @@ static bool has_two_accounts(struct bytes text)
 {
     size_t run = 0, long_ones = 0;
     for (size_t i = 0; i < text.n; i++) {
-        run = is_digit(text.p[i]) ? run + 1 : 0;
+        run = ascii_is_digit(text.p[i]) ? run + 1 : 0;
         long_ones += run == FIELD_ACCOUNT_MIN;
     }
     return long_ones > 1;
@@ -250,7 +246,7 @@ static enum gz_err read_code(struct bytes *text, struct arena *arena)
 static bool has_small_or_blank(struct bytes code)
 {
     for (size_t i = 0; i < code.n; i++)
-        if (!is_digit(code.p[i]) && !(code.p[i] >= 'A' && code.p[i] <= 'Z')) return true;
+        if (!ascii_is_digit(code.p[i]) && !(code.p[i] >= 'A' && code.p[i] <= 'Z')) return true;
     return false;
 }
 

@@ -1,6 +1,5 @@
 #include "intake/workbook.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <zip.h>
 

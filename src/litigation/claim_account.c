@@ -69,7 +69,8 @@ static int first_posting_month(const struct claim_note *note)
 
 /* --- the state of a day ----------------------------------------------------------------------- */
 
-int64_t claim_penalty_rate(const struct claim_note *note, int64_t contract_rate)
+/* The rate of penalty interest on a day: fixed, or by the contract rate of that day. */
+static int64_t claim_penalty_rate(const struct claim_note *note, int64_t contract_rate)
 {
     const int32_t surcharge = note->penalty_surcharge_ppm;
     if (note->penalty_rate_ppm != CLAIM_RATE_NONE) return (int64_t)note->penalty_rate_ppm * PPM;

@@ -109,5 +109,3 @@ int64_t claim_item_compound(const struct claim_account *a, const struct claim_it
 int64_t claim_account_compound(const struct claim_account *a);
 /* Has interest or principal been due and unpaid for more than so many days? */
 bool    claim_account_is_late(const struct claim_account *a, int days);
-/* The rate of penalty interest on a day: fixed, or by the contract rate of that day. */
-int64_t claim_penalty_rate(const struct claim_note *note, int64_t contract_rate);

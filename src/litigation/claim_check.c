@@ -1,5 +1,4 @@
 #include "litigation/claim_form.h"
-#include "litigation/input_value.h"
 
 /* A note among its claim, and where its refusals point. */
 struct checked {

@@ -1,11 +1,8 @@
 #include "litigation/daily_interest.h"
 
-enum { YEAR_SHORT = 360, YEAR_WHOLE = 365, PLACES = 10 }; /* a per cent is 10¹⁰ of RATE_WHOLE */
+#include "base/ascii.h"
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
+enum { YEAR_SHORT = 360, YEAR_WHOLE = 365, PLACES = 10 }; /* a per cent is 10¹⁰ of RATE_WHOLE */
 
 enum gz_err rate_decode(struct bytes text, int64_t *out)
 {
@@ -13,7 +10,8 @@ enum gz_err rate_decode(struct bytes text, int64_t *out)
     int     places = -1; /* behind the point; -1: before it */
     for (size_t i = 0; i < text.n; i++) {
         if (text.p[i] == '.' && places < 0 && i > 0) places = 0;
-        else if (!is_digit(text.p[i]) || places == PLACES || rate > RATE_WHOLE) return GZ_MALFORMED;
+        else if (!ascii_is_digit(text.p[i]) || places == PLACES || rate > RATE_WHOLE)
+            return GZ_MALFORMED;
         else {
             rate = rate * 10 + text.p[i] - '0';
             places += places >= 0;

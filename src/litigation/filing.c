@@ -1,5 +1,6 @@
 #include "litigation/filing.h"
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "core/json_tree.h"
 
@@ -21,14 +22,9 @@ static bool is_lower(uint8_t c)
     return c >= 'a' && c <= 'z';
 }
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
 static bool is_alnum(uint8_t c)
 {
-    return is_digit(c) || is_lower(c) || (c >= 'A' && c <= 'Z');
+    return ascii_is_digit(c) || is_lower(c) || (c >= 'A' && c <= 'Z');
 }
 
 bool filing_is_reference(struct bytes t)
@@ -43,7 +39,7 @@ static bool is_code(struct bytes t)
 {
     if (t.n == 0 || t.n > FILING_CODE_MAX || !is_lower(t.p[0])) return false;
     for (size_t i = 1; i < t.n; i++)
-        if (!is_lower(t.p[i]) && !is_digit(t.p[i]) && t.p[i] != '_') return false;
+        if (!is_lower(t.p[i]) && !ascii_is_digit(t.p[i]) && t.p[i] != '_') return false;
     return true;
 }
 
@@ -56,7 +52,7 @@ static bool is_element_name(struct bytes t)
     const struct bytes number = bytes_slice(t, dot + 1, t.n);
     if (number.n == 0 || number.n > 3 || number.p[0] == '0') return false;
     for (size_t i = 0; i < number.n; i++)
-        if (!is_digit(number.p[i])) return false;
+        if (!ascii_is_digit(number.p[i])) return false;
     return true;
 }
 
@@ -75,7 +71,7 @@ static bool is_court(struct bytes t)
     const uint32_t first = text_next_rune(t, &at);
     if (first < 0x4e00 || first > 0x9fa5 || t.n - at > 4) return false;
     while (at < t.n)
-        if (!is_digit(t.p[at++])) return false;
+        if (!ascii_is_digit(t.p[at++])) return false;
     return true;
 }
 

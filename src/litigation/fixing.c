@@ -1,6 +1,7 @@
 #include "litigation/fixing.h"
 
 #include "base/beijing.h"
+#include "base/date_text.h"
 
 #include <stdio.h>
 
@@ -57,17 +58,12 @@ const char *fixing_short(const struct fixing *f, char out[FIXING_SHORT_SIZE])
     return out;
 }
 
-enum gz_err fixing_add_day(struct date d, struct buf *out)
-{
-    return buf_addf(out, "%d年%d月%d日", d.year, d.month, d.day);
-}
-
 static enum gz_err add_basis_sentence(const struct fixing *f, struct buf *out)
 {
     const int64_t            days = fixing_days(f);
     const unsigned long long all = f->basis.records, late = all - f->basis.at_once;
     TRY(buf_add_str(out, "为起诉制作，"));
-    TRY(fixing_add_day(f->fixed, out));
+    TRY(date_add_chinese(f->fixed, out));
     if (days < 0) return buf_add_str(out, "存证。所依据的原始记录未核对。");
     if (days == 0) return buf_addf(out, "存证。所依据的 %llu 条原始记录均于发生当日存证。", all);
     return buf_addf(out,
@@ -86,10 +82,10 @@ enum gz_err fixing_add_sentence(const struct fixing *f, struct buf *out)
     if (days < 0) {
         TRY(buf_add_str(out, is_known_day(f->happened) ? "所载发生日期晚于存证日期。"
                                                        : "发生时间未载明。"));
-        TRY(fixing_add_day(f->fixed, out));
+        TRY(date_add_chinese(f->fixed, out));
         return buf_add_all(out, "存证", unproved);
     }
-    TRY(fixing_add_day(f->happened, out));
+    TRY(date_add_chinese(f->happened, out));
     if (days == 0) return buf_add_str(out, "形成，当日存证。");
     TRY(buf_addf(out, "形成，延迟 %lld 天，于", (long long)days));
     if (f->fixed.year != f->happened.year) TRY(buf_addf(out, "%d年", f->fixed.year));

@@ -40,5 +40,3 @@ const char *fixing_tone(const struct fixing *f);
 const char *fixing_short(const struct fixing *f, char out[FIXING_SHORT_SIZE]);
 /* Appends the whole sentence. */
 enum gz_err fixing_add_sentence(const struct fixing *f, struct buf *out);
-/* Appends "2026年6月8日". */
-enum gz_err fixing_add_day(struct date d, struct buf *out);

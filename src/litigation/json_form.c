@@ -1,8 +1,6 @@
 #include "litigation/json_form.h"
 
-#include "base/date.h"
 #include "base/money.h"
-#include "base/text.h"
 #include "litigation/input_value.h"
 
 /* What is being read, and where its refusals go. */

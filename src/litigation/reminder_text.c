@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "base/date_text.h"
+
 enum { CLOSING_WORDS_MAX = 64 }; /* bytes, beside the address */
 
 static int compare_lines(const void *left, const void *right)
@@ -26,8 +28,8 @@ static enum gz_err write_line(const struct reminder_digest *d, const struct remi
     if (l->is_uncounted)
         return buf_add_all(out, "\n贷款 ", l->loan[0] != 0 ? l->loan : "编号不详", "：", l->kind,
                            "（请于今日人工核对，见“全部期限”）\n");
-    TRY(buf_addf(out, "\n%s %s：%s，%d年%d月%d日", is_suit ? "诉讼" : "贷款",
-                 is_suit ? l->suit : l->loan, l->kind, l->last.year, l->last.month, l->last.day));
+    TRY(buf_addf(out, "\n%s %s：%s，%s", is_suit ? "诉讼" : "贷款", is_suit ? l->suit : l->loan,
+                 l->kind, date_in_chinese(l->last).text));
     if (left < 0) TRY(buf_add_str(out, "（已过期，请决定处理方式）"));
     else if (left == 0) TRY(buf_add_str(out, "（今日到期）"));
     else if (l->reason == REMINDER_UNSEEN) TRY(buf_addf(out, "（还有 %d 天）", (int)left));

@@ -1,6 +1,7 @@
 #include "litigation/suit_fact.h"
 
 #include "base/date.h"
+#include "base/date_text.h"
 #include "base/identity_document.h"
 #include "base/money.h"
 #include "litigation/suit_facts.h"
@@ -122,7 +123,7 @@ bool fact_holds(const struct fact *f, const void *field)
 
 enum gz_err fact_add_date(struct date d, struct buf *out)
 {
-    return buf_addf(out, "%d年%d月%d日", d.year, d.month, d.day);
+    return buf_add_str(out, date_in_chinese(d).text);
 }
 
 /* 三, 十二, 二十四, 一百二十; figures above 999. */

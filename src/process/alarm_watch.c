@@ -11,6 +11,7 @@
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/metric.h"
 #include "host/worker.h"
 #include "process/pair_config.h"
@@ -51,7 +52,7 @@ static void take_note_file(const struct alarm_watch *w)
     struct alarm_note          note;
     if (access(w->note_path, F_OK) != 0) return;
     enum gz_err               e = file_read(w->note_path, ALARM_REQUEST_MAX, &text);
-    DEFER(json_unref) json_t *request = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *request = json_parse(buf_bytes(&text));
     if (e == GZ_OK) e = alarm_note_decode(request, &note);
     if (e == GZ_OK) e = alarm_note(&note);
     if (e != GZ_OK) log_line(LOG_WARNING, "alarms", "a note is not taken: %s", err_name(e));
@@ -116,7 +117,7 @@ static int64_t relay_round(void *ctx)
     alarm_set_if(ALARM_PROCESS_GONE, w->o.neighbour,
                  alarm_has_lasted(!answers, ALARM_GRACE_MS, &w->silent_ms));
     if (!answers) return TICK_MS;
-    DEFER(json_unref) json_t *answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    DEFER(json_unref) json_t *answer = json_parse(buf_bytes(&a.body));
     if (alarm_list_decode(json_object_get(answer, "alarms"), &theirs) != GZ_OK) return TICK_MS;
     name_relayed(w->o.neighbour, &theirs);
     alarm_relay(&theirs);

@@ -10,8 +10,8 @@
 #include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "process/process_config.h"
 #include "process/reminder_ways.h"
 #include "robot/flow_shelf.h"
@@ -156,10 +156,9 @@ enum gz_err bank_litigation_remind(const struct config *config, struct bank_liti
 
 struct bytes bank_litigation_house(void *l, struct bytes unit)
 {
-    const json_t *settings = settings_shelf_now(((const struct bank_litigation *)l)->shelf), *row;
+    const json_t *settings = settings_shelf_now(((const struct bank_litigation *)l)->shelf);
     struct bytes  found = {0};
-    size_t        i;
-    json_array_foreach(json_object_get(settings, "branches"), i, row) {
+    JSON_EACH(row, json_object_get(settings, "branches")) {
         const struct bytes lender = json_member_bytes(row, "lender");
         const bool         is_his = unit.n > 0 && (bytes_ends(lender, unit) ||
                                            bytes_eq(json_member_bytes(row, "sub_branch"), unit));

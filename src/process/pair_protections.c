@@ -3,9 +3,9 @@
 #include "base/date.h"
 #include "host/config_edit.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "process/pair_config.h"
 #include "process/process_store.h"
 
@@ -139,10 +139,10 @@ enum gz_err pair_protections_adopt(struct pg_lease *lease, struct config *c,
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(pg_lease_read_declared(lease, &text));
-    DEFER(json_unref) json_t *others = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *others = json_parse(buf_bytes(&text));
     if (others == NULL) return GZ_CORRUPT;
-    for (size_t k = 0; k < json_array_size(others); k++) {
-        struct tightening t = {c, json_array_get(others, k), out};
+    JSON_EACH(other, others) {
+        struct tightening t = {c, other, out};
         for (size_t i = 0; i < COUNT_OF(protecting_switches); i++)
             TRY(tighten_switch(&t, protecting_switches[i].name, protecting_switches[i].off));
         for (size_t i = 0; i < COUNT_OF(dated_key_lists); i++)

@@ -18,7 +18,8 @@ static enum gz_err copy_path(const struct config *c, const char *row, char out[P
     return path_join("", config_text(c, row), out, PATH_MAX);
 }
 
-enum gz_err process_journal_paths(const struct config *c, struct journal_paths *out)
+/* Of the bank, or of the courts' platform; each refusal with a sentence in *why. */
+static enum gz_err process_journal_paths(const struct config *c, struct journal_paths *out)
 {
     TRY(copy_path(c, "database", out->databases[SIDE_BUSINESS]));
     TRY(copy_path(c, "identity_database", out->databases[SIDE_IDENTITY]));

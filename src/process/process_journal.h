@@ -13,8 +13,6 @@
      .sentence = "两名主密钥保管人的公钥 (keygen --purpose backup)；销毁时新主密钥封存给保管人"}
 // clang-format on
 
-/* Of the bank, or of the courts' platform; each refusal with a sentence in *why. */
-enum gz_err process_journal_paths(const struct config *c, struct journal_paths *out);
 /* For process_open_database. house: "bank" or "court". GZ_MALFORMED: no backup_keys. */
 enum gz_err process_attach_journal(const struct config *c, const char *house, struct db *db,
                                    struct buf *why);

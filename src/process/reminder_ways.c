@@ -1,6 +1,5 @@
 #include "process/reminder_ways.h"
 
-#include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

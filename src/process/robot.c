@@ -119,8 +119,7 @@ static enum gz_err write_papers(struct lane *l, const json_t *papers, json_t *pa
     const char *slot;
     TRY(folder_remove(l->files));
     TRY(folder_make(l->files, FOLDER_MODE));
-    for (size_t i = 0; i < json_array_size(papers); i++)
-        TRY(write_paper(l, json_array_get(papers, i), why));
+    JSON_EACH(paper, papers) TRY(write_paper(l, paper, why));
     json_object_foreach(materials, slot, list) {
         for (size_t i = 0; i < json_array_size(list); i++) {
             char path[PATH_MAX];
@@ -172,10 +171,9 @@ static enum gz_err tell_end(struct lane *l, enum gz_err e, const struct flow_res
                                r->once, "browser", browser_name(l->browser));
     json_t *end = JSON_OBJECT_OF(
         PUT("task", l->host.task), PUT("outcome", outcome_of(e, r)),
-        PUT("why", json_stringn(why->n == 0 ? "" : (const char *)why->p, why->n)),
-        PUT("line", json_integer((int)r->line)), PUT("minutes", json_integer((int)r->minutes)),
-        PUT_OR_NULL("saved", json_incref(r->saved)), PUT("steps", json_incref(l->host.steps)),
-        PUT("result", result));
+        PUT("why", json_of_bytes(buf_bytes(why))), PUT("line", json_integer((int)r->line)),
+        PUT("minutes", json_integer((int)r->minutes)), PUT_OR_NULL("saved", json_incref(r->saved)),
+        PUT("steps", json_incref(l->host.steps)), PUT("result", result));
     return end == NULL ? GZ_MALFORMED : robot_link_call(l->link, "end", end, NULL);
 }
 

@@ -1,6 +1,5 @@
 #include "process/robot_link.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -9,6 +8,7 @@
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { CALL_MS = 60 * 1000, AGAIN_S = 2, PATIENCE_MS = 60 * 1000, ANSWER_MAX = 96 * 1024 * 1024 };
 
@@ -64,7 +64,7 @@ static enum gz_err call_once(struct robot_link *l, struct bytes body, json_t **a
     DEFER(http_answer_fini) struct http_answer a = {0};
     TRY(http_post(l->http, "http://bank/control/robots", "application/json", body, CALL_MS,
                   ANSWER_MAX, &a));
-    DEFER(json_unref) json_t *said = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    DEFER(json_unref) json_t *said = json_parse(buf_bytes(&a.body));
     if (said == NULL) return GZ_IO;
     if (a.status != 200) return refusal_of(said);
     if (answer != NULL) *answer = json_incref(said);

@@ -6,7 +6,6 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "host/yaml.h"
-#include "robot/flow_value.h"
 #include "robot/site_address.h"
 
 static const char quote_advice[] =

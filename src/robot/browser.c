@@ -8,7 +8,6 @@
 
 #include "base/refusal.h"
 #include "core/base64.h"
-#include "host/file.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -244,8 +243,8 @@ static enum gz_err follow_windows(struct browser *b)
 static void find_first(struct browser *b, const json_t *handles)
 {
     const char *oldest = json_string_value(json_array_get(handles, 0));
-    for (size_t i = 0; i < json_array_size(handles); i++)
-        if (strcmp(json_string_value(json_array_get(handles, i)), b->first) == 0) return;
+    JSON_EACH(handle, handles)
+        if (strcmp(json_string_value(handle), b->first) == 0) return;
     if (oldest != NULL) (void)snprintf(b->first, sizeof b->first, "%s", oldest);
 }
 
@@ -254,8 +253,8 @@ enum gz_err browser_close_others(struct browser *b)
     DEFER(json_unref) json_t *handles = NULL;
     TRY(webdriver_call(b->web, "/window/handles", NULL, &handles));
     find_first(b, handles);
-    for (size_t i = 0; i < json_array_size(handles); i++) {
-        const char *handle = json_string_value(json_array_get(handles, i));
+    JSON_EACH(item, handles) {
+        const char *handle = json_string_value(item);
         if (handle == NULL || strcmp(handle, b->first) == 0) continue;
         TRY(take_front(b, handle));
         TRY(call_past_dialogues(b, "/window", NULL, NULL));
@@ -304,7 +303,7 @@ static enum gz_err prepare_page(struct browser *b)
     TRY(page_loading_block(&b->loading, b->web));
     if (json_object_get(b->witnessed, b->front) != NULL) return GZ_OK;
     TRY(page_world_witness(b->web));
-    return json_object_set_new(b->witnessed, b->front, json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(b->witnessed, b->front, json_true());
 }
 
 static bool is_unanswered(const struct browser *b, enum gz_err e)
@@ -645,8 +644,7 @@ enum gz_err browser_attach(struct browser *b, const json_t *paths, struct buf *w
 
 static enum gz_err decode_picture(const json_t *value, struct buf *png)
 {
-    const struct bytes text = {(const uint8_t *)json_string_value(value),
-                               json_string_length(value)};
+    const struct bytes text = json_string_bytes(value);
     png->n = 0;
     TRY(buf_reserve(png, base64_decoded_max(text.n)));
     return base64_decode(BASE64_STD_PADDED, text, png->p, png->cap, &png->n);

@@ -1,5 +1,6 @@
 #include "robot/browser_launch.h"
 
+#include "host/json_value.h"
 #include "robot/site_roots.h"
 
 enum { ALLOW = 1 /* of Chromium's ContentSetting */ };
@@ -23,8 +24,7 @@ enum gz_err browser_launch_add(json_t *capabilities)
     };
     json_t *chromium = json_object_get(capabilities, "goog:chromeOptions");
     for (size_t i = 0; i < COUNT_OF(switches); i++)
-        if (json_array_append_new(json_object_get(chromium, "args"), json_string(switches[i])) != 0)
-            return GZ_MEMORY;
+        TRY(json_append(json_object_get(chromium, "args"), json_string(switches[i])));
     /* A file that a page by plain HTTP gives would wait for a person to keep it. Pages by HTTPS are
      * left as strict as they are. */
     const int failed = json_object_set_new(json_object_get(chromium, "prefs"),

@@ -13,6 +13,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/path_text.h"
 
 enum { FILE_MODE = 0600, FOLDER_MODE = 0700, PART = 64 * 1024, ENDING_MAX = 8 };
@@ -141,8 +142,7 @@ static enum gz_err keep_whole(const char *path, const char *name, const char *fo
 /* Nothing of a person stays behind where it went wrong. */
 static void remove_files(const json_t *files)
 {
-    for (size_t i = 0; i < json_array_size(files); i++)
-        (void)unlink(json_string_value(json_object_get(json_array_get(files, i), "路径")));
+    JSON_EACH(file, files) (void)unlink(json_string_value(json_object_get(file, "路径")));
 }
 
 enum gz_err download_take(const char *path, const char *name, const char *folder, json_t **files,

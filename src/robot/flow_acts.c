@@ -1,5 +1,4 @@
 /* What each step of a flow does in the browser. */
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -28,16 +27,9 @@ enum {
 typedef enum gz_err (*act_handler)(struct player *p, const struct flow_act *a, json_t **answer,
                                    struct buf *why);
 
-static struct bytes text_of(const json_t *value)
-{
-    const char *text = json_string_value(value);
-    return text == NULL ? (struct bytes){0}
-                        : (struct bytes){(const uint8_t *)text, json_string_length(value)};
-}
-
 static json_t *words_for(const struct player *p, const json_t *names)
 {
-    return words_all(p->play->words, text_of(names));
+    return words_all(p->play->words, json_string_bytes(names));
 }
 
 /* --- moving ----------------------------------------------------------------------------------- */
@@ -47,8 +39,8 @@ static enum gz_err act_open(struct player *p, const struct flow_act *a, json_t *
                             struct buf *why)
 {
     DEFER(buf_fini) struct buf url = {0};
-    const struct bytes         home = text_of(json_object_get(p->play->account, "地址"));
-    const struct bytes         wanted = text_of(a->argument), origin = site_address_origin(home);
+    const struct bytes home = json_string_bytes(json_object_get(p->play->account, "地址"));
+    const struct bytes wanted = json_string_bytes(a->argument), origin = site_address_origin(home);
     (void)answer;
     if (bytes_eq(wanted, BYTES_LIT("首页"))) TRY(buf_add(&url, home));
     else if (bytes_starts(wanted, BYTES_LIT("/"))) {
@@ -165,7 +157,8 @@ static enum gz_err act_pause(struct player *p, const struct flow_act *a, json_t 
 {
     uint64_t seconds = (uint64_t)json_integer_value(a->argument);
     (void)answer, (void)why;
-    if (json_is_string(a->argument)) TRY(text_to_u64(text_of(a->argument), INT32_MAX, &seconds));
+    if (json_is_string(a->argument))
+        TRY(text_to_u64(json_string_bytes(a->argument), INT32_MAX, &seconds));
     return player_pause(p, (unsigned)seconds);
 }
 
@@ -223,10 +216,9 @@ static enum gz_err fill_fields(struct player *p, const struct flow_act *a, bool 
     TRY(player_ask(p, "fill", options, player_wait_ms(a), &filled, why));
     player_note_password(p, json_object_get(filled, "hints"));
     const json_t *unknown = json_object_get(filled, "unknown");
-    for (size_t i = 0; i < json_array_size(unknown); i++)
-        json_array_append_new(
-            p->out->unknown,
-            json_pack("{s:O, s:i}", "label", json_array_get(unknown, i), "line", (int)a->line));
+    JSON_EACH(item, unknown)
+        json_array_append_new(p->out->unknown,
+                              json_pack("{s:O, s:i}", "label", item, "line", (int)a->line));
     if (json_array_size(unknown) > 0) TRY(flow_lacking_note(p, a));
     const json_t *faults = json_object_get(filled, "faults");
     for (size_t i = 0; i < json_array_size(faults); i++)
@@ -262,19 +254,11 @@ static enum gz_err act_faults(struct player *p, const struct flow_act *a, json_t
     TRY(flow_add_text(a->argument, why));
     TRY(buf_add_str(why, "："));
     TRY(flow_add_text(said, why));
-    for (size_t i = 0; i < json_array_size(faults); i++)
-        TRY(buf_addf(why, " %s", json_string_value(json_array_get(faults, i))));
+    JSON_EACH(fault, faults) TRY(buf_addf(why, " %s", json_string_value(fault)));
     return GZ_CONFLICT;
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
-
-static bool names_it(const json_t *list, const json_t *name)
-{
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (json_equal(json_array_get(list, i), name)) return true;
-    return false;
-}
 
 /* [{"name","words","type","must","is"}], and how many of them a page must have: half, or as the
  * flow says.
@@ -291,11 +275,11 @@ static json_t *reading_options(const struct player *p, const struct flow_act *a)
         const json_t *name = json_array_get(a->argument, i);
         json_t       *is = json_object_get(same, json_string_value(name));
         json_t       *one = player_field(p, json_string_value(name), NULL);
-        if (is != NULL || names_it(must, name)) json_object_set_new(one, "must", json_true());
+        if (is != NULL || json_array_has(must, name)) json_object_set_new(one, "must", json_true());
         if (is != NULL) json_object_set(one, "is", is);
         json_array_append_new(names, one);
     }
-    if (said != NULL) (void)!text_to_u64(text_of(said), n, &least);
+    if (said != NULL) (void)!text_to_u64(json_string_bytes(said), n, &least);
     return json_pack("{s:o, s:I, s:I}", "names", names, "least", (json_int_t)least, "turn",
                      (json_int_t)clock_monotonic_ms());
 }

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "robot/flow_model.h"
@@ -186,10 +185,9 @@ static unsigned line_of_reading(const json_t *reading)
 static json_t *suggest_must(const json_t *models, const json_t *reading)
 {
     DEFER(json_unref) json_t *needed = json_array();
-    const json_t             *names = json_object_get(reading, "names"), *model, *other;
-    size_t                    i, k;
-    json_array_foreach(models, i, model) {
-        json_array_foreach(json_object_get(model, "readings"), k, other) {
+    const json_t             *names = json_object_get(reading, "names");
+    JSON_EACH(model, models) {
+        JSON_EACH(other, json_object_get(model, "readings")) {
             if (json_equal(json_object_get(other, "verb"), json_object_get(reading, "verb")))
                 json_array_extend(needed, json_object_get(other, "must"));
         }

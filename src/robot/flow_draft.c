@@ -67,7 +67,7 @@ enum gz_err flow_draft_add_gone(const struct player *p, const struct flow_act *a
         if (json_object_get(a->argument, name) != NULL) continue;
         json_t *field = player_field(p, name, NULL);
         json_object_set_new(field, "isGone", json_true());
-        if (json_array_append_new(fields, field) != 0) return GZ_MEMORY;
+        TRY(json_append(fields, field));
     }
     return GZ_OK;
 }

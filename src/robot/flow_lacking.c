@@ -4,7 +4,6 @@
 #include "host/json_value.h"
 #include "robot/flow_model.h"
 #include "robot/flow_survey.h"
-#include "robot/flow_value.h"
 #include "robot/words_edit.h"
 
 enum { WORDS_TOLD_MAX = 12, LIKELY_TOLD_MAX = 3 };
@@ -23,9 +22,8 @@ static json_t *change_json(const struct words *w, struct bytes name, struct byte
 
 static json_t *public_words(const json_t *choices)
 {
-    json_t *words = json_array(), *choice;
-    size_t  i;
-    json_array_foreach(choices, i, choice) {
+    json_t *words = json_array();
+    JSON_EACH(choice, choices) {
         if (json_array_size(words) == WORDS_TOLD_MAX) break;
         if (!json_member_flag(choice, "isPrivate"))
             json_array_append(words, json_object_get(choice, "word"));
@@ -76,12 +74,10 @@ static bool may_lack(const json_t *optional, const json_t *lack)
 /* A step in a loop lacks the same each time. */
 static bool is_listed(const json_t *list, const struct flow_act *a, const json_t *name)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *one = json_array_get(list, i);
+    JSON_EACH(one, list)
         if (json_member_int(one, "line") == a->line &&
             json_equal(json_object_get(one, "name"), name))
             return true;
-    }
     return false;
 }
 

@@ -1,6 +1,7 @@
 #include "robot/flow_learning.h"
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* One word at most, since each one that is taken changes what is likeliest for the rest. */
 static enum gz_err teach_one(struct player *p, const struct flow_act *a, const json_t *lacks,
@@ -19,8 +20,8 @@ static enum gz_err fill_sure_boxes(struct player *p, const struct flow_act *a, c
 {
     DEFER(buf_fini) struct buf none = {0};
     DEFER(json_unref) json_t  *options = json_pack("{s:[], s:b}", "fields", "all", false);
-    for (size_t i = 0; i < json_array_size(sure); i++) {
-        const char *name = json_string_value(json_array_get(sure, i));
+    JSON_EACH(item, sure) {
+        const char *name = json_string_value(item);
         json_array_append_new(json_object_get(options, "fields"),
                               player_field(p, name, json_object_get(a->argument, name)));
     }

@@ -8,8 +8,8 @@
 
 bool flow_names_have(const json_t *names, const char *name)
 {
-    for (size_t i = 0; i < json_array_size(names); i++) {
-        const char *one = json_string_value(json_array_get(names, i));
+    JSON_EACH(item, names) {
+        const char *one = json_string_value(item);
         if (one != NULL && strcmp(one, name) == 0) return true;
     }
     return false;
@@ -17,9 +17,8 @@ bool flow_names_have(const json_t *names, const char *name)
 
 json_t *flow_names_without(const json_t *names, const json_t *others)
 {
-    json_t *some = json_array(), *name;
-    size_t  i;
-    json_array_foreach(names, i, name) {
+    json_t *some = json_array();
+    JSON_EACH(name, names) {
         if (!flow_names_have(others, json_string_value(name))) json_array_append(some, name);
     }
     return some;
@@ -66,7 +65,7 @@ static enum gz_err add_reading_step(struct reading_walk *w, const struct yaml_no
             PUT("optional", list_texts(yaml_get(step, "可缺"))), PUT("via", w->clicked),
             PUT("isLogin", w->is_login), PUT("result", flow_names_have(w->results, as) ? as : ""),
             PUT("part", ""));
-    return json_array_append_new(w->readings, reading) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(w->readings, reading);
 }
 
 /* `value` goes into a result: where it is "${档案}", so does the reading of that name. */

@@ -1,5 +1,7 @@
 #include "robot/flow_once.h"
 
+#include "host/json_value.h"
+
 static enum gz_err add_others(const json_t *others, struct buf *why)
 {
     for (size_t i = 0; i < json_array_size(others); i++)
@@ -33,9 +35,9 @@ static enum gz_err tell_one(const json_t *one, enum flow_once *is, struct buf *w
 enum gz_err flow_once_tell(const json_t *list, enum flow_once *worst, struct buf *why)
 {
     *worst = FLOW_ONCE_ALONE;
-    for (size_t i = 0; i < json_array_size(list); i++) {
+    JSON_EACH(item, list) {
         enum flow_once is;
-        TRY(tell_one(json_array_get(list, i), &is, why));
+        TRY(tell_one(item, &is, why));
         if (*worst != FLOW_ONCE_DOUBLE && is != FLOW_ONCE_ALONE) *worst = is;
     }
     return GZ_OK;

@@ -45,7 +45,7 @@ unsigned player_wait_ms(const struct flow_act *a)
     const json_t *said = json_object_get(a->options, "最多");
     uint64_t      seconds = 0;
     if (!json_is_string(said)) return FLOW_WAIT_MS;
-    const struct bytes text = {(const uint8_t *)json_string_value(said), json_string_length(said)};
+    const struct bytes text = json_string_bytes(said);
     return text_to_u64(text, FLOW_WAIT_S_MAX, &seconds) == GZ_OK ? (unsigned)seconds * 1000
                                                                  : FLOW_WAIT_MS;
 }
@@ -68,9 +68,8 @@ static void take_said(struct player *p)
     DEFER(buf_fini) struct buf text = {0};
     if (json_array_size(said) == 0) return;
     (void)!flow_add_text(json_object_get(p->vars, "提示"), &text);
-    for (size_t i = 0; i < json_array_size(said); i++)
-        (void)buf_addf(&text, "%s%s", text.n == 0 ? "" : "；",
-                       json_string_value(json_array_get(said, i)));
+    JSON_EACH(item, said)
+        (void)buf_addf(&text, "%s%s", text.n == 0 ? "" : "；", json_string_value(item));
     json_object_set_new(p->vars, "提示", json_stringn((const char *)text.p, text.n));
 }
 

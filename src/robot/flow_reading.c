@@ -8,13 +8,6 @@
 #include "robot/simplified.h"
 #include "robot/standard.h"
 
-static struct bytes text_of(const json_t *value)
-{
-    const char *text = json_string_value(value);
-    return text == NULL ? (struct bytes){0}
-                        : (struct bytes){(const uint8_t *)text, json_string_length(value)};
-}
-
 static bool has_any(struct bytes text, const char *const *parts, size_t n)
 {
     for (size_t i = 0; i < n; i++)
@@ -49,11 +42,10 @@ void reading_note_people(struct player *p, struct bytes name, const json_t *valu
 static struct sheet_unit unit_around(const struct flow_act *a, const json_t *around)
 {
     const json_t *said = json_object_get(a->options, "单位");
-    if (said != NULL) return sheet_unit_read(text_of(said));
-    for (size_t i = 0; i < json_array_size(around); i++) {
-        const json_t              *one = json_array_get(around, i);
+    if (said != NULL) return sheet_unit_read(json_string_bytes(said));
+    JSON_EACH(one, around) {
         DEFER(buf_fini) struct buf text = {0};
-        if (simplified_add(text_of(json_object_get(one, "text")), &text) != GZ_OK)
+        if (simplified_add(json_string_bytes(json_object_get(one, "text")), &text) != GZ_OK)
             return (struct sheet_unit){UNIT_UNCLEAR, 0};
         const struct sheet_unit unit = sheet_unit_stated(buf_bytes(&text));
         const bool              is_plain = unit.says == UNIT_YUAN && unit.power == 0;
@@ -88,11 +80,11 @@ static void tell_unread(const struct reading *r, const char *name,
 static void tell_unfit(struct reading r, const json_t *unfit)
 {
     const size_t before = r.row;
-    for (size_t i = 0; i < json_array_size(unfit); i++) {
-        const json_t                *one = json_array_get(unfit, i);
-        const struct standard_source from = {.label = text_of(json_object_get(one, "label")),
-                                             .text = text_of(json_object_get(one, "text"))};
-        const size_t                 row = (size_t)json_member_int(one, "row");
+    JSON_EACH(one, unfit) {
+        const struct standard_source from = {
+            .label = json_string_bytes(json_object_get(one, "label")),
+            .text = json_string_bytes(json_object_get(one, "text"))};
+        const size_t row = (size_t)json_member_int(one, "row");
         r.row = row == 0 ? 0 : before + row;
         tell_unread(&r, json_string_value(json_object_get(one, "name")), &from);
     }
@@ -154,7 +146,7 @@ static enum gz_err add_reading(struct player *p, const struct flow_act *a, json_
     json_object_set_new(what, "picture", json_integer(picture));
     place_remarks(p->out->unknown, what);
     place_remarks(p->out->lacking, what);
-    return json_array_append_new(p->out->readings, what) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(p->out->readings, what);
 }
 
 enum gz_err reading_fields(struct player *p, const struct flow_act *a, const json_t *found,
@@ -164,14 +156,14 @@ enum gz_err reading_fields(struct player *p, const struct flow_act *a, const jso
     DEFER(json_unref) json_t *kept = json_array();
     const json_t             *fields = json_object_get(found, "fields");
     const struct reading      r = {p, a, why, json_member_str(found, "page"), 0};
-    for (size_t i = 0; i < json_array_size(fields); i++) {
-        DEFER(json_unref) json_t    *field = json_copy(json_array_get(fields, i));
+    JSON_EACH(item, fields) {
+        DEFER(json_unref) json_t    *field = json_copy(item);
         const char                  *name = json_string_value(json_object_get(field, "name"));
         json_t                      *value = NULL;
-        const struct standard_source from = {.text = text_of(json_object_get(field, "text")),
-                                             .label = text_of(json_object_get(field, "label")),
-                                             .unit =
-                                                 unit_around(a, json_object_get(field, "around"))};
+        const struct standard_source from = {
+            .text = json_string_bytes(json_object_get(field, "text")),
+            .label = json_string_bytes(json_object_get(field, "label")),
+            .unit = unit_around(a, json_object_get(field, "around"))};
         TRY(make_value(&r, name, &from, &value));
         json_object_del(field, "around");
         json_object_set(all, name, value);
@@ -191,15 +183,15 @@ static enum gz_err add_page_rows(struct reading *r, const json_t *page, json_t *
     const char             *name;
     json_t                 *text;
     tell_unfit(*r, json_object_get(page, "unfit"));
-    for (size_t i = 0; i < json_array_size(rows); i++) {
+    JSON_EACH(item, rows) {
         DEFER(json_unref) json_t *row = json_object();
         r->row++;
-        json_object_foreach(json_array_get(rows, i), name, text) {
+        json_object_foreach(item, name, text) {
             json_t                      *value = NULL;
             const struct standard_source from = {
-                .text = text_of(text),
-                .label = text_of(json_object_get(json_object_get(page, "heads"), name)),
-                .above = text_of(json_object_get(json_object_get(page, "above"), name)),
+                .text = json_string_bytes(text),
+                .label = json_string_bytes(json_object_get(json_object_get(page, "heads"), name)),
+                .above = json_string_bytes(json_object_get(json_object_get(page, "above"), name)),
                 .unit = unit};
             TRY(make_value(r, name, &from, &value));
             json_object_set_new(row, name, value);
@@ -215,8 +207,7 @@ enum gz_err reading_rows(struct player *p, const struct flow_act *a, const json_
     DEFER(json_unref) json_t *all = json_array();
     json_t                   *heads = json_object_get(json_array_get(pages, 0), "heads");
     struct reading            r = {p, a, why, json_member_str(json_array_get(pages, 0), "page"), 0};
-    for (size_t i = 0; i < json_array_size(pages); i++)
-        TRY(add_page_rows(&r, json_array_get(pages, i), all));
+    JSON_EACH(page, pages) TRY(add_page_rows(&r, page, all));
     TRY(add_reading(p, a, json_pack("{s:O, s:O}", "rows", all, "heads", heads)));
     *values = json_incref(all);
     return GZ_OK;

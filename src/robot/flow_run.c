@@ -372,7 +372,7 @@ static enum gz_err note_proof(struct flow_run *r, const struct yaml_node *step,
     json_t *once = json_pack("{s:s, s:O, s:s%, s:[]}", "proof", proof.p, "value", value, "number",
                              number.n == 0 ? "" : (const char *)number.p, number.n, "others");
     r->looks = 0;
-    if (json_object_set_new(r->begun, name, once) != 0) return GZ_MEMORY;
+    TRY(json_put(r->begun, name, once));
     *act = (struct flow_act){.verb = VERB_SAFE, .line = step->line, .argument = json_string(name)};
     return GZ_OK;
 }
@@ -386,7 +386,7 @@ static enum gz_err look_for_others(struct flow_run *r, struct place *p, const js
     json_t *others = json_pack("[O?, O, O]", json_object_get(r->vars, "别件编号"),
                                json_object_get(once, "number"), json_object_get(once, "others"));
     json_object_del(r->vars, proof);
-    if (json_object_set_new(r->vars, "别件编号", others) != 0) return GZ_MEMORY;
+    TRY(json_put(r->vars, "别件编号", others));
     p->at = ONCE_COMPARE;
     return push_list(r, yaml_get(step, "先查"));
 }
@@ -568,7 +568,7 @@ static enum gz_err add_notes(struct flow_run *r, const struct yaml_node *map, st
         TRY(flow_value(r->vars, m, &value, why));
         if (!json_is_array(json_object_get(r->vars, name)))
             json_object_set_new(r->vars, name, json_array());
-        if (json_array_append_new(json_object_get(r->vars, name), value) != 0) return GZ_MEMORY;
+        TRY(json_append(json_object_get(r->vars, name), value));
     }
     return GZ_OK;
 }
@@ -587,7 +587,7 @@ static enum gz_err make_act(struct flow_run *r, const struct yaml_node *step, en
     for (const struct yaml_node *m = step->first->next; m != NULL; m = m->next) {
         json_t *value = NULL;
         TRY(flow_value(r->vars, m, &value, why));
-        if (json_object_set_new(act->options, (const char *)m->key.p, value) != 0) return GZ_MEMORY;
+        TRY(json_put(act->options, (const char *)m->key.p, value));
     }
     return GZ_OK;
 }

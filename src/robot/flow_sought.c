@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "host/json_ref.h"
-
 enum { SOUGHT_SIZE_MIN = 4 }; /* bytes: a shorter text stands on any page */
 
 static enum word_sort sought_sort(const struct player *p, const char *name)

@@ -24,9 +24,7 @@ json_t *flow_variable(const json_t *vars, struct bytes path)
 
 enum gz_err flow_add_text(const json_t *value, struct buf *out)
 {
-    if (json_is_string(value))
-        return buf_add(out, (struct bytes){(const uint8_t *)json_string_value(value),
-                                           json_string_length(value)});
+    if (json_is_string(value)) return buf_add(out, json_string_bytes(value));
     if (json_is_integer(value)) return buf_addf(out, "%lld", (long long)json_integer_value(value));
     if (json_is_boolean(value)) return buf_add_str(out, json_is_true(value) ? "是" : "否");
     return GZ_OK;
@@ -99,16 +97,14 @@ enum gz_err flow_text(const json_t *vars, struct bytes text, json_t **out, struc
     *out = json_incref(value);
     if (value != NULL) return GZ_OK;
     TRY(add_parts(vars, text, flow_add_text, &said, why));
-    *out = json_of_bytes(buf_bytes(&said));
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_of_bytes(buf_bytes(&said)));
 }
 
 enum gz_err flow_names(const json_t *vars, struct bytes text, json_t **out, struct buf *why)
 {
     DEFER(buf_fini) struct buf said = {0};
     TRY(add_parts(vars, text, add_in_name, &said, why));
-    *out = json_of_bytes(buf_bytes(&said));
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_of_bytes(buf_bytes(&said)));
 }
 
 enum gz_err flow_value(const json_t *vars, const struct yaml_node *node, json_t **out,

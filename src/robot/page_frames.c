@@ -44,8 +44,8 @@ static bool is_local_origin(const json_t *origin)
 
 bool page_frames_are_local(const struct page_frames *f)
 {
-    for (size_t i = 0; i < json_array_size(f->origins); i++)
-        if (!is_local_origin(json_array_get(f->origins, i))) return false;
+    JSON_EACH(origin, f->origins)
+        if (!is_local_origin(origin)) return false;
     for (size_t place = 1; place < page_frames_count(f); place++)
         if (!is_local_origin(of_place(f, place, "origin"))) return false;
     return true;
@@ -106,9 +106,9 @@ enum gz_err page_frames_find(struct page_frames *f, struct webdriver *w, const c
     TRY(describe_frames_below(w, json_object_get(tree, "frameTree"), frames));
     for (size_t place = 0; place < page_frames_count(f); place++) {
         const json_t *inner = of_place(f, place, "inner");
-        for (size_t i = 0; i < json_array_size(inner); i++) {
-            json_t *frame = admit_frame(f, json_array_get(inner, i), frames);
-            f->has_gap |= frame == NULL && json_member_flag(json_array_get(inner, i), "isLarge");
+        JSON_EACH(item, inner) {
+            json_t *frame = admit_frame(f, item, frames);
+            f->has_gap |= frame == NULL && json_member_flag(item, "isLarge");
             if (frame == NULL || page_frames_count(f) == PAGE_FRAMES_MAX) continue;
             json_object_set_new(frame, "parent", json_integer((json_int_t)place));
             if (json_equal(json_object_get(frame, "id"), answered)) f->at = page_frames_count(f);

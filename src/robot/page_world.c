@@ -82,8 +82,8 @@ enum gz_err page_world_attach(struct webdriver *w, const char *window, const jso
     DEFER(json_unref) json_t *field = NULL;
     json_int_t                world = 0;
     /* The browser takes a file that is not there for an empty one. */
-    for (size_t i = 0; i < json_array_size(paths); i++) {
-        const char *path = json_string_value(json_array_get(paths, i));
+    JSON_EACH(item, paths) {
+        const char *path = json_string_value(item);
         if (path == NULL || path[0] != '/' || access(path, R_OK) != 0)
             return refuse(why, GZ_CONFLICT, "待上传的文件无法读取：请给出其完整路径");
     }

@@ -1,7 +1,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "robot/flow_model.h"
@@ -148,8 +147,8 @@ static bool is_opened_again(struct recorder *r, const json_t *click)
 static void forget_return(struct recorder *r, const json_t *act)
 {
     const json_t *beside = json_object_get(last_of(r->steps), "@beside");
-    for (size_t i = 0; i < json_array_size(beside); i++)
-        if (json_equal(json_array_get(beside, i), json_object_get(act, "says"))) {
+    JSON_EACH(item, beside)
+        if (json_equal(item, json_object_get(act, "says"))) {
             cut_steps(r->steps, json_array_size(r->steps) - 1);
             return;
         }

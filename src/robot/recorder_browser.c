@@ -161,7 +161,7 @@ static enum gz_err hear_window(struct recorder_browser *b, const char *handle)
     TRY(webdriver_call(b->web, "/window", window, NULL));
     TRY(page_world_witness(b->web));
     TRY(page_world_keep_script(b->web, buf_bytes(&script)));
-    return json_object_set_new(b->heard, handle, json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(b->heard, handle, json_true());
 }
 
 static enum gz_err follow_windows(struct recorder_browser *b)

@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "robot/flow_model.h"

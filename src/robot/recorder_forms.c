@@ -28,25 +28,17 @@ static json_t *form_of(const char *name, const json_t *value)
 /* {name: [every map from which the field may have been filled in]} */
 static json_t *forms_of(const json_t *step)
 {
-    const json_t *others = json_object_get(step, "@from"), *other;
+    const json_t *others = json_object_get(step, "@from");
     json_t       *all = json_object(), *value;
     const char   *name;
-    size_t        i;
     json_object_foreach(json_object_get(step, "填写"), name, value) {
         json_t *forms = json_array();
         json_array_append_new(forms, form_of(name, value));
-        json_array_foreach(json_object_get(others, name), i, other)
+        JSON_EACH(other, json_object_get(others, name))
             json_array_append_new(forms, form_of(name, other));
         json_object_set_new(all, name, forms);
     }
     return all;
-}
-
-static bool has_form(const json_t *forms, const json_t *form)
-{
-    for (size_t i = 0; i < json_array_size(forms); i++)
-        if (json_equal(json_array_get(forms, i), form)) return true;
-    return false;
 }
 
 /* The map that most of the fields may come from: defendants of one suit have much in common. NULL:
@@ -60,7 +52,7 @@ static const json_t *common_form(json_t *all)
     json_object_foreach(all, name, forms) {
         JSON_EACH(form, forms) {
             size_t n = 0;
-            json_object_foreach(all, other, others) n += has_form(others, form) ? 1 : 0;
+            json_object_foreach(all, other, others) n += json_array_has(others, form) ? 1 : 0;
             if (n <= most) continue;
             most = n;
             best = form;
@@ -83,7 +75,7 @@ static void add_filled(json_t *steps, const json_t *step)
         json_array_append_new(steps, json_pack("{s:O}", "填表", form));
         json_object_foreach_safe(all, next, name, forms)
         {
-            if (!has_form(forms, form)) continue;
+            if (!json_array_has(forms, form)) continue;
             json_object_del(rest, name);
             json_object_del(all, name);
         }
@@ -234,7 +226,7 @@ static json_t *name_element(const json_t *body, const struct element *one)
     }
     (void)!buf_add_str(&said, at);
     free(text);
-    return json_loadb((const char *)said.p, said.n, 0, NULL);
+    return json_parse(buf_bytes(&said));
 }
 
 /* Steps from `at` on that fill in elements of a list become one loop over it. Returns the step
@@ -263,13 +255,11 @@ json_t *recorder_forms(const json_t *steps)
 {
     DEFER(json_unref) json_t *filled = json_array();
     json_t                   *all = json_array();
-    const json_t             *step;
-    size_t                    i;
-    json_array_foreach(steps, i, step) {
+    JSON_EACH(step, steps) {
         if (json_object_get(step, "填写") != NULL) add_filled(filled, step);
         else json_array_append_new(filled, bare_step(step));
     }
-    for (i = 0; i < json_array_size(filled);) {
+    for (size_t i = 0; i < json_array_size(filled);) {
         struct element one;
         if (fills_element(json_array_get(filled, i), &one)) i = add_loop(filled, i, &one, all);
         else json_array_append(all, json_array_get(filled, i++));

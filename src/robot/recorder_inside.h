@@ -2,7 +2,7 @@
 #pragma once
 #include <string.h>
 
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "robot/recorder.h"
 
 #define RECORDER_PAPERS "材料"
@@ -59,7 +59,7 @@ static inline bool is_return(const json_t *step)
 static inline enum gz_err add_step(json_t *steps, json_t *step)
 {
     if (step == NULL) return GZ_MEMORY;
-    return json_array_append_new(steps, step) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(steps, step);
 }
 
 static inline void cut_steps(json_t *steps, size_t n)

@@ -88,9 +88,8 @@ static json_t *find_reading(const struct recorder *r, const json_t *reading)
 /* A list in which a row was chosen only leads somewhere, also when one comes back to it. */
 static bool is_passed_list(const struct recorder *r, const json_t *reading)
 {
-    for (size_t i = 0; i < json_array_size(r->steps); i++)
-        if (json_equal(json_object_get(json_array_get(r->steps, i), "@heads"),
-                       json_object_get(reading, "heads")))
+    JSON_EACH(step, r->steps)
+        if (json_equal(json_object_get(step, "@heads"), json_object_get(reading, "heads")))
             return true;
     return false;
 }

@@ -1,6 +1,5 @@
 /* How a recorded flow signs in, by what it knows that it is in, and by what that it is out again.
  */
-#include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "robot/flow_advice.h"
@@ -21,8 +20,7 @@ enum gz_err recorder_take_signs(struct recorder *r, const json_t *act)
 enum gz_err recorder_take_lost(struct recorder *r, const json_t *act)
 {
     json_t *set = json_member_flag(act, "login") ? r->lost : r->heard;
-    return json_object_set_new(set, json_member_str(act, "words"), json_true()) == 0 ? GZ_OK
-                                                                                     : GZ_MEMORY;
+    return json_put(set, json_member_str(act, "words"), json_true());
 }
 
 /* 会话超时 means that it is over only where a sign-in followed; elsewhere it names a setting. */

@@ -6,6 +6,7 @@
 
 #include "base/err.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { ORIGIN_SIZE = 300 };
 
@@ -64,7 +65,7 @@ json_t *site_address_origins(const json_t *account)
 
 bool site_address_is_among(const json_t *origin, const json_t *origins)
 {
-    for (size_t i = 0; i < json_array_size(origins); i++)
-        if (json_equal(origin, json_array_get(origins, i))) return true;
+    JSON_EACH(item, origins)
+        if (json_equal(origin, item)) return true;
     return false;
 }

@@ -5,7 +5,7 @@
 #include "base/beijing.h"
 #include "base/date.h"
 #include "base/twin_character.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "robot/simplified.h"
 #include "robot/standard_number.h"
 
@@ -107,8 +107,7 @@ static struct bytes listed_meaning(const struct word *word, struct bytes label, 
 {
     struct bytes other = {0};
     bool         is_clear = true;
-    for (size_t i = 0; i < json_array_size(codes); i++) {
-        const json_t      *row = json_array_get(codes, i);
+    JSON_EACH(row, codes) {
         const struct bytes sort = json_member_bytes(row, "参数类别"),
                            meaning = json_member_bytes(row, "含义");
         const bool is_own = bytes_eq(sort, label) || is_name_of(word, sort);

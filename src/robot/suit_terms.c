@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/refusal.h"
+#include "host/json_value.h"
 #include "robot/simplified.h"
 
 struct term {
@@ -21,9 +22,7 @@ struct suit_terms {
 
 static struct bytes json_bytes(const json_t *text)
 {
-    return text == NULL
-               ? (struct bytes){0}
-               : (struct bytes){(const uint8_t *)json_string_value(text), json_string_length(text)};
+    return text == NULL ? (struct bytes){0} : json_string_bytes(text);
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -171,9 +170,7 @@ enum gz_err suit_terms_apply(const struct suit_terms *t, json_t *values, json_t 
                 unknown, json_pack("[s, O, s]", from, text,
                                    "请在“当事人”中手工填写；如需今后自动采用，请运维人员添加对照"));
         if (written.n == 0) continue;
-        if (json_object_set_new(values, name, json_stringn((const char *)written.p, written.n)) !=
-            0)
-            return GZ_MEMORY;
+        TRY(json_put(values, name, json_stringn((const char *)written.p, written.n)));
     }
     return GZ_OK;
 }
@@ -254,9 +251,8 @@ const json_t *suit_terms_choose(const struct suit_terms *t, const char *use, con
     const struct yaml_node *sorts = yaml_get(t->addresses, use);
     const json_t           *best = NULL;
     size_t                  rank = SIZE_MAX;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *row = json_array_get(rows, i);
-        const size_t  own = suit_terms_holds(t, row) ? rank_of(sorts, row) : SIZE_MAX;
+    JSON_EACH(row, rows) {
+        const size_t own = suit_terms_holds(t, row) ? rank_of(sorts, row) : SIZE_MAX;
         if (own == SIZE_MAX || own > rank) continue;
         if (own == rank && order_of_days(row, best) <= 0) continue;
         best = row;

@@ -7,6 +7,7 @@
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "robot/web_socket.h"
 
 enum {
@@ -101,7 +102,7 @@ static enum gz_err exchange_command(struct webdriver *w, const char *method, con
     const enum gz_err e = http_client_send(w->http, &r, &a);
     free(text);
     TRY(e);
-    answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    answer = json_parse(buf_bytes(&a.body));
     json_t *got = json_object_get(answer, "value");
     if (got == NULL) return GZ_IO;
     if (a.status != 200) return take_refusal(w, got);
@@ -254,7 +255,7 @@ enum gz_err webdriver_tell_all(struct webdriver *w, const char *method, const js
     const enum gz_err e = web_socket_ask(w->port, path, bytes_str(text), CALL_MS_MAX, &said);
     free(text);
     TRY(e);
-    answer = json_loadb((const char *)said.p, said.n, 0, NULL);
+    answer = json_parse(buf_bytes(&said));
     const char *type = json_string_value(json_object_get(answer, "type"));
     return type != NULL && strcmp(type, "success") == 0 ? GZ_OK : GZ_MALFORMED;
 }

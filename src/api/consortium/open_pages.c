@@ -257,7 +257,7 @@ static enum gz_err tell_paper_kind(void *place, const struct record *r)
 {
     if (strcmp(r->kind, "verification.report") != 0 && strcmp(r->kind, "court.receipt") != 0)
         return GZ_OK;
-    return json_object_set_new(place, "kind", json_string(r->kind)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(place, "kind", json_string(r->kind));
 }
 
 static enum gz_err add_kind(const struct open_pages *p, uint64_t index, json_t *place)

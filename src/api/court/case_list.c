@@ -86,10 +86,8 @@ enum gz_err case_list(const struct court_desk *d, size_t group_max, json_t **out
     TRY(desk_index_each(d->court->index, d->db, court, all, gather_case, &g));
     if (g.is_judge) TRY(gather_party_work(&g));
     DEFER(json_unref) json_t *answer = json_pack("{s:I}", "today", g.hearings_today);
-    for (size_t i = 0; i < CASE_GROUPS; i++) {
-        json_t *group = shortlist_json(&g.rows[i]);
-        if (json_object_set_new(answer, groups[i], group) != 0) return GZ_MEMORY;
-    }
+    for (size_t i = 0; i < CASE_GROUPS; i++)
+        TRY(json_put(answer, groups[i], shortlist_json(&g.rows[i])));
     *out = json_incref(answer);
     return GZ_OK;
 }

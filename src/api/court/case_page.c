@@ -7,6 +7,7 @@
 #include "app/court/desk/domicile_question.h"
 #include "app/court/desk/shown_requests.h"
 #include "app/court/party/party_case.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -103,7 +104,7 @@ static json_t *heading_json(const struct open_case *c, const struct next_step *f
         return json_sprintf("%s尚未生效：未送达%s", word, open_case_name(c, f->unserved));
     if (f->stage == FORCE_APPEALED) return json_sprintf("%s尚未生效：当事人已上诉", word);
     if (f->stage == FORCE_CONFIRMED)
-        return json_sprintf("%s已于%d年%d月%d日生效", word, f->on.year, f->on.month, f->on.day);
+        return json_sprintf("%s已于%s生效", word, date_in_chinese(f->on).text);
     if (f->stage == FORCE_COMPUTED)
         return json_sprintf(is_force_due(c) ? "%s于%d月%d日生效，待法官确认"
                                             : "如无人上诉，%s于%d月%d日生效",
@@ -120,7 +121,7 @@ static enum gz_err add_docket(const struct open_case *c, const json_t *policy, j
 {
     json_t *docket = desk_trail_worded(&c->status, policy, c->line.roll), *entry;
     size_t  i;
-    if (json_object_set_new(page, "docket", docket) != 0) return GZ_MEMORY;
+    TRY(json_put(page, "docket", docket));
     json_array_foreach(docket, i, entry)
         if (!c->status.course.docket.all[i].is_struck &&
             docket_may_strike(c->desk, &c->status.course.docket, i))
@@ -131,7 +132,7 @@ static enum gz_err add_docket(const struct open_case *c, const json_t *policy, j
 static enum gz_err write_page(const struct open_case *c, json_t **out)
 {
     const struct bytes        rules = court_rules_on(c->desk->court->rules, c->today)->text;
-    DEFER(json_unref) json_t *policy = json_loadb((const char *)rules.p, rules.n, 0, NULL);
+    DEFER(json_unref) json_t *policy = json_parse(rules);
     DEFER(json_unref) json_t *page = NULL, *requests = NULL;
     DEFER(next_steps_fini) struct next_steps next = {0};
     const struct docket_case                 entered = {&c->status.course, c->line.roll, c->today};

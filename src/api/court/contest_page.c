@@ -4,6 +4,7 @@
 #include "app/court/desk/findings.h"
 #include "app/court/plaintiff_response.h"
 #include "app/verify/report_fixing.h"
+#include "base/date_text.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 
@@ -96,7 +97,7 @@ static json_t *silence_json(const struct contest *c, const struct issue *issue,
     if (answer != NULL ||
         docket_last(&c->of.open.status.course.docket, DOCKET_BIT(DEFENCE), d->place) != NULL)
         return json_string("答辩状未逐项录入，请查阅原件");
-    return json_sprintf("未答辩，答辩期至%d年%d月%d日", last.year, last.month, last.day);
+    return json_sprintf("未答辩，答辩期至%s", date_in_chinese(last).text);
 }
 
 static json_t *opinion_json(const struct contest *c, const struct issue *issue,

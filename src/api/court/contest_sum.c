@@ -1,6 +1,7 @@
 #include "api/court/contest_sum.h"
 
 #include "app/court/comparison/comparison.h"
+#include "base/date_text.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
@@ -39,9 +40,9 @@ static json_t *sum_json(const struct filed_line *line, const struct found_claim 
     const fen claimed = money_fen(money_or_zero(line->amount));
     if (found->has_earlier_repayment)
         return json_pack("{s:o}", "obstacle",
-                         json_sprintf("认定的还款早于欠息起算日（%d年%d月%d日），可能改变逾期日期。"
+                         json_sprintf("认定的还款早于欠息起算日（%s），可能改变逾期日期。"
                                       "请责令原告计入该笔还款后重新提交利息计算表。",
-                                      found->first.year, found->first.month, found->first.day));
+                                      date_in_chinese(found->first).text));
     return JSON_OBJECT_OF(
         PUT("result",
             JSON_OBJECT_OF(PUT("from", found->first), PUT("until", found->last),
@@ -72,6 +73,5 @@ enum gz_err contest_sum(const struct contest *c, const struct contest_evidence *
     TRY(json_add_text(json_object_get(claim, "question"), &question));
     TRY(found_claim_calculate(buf_bytes(&question), costs, &(struct found_facts){0}, &recorded));
     TRY(found_claim_calculate(buf_bytes(&question), costs, facts, &found));
-    *out = sum_json(line, &recorded, &found);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, sum_json(line, &recorded, &found));
 }

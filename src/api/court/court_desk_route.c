@@ -1,7 +1,5 @@
 #include "api/court/court_desk_route.h"
 
-#include <stdlib.h>
-
 #include "api/court/case_list.h"
 #include "api/court/case_page.h"
 #include "api/court/desk_review.h"
@@ -31,8 +29,7 @@ static enum gz_err read_state(struct bytes name, enum court_state *out)
 
 static enum gz_err read_order(const json_t *request, struct desk_order *o, struct buf *paper)
 {
-    const json_t *reasons = json_object_get(request, "reasons"), *reason;
-    size_t        i;
+    const json_t *reasons = json_object_get(request, "reasons");
     *o = (struct desk_order){.act = json_string_value(json_object_get(request, "act")),
                              .reference = request_text(request, "reference"),
                              .text = request_text(request, "text"),
@@ -48,7 +45,7 @@ static enum gz_err read_order(const json_t *request, struct desk_order *o, struc
     o->days = (int)days;
     o->version = (uint64_t)json_member_int(request, "version");
     o->entry = json_member_int(request, "entry");
-    json_array_foreach(reasons, i, reason)
+    JSON_EACH(reason, reasons)
         if (json_is_string(reason))
             o->reasons[o->reasons_n++] = bytes_str(json_string_value(reason));
     const struct bytes ruling = request_text(request, "ruling"); /* of an older command */
@@ -68,8 +65,7 @@ enum gz_err court_desk_run(struct court_desk_site *s, struct court_desk *d,
     else TRY(is_told ? told_entry_decide(d, o, &f, why) : desk_act(d, o, &f, why));
     s->court->changed(s->court->ctx);
     s->approved(s->ctx);
-    *answer = json_loadb((const char *)f.status.p, f.status.n, 0, NULL);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_parse(buf_bytes(&f.status)));
 }
 
 enum gz_err court_desk_order(struct court_desk_site *s, struct court_desk *d, const json_t *request,
@@ -155,7 +151,7 @@ static enum gz_err find_request(const struct http_request *r, json_t *request, s
 
 enum gz_err court_desk_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t  *request = json_parse(r->body);
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(buf_fini) struct buf why = {0};
     struct routed              found;

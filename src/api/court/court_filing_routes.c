@@ -1,5 +1,4 @@
 /* /v1/check, /v1/filings and what stands below it. */
-#include <stdlib.h>
 
 #include "api/court/court_operations.h"
 #include "api/media_type.h"

@@ -5,7 +5,6 @@
 #include "app/evidence/import_submissions.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "host/turn.h"
 
@@ -53,9 +52,7 @@ static enum gz_err get_chain(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site *s = ctx;
     TRY(court_chain_state(s, &call->permit, answer));
-    return json_object_set_new(*answer, "may_import", json_boolean(may_import(s, call))) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    return json_put(*answer, "may_import", json_boolean(may_import(s, call)));
 }
 
 static enum gz_err post_import(void *ctx, struct page_call *call, json_t **answer)

@@ -15,7 +15,6 @@
 #include "api/page_form.h"
 #include "api/paper_limit.h"
 #include "api/released_captions.h"
-#include "app/court/desk/desk_act.h"
 #include "app/court/desk/desk_batch.h"
 #include "app/court/desk/desk_trail.h"
 #include "app/court/desk/findings.h"
@@ -83,8 +82,7 @@ static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **ans
     const struct court_desk d = desk_of(s, db, call);
     json_t                 *list = NULL;
     TRY(desk_transfers(&d, sought_text(call), list_rows_wanted(call, DESK_TRANSFERS_MAX), &list));
-    *answer = json_pack("{s:o}", "transfers", list);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:o}", "transfers", list));
 }
 
 /* --- one filing ------------------------------------------------------------------------------- */
@@ -149,8 +147,7 @@ static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
     if (call->permit.act == ACT_DESK_CORRECT) /* which its own path says */
         (void)json_object_set_new(request, "act", json_string("correct"));
     if (request == NULL || !json_is_string(json_object_get(request, "act"))) return GZ_MALFORMED;
-    if (json_object_set_new(request, "reference", json_stringn((const char *)name.p, name.n)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(request, "reference", json_stringn((const char *)name.p, name.n)));
     TURN_TAKE(s->turn);
     return court_desk_order(s, &d, request, answer, &call->why);
 }
@@ -256,8 +253,7 @@ static enum gz_err post_forwards(void *ctx, struct page_call *call, json_t **ans
     TRY(find_suit_id(&d, call, &suit_id));
     TRY(party_forward_all(&d, suit_id, json_object_get(call->body, "papers"), refusals,
                           &call->why));
-    *answer = json_pack("{s:O}", "refusals", refusals);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O}", "refusals", refusals));
 }
 
 static enum gz_err post_defendant(void *ctx, struct page_call *call, json_t **answer)

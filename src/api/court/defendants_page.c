@@ -107,8 +107,7 @@ enum gz_err defendants_page(const struct contest *c, json_t **out)
     DEFER(json_unref) json_t *rows = json_array(), *items = json_array();
     TRY(party_case_head(&c->of, &page));
     for (size_t i = 0; i < c->of.defendants_n; i++)
-        if (json_array_append_new(parties, defendant_json(&c->of, &c->of.defendants[i])) != 0)
-            return GZ_MEMORY;
+        TRY(json_append(parties, defendant_json(&c->of, &c->of.defendants[i])));
     for (size_t i = 0; i < c->issues_n; i++) add_choices(&c->issues[i], rows, items);
     json_t *members =
         json_pack("{s:O, s:O, s:O}", "parties", parties, "rows", rows, "items", items);
@@ -125,6 +124,5 @@ enum gz_err defendants_forward_list(const struct court_desk *d, size_t group_max
     DEFER(json_unref) json_t *papers = NULL, *services = NULL;
     TRY(listed_work_read(d, WORK_LIST_PAPERS, group_max, &papers));
     TRY(listed_work_read(d, WORK_LIST_SERVICES, group_max, &services));
-    *out = json_pack("{s:O, s:O}", "papers", papers, "services", services);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s:O, s:O}", "papers", papers, "services", services));
 }

@@ -25,7 +25,6 @@
 #include "document/paper_head.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "litigation/working_day.h"
 
 /* A filing that is being looked at. */
 struct looking {
@@ -187,7 +186,7 @@ static enum gz_err add_request(void *ctx, const struct filing_row *f)
     json_t *one =
         json_pack("{s:s, s:I, s:s}", "reference", f->reference, "version", (json_int_t)f->version,
                   "kind_label", review_label(r->looking->policy, f->kind));
-    return json_array_append_new(r->list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(r->list, one);
 }
 
 /* What a judge has to rule on, beside the suit itself. */
@@ -208,7 +207,7 @@ static enum gz_err open_filing(struct looking *l, struct bytes reference, struct
     TRY(court_filer_of(d->court, d->db, l->f.filer_id, &l->filer));
     TRY(desk_view_of(d, &l->f, &l->view));
     TRY(open_case_init(&l->open, d, &l->f));
-    l->policy = json_loadb((const char *)policy->text.p, policy->text.n, 0, NULL);
+    l->policy = json_parse(policy->text);
     if (l->policy == NULL) return GZ_CORRUPT;
     TRY(stored_reports_read(d, &l->f, &l->reports));
     TRY(filed_evidence_read(d, &l->f, &l->open.line, &l->evidence));
@@ -262,7 +261,7 @@ static json_t *complaint_json(const struct looking *l)
     DEFER(json_unref) json_t    *line = supplemented_parties_left(l->open.line.stored);
     const struct filed_complaint c = {line, name};
     if (filed_complaint_write(&c, &text) != GZ_OK) return json_null();
-    return json_loadb((const char *)text.p, text.n, 0, NULL);
+    return json_parse(buf_bytes(&text));
 }
 
 /* What its filer was told besides, for a person to enter again. */

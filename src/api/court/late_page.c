@@ -213,7 +213,7 @@ static enum gz_err list_watched_suit(const struct late_count *c, const struct wa
                   json_of_date(on), "defendants", names, "court", court_of_code(c, s->court)->name,
                   "why", explain_watched_suit(c, s, &status.course.docket));
     json_member_set(row, "person", buf_bytes(&person));
-    return json_array_append_new(list, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, row);
 }
 
 /* The earliest deadline, or the newest step, comes first. */
@@ -234,12 +234,11 @@ enum gz_err late_page(const struct court_desk *d, const struct late_choice *choi
     const char        *name = choice->kind == NULL ? watch_kinds[WATCH_LATE] : choice->kind;
     while (c.kind < WATCH_KINDS && strcmp(watch_kinds[c.kind], name) != 0) c.kind++;
     if (c.kind == WATCH_KINDS) return refuse(why, GZ_MALFORMED, "不支持该统计项目");
-    c.rules = json_loadb((const char *)rules.p, rules.n, 0, NULL);
+    c.rules = json_parse(rules);
     TRY(count_reached_courts(&c));
     if (c.own->code[0] == 0)
         return refuse(why, GZ_CONFLICT, "账号所属法院不在受理规则中：请联系安全管理员");
-    POOL_EACH(row, c.rows)
-        if (json_array_append_new(rows, late_row_json(row)) != 0) return GZ_MEMORY;
+    POOL_EACH(row, c.rows) TRY(json_append(rows, late_row_json(row)));
     struct watched_suit *chosen = (void *)c.chosen.p;
     const size_t         n = c.chosen.n / sizeof *chosen;
     if (n > 0) qsort(chosen, n, sizeof *chosen, compare_watched_suits);

@@ -19,8 +19,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { FORM_NAME_SIZE = 32 };
 
@@ -221,8 +221,7 @@ static enum gz_err get_questions(void *ctx, struct page_call *call, json_t **ans
     PARTY_CALL(ONLY_SERVED);
     DEFER(defence_questions_fini) struct defence_questions asked = {0};
     TRY(read_questions(&p, &asked));
-    *answer = defence_questions_json(&asked);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, defence_questions_json(&asked));
 }
 
 static enum gz_err get_document(void *ctx, struct page_call *call, json_t **answer)
@@ -314,8 +313,7 @@ static enum gz_err get_draft(void *ctx, struct page_call *call, json_t **answer)
     DEFER(json_unref) json_t *draft = NULL, *unprintable = NULL;
     TRY(party_draft_read(&p.visit->of, p.defendant->place, &draft));
     TRY(party_draft_unprintable(draft, &unprintable));
-    *answer = json_pack("{s:O, s:O*}", "draft", draft, "unprintable", unprintable);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:O*}", "draft", draft, "unprintable", unprintable));
 }
 
 static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer)
@@ -325,8 +323,7 @@ static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer
     json_t       *unprintable = NULL;
     TRY(party_draft_save(&p.visit->of, p.defendant->place, draft, &call->why));
     TRY(party_draft_unprintable(draft, &unprintable));
-    *answer = json_pack("{s:o*}", "unprintable", unprintable);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:o*}", "unprintable", unprintable));
 }
 
 /* *out: the answer in his draft, row by row. NULL: the draft has none. */
@@ -369,8 +366,7 @@ static enum gz_err get_kept(void *ctx, struct page_call *call, json_t **answer)
     PARTY_CALL(ONLY_SERVED);
     DEFER(json_unref) json_t *list = json_array();
     TRY(party_kept_list(&p.visit->of, p.defendant, list));
-    *answer = json_pack("{s:O}", "kept", list);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O}", "kept", list));
 }
 
 static enum gz_err find_own_kept(const struct party_call *p, int64_t id, struct kept_exhibit *out)
@@ -422,13 +418,12 @@ static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer
         const struct submitted_paper *own = &p.defendant->papers[i];
         json_t                       *paper = NULL;
         TRY(party_checked_paper_json(&p.desk, own, &paper));
-        if (json_array_append_new(list, paper) != 0) return GZ_MEMORY;
+        TRY(json_append(list, paper));
         json_t *response = served_response_json(&p.visit->of, p.defendant, own->step.number);
         if (response != NULL && json_object_set_new(paper, "response", response) != 0)
             return GZ_MEMORY;
     }
-    *answer = json_pack("{s:O}", "papers", list);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O}", "papers", list));
 }
 
 /* *out: a copy of the request's body in which an answer is given row by row. */
@@ -440,7 +435,7 @@ static enum gz_err apply_replies(const struct party_call *p, json_t **out)
     if (typed == NULL) return *out == NULL && p->call->body != NULL ? GZ_MEMORY : GZ_OK;
     TRY(read_questions(p, &asked));
     TRY(defence_replies_apply(&asked, typed, &rows, &p->call->why));
-    return json_object_set_new(*out, "answer", rows) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(*out, "answer", rows);
 }
 
 static enum gz_err post_paper(void *ctx, struct page_call *call, json_t **answer)

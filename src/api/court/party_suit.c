@@ -14,7 +14,7 @@
 static json_t *load_rules(const struct court *c, struct date today)
 {
     const struct bytes text = court_rules_on(c->rules, today)->text;
-    return json_loadb((const char *)text.p, text.n, 0, NULL);
+    return json_parse(text);
 }
 
 /* row: of the rules, or NULL. */
@@ -27,11 +27,10 @@ static json_t *court_contact_json(const char *code, const char *name, const json
 json_t *party_courts_json(const struct court *c, struct date today)
 {
     DEFER(json_unref) json_t *rules = load_rules(c, today);
-    json_t                   *list = json_array(), *row;
-    size_t                    i;
-    json_array_foreach(json_object_get(rules, "courts"), i, row)
-        (void)json_array_append_new(
-            list, court_contact_json(filed_text(row, "code"), filed_text(row, "name"), row));
+    json_t                   *list = json_array();
+    JSON_EACH(row, json_object_get(rules, "courts"))
+        (void)json_array_append_new(list, court_contact_json(json_member_str(row, "code"),
+                                                             json_member_str(row, "name"), row));
     return list;
 }
 
@@ -44,7 +43,7 @@ static json_t *element_sum_json(json_t *elements, const char *element)
     json_t      *value;
     json_object_foreach(elements, name, value) {
         if (!filed_is_element(name, element)) continue;
-        if (!input_money_decode(bytes_str(filed_text(elements, name)), &one) ||
+        if (!input_money_decode(bytes_str(json_member_str(elements, name)), &one) ||
             money_add(sum, one, &sum) != GZ_OK)
             return NULL;
         is_there = true;
@@ -66,7 +65,7 @@ static json_t *filed_claim_json(const struct filed_line *line)
     json_t                  *elements = line->elements;
     struct date              until;
     const bool               has_day =
-        input_date_decode(bytes_str(filed_text(elements, "interest_until")), &until);
+        input_date_decode(bytes_str(json_member_str(elements, "interest_until")), &until);
     json_t *claim = json_pack("{s:s, s:o*, s:O*, s:O*}", "total", line->amount, "until",
                               has_day ? json_of_date(until) : NULL, "method",
                               json_object_get(elements, "interest_method"), "text",
@@ -110,7 +109,7 @@ static json_t *documents_json(const struct party_case *c, const struct case_defe
     if (served_documents(c, d, &pool, &documents) != GZ_OK) return NULL;
     json_t *list = json_array();
     POOL_EACH(one, documents) {
-        const char *label = filed_text(labels, one->slot);
+        const char *label = json_member_str(labels, one->slot);
         (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:s}", "slot", one->slot,
                                                     "label", label[0] != 0 ? label : one->name,
                                                     "name", one->name, "sm3", one->sm3));
@@ -165,7 +164,7 @@ static enum gz_err add_shared_paper(const struct party_case *c, const struct sub
         PUT_IF(is_evidence, "result", gate_result_name(check.result)),
         PUT_IF(is_evidence, "result_label", gate_result_word(check.result)),
         PUT_IF_ANY("fixed", json_of_date_if_any(check.fixed_on)));
-    return json_array_append_new(list, paper) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, paper);
 }
 
 enum gz_err party_others_json(const struct party_case *c, const struct case_defendant *d,
@@ -183,10 +182,9 @@ enum gz_err party_others_json(const struct party_case *c, const struct case_defe
         }
         json_t *one = json_pack("{s:i, s:s, s:s, s:O, s:i}", "place", o->place, "name", o->name,
                                 "ordinal", o->ordinal, "papers", papers, "withheld", withheld);
-        if (json_array_append_new(list, one) != 0) return GZ_MEMORY;
+        TRY(json_append(list, one));
     }
-    *out = json_pack("{s:O}", "defendants", list);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s:O}", "defendants", list));
 }
 
 static enum gz_err served_suit_json(const struct party_case *c, const struct case_defendant *d,

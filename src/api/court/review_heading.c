@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/court/filed_value.h"
 #include "host/json_value.h"
 
 /* In the order in which they are said. */
@@ -24,12 +23,13 @@ static void count_evidence(const json_t *evidence, size_t n[PARTS])
     JSON_EACH(item, evidence) {
         const json_t *fixing = json_object_get(item, "fixing");
         const bool    is_late = json_member_flag(fixing, "is_late");
-        n[PART_UNCERTIFIED] += filed_is(item, "result", "uncertified");
-        n[PART_PENDING] += filed_is(item, "result", "pending");
-        if (!filed_is(item, "result", "matches") && !filed_is(item, "result", "late")) continue;
+        n[PART_UNCERTIFIED] += json_member_is(item, "result", "uncertified");
+        n[PART_PENDING] += json_member_is(item, "result", "pending");
+        if (!json_member_is(item, "result", "matches") && !json_member_is(item, "result", "late"))
+            continue;
         if (is_late) n[PART_LATE]++;
-        else if (filed_is(fixing, "tone", "warn")) n[PART_UNDATED]++;
-        else if (filed_is(item, "result", "late")) n[PART_DELAYED]++;
+        else if (json_member_is(fixing, "tone", "warn")) n[PART_UNDATED]++;
+        else if (json_member_is(item, "result", "late")) n[PART_DELAYED]++;
     }
 }
 
@@ -53,8 +53,8 @@ json_t *review_heading(const struct review_points *checks, const json_t *evidenc
     char   says[HEADING_SIZE];
     count_evidence(evidence, n);
     JSON_EACH(item, json_object_get(asked, "items")) {
-        n[PART_MISSING] += filed_is(item, "result", "missing");
-        n[PART_DOUBTFUL] += filed_is(item, "result", "unchecked");
+        n[PART_MISSING] += json_member_is(item, "result", "missing");
+        n[PART_DOUBTFUL] += json_member_is(item, "result", "unchecked");
     }
     POOL_EACH(check, *checks) {
         matching += check->result == POINT_MATCHES;

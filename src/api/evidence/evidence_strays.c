@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { STRAYS_ANSWERED = 1000 };
 
@@ -16,7 +17,7 @@ static enum gz_err add_stray(const struct stray *s, json_t *rows)
     json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s++}", "id", s->uuid, "source",
                             s->origin.source, "event_number", s->origin.number, "code", words->code,
                             "hint", words->says, "：", words->remedy);
-    return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(rows, row);
 }
 
 enum gz_err evidence_get_strays(void *ctx, const struct http_request *r, struct http_reply *reply)

@@ -7,7 +7,7 @@
 #include "api/attachment.h"
 #include "app/evidence/batch_report.h"
 #include "app/evidence/recognise_names.h"
-#include "base/beijing.h"
+#include "base/owned.h"
 #include "base/text.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -75,7 +75,7 @@ struct listing {
 static enum gz_err add_delivery(void *ctx, const struct delivery *d)
 {
     const struct listing *l = ctx;
-    return json_array_append_new(l->list, delivery_json(l->view, d)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(l->list, delivery_json(l->view, d));
 }
 
 /* Rows name people of every sub-branch. So staff of the bank itself see all files, others those
@@ -115,8 +115,7 @@ static enum gz_err list_names(void *ctx, struct page_call *call, json_t **answer
         json_array_append_new(list, json_pack("{s:s%, s:s%}", "begins", m->file.p, m->file.n,
                                               "kind", m->kind->label.p, m->kind->label.n));
     }
-    *answer = json_pack("{s:o}", "names", list);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:o}", "names", list));
 }
 
 static enum gz_err post_names(void *ctx, struct page_call *call, json_t **answer)
@@ -132,8 +131,7 @@ static enum gz_err post_names(void *ctx, struct page_call *call, json_t **answer
             : names_recognise(p->bank, db, names, visible_to(call, own), &files);
     if (e == GZ_MALFORMED) return refuse_intake(&call->why, e, "每次可提交 1 至 1000 个批量文件");
     TRY(e);
-    *answer = json_pack("{s:o}", "files", files);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:o}", "files", files));
 }
 
 /* --- one of them ------------------------------------------------------------------------------ */
@@ -178,8 +176,7 @@ static enum gz_err get_batch(const struct intake_view *p, const struct delivery 
     uint64_t                  waiting = 0;
     DEFER(json_unref) json_t *out = delivery_json(p, d);
     if (d->batch.id != 0) TRY(delivery_count_unpublished(p->db, d->batch.id, &waiting));
-    if (json_object_set_new(out, "unpublished", json_integer((json_int_t)waiting)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(out, "unpublished", json_integer((json_int_t)waiting)));
     TRY(add_mapping(mapping_of(p, d), d->name, out));
     TRY(add_report(p, d->id, out));
     *answer = json_incref(out);
@@ -280,8 +277,7 @@ static enum gz_err open_folder(void *ctx, struct page_call *call, json_t **answe
     const struct intake_page *p = ctx;
     char                      folder[DELIVERY_FOLDER_MAX + 1];
     TRY(hand_in_open(p->root, call->who.id, folder));
-    *answer = json_pack("{s:s}", "upload", folder);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:s}", "upload", folder));
 }
 
 static const char too_large[] =
@@ -345,8 +341,7 @@ static enum gz_err end_file(void *state, json_t **answer, struct buf *why)
     struct hand_in_file *f = state;
     const enum gz_err    e = hand_in_file_end(f);
     if (e != GZ_OK) return explain_upload(why, e);
-    *answer = json_pack("{s:I}", "size", (json_int_t)f->size);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:I}", "size", (json_int_t)f->size));
 }
 
 static void close_file(void *state)
@@ -388,35 +383,27 @@ static enum gz_err post_readings(void *ctx, struct page_call *call, json_t **ans
 {
     const struct intake_page *p = ctx;
     const char               *folder = json_string_value(json_object_get(call->body, "upload"));
-    const json_t             *list = json_object_get(call->body, "batches"), *one;
+    const json_t             *list = json_object_get(call->body, "batches");
     DEFER(json_unref) json_t *readings = json_array();
     struct delivery           d;
-    size_t                    i;
     if (folder == NULL || json_array_size(list) == 0 || json_array_size(list) > HAND_IN_BATCHES_MAX)
         return refuse_intake(&call->why, GZ_MALFORMED, "每次可提交 1 至 1000 个批量文件");
-    json_array_foreach(list, i, one) {
+    JSON_EACH(one, list) {
         json_t *reading = NULL;
         TRY(read_batch(one, call, 0, &d, &call->why));
         const enum gz_err e =
             hand_in_look(p->bank, p->root, call->who.id, folder, d.file, d.name, &reading);
         if (e != GZ_OK) return explain_upload(&call->why, e);
-        if (json_array_append_new(readings, reading) != 0) return GZ_MEMORY;
+        TRY(json_append(readings, reading));
     }
-    *answer = json_pack("{s:O}", "readings", readings);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O}", "readings", readings));
 }
 
 static enum gz_err answer_ids(const struct delivery *d, size_t n, json_t **answer)
 {
     json_t *ids = json_array();
     for (size_t i = 0; i < n; i++) json_array_append_new(ids, json_integer((json_int_t)d[i].id));
-    *answer = json_pack("{s:o}", "batches", ids);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
-}
-
-static void free_deliveries(struct delivery **d)
-{
-    free(*d);
+    return json_keep(answer, json_pack("{s:o}", "batches", ids));
 }
 
 static enum gz_err post_batches(void *ctx, struct page_call *call, json_t **answer)
@@ -428,7 +415,7 @@ static enum gz_err post_batches(void *ctx, struct page_call *call, json_t **answ
     const size_t        n = json_array_size(list);
     if (folder == NULL || n == 0 || n > HAND_IN_BATCHES_MAX)
         return refuse_intake(&call->why, GZ_MALFORMED, "每次可提交 1 至 1000 个批量文件");
-    DEFER(free_deliveries) struct delivery *d = calloc(n, sizeof *d);
+    DEFER(free_owned) struct delivery *d = calloc(n, sizeof *d);
     if (d == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         TRY(read_batch(json_array_get(list, i), call, mends, &d[i], &call->why));

@@ -4,7 +4,6 @@
 #include "app/evidence/enter_record.h"
 #include "app/loan/find_strays.h"
 #include "app/loan/stray_numbers.h"
-#include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_object_of.h"
@@ -39,7 +38,7 @@ static enum gz_err add_stray(const struct bank *bank, struct db *db, const struc
         PUT("says", words->says), PUT("remedy", words->remedy),
         PUT("contract_no", number_json(&n.contract_no)), PUT("note_no", number_json(&n.note_no)),
         PUT("likely", number_json(&n.likely)));
-    return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(rows, row);
 }
 
 /* A delivery of which nothing was read has none. */

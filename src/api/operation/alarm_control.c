@@ -2,9 +2,9 @@
 
 #include "api/route.h"
 #include "host/alarm_json.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "host/metric.h"
 #include "host/version.h"
 
@@ -52,7 +52,7 @@ enum gz_err alarm_handle_control(void *ctx, const struct http_request *r, struct
     TRY(route_enter(AT_BANK_SOCKET, r, ROLE_NOBODY, &found)); /* the platform's has the same rows */
     if (route_is(found.route, "GET /control/alarms"))
         return reply_alarms(alarm_encode_standing(), reply);
-    DEFER(json_unref) json_t *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *request = json_parse(r->body);
     enum gz_err               e = alarm_note_decode(request, &note);
     if (e == GZ_OK) e = alarm_note(&note);
     return e == GZ_OK ? reply_alarms(alarm_encode_standing(), reply) : refuse_note(e, reply);
@@ -62,8 +62,7 @@ enum gz_err alarm_handle_public(void *ctx, const struct http_request *r, struct 
 {
     json_t *alarms = alarm_encode_standing();
     (void)ctx, (void)r;
-    for (size_t i = 0; i < json_array_size(alarms); i++)
-        (void)json_object_del(json_array_get(alarms, i), "noted_by");
+    JSON_EACH(alarm, alarms) (void)json_object_del(alarm, "noted_by");
     return reply_alarms(alarms, reply);
 }
 

@@ -1,8 +1,6 @@
 #include "api/operation/backup_route.h"
 
 #include "api/person_request.h"
-#include "base/beijing.h"
-#include "base/text.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -35,8 +33,7 @@ static enum gz_err answer_backup(struct backup_desk *desk, const json_t *request
     const char        *folder;
     TRY(take_path(request, "to", &folder));
     TRY(backup_desk_make(desk, folder, &made, why));
-    *answer = backup_encode(made.path, &made.label, &made.sums);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, backup_encode(made.path, &made.label, &made.sums));
 }
 
 static enum gz_err answer_check(struct backup_desk *desk, const json_t *request, json_t **answer,
@@ -58,7 +55,7 @@ enum gz_err backup_handle(struct backup_desk *desk, enum route_door door,
                           const struct http_request *r, struct http_reply *reply)
 {
     DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t  *request = json_parse(r->body);
     DEFER(json_unref) json_t  *answer = NULL;
     struct routed              found;
     enum gz_err                e = GZ_OK;

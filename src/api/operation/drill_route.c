@@ -4,11 +4,12 @@
 #include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static enum gz_err take_report(const struct drill_site *site, struct db *db, struct bytes body,
                                struct buf *why)
 {
-    DEFER(json_unref) json_t *request = json_loadb((const char *)body.p, body.n, 0, NULL);
+    DEFER(json_unref) json_t *request = json_parse(body);
     if (!witness_clock_is_trusted(site->bank->clock))
         return refuse(why, GZ_BUSY, "本机时钟尚不可信，暂不登记：见 guzheng status");
     TRY(drill_record(site->bank, db, request_text(request, "report"), clock_now(), why));

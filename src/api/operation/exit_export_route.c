@@ -8,8 +8,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "document/self_checking.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/people/exit_customer.h"
 
 /* Gives the sentence as the reason if e is this error. */
@@ -53,7 +53,7 @@ enum gz_err exit_export_handle(const struct procedure_site *site,
                                struct http_reply *reply)
 {
     DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t  *request = json_parse(r->body);
     DEFER(json_unref) json_t  *report = NULL;
     struct routed              found;
     TRY(route_enter(AT_BANK_SOCKET, r, ROLE_NOBODY, &found));

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "compliance/masking.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 
 struct fact_sheet {
@@ -22,7 +22,7 @@ static enum gz_err end_fact(const struct fact_sheet *s, const char *name, const 
     if (s->text->n == 0) return GZ_OK;
     json_t *fact = json_pack("{ss ss%}", "name", name, "says", s->text->p, s->text->n);
     s->text->n = 0;
-    return json_array_append_new(s->facts, fact) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(s->facts, fact);
 }
 
 static void extend_last_fact(const struct fact_sheet *s, const char *key, json_t *value)

@@ -105,8 +105,7 @@ static enum gz_err offer_case_act(const struct procedure_view *v, const struct p
     if ((refusal != STEP_ACCEPTED && !is_explained) || permit_ask(&permit, NULL) != VERDICT_ALLOWED)
         return GZ_OK;
     TRY(procedure_entry_ask(&v->user, f, &form));
-    for (size_t i = 0; i < json_array_size(form.fields); i++) {
-        json_t       *field = json_array_get(form.fields, i);
+    JSON_EACH(field, form.fields) {
         const json_t *choices = json_object_get(field, "choices");
         if (json_member_is(field, "key", "step") || json_member_is(field, "key", "rule"))
             json_object_set(field, "known", json_array_get(choices, e.choice));
@@ -119,7 +118,7 @@ static enum gz_err offer_case_act(const struct procedure_view *v, const struct p
                            .says = f->says,
                            .not_yet = is_explained ? procedure_refusal_text(refusal) : NULL,
                            .asked = json_incref(form.fields)});
-    return json_array_append_new(acts, act) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(acts, act);
 }
 
 static enum gz_err offer_case_acts(const struct procedure_view *v, struct procedure *p,
@@ -231,7 +230,7 @@ static enum gz_err list_customer_warnings(void *warnings, const struct procedure
             continue;
         json_t *one = json_pack("{ss ss}", "at", json_member_str(event, "at"), "says",
                                 json_member_str(event, "reason"));
-        if (json_array_append_new(w->list, one) != 0) return GZ_MEMORY;
+        TRY(json_append(w->list, one));
     }
     return GZ_OK;
 }
@@ -267,6 +266,6 @@ enum gz_err procedure_list_json(const struct procedure_view *v, enum procedure_k
     if (*out == NULL) return GZ_MEMORY;
     if (kind != PROCEDURE_EXIT || !is_customer_view(v)) return GZ_OK;
     struct customer_warnings w = {&v->user, json_array()};
-    if (json_object_set_new(*out, "warnings", w.list) != 0) return GZ_MEMORY;
+    TRY(json_put(*out, "warnings", w.list));
     return procedure_rows_each(v->user.db, PROCEDURE_INCIDENT, 0, list_customer_warnings, &w);
 }

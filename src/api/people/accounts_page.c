@@ -199,7 +199,7 @@ static enum gz_err import_by_command(struct page_call *call, json_t **answer)
 enum gz_err accounts_handle_command(void *ctx, const struct http_request *r,
                                     struct http_reply *reply)
 {
-    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *body = json_parse(r->body);
     DEFER(json_unref) json_t *answer = NULL;
     struct page_call          call = {.request = r, .now = clock_now(), .body = body};
     (void)ctx;

@@ -46,7 +46,7 @@ static enum gz_err get_log_state(void *ctx, struct page_call *call, json_t **ans
 {
     (void)call;
     TRY(encode_log_state(ctx, answer));
-    return json_object_set_new(*answer, "actions", audit_actions_view()) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(*answer, "actions", audit_actions_view());
 }
 
 static enum gz_err compare_log(void *ctx, struct page_call *call, json_t **answer)
@@ -100,8 +100,7 @@ static enum gz_err find_in_log(void *ctx, struct page_call *call, json_t **answe
     struct found_lines        found = {.max = LOG_PAGE_LINES, .views = views};
     (void)!audit_queue_flush_counts(page->queue); /* The log stays readable on a full disk. */
     TRY(search_log(page, call, &found));
-    *answer = json_pack("{sO sb}", "lines", views, "has_more", found.has_more);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{sO sb}", "lines", views, "has_more", found.has_more));
 }
 
 static enum gz_err add_export_mark(const struct audit_page *page, const struct page_call *call,
@@ -151,7 +150,7 @@ enum gz_err audit_handle_control(struct audit_page *page, enum route_door door,
     static const struct page_route commands[] = {{"POST /control/log:find", find_in_log},
                                                  {"POST /control/log:check", compare_log},
                                                  {"POST /control/log:export", export_log}};
-    DEFER(json_unref) json_t      *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t      *body = json_parse(r->body);
     DEFER(json_unref) json_t      *answer = NULL;
     struct page_call               call = {.request = r, .now = clock_now(), .body = body};
     struct routed                  found;

@@ -4,8 +4,8 @@
 #include "app/audit/stranger_tally.h"
 #include "app/evidence/result_file.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/people/account.h"
 
 struct audit_word {
@@ -83,9 +83,7 @@ enum gz_err audit_line_view(struct db *db, const struct audit_line *line, json_t
                      "result_label",
                      find_label(result_words, json_member_str(json, "result"), "拒绝"));
     for (size_t i = 0; i < COUNT_OF(copied); i++)
-        if (json_object_set_new(*out, copied[i], json_string(json_member_str(json, copied[i]))) !=
-            0)
-            return GZ_MEMORY;
+        TRY(json_put(*out, copied[i], json_string(json_member_str(json, copied[i]))));
     (void)json_object_set(*out, "count", json_object_get(json, "count"));
     return GZ_OK;
 }

@@ -5,6 +5,7 @@
 #include "api/page_act.h"
 #include "app/people/caller_act.h"
 #include "base/beijing.h"
+#include "base/date_text.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 
@@ -110,7 +111,7 @@ static enum gz_err add_caller_event(void *story, const struct caller_event *e)
     json_t *one = json_pack("{s:s%, s:s, s:s%, s:s%}", "at", at, strlen("2026-01-01T00:00"), "what",
                             action == NULL ? "" : action->name, "by", e->person.p, e->person.n,
                             "says", detail, e->detail.n);
-    return json_array_append_new(story, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(story, one);
 }
 
 static json_t *offer_caller_actions(const struct page_call *call, const struct caller *c,
@@ -178,15 +179,14 @@ static enum gz_err add_caller_item(void *ctx, const struct caller *c)
         PUT("facts", list_caller_facts(c, usage)),
         PUT("acts", offer_caller_actions(v->call, c, json_array_size(story))),
         PUT("story", json_incref(story)));
-    return json_array_append_new(v->groups[caption.group], item) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(v->groups[caption.group], item);
 }
 
 static json_t *title_of_callers(const struct callers_view *v)
 {
     const struct date day = date_of_days(v->next_day);
     if (v->next_day == 0) return json_string("暂无可调用的接入方");
-    return json_sprintf("%s 的密钥最先到期：%d年%d月%d日", v->next_name, day.year, day.month,
-                        day.day);
+    return json_sprintf("%s 的密钥最先到期：%s", v->next_name, date_in_chinese(day).text);
 }
 
 /* --- operations ------------------------------------------------------------------------------- */

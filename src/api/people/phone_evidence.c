@@ -84,9 +84,8 @@ json_t *phone_evidence_fixing(const struct phone_view *s, const struct phone_sui
     const json_t *results = json_object_get(p->served.held.status.stored, "evidence");
     const struct voucher_record *r = cited_record_of(&p->facts, json_member_bytes(item, "id"));
     struct fixing                own;
-    for (size_t i = 0; i < json_array_size(results); i++) {
-        const json_t *result = json_array_get(results, i);
-        json_t       *found = json_object_get(result, "fixing");
+    JSON_EACH(result, results) {
+        json_t *found = json_object_get(result, "fixing");
         if (json_is_object(found) &&
             bytes_eq(json_member_bytes(result, "id"), json_member_bytes(item, "id")))
             return json_incref(found);

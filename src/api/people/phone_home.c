@@ -108,8 +108,8 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
     }
     TRY(my_loan_read(&f, suit_settings_terms(h->s->suit_settings, &f), h->today, &loan));
     json_t *row = loan_json(h, &loan, phone_role_name(me.role), debtor_json(&f, &me));
-    if (json_array_append_new(h->loans, row) != 0) return GZ_MEMORY;
-    if (json_object_set_new(row, "id", json_string(f.matter)) != 0) return GZ_MEMORY;
+    TRY(json_append(h->loans, row));
+    TRY(json_put(row, "id", json_string(f.matter)));
     if (phone_may_settle(&f, &me))
         TRY(phone_add_settlement(h->s, &f, loan.overdue_since.year != 0, row));
     TRY(add_suit(h, &f, &me, &p));
@@ -117,7 +117,7 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
     if (!is_judged_on_merits(&p.served.standing)) return GZ_OK;
     /* After a decision the principal in the bank's books is no longer what he owes. */
     json_t *judged = json_pack("{s:O?}", "owed", json_path_get(p.debt, "owed/today"));
-    return json_object_set_new(row, "judged", judged) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(row, "judged", judged);
 }
 
 /* --- all of them ------------------------------------------------------------------------------ */
@@ -158,7 +158,7 @@ static enum gz_err add_exit_notice(struct db *db, const uint8_t *person, json_t 
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(exit_customers_count(db, person, &roll));
     if (roll.unsent == roll.n) return GZ_OK;
-    return json_object_set_new(home, "has_exit_notice", json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(home, "has_exit_notice", json_true());
 }
 
 /* The bank's app may not have shown the message, or there may be no webhook at all. */
@@ -166,7 +166,7 @@ static enum gz_err add_warning(struct db *db, const uint8_t *person, json_t *hom
 {
     const enum gz_err e = customer_message_find(db, person, MESSAGE_INCIDENT);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    return json_object_set_new(home, "has_warning", json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(home, "has_warning", json_true());
 }
 
 enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, json_t **answer)

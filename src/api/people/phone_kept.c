@@ -46,10 +46,9 @@ enum gz_err phone_get_kept(void *site, struct page_call *call, json_t **answer)
                       json_of_bytes_or_null(voucher_recorded(r, BYTES_LIT("title"))), "at",
                       json_of_bytes_or_null(voucher_recorded(r, BYTES_LIT("occurred_at"))),
                       "is_published", !r->is_unpublished);
-        if (json_array_append_new(kept, row) != 0) return GZ_MEMORY;
+        TRY(json_append(kept, row));
     }
-    *answer = json_pack("{s:O, s:O*}", "kept", kept, "sealing", sealing);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:O*}", "kept", kept, "sealing", sealing));
 }
 
 enum gz_err phone_post_kept(void *site, struct page_call *call, json_t **answer)

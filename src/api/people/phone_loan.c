@@ -110,7 +110,7 @@ static enum gz_err add_overdue_sum(const struct phone_loan *l, struct date today
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     json_t *owed = json_pack("{s:o, s:o}", "today", sums_json(now), "tomorrow",
                              json_of_money(money_of_fen(loan_sums_total(next))));
-    return json_object_set_new(loan, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(loan, "owed", owed);
 }
 
 static json_t *contract_json(const struct phone_loan *l)

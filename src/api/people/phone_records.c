@@ -49,10 +49,9 @@ enum gz_err phone_get_records(void *site, struct page_call *call, json_t **answe
             json_of_bytes_or_null(due.n > 0 ? due : loan_fact(&l.facts, r, "occurred_at")), "about",
             json_of_bytes_or_null(record_subject(&l.facts, r)), "corrects",
             json_of_bytes_or_null(r->corrects));
-        if (json_array_append_new(records, row) != 0) return GZ_MEMORY;
+        TRY(json_append(records, row));
     }
-    *answer = json_pack("{s:O, s:O}", "records", records, "kinds", kinds);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:O}", "records", records, "kinds", kinds));
 }
 
 static enum gz_err open_own_record(void *site, struct page_call *call, struct phone_loan *l)

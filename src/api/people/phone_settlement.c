@@ -24,7 +24,7 @@ enum gz_err phone_add_settlement(const struct phone_view *v, const struct loan_f
     json_t *brief =
         json_pack("{s:s, s:s, s:b}", "id", f->matter, "state", settlement_state_code(&s),
                   "is_my_turn", settlement_has_offer(&s) && !s.machine.newest.has_customer_agreed);
-    return json_object_set_new(loan, "settlement", brief) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(loan, "settlement", brief);
 }
 
 struct own_loan {

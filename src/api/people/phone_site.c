@@ -17,7 +17,6 @@
 #include "base/identity_document.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "litigation/working_day.h"
 #include "store/evidence/matter.h"
 
 void phone_site_init(struct phone_site *s, const struct bank *bank)

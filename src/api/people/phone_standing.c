@@ -29,9 +29,8 @@ static json_t *last_days_json(const struct phone_suit *p)
     const bool    is_quit = json_member_is(judged, "part", "none") ||
                          json_member_is(judged, "limit_left", "0.00") ||
                          json_member_is(json_object_get(p->debt, "owed"), "today", "0.00");
-    json_t *list = json_array(), *day;
-    size_t  i;
-    json_array_foreach(p->served.last_days, i, day)
+    json_t *list = json_array();
+    JSON_EACH(day, p->served.last_days)
         if (!is_quit || !json_member_is(day, "code", "perform")) json_array_append(list, day);
     return list;
 }

@@ -99,7 +99,7 @@ static enum gz_err court_json(const struct phone_view *s, const struct phone_sui
     const struct bytes                       code = bytes_str(p->served.held.status.court);
     TRY(court_feed_get(s->db, &feed));
     DEFER(json_unref)
-    json_t *policy = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    json_t *policy = json_parse(buf_bytes(&feed.policy));
     JSON_EACH(row, json_object_get(policy, "courts")) {
         if (!is_filled_and_equal(json_member_bytes(row, "code"), code)) continue;
         *out = json_pack("{s:o, s:o, s:o, s:s*}", "name",
@@ -157,11 +157,10 @@ static void add_payments(const json_t *of, json_t *list)
 /* What was paid after the first missed day: it is counted already. */
 static json_t *payments_json(const json_t *suit)
 {
-    const json_t *claim = json_object_get(suit, "claim"), *note;
+    const json_t *claim = json_object_get(suit, "claim");
     json_t       *list = json_array();
-    size_t        i;
     add_payments(claim, list);
-    json_array_foreach(json_object_get(claim, "notes"), i, note) add_payments(note, list);
+    JSON_EACH(note, json_object_get(claim, "notes")) add_payments(note, list);
     return list;
 }
 
@@ -184,12 +183,12 @@ static json_t *penalty_from_json(const json_t *suit)
 static json_t *daily_from_json(const json_t *suit)
 {
     const char   *cutoff = json_member_str(json_object_get(suit, "claim"), "cutoff"), *since = "";
-    const json_t *result = json_object_get(suit, "result"), *step, *note;
+    const json_t *result = json_object_get(suit, "result"), *note;
     const json_t *notes = json_object_get(result, "notes");
     size_t        i;
     int64_t       overdue = 0, bearing = 0;
     json_array_foreach(notes, i, note) overdue += money_fen(json_member_money(note, "overdue"));
-    json_array_foreach(json_object_get(result, "steps"), i, step) {
+    JSON_EACH(step, json_object_get(result, "steps")) {
         if (!json_member_is(step, "kind", "penalty")) continue;
         const json_t *parts = json_object_get(step, "parts");
         const json_t *last = json_array_get(parts, json_array_size(parts) - 1);
@@ -230,10 +229,9 @@ static enum gz_err claim_json(const json_t *suit, json_t **out)
 
 enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer)
 {
-    const json_t *result = json_object_get(p->served.suit, "result"), *step;
+    const json_t *result = json_object_get(p->served.suit, "result");
     json_t       *list = json_array();
-    size_t        i;
-    json_array_foreach(json_object_get(result, "steps"), i, step) {
+    JSON_EACH(step, json_object_get(result, "steps")) {
         const struct bytes from = json_member_bytes(step, "from"),
                            on = json_member_bytes(step, "date");
         json_array_append_new(
@@ -244,8 +242,7 @@ enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer)
                       json_member_int(step, "days"), "amount", json_object_get(step, "amount"),
                       "formula", json_of_bytes_or_null(json_member_bytes(step, "formula"))));
     }
-    *answer = json_pack("{s:o}", "steps", list);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:o}", "steps", list));
 }
 
 /* --- the whole -------------------------------------------------------------------------------- */

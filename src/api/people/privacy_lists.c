@@ -245,7 +245,7 @@ enum gz_err agreement_list_json(const struct privacy_call *x, json_t **out)
         json_member_set(item, "key", bytes_str(agreement_keys[a]));
         set_item_state(item, "暂无文本", "wait", "消保岗起草。发布前，客户只能查看签署的原件");
         offer_writing(x, (struct agreement_row){.agreement = a}, item);
-        if (json_array_append_new(versions_in(*out, VERSIONS_CURRENT), item) != 0) return GZ_MEMORY;
+        TRY(json_append(versions_in(*out, VERSIONS_CURRENT), item));
     }
     return pool_check(&texts.pool);
 }

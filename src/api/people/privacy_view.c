@@ -3,7 +3,6 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/own_records.h"
 #include "base/wiped_buf.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/evidence/matter.h"
 
@@ -44,7 +43,7 @@ enum gz_err subject_loans_json(const struct privacy_call *x, const uint8_t perso
         if (!loan_person_find(x->bank, &f, person, &me)) continue;
         json_t *one = json_pack("{ss}", "id", m.handle);
         json_member_set(one, "contract_no", loan_fact(&f, me.party, "contract_no"));
-        if (json_array_append_new(json_object_get(*out, "loans"), one) != 0) return GZ_MEMORY;
+        TRY(json_append(json_object_get(*out, "loans"), one));
     }
     return GZ_OK;
 }
@@ -126,8 +125,7 @@ enum gz_err subject_consents_json(const struct privacy_call *x, const struct dat
     for (enum agreement a = AGREEMENT_BUSINESS; a < AGREEMENTS; a++) {
         if (!data_subject_may_give(s, a)) continue;
         json_t *one = authorisation_json(s, &texts, a, date_in_beijing(x->now));
-        if (json_array_append_new(json_object_get(*out, "authorisations"), one) != 0)
-            return GZ_MEMORY;
+        TRY(json_append(json_object_get(*out, "authorisations"), one));
     }
     if (contract != NULL && !s->has_stranger)
         json_object_set_new(
@@ -188,13 +186,13 @@ static enum gz_err add_own_request(void *requests, const struct data_request *r)
                   privacy_text_json(o->x, MASK_HIDDEN, bytes_str(r->text)), "on",
                   json_of_date(r->standing.asked_on), "due", json_of_date(wish_due(&r->standing)),
                   "answer", answer);
-    return json_array_append_new(o->list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(o->list, one);
 }
 
 enum gz_err subject_add_requests(const struct privacy_call *x, const struct data_subject *s,
                                  json_t *answer)
 {
     struct own_requests o = {x, s->person, json_array()};
-    if (json_object_set_new(answer, "requests", o.list) != 0) return GZ_MEMORY;
+    TRY(json_put(answer, "requests", o.list));
     return data_requests_each(x, REQUESTS_BY_LOAN, s->loan->matter_id, add_own_request, &o);
 }

@@ -51,7 +51,7 @@ static enum gz_err add_system(void *ctx, const struct robot_task *t)
         json_pack("{s:I, s:s%, s:s%, s:s, s:s, s:s}", "task", (json_int_t)t->id, "name", name.p,
                   name.n, "system", system.p, system.n, "state", robot_state_name(t->state),
                   "label", robot_state_label(t->state), "why", why == NULL ? "" : why);
-    return json_array_append_new(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->list, row);
 }
 
 static enum gz_err set_systems(const struct collected_page *p, struct db *db, int64_t round,
@@ -103,14 +103,12 @@ static bool is_confirmed(const json_t *cards, const json_t *unknown)
 static enum gz_err set_unknown(const json_t *collected, const json_t *cards, json_t *answer)
 {
     static const char *const members[] = {"label", "value", "remedy"};
-    const json_t            *list = json_object_get(collected, "unknown");
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *u = json_array_get(list, i);
+    JSON_EACH(u, json_object_get(collected, "unknown")) {
         if (is_confirmed(cards, u)) continue;
         json_t *row = json_pack("{s:o}", "source", collected_source(u));
         for (size_t k = 0; k < COUNT_OF(members); k++)
             json_object_set(row, members[k], json_object_get(u, members[k]));
-        if (json_array_append_new(json_object_get(answer, "unknown"), row) != 0) return GZ_MEMORY;
+        TRY(json_append(json_object_get(answer, "unknown"), row));
     }
     return GZ_OK;
 }
@@ -121,8 +119,7 @@ static enum gz_err mark_corrected(const struct screened_loan *s, const json_t *c
 {
     DEFER(json_unref) json_t *sources = json_object();
     TRY(corrected_suit_sources(&s->facts, collected, s->suit, sources));
-    for (size_t i = 0; i < json_array_size(facts); i++) {
-        json_t       *fact = json_array_get(facts, i);
+    JSON_EACH(fact, facts) {
         const json_t *by = json_object_get(sources, json_string_value(json_object_get(fact, "at")));
         if (by != NULL) json_object_set(fact, "corrected", json_object_get(by, "value"));
     }
@@ -132,8 +129,7 @@ static enum gz_err mark_corrected(const struct screened_loan *s, const json_t *c
 /* By it a correction names the record. */
 static enum gz_err set_event_number(void *ctx, const struct found_record *f)
 {
-    return json_object_set_new(ctx, "event", json_string(f->origin.number)) == 0 ? GZ_OK
-                                                                                 : GZ_MEMORY;
+    return json_put(ctx, "event", json_string(f->origin.number));
 }
 
 static enum gz_err set_collected(const struct litigation *l, struct bytes handle, struct time now,

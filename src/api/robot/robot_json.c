@@ -1,7 +1,6 @@
 #include "api/robot/robot_json.h"
 
 #include "app/robot/robot_accounts.h"
-#include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
@@ -59,7 +58,7 @@ static enum gz_err add_task(void *ctx, const struct robot_task *t)
     const struct task_listing *x = ctx;
     json_t                    *one = NULL;
     TRY(robot_task_json(x->o, t, &one));
-    return json_array_append_new(x->list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->list, one);
 }
 
 static enum gz_err add_question(void *ctx, const struct robot_question *q)
@@ -69,7 +68,7 @@ static enum gz_err add_question(void *ctx, const struct robot_question *q)
     json_t *one = json_pack("{s:I, s:I, s:o, s:o, s:o}", "question", (json_int_t)q->id, "task",
                             (json_int_t)q->task_id, "at", json_of_ms_or_null(q->at_ms), "text",
                             json_of_bytes(q->text), "picture", json_of_bytes(buf_bytes(&picture)));
-    return json_array_append_new(ctx, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, one);
 }
 
 enum gz_err robot_tasks_json(const struct robot_office *o, struct time now, json_t **answer)
@@ -79,6 +78,5 @@ enum gz_err robot_tasks_json(const struct robot_office *o, struct time now, json
     TRY(robot_task_list(o->db, time_to_ms(now) - DAY_MS, TASKS_MAX, add_task, &x));
     DEFER(json_unref) json_t *questions = json_array();
     TRY(robot_question_list(o->db, add_question, questions));
-    *answer = json_pack("{s:O, s:O}", "tasks", list, "questions", questions);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:O}", "tasks", list, "questions", questions));
 }

@@ -288,7 +288,7 @@ static enum gz_err check_flows(const struct robot_site *site, struct buf *why)
 static enum gz_err handle_act(struct robot_site *site, enum route_door door,
                               const struct http_request *r, struct http_reply *reply)
 {
-    DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t  *request = json_parse(r->body);
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(buf_fini) struct buf why = {0};
     struct routed              found;

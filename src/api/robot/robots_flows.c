@@ -58,7 +58,7 @@ static enum gz_err list_account(void *ctx, const struct robot_account *a)
     if (!bytes_eq(bytes_str(a->system), x->system)) return GZ_OK;
     const bool is_used = a->robot[0] != 0 && a->until_ms >= x->now_ms;
     json_t    *row = json_pack("{s:s, s:s}", "name", a->name, "robot", is_used ? a->robot : "");
-    return json_array_append_new(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->list, row);
 }
 
 static json_t *hour_json(int minute)
@@ -100,7 +100,7 @@ static enum gz_err add_record(struct robots_view *v, const char *id, json_t *flo
     json_t *week = json_pack("{s:I, s:I, s:I, s:I}", "done", (json_int_t)r.done, "stopped",
                              (json_int_t)r.stopped, "open", (json_int_t)r.open, "mean_ms",
                              (json_int_t)(r.done == 0 ? 0 : r.robot_ms / r.done));
-    return json_object_set_new(flow, "week", week) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(flow, "week", week);
 }
 
 static enum gz_err flow_json(struct robots_view *v, const char *id, const struct flow *f,
@@ -139,8 +139,7 @@ enum gz_err robots_flows_json(struct robots_view *v, json_t **out)
         TRY(flow_json(v, id, f, &one));
         json_array_append_new(flows, one);
     }
-    *out = json_pack("{s:O}", "flows", flows);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s:O}", "flows", flows));
 }
 
 enum gz_err robots_flow_json(struct robots_view *v, struct bytes id, json_t **out)
@@ -151,8 +150,7 @@ enum gz_err robots_flow_json(struct robots_view *v, struct bytes id, json_t **ou
         const struct flow *f = flow_shelf_at(shelf, i, &own);
         if (!bytes_eq(bytes_str(own), id)) continue;
         TRY(flow_json(v, own, f, out));
-        json_t *text = json_stringn((const char *)f->source.p, f->source.n);
-        return json_object_set_new(*out, "text", text) == 0 ? GZ_OK : GZ_MEMORY;
+        return json_put(*out, "text", json_stringn((const char *)f->source.p, f->source.n));
     }
     return GZ_MISSING;
 }

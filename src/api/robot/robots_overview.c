@@ -115,7 +115,7 @@ static enum gz_err add_question(void *ctx, const struct robot_question *q)
         json_pack("{s:I, s:s%, s:b, s:o, s:o, s:O}", "id", (json_int_t)q->id, "text", q->text.p,
                   q->text.n, "has_picture", q->picture.n > 0, "asked", json_of_ms_or_null(q->at_ms),
                   "until", json_of_ms_or_null(q->at_ms + ASKED_MS_MAX), "task", task);
-    return json_array_append_new(x->questions, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->questions, row);
 }
 
 static bool is_asked(const struct overview *x, int64_t task)
@@ -195,9 +195,7 @@ static enum gz_err add_seen(void *ctx, const struct robot_seen *r)
     json_t *robot = robot_of(x, name);
     json_object_set_new(robot, "seen", json_of_ms_or_null(r->seen_ms));
     if (r->seen_ms >= x->now_ms - THERE_MS) json_object_set(robot, "is_there", json_true());
-    if (r->browser.n > 0)
-        json_object_set_new(robot, "version",
-                            json_stringn((const char *)r->browser.p, r->browser.n));
+    if (r->browser.n > 0) json_object_set_new(robot, "version", json_of_bytes(r->browser));
     return GZ_OK;
 }
 
@@ -207,7 +205,7 @@ static enum gz_err add_screen(const struct overview *x, const struct robot_task 
     json_t *task = NULL, *doing = NULL;
     int64_t picture = 0;
     TRY(named_task_json(x, t, &task));
-    if (json_array_append_new(tasks, task) != 0) return GZ_MEMORY;
+    TRY(json_append(tasks, task));
     TRY(robots_doing_json(office_of(x), t, &doing));
     json_object_set_new(task, "doing", doing);
     TRY(robot_file_newest(office_of(x)->db, t->id, &picture));
@@ -235,7 +233,7 @@ static enum gz_err add_stopped(struct overview *x, json_t *list, int64_t id)
     json_t                                  *task = NULL;
     TRY(robot_task_get(office_of(x)->db, id, &t));
     TRY(named_task_json(x, &t, &task));
-    return json_array_append_new(list, task) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, task);
 }
 
 /* Flows whose work waits for something that no robot can mend. */
@@ -338,7 +336,7 @@ static enum gz_err search_head(void *ctx, const struct robot_head *h)
 static enum gz_err add_part(void *ctx, const struct robot_task *t)
 {
     json_t *parts = ctx;
-    return json_array_append_new(parts, json_integer(t->id)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(parts, json_integer(t->id));
 }
 
 /* The tasks of one loan; the contract's number is the same for all. */

@@ -194,8 +194,7 @@ static enum gz_err get_question_picture(void *ctx, struct page_call *call, json_
 
 static enum gz_err refuse_contract(json_t *refused, const json_t *number, const char *why)
 {
-    json_t *row = json_pack("{s:O, s:s}", "contract_no", number, "why", why);
-    return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(refused, json_pack("{s:O, s:s}", "contract_no", number, "why", why));
 }
 
 /* Those of other branches are refused as if there were none. */
@@ -301,7 +300,7 @@ static enum gz_err take_open(void *ctx, const struct robot_head *h)
                                     : h->state == ROBOT_RUNNING ? x->running
                                                                 : NULL;
     if (list == NULL || !loan_view_has(&x->view->loans, h->matter_id)) return GZ_OK;
-    return json_array_append_new(list, json_integer(h->id)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, json_integer(h->id));
 }
 
 static enum gz_err list_open(struct robots_page *p, struct page_call *call, json_t *waiting,

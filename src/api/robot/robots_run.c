@@ -107,7 +107,7 @@ static enum gz_err add_picture(void *ctx, int64_t id, int64_t at_ms)
     while (i + 1 < n && json_member_int(json_array_get(x->told, i), "at") < at_ms) i++;
     if (n == 0) return GZ_OK;
     json_t *pictures = json_object_get(json_array_get(x->steps, i), "pictures");
-    return json_array_append_new(pictures, json_integer(id)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(pictures, json_integer(id));
 }
 
 static enum gz_err steps_json(const struct robot_office *o, const struct robot_task *t,
@@ -118,9 +118,7 @@ static enum gz_err steps_json(const struct robot_office *o, const struct robot_t
     struct step_pictures      x = {.steps = steps};
     const struct flow        *f = flow_shelf_find(o->flows, t->flow);
     TRY(robot_steps_open(o, t, &told));
-    JSON_EACH(step, told) {
-        if (json_array_append_new(steps, step_json(f, step)) != 0) return GZ_MEMORY;
-    }
+    JSON_EACH(step, told) TRY(json_append(steps, step_json(f, step)));
     x.told = told;
     TRY(robot_picture_list(o->db, t->id, add_picture, &x));
     *out = json_incref(steps);
@@ -169,7 +167,7 @@ static enum gz_err add_part(void *ctx, const struct robot_task *t)
 {
     json_t *part = json_pack("{s:I, s:s, s:s}", "id", (json_int_t)t->id, "name", t->flow, "state",
                              robot_state_name(t->state));
-    return json_array_append_new(ctx, part) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, part);
 }
 
 /* The other tasks for the same loan that were asked for with it. */

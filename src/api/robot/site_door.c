@@ -14,6 +14,7 @@
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/site_filing.h"
 #include "store/litigation/suit.h"
 
@@ -92,8 +93,7 @@ enum gz_err site_door_file(const struct site_door *d, const struct route *route,
     TRY(request_admit(l->db, route, request, &who, why));
     TRY(file_one(d, l, &who, request_text(request, "reference"), request_text(request, "batch"),
                  &has_interface, why));
-    *answer = json_pack("{s:s}", "way", has_interface ? "interface" : "site");
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:s}", "way", has_interface ? "interface" : "site"));
 }
 
 enum gz_err site_door_admit(const struct site_door *d, struct db *db, int64_t task, json_t *answer)
@@ -107,8 +107,7 @@ enum gz_err site_door_admit(const struct site_door *d, struct db *db, int64_t ta
     e = changed_filing_check_sending(l, s.filing_id, &why);
     if (e == GZ_OK) e = motion_check_sending(l, s.filing_id, &why);
     if (e != GZ_CONFLICT) return e;
-    json_t *refusal = json_stringn((const char *)why.p, why.n);
-    return json_object_set_new(answer, "refusal", refusal) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(answer, "refusal", json_stringn((const char *)why.p, why.n));
 }
 
 /* --- pages ------------------------------------------------------------------------------------ */
@@ -131,7 +130,7 @@ static enum gz_err file_from_page(const struct site_door *d, const struct litiga
     audit_note_refusal(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
-    return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(refused, row);
 }
 
 static enum gz_err post_site(void *ctx, struct page_call *call, json_t **answer)
@@ -149,8 +148,7 @@ static enum gz_err post_site(void *ctx, struct page_call *call, json_t **answer)
         const char *reference = json_string_value(json_array_get(wanted, i));
         TRY(file_from_page(d, l, call, reference == NULL ? "" : reference, filed, refused));
     }
-    *answer = json_pack("{s:O, s:O}", "filed", filed, "refused", refused);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:O}", "filed", filed, "refused", refused));
 }
 
 const struct page_route site_door_routes[] = {

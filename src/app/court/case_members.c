@@ -4,7 +4,7 @@
 
 #include "base/date.h"
 #include "base/text.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 #include "litigation/suit_fact.h"
 
@@ -81,7 +81,7 @@ enum gz_err case_member_set_aside(json_t *members, const char *member)
     if (json_object_get(members, "set_aside") == NULL)
         (void)json_object_set_new(members, "set_aside", json_array());
     json_t *list = json_object_get(members, "set_aside");
-    return json_array_append_new(list, json_string(member)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, json_string(member));
 }
 
 static bool is_unsaid(const json_t *value)

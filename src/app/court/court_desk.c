@@ -3,6 +3,7 @@
 #include "app/court/court_files.h"
 #include "app/court/filing_status.h"
 #include "base/refusal.h"
+#include "host/json_value.h"
 #include "store/court/desk_step.h"
 
 /* --- which filing ----------------------------------------------------------------------------- */
@@ -66,7 +67,7 @@ enum gz_err desk_read_line(const struct court_desk *d, const struct filing_row *
     TRY(filing_row_get_line(d->db, f->id, &sealed));
     TRY(vault_unseal(is_open ? &d->filer->key : &filer.key, bytes_str(f->receipt_id),
                      buf_bytes(&sealed), &line));
-    *out = json_loadb((const char *)line.p, line.n, 0, NULL);
+    *out = json_parse(buf_bytes(&line));
     explicit_bzero(line.p, line.n);
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }

@@ -9,8 +9,10 @@
 #include "app/court/filing_status.h"
 #include "base/content_type.h"
 #include "base/text.h"
+#include "host/directory.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_value.h"
 
 enum { PIECE = 64 * 1024, PATH_SIZE = 4096, PART_MODE = 0600, DAY_MS = 24 * 3600 * 1000 };
 
@@ -188,8 +190,7 @@ enum gz_err court_paper_give(const struct court *c, struct db *db, const struct 
     TRY(court_filer_of(c, db, f->filer_id, &filer));
     TRY(court_file_give(c, db, &filer, &file, &paper));
     TRY(upload_keep(db, paper.id, f->id));
-    *files = json_pack("[o]", filing_document(slot, name, &paper.sm3));
-    return *files == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(files, json_pack("[o]", filing_document(slot, name, &paper.sm3)));
 }
 
 enum gz_err court_file_read(const struct court *c, const struct court_filer *filer,
@@ -217,15 +218,10 @@ static enum gz_err expire_one(const struct court *c, struct db *db, struct time 
     return upload_is_whole(&u) ? blob_remove_old(c->records->identity, u.blob, now) : GZ_OK;
 }
 
-static void close_folder(DIR **d)
-{
-    if (*d != NULL) (void)closedir(*d);
-}
-
 /* By the times of the files alone: an upload that lacks its part begins anew. */
 static enum gz_err remove_old_parts(const char *folder, struct time now)
 {
-    DEFER(close_folder) DIR *d = opendir(folder);
+    DEFER(close_directory) DIR *d = opendir(folder);
     if (d == NULL) return GZ_IO;
     for (const struct dirent *e; (e = readdir(d)) != NULL;) {
         const struct bytes name = bytes_str(e->d_name), end = BYTES_LIT(".part");

@@ -89,15 +89,15 @@ static enum gz_err add_later_kinds(struct buf *text)
                                          "appeal",           "enforcement",       "settlement",
                                          "evidence_opinion", "jurisdiction_reply"};
     const struct bytes        newest = court_policies[court_policies_n - 1].content;
-    DEFER(json_unref) json_t *ours = json_loadb((const char *)newest.p, newest.n, 0, NULL);
-    DEFER(json_unref) json_t *own = json_loadb((const char *)text->p, text->n, 0, NULL);
+    DEFER(json_unref) json_t *ours = json_parse(newest);
+    DEFER(json_unref) json_t *own = json_parse(buf_bytes(text));
     json_t                   *rows = json_object_get(own, "kinds");
     const size_t              n = json_array_size(rows);
     if (n == 0 || json_member_flag(own, "kinds_closed")) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(kinds); i++) {
         const json_t *row = filed_row(json_object_get(ours, "kinds"), "kind", kinds[i]);
         if (filed_row(rows, "kind", kinds[i]) != NULL) continue;
-        if (json_array_append_new(rows, json_deep_copy(row)) != 0) return GZ_MEMORY;
+        TRY(json_append(rows, json_deep_copy(row)));
     }
     if (json_array_size(rows) == n) return GZ_OK;
     (void)json_object_update_missing(json_object_get(own, "labels"),

@@ -1,12 +1,12 @@
 #include "app/court/filed_notice.h"
 
-#include "app/court/filed_value.h"
+#include "host/json_member.h"
 
 /* No element has the day, so it is read from the facts: "通知于2026年10月24日送达". */
 struct bytes filed_notice_day(const json_t *elements)
 {
     static const char before[] = "通知于";
-    const char       *from = strstr(filed_text(elements, "facts_text"), before);
+    const char       *from = strstr(json_member_str(elements, "facts_text"), before);
     const char       *end = from == NULL ? NULL : strstr(from, "送达");
     if (end == NULL) return (struct bytes){0};
     from += strlen(before);

@@ -6,7 +6,6 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_object_of.h"
-#include "host/json_ref.h"
 #include "store/court/desk_step.h"
 
 static json_t *digest_json(const struct hash *h)
@@ -33,7 +32,7 @@ json_t *filing_status_new(const struct filing_row *f, struct bytes receipt, json
 
 json_t *filing_status_load(const struct filing_row *f)
 {
-    return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    return json_parse(buf_bytes(&f->status));
 }
 
 enum gz_err filing_status_course(const json_t *status, const json_t *roll, struct case_course *out)
@@ -59,7 +58,7 @@ static enum gz_err add_entry(json_t *status, const struct docket_draft *e)
 {
     json_t *entry = docket_entry_json(e);
     json_decref(e->files);
-    return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(json_object_get(status, "docket"), entry);
 }
 
 /* What holds in one state only goes with it. */

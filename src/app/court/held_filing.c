@@ -4,6 +4,7 @@
 
 #include "core/receipt.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/filing_receipt.h"
 #include "store/court/held_status.h"
 
@@ -60,7 +61,7 @@ static enum gz_err note_content(const struct court *c, struct db *db,
     struct note                note;
     const char                *why;
     if (!may_be_status(content)) return GZ_OK;
-    status = json_loadb((const char *)content.p, content.n, 0, NULL);
+    status = json_parse(content);
     const enum gz_err e = read_receipt(status, &receipt);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
@@ -91,7 +92,7 @@ static enum gz_err read_held(const struct court *c, const struct court_filer *fi
     DEFER(buf_fini) struct buf text = {0};
     out->upload_id = u->id;
     TRY(court_file_read(c, filer, u, HELD_STATUS_MAX, &text));
-    out->status = json_loadb((const char *)text.p, text.n, 0, NULL);
+    out->status = json_parse(buf_bytes(&text));
     return read_receipt(out->status, &out->receipt);
 }
 

@@ -1,5 +1,6 @@
 #include "app/court/request_lateness.h"
 
+#include "base/date_text.h"
 #include "base/text.h"
 #include "litigation/working_day.h"
 
@@ -10,8 +11,7 @@ static json_t *missed_day(const char *what, struct date last, struct date came)
 {
     const long long days = date_to_days(came) - date_to_days(last);
     if (days <= 0) return NULL;
-    return json_sprintf("%s至%d年%d月%d日，已超期 %lld 天", what, last.year, last.month, last.day,
-                        days);
+    return json_sprintf("%s至%s，已超期 %lld 天", what, date_in_chinese(last).text, days);
 }
 
 /* LAW 民事诉讼法#171 */
@@ -37,8 +37,7 @@ static json_t *late_enforcement(const struct case_course *c, struct date came)
     if (f.stage < FORCE_COMPUTED) return NULL;
     if (date_to_days(came) < date_to_days(f.on)) return json_string("申请时裁判尚未生效");
     if (date_to_days(came) <= date_to_days(f.until) && date_to_days(f.until) > date_to_days(f.on))
-        return json_sprintf("履行期至%d年%d月%d日，申请时尚未届满", f.until.year, f.until.month,
-                            f.until.day);
+        return json_sprintf("履行期至%s，申请时尚未届满", date_in_chinese(f.until).text);
     if (docket_last(&c->docket, DOCKET_BIT(ENFORCEMENT_ENDED), 0) != NULL) return NULL;
     const struct date last = period_months_later(f.until, ENFORCEMENT_MONTHS);
     return missed_day("如无中止、中断，申请执行期间", working_day_from(last).date, came);

@@ -3,6 +3,7 @@
 #include "base/date.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/court/unfiled_case.h"
 
 enum { NAMED_MAX = 3 };
@@ -39,7 +40,7 @@ static enum gz_err add_case(void *ctx, const struct unfiled_case *c)
 {
     json_t *row =
         json_pack("{s:s, s:s*}", "number", c->number, "day", c->day[0] == 0 ? NULL : c->day);
-    return json_array_append_new(ctx, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, row);
 }
 
 enum gz_err unfiled_cases_list(struct db *db, struct bytes court, json_t **out)

@@ -29,7 +29,7 @@ static enum gz_err add_sums(const struct batch_reading *r, const struct mapping 
         json_t *one = json_pack("{s:o, s:s, s:s?}", "column", json_of_bytes(c->header), "sum",
                                 money_encode(r->sums[c->field], sum), "unit",
                                 unit.power == 0 ? NULL : sheet_unit_name(unit));
-        if (json_array_append_new(sums, one) != 0) return GZ_MEMORY;
+        TRY(json_append(sums, one));
     }
     return GZ_OK;
 }
@@ -37,8 +37,7 @@ static enum gz_err add_sums(const struct batch_reading *r, const struct mapping 
 static enum gz_err add_passed(const struct saved_head *head, json_t *names)
 {
     for (size_t i = 0; head != NULL && i < head->header.passed_n; i++)
-        if (json_array_append_new(names, json_of_bytes(head->names[head->header.passed[i]])) != 0)
-            return GZ_MEMORY;
+        TRY(json_append(names, json_of_bytes(head->names[head->header.passed[i]])));
     return GZ_OK;
 }
 

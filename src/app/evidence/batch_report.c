@@ -21,11 +21,6 @@ void batch_report_fini(struct batch_report *r)
     r->rows = r->noticed = r->reading = NULL;
 }
 
-static enum gz_err append_json(json_t *array, json_t *item)
-{
-    return json_array_append_new(array, item) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
 /* --- gathering -------------------------------------------------------------------------------- */
 
 /* The row of this line; NULL: too many are kept already. */
@@ -46,7 +41,7 @@ static enum gz_err add_to_row(json_t **rows, const struct intake_defect *d)
     json_t *row = row_of(*rows, d->line);
     if (row == NULL) return GZ_OK;
     json_t *defects = json_object_get(row, "defects");
-    return append_json(defects, json_pack("{s:o, s:s, s:s}", "column", json_of_bytes(d->column),
+    return json_append(defects, json_pack("{s:o, s:s, s:s}", "column", json_of_bytes(d->column),
                                           "code", d->code, "says", d->hint));
 }
 
@@ -65,8 +60,8 @@ enum gz_err batch_report_notice(struct batch_report *r, const struct intake_defe
 static enum gz_err add_cells(json_t *into, const char *name, const struct file_row *row)
 {
     json_t *cells = json_array();
-    if (json_object_set_new(into, name, cells) != 0) return GZ_MEMORY;
-    for (size_t i = 0; i < row->n; i++) TRY(append_json(cells, json_of_bytes(row->cells[i])));
+    TRY(json_put(into, name, cells));
+    for (size_t i = 0; i < row->n; i++) TRY(json_append(cells, json_of_bytes(row->cells[i])));
     return GZ_OK;
 }
 
@@ -86,8 +81,7 @@ static enum gz_err place_defects(json_t *row, const struct file_row *columns)
         while (i < columns->n &&
                (column == NULL || column[0] == 0 || !is_column(columns->cells[i], column)))
             i++;
-        json_t *cell = i < columns->n ? json_integer((json_int_t)i) : json_null();
-        if (json_object_set_new(defect, "cell", cell) != 0) return GZ_MEMORY;
+        TRY(json_put(defect, "cell", i < columns->n ? json_integer((json_int_t)i) : json_null()));
     }
     return GZ_OK;
 }
@@ -171,7 +165,7 @@ static enum gz_err add_control(const struct batch_report *r, json_t *out)
     if (!r->has_control) return GZ_OK;
     json_t *control = json_pack("{s:I, s:s?}", "rows", (json_int_t)r->control.rows, "sum",
                                 r->control.has_sum ? money_encode(r->control.sum, sum) : NULL);
-    return json_object_set_new(out, "control", control) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(out, "control", control);
 }
 
 static enum gz_err fill_refused(const struct batch_report *r, const struct mapping *m,

@@ -144,9 +144,9 @@ static enum gz_err read_typed(const struct kind_field *f, json_t *value)
 {
     DEFER(wiped_buf_fini) struct buf room = {0}, moment = {0};
     struct conversion                conversion = {.trim = true};
-    struct bytes     text = {(const uint8_t *)json_string_value(value), json_string_length(value)};
-    enum cell_defect what;
-    struct date      day;
+    struct bytes                     text = json_string_bytes(value);
+    enum cell_defect                 what;
+    struct date                      day;
     if (text.n == 0) return GZ_OK;
     if (f->type == FIELD_TIME && date_decode(text, &day) == GZ_OK) {
         TRY(buf_addf(&moment, "%s 00:00:00", json_string_value(value)));
@@ -206,7 +206,7 @@ static enum gz_err attach_file(struct entered_item *it, size_t i, struct bytes c
     json_t *file = json_pack("{s:s, s:s%++, s:s}", "field", field, "name", label.p, label.n, ".",
                              strchr(type, '/') + 1, "part", field);
     it->files[i] = content;
-    return json_array_append_new(json_object_get(it->json, "files"), file) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(json_object_get(it->json, "files"), file);
 }
 
 static bool find_attached(void *ctx, struct bytes field, struct json_item_part *out)

@@ -4,13 +4,13 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/batch_file.h"
 #include "intake/control_total.h"
 
 static enum gz_err answer_reason(const char *reason, json_t **out)
 {
-    *out = json_pack("{s:i, s:s, s:n}", "refused", 0, "reason", reason, "read_as");
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s:i, s:s, s:n}", "refused", 0, "reason", reason, "read_as"));
 }
 
 /* Totals that the file ends with are no row. Those beside it are compared when it is handed in. */

@@ -1,6 +1,5 @@
 #include "app/evidence/other_record.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/delivery.h"
 
 static const char mended_mark[] = "-待改";
@@ -83,9 +84,9 @@ enum gz_err names_recognise(const struct bank *bank, struct db *db, const json_t
                             struct bytes visible, json_t **out)
 {
     DEFER(json_unref) json_t *list = json_array();
-    for (size_t i = 0; i < json_array_size(names); i++) {
+    JSON_EACH(item, names) {
         DEFER(json_unref) json_t *one = NULL;
-        const char               *name = json_string_value(json_array_get(names, i));
+        const char               *name = json_string_value(item);
         TRY(name == NULL ? GZ_MALFORMED : recognise_name(bank, db, name, visible, &one));
         if (json_array_append(list, one) != 0) return GZ_MEMORY;
     }

@@ -167,7 +167,7 @@ static enum gz_err read_text(struct form_value *v)
     if (type != TYPED_LINES) return form_set(v, string_of(v->text));
     TRY(form_set(v, json_array()));
     for (struct bytes rest = v->text, line; form_next_line(&rest, &line);)
-        if (json_array_append_new(v->json, string_of(line)) != 0) return GZ_MEMORY;
+        TRY(json_append(v->json, string_of(line)));
     return check_line_count(v, json_array_size(v->json));
 }
 
@@ -275,7 +275,7 @@ static enum gz_err read_rows(struct form_value *v, json_t *given)
 {
     DEFER(json_unref) json_t *rows = json_is_array(given) ? json_incref(given) : json_array();
     for (struct bytes rest = v->text, line; form_next_line(&rest, &line);)
-        if (json_array_append_new(rows, split_row(v->field->columns, line)) != 0) return GZ_MEMORY;
+        TRY(json_append(rows, split_row(v->field->columns, line)));
     TRY(check_line_count(v, json_array_size(rows)));
     TRY(form_set(v, json_array()));
     for (size_t i = 0; i < json_array_size(rows); i++) {
@@ -322,9 +322,7 @@ static enum gz_err read_answer(struct form_value *v)
     json_t *text = is_number ? json_sprintf("%lld", json_integer_value(given)) : json_incref(given);
     if (text != NULL && !json_is_null(text) && !json_is_string(text) && !is_rows)
         return form_refuse(v, "须为文本");
-    if (json_is_string(text))
-        v->text =
-            (struct bytes){(const uint8_t *)json_string_value(text), json_string_length(text)};
+    if (json_is_string(text)) v->text = json_string_bytes(text);
     if (!is_kept) v->text = form_trim(v->text);
     if (v->text.n == 0 && json_array_size(given) == 0)
         return f->is_optional ? GZ_OK : form_refuse(v, "未填写");
@@ -345,7 +343,7 @@ void form_read_field(struct form *form, const struct form_field *f)
     if (e == GZ_MALFORMED) {
         json_t *sentence =
             json_sprintf("“%s”%.*s", f->label, (int)v.wrong.n, (const char *)v.wrong.p);
-        e = json_object_set_new(form->errors, f->key, sentence) == 0 ? GZ_OK : GZ_MEMORY;
+        e = json_put(form->errors, f->key, sentence);
     } else if (e == GZ_OK && v.json != NULL && json_object_set(form->values, f->key, v.json) != 0)
         e = GZ_MEMORY;
     if (e != GZ_OK) form->failure = e;
@@ -387,8 +385,7 @@ json_t *form_field_json(const struct form_field *f)
     json_t *choices = f->type == TYPED_CHOICE || f->type == TYPED_PARTY ? json_array() : NULL;
     for (const struct form_choice *c = f->choices; c != NULL && c->word != NULL; c++)
         json_array_append_new(choices, json_string(c->word));
-    for (size_t i = 0; i < json_array_size(f->options); i++)
-        json_array_append(choices, json_array_get(f->options, i));
+    JSON_EACH(option, f->options) json_array_append(choices, option);
     return JSON_OBJECT_OF(PUT("key", f->key), PUT("label", f->label),
                           PUT_IF_ANY("kind", kinds[f->type]), PUT_IF_ANY("choices", choices),
                           PUT_IF_ANY("known", f->known), PUT_IF_ANY("hint", f->hint),

@@ -163,7 +163,7 @@ static enum gz_err take_stored(struct settings_shelf *s, const struct setting_ch
         e = vault_unseal(&key, about_change(settings_number(before) + 1, about),
                          buf_bytes(&c->sealed), &text);
     if (e != GZ_OK) return e == GZ_MEMORY ? e : GZ_CORRUPT;
-    DEFER(json_unref) json_t *change = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *change = json_parse(buf_bytes(&text));
     TRY(change == NULL ? GZ_CORRUPT : make_version(before, change, &version));
     return put_in_force(s, version);
 }

@@ -1,6 +1,7 @@
 #include "app/loan/collected_card.h"
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 const struct card_paper card_papers[CARD_PAPERS] = {
     [CARD_PAPER_IDENTITY] = {RECOGNITION_ID_FRONT, CARD_IDENTITY, "证件号码", "姓名", "id_number",
@@ -15,7 +16,7 @@ enum gz_err card_tell_unknown(const struct cards *c, const json_t *card, const c
     json_t *row = json_pack("{s:s, s:O, s:s}", "label", label, "value", value, "remedy", remedy);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         json_object_set(row, members[i], json_object_get(card, members[i]));
-    return json_array_append_new(c->unknown, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(c->unknown, row);
 }
 
 /* From province to door number. */
@@ -44,10 +45,8 @@ enum gz_err card_add(const struct cards *c, const char *about, const char *of, c
     if (card == NULL || json_object_update(card, (json_t *)(uintptr_t)where) != 0) return GZ_MEMORY;
     TRY(suit_terms_apply(c->terms, values, unknown));
     TRY(complete_address(c, card, values));
-    for (size_t i = 0; i < json_array_size(unknown); i++) {
-        const json_t *u = json_array_get(unknown, i);
+    JSON_EACH(u, unknown)
         TRY(card_tell_unknown(c, card, json_string_value(json_array_get(u, 0)),
                               json_array_get(u, 1), json_string_value(json_array_get(u, 2))));
-    }
     return json_array_append(c->list, card) == 0 ? GZ_OK : GZ_MEMORY;
 }

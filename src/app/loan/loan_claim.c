@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/loan/loan_records.h"
+#include "base/owned.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -52,8 +53,7 @@ enum gz_err loan_claim_sort(const struct loan_facts *f, struct loan_claim *out)
 
 static enum gz_err load_written(const struct buf *text, json_t **out)
 {
-    *out = json_loadb((const char *)text->p, text->n, 0, NULL);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_parse(buf_bytes(text)));
 }
 
 /* The note's rate with the digits that a record has: "4.80" rather than "4.8". Empty: none has. */
@@ -83,7 +83,7 @@ static enum gz_err describe_note(const struct loan_answer *a, const struct loan_
         const struct claim_instalment *row = &n->asked.schedule[i];
         json_t *one = json_pack("{s:o, s:o}", "due", json_of_date(row->due), "principal",
                                 json_of_money(row->principal));
-        if (json_array_append_new(schedule, one) != 0) return GZ_MEMORY;
+        TRY(json_append(schedule, one));
     }
     return n->instalments_n == 0 || json_object_set(note, "schedule", schedule) == 0 ? GZ_OK
                                                                                      : GZ_MEMORY;
@@ -140,8 +140,8 @@ enum gz_err loan_claim_make(const struct loan_facts *f, const json_t *terms, str
 
 bool note_is_among(const json_t *numbers, struct bytes no)
 {
-    for (size_t i = 0; i < json_array_size(numbers); i++) {
-        const char *number = json_string_value(json_array_get(numbers, i));
+    JSON_EACH(item, numbers) {
+        const char *number = json_string_value(item);
         if (number != NULL && numbers_are_same(bytes_str(number), no)) return true;
     }
     return false;
@@ -218,19 +218,16 @@ static enum gz_err find_since(const struct loan_claim *now, struct bytes kept,
 enum gz_err loan_claim_since(const struct loan_claim *now, const json_t *kept,
                              struct loan_since *out, bool *is_new)
 {
-    char *text = json_dumps(kept, JSON_COMPACT);
+    DEFER(free_secret_text) char *text = json_dumps(kept, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    const enum gz_err e = find_since(now, bytes_str(text), out, is_new);
-    explicit_bzero(text, strlen(text));
-    free(text);
-    return e;
+    return find_since(now, bytes_str(text), out, is_new);
 }
 
 bool suit_has_note(const json_t *suit, struct bytes no)
 {
     const json_t *notes = json_object_get(suit, "notes");
-    for (size_t i = 0; i < json_array_size(notes); i++) {
-        const char *own = json_string_value(json_object_get(json_array_get(notes, i), "no"));
+    JSON_EACH(note, notes) {
+        const char *own = json_string_value(json_object_get(note, "no"));
         if (own != NULL && bytes_eq(bytes_str(own), no)) return true;
     }
     return false;

@@ -4,8 +4,7 @@
 #include <string.h>
 
 #include "app/record/loan_text.h"
-#include "base/beijing.h"
-#include "base/text.h"
+#include "base/owned.h"
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
 #include "document/recognition/image_header.h"
@@ -34,14 +33,10 @@ bool scan_is_paper(struct bytes file)
 enum gz_err scan_seal(const struct bank *bank, struct db *db, const json_t *about,
                       struct scanned_paper *p)
 {
-    char *text = json_dumps(about, JSON_COMPACT);
+    DEFER(free_secret_text) char *text = json_dumps(about, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     p->sealed.n = 0;
-    const enum gz_err e =
-        loan_text_seal(bank, db, p->matter_id, ABOUT, bytes_str(text), &p->sealed);
-    explicit_bzero(text, strlen(text));
-    free(text);
-    return e;
+    return loan_text_seal(bank, db, p->matter_id, ABOUT, bytes_str(text), &p->sealed);
 }
 
 enum gz_err scan_hand_over(const struct bank *bank, struct db *db, const struct scan_origin *o,
@@ -68,7 +63,7 @@ enum gz_err scan_open(const struct bank *bank, struct db *db, const struct scann
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(loan_text_open(bank, db, p->matter_id, ABOUT, buf_bytes(&p->sealed), &text));
-    *about = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *about = json_parse(buf_bytes(&text));
     return *about == NULL ? GZ_CORRUPT : GZ_OK;
 }
 

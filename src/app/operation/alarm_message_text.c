@@ -4,7 +4,8 @@
 
 enum { LAST_LINE_MAX = 64 /* bytes beside the address */ };
 
-enum gz_err alarm_roles_write(unsigned roles, struct buf *out)
+/* Appends "运维岗、负责人". */
+static enum gz_err alarm_roles_write(unsigned roles, struct buf *out)
 {
     const char *joint = "";
     for (enum role r = ROLE_NOBODY; r < ROLES; r++) {

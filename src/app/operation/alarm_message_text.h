@@ -16,5 +16,3 @@ struct alarm_digest {
     size_t                   text_max; /* bytes; what does not fit is counted in the last line */
 };
 enum gz_err alarm_digest_write(const struct alarm_digest *d, struct buf *subject, struct buf *text);
-/* Appends "运维岗、负责人". */
-enum gz_err alarm_roles_write(unsigned roles, struct buf *out);

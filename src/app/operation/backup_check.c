@@ -11,7 +11,6 @@
 #include "host/disk_room.h"
 #include "host/error_text.h"
 #include "host/file.h"
-#include "host/host.h"
 #include "log/log_fsck.h"
 
 enum { FOLDER_MODE = 0700 };

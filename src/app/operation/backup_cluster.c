@@ -12,6 +12,7 @@
 #include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_value.h"
 #include "store/db/pg_link.h"
 #include "store/operation/cluster.h"
 
@@ -188,5 +189,5 @@ enum gz_err backup_cluster_add(const struct backup_cluster *b, char last[WAL_NAM
     memcpy(last, s.last, WAL_NAME_SIZE);
     json_t *facts =
         json_pack("{s:i, s:s, s:s}", "version", c.version, "role", c.role, "database", c.database);
-    return json_object_set_new(b->manifest, "cluster", facts) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(b->manifest, "cluster", facts);
 }

@@ -1,6 +1,5 @@
 #include "app/operation/backup_desk.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 

@@ -12,6 +12,7 @@
 #include "app/operation/backup_cluster.h"
 #include "app/operation/backup_plan.h"
 #include "base/refusal.h"
+#include "host/directory.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -140,19 +141,14 @@ static enum gz_err copy_file(const struct making *m, const char *source, const c
     return e == GZ_CORRUPT ? refuse_source(m, source, "磁盘读取出错") : e;
 }
 
-static void close_folder(DIR **d)
-{
-    if (*d != NULL) (void)closedir(*d);
-}
-
 static enum gz_err copy_entry(const struct making *m, const char *source, const char *place,
                               unsigned depth);
 
 static enum gz_err copy_folder(const struct making *m, const char *source, const char *place,
                                unsigned depth)
 {
-    DEFER(close_folder) DIR *d = opendir(source);
-    char                     from[BACKUP_PATH_SIZE], to[BACKUP_PLACE_MAX];
+    DEFER(close_directory) DIR *d = opendir(source);
+    char                        from[BACKUP_PATH_SIZE], to[BACKUP_PLACE_MAX];
     if (d == NULL) return errno == ENOENT ? GZ_OK : refuse_source(m, source, strerror(errno));
     if (place[0] == 0)
         return refuse_source(m, source, "配置将整个目录用作其中一项，请为该项指定单独的目录");

@@ -7,6 +7,7 @@
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/version.h"
 #include "host/yaml.h"
 
@@ -406,7 +407,7 @@ enum gz_err backup_plan_init(struct backup_plan *plan, enum backup_role role,
 
 static bool is_place(const json_t *text)
 {
-    const struct bytes place = {(const uint8_t *)json_string_value(text), json_string_length(text)};
+    const struct bytes place = json_string_bytes(text);
     return json_is_string(text) &&
            (backup_place_is_inside(place) || bytes_eq(place, BYTES_LIT(".")));
 }
@@ -419,7 +420,7 @@ enum gz_err backup_manifest_read(const char *folder, json_t **out)
     const json_t              *place;
     TRY(path_join(folder, BACKUP_MANIFEST_FILE, path, sizeof path));
     if (file_read(path, MANIFEST_MAX, &text) != GZ_OK) return GZ_MISMATCH;
-    DEFER(json_unref) json_t *manifest = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *manifest = json_parse(buf_bytes(&text));
     if (!is_place(json_object_get(manifest, "config"))) return GZ_MISMATCH;
     json_object_foreach(json_object_get(manifest, "places"), row, place)
         if (!is_place(place)) return GZ_MISMATCH;

@@ -24,7 +24,7 @@ void backup_state_read(const char *folder, struct backup_state *out)
     if (path_join(folder, STATE_FILE, path, sizeof path) != GZ_OK ||
         file_read(path, STATE_MAX, &text) != GZ_OK)
         return;
-    DEFER(json_unref) json_t *j = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *j = json_parse(buf_bytes(&text));
     *out = (struct backup_state){.first_s = json_member_int(j, "first"),
                                  .made_s = json_member_int(j, "made"),
                                  .generation = (uint64_t)json_member_int(j, "generation"),

@@ -1,7 +1,5 @@
 #include "app/operation/drill_register.h"
 
-#include <stdio.h>
-
 #include "app/operation/report_record.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -29,7 +27,7 @@ static bool is_drill_name(struct bytes name)
 enum gz_err drill_record(const struct bank *bank, struct db *db, struct bytes text, struct time now,
                          struct buf *why)
 {
-    DEFER(json_unref) json_t *report = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *report = json_parse(text);
     const json_t             *passed = json_object_get(report, "passed");
     const char               *name = json_member_str(report, "name");
     char                      number[WORK_DRILL_NUMBER_SIZE];
@@ -58,7 +56,7 @@ enum gz_err drills_encode(struct db *db, json_t **out)
         TRY(work_last_drilled(db, shipped_drills[i], &passed.s));
         json_t *row = json_pack("{ss ss?}", "name", shipped_drills[i], "passed_at",
                                 passed.s == 0 ? NULL : time_encode(passed, BEIJING_MINUTES, text));
-        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+        TRY(json_append(list, row));
     }
     *out = json_incref(list);
     return GZ_OK;

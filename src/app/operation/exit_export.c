@@ -179,8 +179,7 @@ static enum gz_err export_package(struct export_run *x, const uint8_t *person, c
     x->sums.failed_packages += e != GZ_OK;
     x->sums.partial_packages += is_partial;
     const char *remark = is_partial ? "  ! 部分资料须人工交付" : "";
-    json_t     *text = json_string(e == GZ_OK ? remark : "  ! 未能生成");
-    return json_object_set_new(x->remarks, name, text) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(x->remarks, name, json_string(e == GZ_OK ? remark : " ! 未能生成"));
 }
 
 static enum gz_err export_customer(struct export_run *x, const struct loan_facts *f,
@@ -336,7 +335,7 @@ enum gz_err exit_export_find(const struct bank *bank, struct db *db, struct byte
     TRY(walk_export_reports(db, number, last, id));
     if (id[0] == 0) return GZ_MISSING;
     TRY(evidence_original(bank, db, bytes_str(id), &text));
-    DEFER(json_unref) json_t *report = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *report = json_parse(buf_bytes(&text));
     if (json_unpack(report, "{sI sI sI sI sI sI sI sI}", "records", &out->records, "unverified",
                     &out->unverified, "packages", &out->packages, "failed_packages",
                     &out->failed_packages, "partial_packages", &out->partial_packages, "kept",

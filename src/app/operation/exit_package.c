@@ -7,6 +7,7 @@
 #include "app/loan/verify_evidence.h"
 #include "app/record/issue_certificate.h"
 #include "app/record/retention.h"
+#include "base/date_text.h"
 #include "document/self_checking.h"
 #include "store/evidence/matter.h"
 
@@ -69,8 +70,7 @@ static enum gz_err list_kept_loan(struct customer_package *c, const char *group,
     TRY(buf_addf(&c->kept, "%s（合同编号 %.*s）的全部记录和原件，", group, (int)number.n,
                  number.p));
     if (r.is_unknown) return buf_add_str(&c->kept, "保存期限请向支行查询。\n");
-    return buf_addf(&c->kept, "保存至%d年%d月%d日。\n", r.last_day.year, r.last_day.month,
-                    r.last_day.day);
+    return buf_addf(&c->kept, "保存至%s。\n", date_in_chinese(r.last_day).text);
 }
 
 static enum gz_err pack_loan(struct customer_package *c, size_t index)

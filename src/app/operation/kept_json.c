@@ -3,6 +3,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 
 enum { KEPT_MODE = 0600 };
 
@@ -11,15 +12,14 @@ enum gz_err kept_json_open(const char *folder, const char *name, struct kept_jso
     DEFER(buf_fini) struct buf text = {0};
     TRY(path_join(folder, name, out->path, sizeof out->path));
     const enum gz_err e = file_read(out->path, KEPT_JSON_MAX, &text);
-    out->object = e == GZ_OK ? json_loadb((const char *)text.p, text.n, 0, NULL) : NULL;
+    out->object = e == GZ_OK ? json_parse(buf_bytes(&text)) : NULL;
     if (!json_is_object(out->object)) {
         if (e != GZ_MISSING)
             log_line(LOG_WARNING, "alarms", "unreadable, begun anew file=%s", name);
         json_decref(out->object);
         out->object = json_object();
     }
-    out->saved = json_deep_copy(out->object);
-    return out->saved == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(&out->saved, json_deep_copy(out->object));
 }
 
 void kept_json_close(struct kept_json *k)

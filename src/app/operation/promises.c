@@ -7,7 +7,7 @@
 #include "app/procedure/procedure_figures.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/operation/public_count.h"
 #include "store/people/audit_line.h"
 
@@ -205,7 +205,7 @@ enum gz_err promises_encode(const struct promise_sources *sources, json_t *list)
                       json_sprintf("%s%s", proof.at.s != 0 ? p->label : "", proof.result), "at",
                       proof.at.s != 0 ? time_encode(proof.at, BEIJING_MINUTES, at) : NULL, "alarm",
                       alarm != NULL ? alarm->sentence : NULL);
-        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+        TRY(json_append(list, row));
     }
     return GZ_OK;
 }

@@ -9,6 +9,7 @@
 #include "compliance/small_groups.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 #include "store/operation/public_count.h"
 #include "store/operation/work_count.h"
@@ -124,7 +125,7 @@ static enum gz_err read_month(const struct bank *bank, struct db *db, const stru
     if (!m->is_finished) return count_month(bank, db, m, out);
     TRY(month_report_find(db, bytes_str(m->name), uuid));
     TRY(evidence_original(bank, db, bytes_str(uuid), &text));
-    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *out = json_parse(buf_bytes(&text));
     return json_object_set_new(*out, "record", json_string(uuid)) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 

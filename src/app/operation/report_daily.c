@@ -9,6 +9,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/vault_state.h"
 #include "store/operation/work_count.h"
 
@@ -87,7 +88,7 @@ static enum gz_err add_generations(struct db *db, json_t *content)
         struct vault_state s;
         TRY(vault_state_get(db, side, &s));
         json_t *number = json_integer((json_int_t)s.generation);
-        if (json_object_set_new(generations, side_name(side), number) != 0) return GZ_MEMORY;
+        TRY(json_put(generations, side_name(side), number));
     }
     return GZ_OK;
 }
@@ -103,7 +104,7 @@ static enum gz_err add_backup(const struct bank *bank, json_t *content)
     (void)time_encode((struct time){s.tested_s, 0}, BEIJING_MINUTES, tested);
     json_t *backup = json_pack("{s:s, s:s, s:s, s:s?}", "file", s.name, "sum", s.sum, "made_at",
                                made, "tested_at", s.tested_s == 0 ? NULL : tested);
-    return json_object_set_new(content, "backup", backup) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(content, "backup", backup);
 }
 
 static enum gz_err record_day(const struct daily_report *d, struct db *db, const char *day,

@@ -22,10 +22,8 @@ static enum gz_err collect_deputy(void *ctx, const struct account *a)
         permit_ask(&other, &(struct thing){.unit = permit_unit(&own)}) != VERDICT_ALLOWED)
         return GZ_OK;
     json_t *text = json_sprintf("%s（%s）", a->person, a->name);
-    if (json_array_append_new(found->options, text) != 0) return GZ_MEMORY;
-    return json_object_set_new(found->ids, json_string_value(text), json_integer(a->id)) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    TRY(json_append(found->options, text));
+    return json_put(found->ids, json_string_value(text), json_integer(a->id));
 }
 
 static enum gz_err ask_absence(const struct absence_desk *d, struct form *form, int64_t *deputy)

@@ -101,8 +101,8 @@ enum gz_err account_line_answer(const json_t *line, struct arena *arena, json_t 
     struct account_life *all = step_take_list(&whole, "events", sizeof *all, &events);
     struct account_house house = {.name = step_take_text(&whole, "house"), .all = all};
     if (whole.is_wrong) return GZ_MALFORMED;
-    for (size_t i = 0; i < json_array_size(events); i++) {
-        struct step_reader         r = {json_array_get(events, i), .arena = arena};
+    JSON_EACH(event, events) {
+        struct step_reader         r = {event, .arena = arena};
         struct account_effects     effects = {0};
         const struct account_event e = read_account_event(&r, house.name);
         struct account_life       *fresh = &all[house.n], *a = all;
@@ -115,7 +115,7 @@ enum gz_err account_line_answer(const json_t *line, struct arena *arena, json_t 
         if (fresh->state != ACCOUNT_NONE) house.n++;
         json_t *answer =
             no == STEP_ACCEPTED ? account_life_json(a, &effects) : step_refusal_json(no);
-        if (json_array_append_new(steps, answer) != 0) return GZ_MEMORY;
+        TRY(json_append(steps, answer));
     }
     return GZ_OK;
 }

@@ -256,7 +256,9 @@ static enum gz_err count_caller_event(void *count, const struct caller_event *e)
     return GZ_OK;
 }
 
-enum gz_err caller_revision(struct db *db, const char *name, int64_t *out)
+/* The number of the caller's events. An approval names it as `revision`, so that nobody approves
+ * something other than what the page showed. */
+static enum gz_err caller_revision(struct db *db, const char *name, int64_t *out)
 {
     *out = 0;
     return caller_event_list(db, name, count_caller_event, out);

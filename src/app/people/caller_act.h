@@ -19,10 +19,6 @@ const struct caller_action       *caller_action_find(struct bytes key);
 /* A caller before its registration, with the default quota. */
 extern const struct caller        caller_unregistered;
 
-/* The number of the caller's events. An approval names it as `revision`, so that nobody approves
- * something other than what the page showed. */
-enum gz_err caller_revision(struct db *db, const char *name, int64_t *out);
-
 struct caller_order {
     const struct account *who;
     struct time           now;

@@ -96,9 +96,9 @@ enum gz_err consent_line_answer(const json_t *line, struct arena *arena, json_t 
     l.machine.contract_runs = step_take_flag(&head, "runs");
     l.requests = arena_array(arena, json_array_size(events) + 1, sizeof *l.requests);
     if (head.is_wrong || l.requests == NULL) return GZ_MALFORMED;
-    for (size_t i = 0; i < json_array_size(events); i++) {
-        struct step_reader r = {json_array_get(events, i), .arena = arena};
-        if (json_array_append_new(steps, answer_consent_event(&l, &r)) != 0) return GZ_MEMORY;
+    JSON_EACH(event, events) {
+        struct step_reader r = {event, .arena = arena};
+        TRY(json_append(steps, answer_consent_event(&l, &r)));
     }
     return GZ_OK;
 }

@@ -1,6 +1,7 @@
 /* The machine `entry` of `guzheng calc people`. */
 #include "app/people/step_line.h"
 #include "compliance/entry_step.h"
+#include "host/json_value.h"
 
 static const char *const effect_codes[] = {ENTRY_EFFECTS(EFFECT_CODE)};
 static const char *const powers[] = {"general", "special", NULL};
@@ -85,8 +86,7 @@ enum gz_err entry_line_answer(const json_t *line, struct arena *arena, json_t *s
         struct step_reader       r = {json_array_get(events, i), .arena = arena};
         const struct entry_event e = read_entry_event(&r);
         const enum step_refusal  no = step_reader_is_good(&r) ? entry_step(&h, &e, &a) : STEP_FORM;
-        json_t *answer = no == STEP_ACCEPTED ? entry_json(&a) : step_refusal_json(no);
-        if (json_array_append_new(steps, answer) != 0) return GZ_MEMORY;
+        TRY(json_append(steps, no == STEP_ACCEPTED ? entry_json(&a) : step_refusal_json(no)));
     }
     return GZ_OK;
 }

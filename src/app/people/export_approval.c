@@ -2,6 +2,8 @@
 
 #include <stdio.h>
 
+#include "host/json_value.h"
+
 const char *export_number(const struct export_request *x, char out[EXPORT_NUMBER_SIZE])
 {
     (void)snprintf(out, EXPORT_NUMBER_SIZE, "DC%06lld", (long long)x->id);
@@ -82,6 +84,5 @@ enum gz_err export_notice_add(struct db *db, const struct permit *p, struct time
     for (size_t at = 0; at < all.n; at += sizeof(struct export_request))
         n += export_check_move((const void *)(all.p + at), p, EXPORT_ALLOWED, now, &why) == GZ_OK;
     if (n == 0) return GZ_OK;
-    json_t *sentence = json_sprintf("“工单”中有 %zu 项导出申请待审批。", n);
-    return json_array_append_new(list, sentence) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, json_sprintf("“工单”中有 %zu 项导出申请待审批。", n));
 }

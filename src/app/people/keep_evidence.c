@@ -9,8 +9,8 @@
 #include "base/wiped_buf.h"
 #include "core/json.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/masked_text.h"
 #include "store/evidence/joined_matter.h"
 #include "store/litigation/court_feed.h"
@@ -24,7 +24,7 @@ enum gz_err kept_court_key(struct db *db, struct key *out)
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));
     DEFER(json_unref)
-    json_t           *rules = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    json_t           *rules = json_parse(buf_bytes(&feed.policy));
     const enum gz_err e = key_decode(bytes_str(json_member_str(rules, "seal_key")), out);
     return e == GZ_OK && out->purpose == KEY_SEAL ? GZ_OK : GZ_MISSING;
 }

@@ -89,14 +89,14 @@ enum gz_err party_line_answer(const json_t *line, struct arena *arena, json_t *s
     const json_t     *events = json_object_get(line, "events");
     struct defendant *d = arena_alloc(arena, sizeof *d);
     if (d == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < json_array_size(events); i++) {
-        struct step_reader       r = {json_array_get(events, i), .arena = arena};
+    JSON_EACH(event, events) {
+        struct step_reader       r = {event, .arena = arena};
         struct party_effects     effects = {0};
         const struct party_event e = read_party_event(&r);
         const enum step_refusal  no =
             step_reader_is_good(&r) ? party_step(d, &e, &effects) : STEP_FORM;
         json_t *answer = no == STEP_ACCEPTED ? defendant_json(d, &effects) : step_refusal_json(no);
-        if (json_array_append_new(steps, answer) != 0) return GZ_MEMORY;
+        TRY(json_append(steps, answer));
     }
     return GZ_OK;
 }

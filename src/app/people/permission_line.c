@@ -6,7 +6,7 @@
 #include "compliance/closed_units.h"
 #include "compliance/safeguard.h"
 #include "compliance/small_groups.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 /* A line names accounts, and a permit numbers them. Only the asker's number matters. */
 enum { ASKER = 1, LINE_LIST_MAX = 1000 };
@@ -22,13 +22,12 @@ static enum role role_in_line(const json_t *who)
 static struct thing thing_in_line(const json_t *said, const json_t *asker, enum act other_than)
 {
     struct thing  thing = {.unit = bytes_str(json_member_str(said, "unit"))};
-    const json_t *did = json_object_get(said, "did"), *person;
-    size_t        i;
+    const json_t *did = json_object_get(said, "did");
     if (json_equal(json_object_get(said, "owner"), asker)) thing.owner = ASKER;
     if (other_than != ACT_NONE &&
         json_equal(json_object_get(did, permission_of(other_than)->name), asker))
         thing.did = ASKER;
-    json_array_foreach(json_object_get(said, "people"), i, person)
+    JSON_EACH(person, json_object_get(said, "people"))
         if (json_equal(person, asker)) thing.is_about_asker = true;
     return thing;
 }
@@ -57,8 +56,7 @@ static enum gz_err ask_safeguards(const json_t *line, const struct permit *p, en
 
 static enum gz_err answer_with(const char *name, const char *word, json_t **out)
 {
-    *out = json_pack("{s{ss}}", "answer", name, word);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s{ss}}", "answer", name, word));
 }
 
 enum gz_err allow_line_answer(const json_t *line, json_t **out)
@@ -111,6 +109,5 @@ enum gz_err groups_line_answer(const json_t *line, json_t **out)
     json_t    *hidden = json_array();
     json_array_foreach(groups, i, group)
         if (is_hidden[i]) json_array_append(hidden, json_object_get(group, "name"));
-    *out = json_pack("{s{so sb}}", "answer", "hidden", hidden, "total", has_total);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s{so sb}}", "answer", "hidden", hidden, "total", has_total));
 }

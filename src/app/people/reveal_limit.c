@@ -2,6 +2,7 @@
 
 #include "app/audit_note.h"
 #include "compliance/safeguard.h"
+#include "host/json_value.h"
 #include "store/people/account.h"
 #include "store/people/guarded_act.h"
 
@@ -54,7 +55,7 @@ static enum gz_err add_excess_notice(void *ctx, int64_t account, struct time at)
     TRY(account_get_id(notices->db, account, &person));
     json_t *sentence =
         json_sprintf("%s（%s）近 7 日内查看脱敏信息超过限次，请核实。", person.person, person.name);
-    return json_array_append_new(notices->list, sentence) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(notices->list, sentence);
 }
 
 enum gz_err reveal_notices_add(struct db *db, struct time now, json_t *list)

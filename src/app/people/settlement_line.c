@@ -1,6 +1,7 @@
 /* The machine `settlement` of `guzheng calc people`. */
 #include "app/people/step_line.h"
 #include "compliance/settlement_step.h"
+#include "host/json_value.h"
 
 static const char *const effect_codes[] = {SETTLEMENT_EFFECTS(EFFECT_CODE)};
 
@@ -48,15 +49,15 @@ enum gz_err settlement_line_answer(const json_t *line, struct arena *arena, json
 {
     const json_t     *events = json_object_get(line, "events");
     struct settlement s = {0};
-    for (size_t i = 0; i < json_array_size(events); i++) {
-        struct step_reader            r = {json_array_get(events, i), .arena = arena};
+    JSON_EACH(event, events) {
+        struct step_reader            r = {event, .arena = arena};
         struct settlement_effects     effects = {0};
         const struct settlement_event e = read_settlement_event(&r);
         const enum step_refusal       no =
             step_reader_is_good(&r) ? settlement_step(&s, &e, &effects) : STEP_FORM;
         json_t *answer =
             no == STEP_ACCEPTED ? settlement_json(&s, &effects) : step_refusal_json(no);
-        if (json_array_append_new(steps, answer) != 0) return GZ_MEMORY;
+        TRY(json_append(steps, answer));
     }
     return GZ_OK;
 }

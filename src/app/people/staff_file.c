@@ -2,8 +2,8 @@
 
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/batch_head.h"
 #include "intake/batch_text.h"
 
@@ -82,7 +82,7 @@ static enum gz_err take_staff_answers(const struct staff_import *x, unsigned lin
     const json_t               *earlier = json_object_get(x->lines, a->event.number);
     if (earlier != NULL)
         return refusef(why, GZ_CONFLICT, "“工号”与第 %d 行重复", (int)json_integer_value(earlier));
-    if (json_object_set_new(x->lines, a->event.number, json_integer(line)) != 0) return GZ_MEMORY;
+    TRY(json_put(x->lines, a->event.number, json_integer(line)));
     for (size_t i = 0; i < house->n; i++)
         if (house->all[i].state != ACCOUNT_LEFT &&
             strcmp(house->all[i].number, a->event.number) == 0)

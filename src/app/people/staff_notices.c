@@ -2,19 +2,15 @@
 
 #include "app/people/second_factor.h"
 #include "app/people/staff_office.h"
+#include "host/json_value.h"
 
 enum { RESCUE_TOLD_S = 7 * 24 * 3600 };
-
-static enum gz_err add_notice(json_t *list, json_t *sentence)
-{
-    return json_array_append_new(list, sentence) == 0 ? GZ_OK : GZ_MEMORY;
-}
 
 static enum gz_err add_rescue_notice(void *list, const struct staff_event *e)
 {
     const struct date day = date_in_beijing((struct time){e->at_s, 0});
-    return add_notice(list, json_sprintf("%d月%d日，%.*s", day.month, day.day, (int)e->detail.n,
-                                         (const char *)e->detail.p));
+    return json_append(list, json_sprintf("%d月%d日，%.*s", day.month, day.day, (int)e->detail.n,
+                                          (const char *)e->detail.p));
 }
 
 static enum gz_err add_grace_notice(struct db *db, const struct account *who, json_t *list)
@@ -25,8 +21,8 @@ static enum gz_err add_grace_notice(struct db *db, const struct account *who, js
     TRY(staff_sweep_get(db, &sweep));
     if (known.is_named || sweep.first_day == 0) return GZ_OK;
     const struct date day = date_of_days(sweep.first_day + FORMER_ACCOUNT_DAYS);
-    return add_notice(list, json_sprintf("本账号将于%d月%d日停用：请联系安全管理员转为实名账号。",
-                                         day.month, day.day));
+    return json_append(list, json_sprintf("本账号将于%d月%d日停用：请联系安全管理员转为实名账号。",
+                                          day.month, day.day));
 }
 
 enum gz_err staff_notices_add(struct db *db, const struct account *who, struct time now,
@@ -36,8 +32,8 @@ enum gz_err staff_notices_add(struct db *db, const struct account *who, struct t
     TRY(staff_rescues_since(db, now.s - RESCUE_TOLD_S, add_rescue_notice, list));
     if (account_may(who, ACT_ACCOUNT_READ)) TRY(staff_count(db, now.s, &n));
     if (n.asked > 0 && account_may(who, ACT_ACCOUNT_ALLOW))
-        TRY(add_notice(list, json_sprintf("“人员与权限”中有 %d 项申请待审批。", (int)n.asked)));
+        TRY(json_append(list, json_sprintf("“人员与权限”中有 %d 项申请待审批。", (int)n.asked)));
     if (n.locked > 0 && account_may(who, ACT_ACCOUNT_ASK))
-        TRY(add_notice(list, json_sprintf("%d 个账号因连续输入错误被锁定。", (int)n.locked)));
+        TRY(json_append(list, json_sprintf("%d 个账号因连续输入错误被锁定。", (int)n.locked)));
     return people_are_named() ? add_grace_notice(db, who, list) : GZ_OK;
 }

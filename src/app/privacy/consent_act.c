@@ -10,7 +10,6 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
-#include "host/json_ref.h"
 #include "store/people/consent_showing.h"
 
 #define PURPOSE_SEPARATOR "、"

@@ -10,9 +10,9 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/operation/work_due.h"
 #include "store/people/customer_message.h"
 
@@ -45,7 +45,7 @@ static enum gz_err open_data_request(const struct privacy_call *x, struct data_r
     DEFER(wiped_buf_fini) struct buf       text = {0};
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
     TRY(loan_text_open(x->bank, x->db, r->row.loan_id, REQUEST_SEALED_AS, r->row.sealed, &text));
-    r->texts = json_loadb((const char *)text.p, text.n, 0, NULL);
+    r->texts = json_parse(buf_bytes(&text));
     r->loan = json_member_str(r->texts, "loan");
     r->name = json_member_str(r->texts, "name");
     r->contract_no = json_member_str(r->texts, "contract_no");

@@ -71,7 +71,7 @@ static enum gz_err add_kept_kind(const struct privacy_call *x, const struct data
                             (json_int_t)p.records_n, "ground", grounds[kind->basis], "law",
                             kind->legal_ground.p, kind->legal_ground.n, "until",
                             json_of_date(date_of_days(p.until_day)));
-    return json_array_append_new(list, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, row);
 }
 
 /* --- who looked ------------------------------------------------------------------------------- */
@@ -135,7 +135,7 @@ static enum gz_err add_copied_record(const struct privacy_call *x, const struct 
     const struct kind               *kind = catalog_kind(x->bank->catalog, r->kind);
     json_t *copy = json_pack("{ss% ss% ss% s[]}", "id", r->id.p, r->id.n, "kind", r->kind.p,
                              r->kind.n, "name", r->kind_label.p, r->kind_label.n, "fields");
-    if (json_array_append_new(list, copy) != 0) return GZ_MEMORY;
+    TRY(json_append(list, copy));
     for (size_t i = 0; kind != NULL && i < kind->fields_n; i++) {
         const struct kind_field *f = &kind->fields[i];
         const char              *name = pool_text(&names, f->name);
@@ -143,7 +143,7 @@ static enum gz_err add_copied_record(const struct privacy_call *x, const struct 
         if (value.n == 0 || !is_copied_field(r, f)) continue;
         json_t *field = json_pack("{ss ss% ss%}", "name", name, "label", f->label.p, f->label.n,
                                   "value", value.p, value.n);
-        if (json_array_append_new(json_object_get(copy, "fields"), field) != 0) return GZ_MEMORY;
+        TRY(json_append(json_object_get(copy, "fields"), field));
     }
     const enum gz_err e = own_record_certificate(x->bank, x->db, r->id, &certificate);
     json_member_set(copy, "certificate", buf_bytes(&certificate));
@@ -156,7 +156,7 @@ enum gz_err personal_data_copy(const struct privacy_call *x, const struct data_s
     TRY(personal_data_summary(x, s, out));
     json_member_set(*out, "name", s->name);
     json_member_set(*out, "contract_no", data_subject_contract_no(s));
-    if (json_object_set_new(*out, "records", json_array()) != 0) return GZ_MEMORY;
+    TRY(json_put(*out, "records", json_array()));
     for (size_t i = 0; i < s->loan->rows.records_n; i++) {
         const struct voucher_record *r = &s->loan->rows.records[i];
         if (is_subjects_record(s, r))

@@ -39,9 +39,9 @@ static enum gz_err find_played_case(struct played_line *l, const char *name, str
 static void take_planned_customers(struct step_reader *r, json_t *customers)
 {
     const json_t *list = step_take(r, "customers");
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (json_string_length(json_array_get(list, i)) > 0)
-            json_object_set_new(customers, json_string_value(json_array_get(list, i)), json_null());
+    JSON_EACH(item, list)
+        if (json_string_length(item) > 0)
+            json_object_set_new(customers, json_string_value(item), json_null());
     r->is_wrong |=
         json_array_size(list) == 0 || json_array_size(list) != json_object_size(customers);
 }
@@ -175,9 +175,7 @@ enum gz_err operation_line_answer(struct bytes text, struct buf *out)
         return calc_line_refuse("enum", "machine 须为 grievance、compensation、incident 或 exit。",
                                 out);
     if (!json_is_array(events)) return calc_line_refuse("type", "events 须为数组。", out);
-    for (size_t i = 0; i < json_array_size(events); i++)
-        if (json_array_append_new(json_object_get(answer, "steps"),
-                                  play_event(&l, json_array_get(events, i))) != 0)
-            return GZ_MEMORY;
+    JSON_EACH(event, events)
+        TRY(json_append(json_object_get(answer, "steps"), play_event(&l, event)));
     return calc_line_add(answer, out);
 }

@@ -284,8 +284,7 @@ static enum gz_err attach_to_turn(struct procedure_turn *t, const struct procedu
         return refuse(t->why, GZ_MALFORMED, "“附件”须为 20 MB 以内的 PDF、JPEG 或 PNG 文件");
     if (t->file.row.kind == PROCEDURE_GRIEVANCE || t->file.row.kind == PROCEDURE_COMPENSATION)
         TRY(file_opens_check(file, t->why));
-    if (json_object_set_new(t->event, "file", json_sprintf("attachment.%s", slash + 1)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(t->event, "file", json_sprintf("attachment.%s", slash + 1)));
     *out = (struct intake_value){.file_name = json_member_bytes(t->event, "file"),
                                  .media_type = content_type_of(file),
                                  .original = file};

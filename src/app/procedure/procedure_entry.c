@@ -1,7 +1,6 @@
 #include "app/procedure/procedure_entry.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "app/loan/loan_facts.h"
 #include "app/loan/loan_reach.h"
@@ -9,7 +8,6 @@
 #include "app/record/lookup_hash.h"
 #include "base/text.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/people/exit_customer.h"
 

@@ -1,7 +1,5 @@
 #include "app/procedure/procedure_file.h"
 
-#include <stdio.h>
-
 #include "app/people/calc_people.h"
 #include "app/record/make_record.h"
 #include "app/record/record_value.h"
@@ -9,11 +7,11 @@
 #include "compliance/permission.h"
 #include "core/json.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/masked_text.h"
-#include "store/people/exit_customer.h"
 #include "store/operation/work_due.h"
+#include "store/people/exit_customer.h"
 
 void procedure_file_fini(struct procedure_file *f)
 {
@@ -50,7 +48,7 @@ static enum gz_err replay_step(const struct bank *bank, struct db *db, int64_t r
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(record_value_read(bank, db, record_id, "details", &text));
-    DEFER(json_unref) json_t    *event = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t    *event = json_parse(buf_bytes(&text));
     struct step_reader           r = {.object = event};
     const struct procedure_event e = procedure_event_take(f->row.kind, &r);
     if (r.is_wrong) return GZ_CORRUPT;

@@ -3,8 +3,9 @@
 #include <stdlib.h>
 
 #include "app/procedure/complaint_channels.h"
-#include "host/json_member.h"
+#include "base/date_text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/people/account.h"
 
 const char *incident_grade_label(const struct incident *x)
@@ -115,14 +116,12 @@ enum gz_err procedure_add_exit_notice(const struct procedure_file *f, struct buf
 {
     DEFER(json_unref) json_t *channels = complaint_channels_json();
     const struct date         day = date_of_days(f->machine.exit.last_day);
-    TRY(buf_addf(out, "本行的贷款存证服务于%d年%d月%d日终止。\n原因：%s\n", day.year, day.month,
-                 day.day, json_member_str(json_array_get(f->events, 0), "reason")));
+    TRY(buf_addf(out, "本行的贷款存证服务于%s终止。\n原因：%s\n", date_in_chinese(day).text,
+                 json_member_str(json_array_get(f->events, 0), "reason")));
     TRY(buf_add_str(out, "您的贷款合同继续有效。请保存证据包，服务终止后仍可核验。\n"
                          "如有疑问或需要投诉，请联系：\n"));
-    for (size_t i = 0; i < json_array_size(channels); i++) {
-        const json_t *c = json_array_get(channels, i);
+    JSON_EACH(c, channels)
         TRY(buf_add_all(out, json_member_str(c, "name"), " ", json_member_str(c, "phone"), "，",
                         json_member_str(c, "says"), "\n"));
-    }
     return GZ_OK;
 }

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "app/record/loan_text.h"
+#include "base/owned.h"
 #include "base/wiped_buf.h"
+#include "host/json_value.h"
 
 #define ABOUT BYTES_LIT("robot.collection")
 
@@ -22,14 +24,10 @@ const char *collected_card_word(enum collected_card card)
 enum gz_err collected_seal(const struct bank *bank, struct db *db, const json_t *collected,
                            struct robot_collection *c)
 {
-    char *text = json_dumps(collected, JSON_COMPACT);
+    DEFER(free_secret_text) char *text = json_dumps(collected, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     c->sealed.n = 0;
-    const enum gz_err e =
-        loan_text_seal(bank, db, c->matter_id, ABOUT, bytes_str(text), &c->sealed);
-    explicit_bzero(text, strlen(text));
-    free(text);
-    return e;
+    return loan_text_seal(bank, db, c->matter_id, ABOUT, bytes_str(text), &c->sealed);
 }
 
 enum gz_err collected_open(const struct bank *bank, struct db *db, const struct robot_collection *c,
@@ -39,7 +37,7 @@ enum gz_err collected_open(const struct bank *bank, struct db *db, const struct 
     *collected = NULL;
     if (c->sealed.n == 0) return GZ_OK;
     TRY(loan_text_open(bank, db, c->matter_id, ABOUT, buf_bytes(&c->sealed), &text));
-    *collected = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *collected = json_parse(buf_bytes(&text));
     return *collected == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
@@ -67,7 +65,7 @@ bool collected_is(const json_t *card, enum collected_card about)
 
 const json_t *collected_first(const json_t *cards, enum collected_card about)
 {
-    for (size_t i = 0; i < json_array_size(cards); i++)
-        if (collected_is(json_array_get(cards, i), about)) return json_array_get(cards, i);
+    JSON_EACH(card, cards)
+        if (collected_is(card, about)) return card;
     return NULL;
 }

@@ -5,6 +5,7 @@
 
 #include "base/check_digit.h"
 #include "base/text.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
 enum { GUARANTEE_MONTHS_MAX = 600 };
@@ -80,8 +81,7 @@ static unsigned subject_of_card(const json_t *card)
 static bool is_subject_called(const json_t *cards, const char *number, struct bytes who)
 {
     static const char *const names[] = {"客户名称", "姓名", "名称"};
-    for (size_t i = 0; i < json_array_size(cards); i++) {
-        const json_t *card = json_array_get(cards, i);
+    JSON_EACH(card, cards) {
         for (size_t k = 0; k < COUNT_OF(names) && strcmp(number_of_card(card), number) == 0; k++)
             if (bytes_eq(who, bytes_str(collected_value(card, names[k])))) return true;
     }
@@ -91,9 +91,8 @@ static bool is_subject_called(const json_t *cards, const char *number, struct by
 static void find_subject(const json_t *cards, const struct correctable *fact, struct bytes who,
                          struct collected_correction *out)
 {
-    for (size_t i = 0; i < json_array_size(cards); i++) {
-        const json_t *card = json_array_get(cards, i);
-        const char   *of = number_of_card(card);
+    JSON_EACH(card, cards) {
+        const char *of = number_of_card(card);
         if ((subject_of_card(card) & fact->whose) == 0 || !is_subject_called(cards, of, who))
             continue;
         if (out->of == NULL) out->of = of;

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "app/record/make_record.h"
-#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -27,10 +26,8 @@ static bool paper_part(void *ctx, struct bytes name, struct json_item_part *out)
 static json_t *systems_of(const json_t *collected)
 {
     DEFER(buf_fini) struct buf text = {0};
-    const json_t              *runs = json_object_get(collected, "runs");
-    for (size_t i = 0; i < json_array_size(runs); i++) {
-        const json_t *run = json_array_get(runs, i);
-        const char   *state = json_string_value(json_object_get(run, "state"));
+    JSON_EACH(run, json_object_get(collected, "runs")) {
+        const char *state = json_string_value(json_object_get(run, "state"));
         if (strcmp(state, robot_state_name(ROBOT_DONE)) != 0) continue;
         if (text.n > 0 && buf_add_str(&text, "、") != GZ_OK) return NULL;
         if (buf_add_str(&text, json_string_value(json_object_get(run, "system"))) != GZ_OK)
@@ -49,16 +46,14 @@ static json_t *count_json(size_t n)
 static size_t count_values(const json_t *cards)
 {
     size_t n = 0;
-    for (size_t i = 0; i < json_array_size(cards); i++)
-        n += json_object_size(json_object_get(json_array_get(cards, i), "values"));
+    JSON_EACH(card, cards) n += json_object_size(json_object_get(card, "values"));
     return n;
 }
 
 static size_t count_known(const json_t *files)
 {
     size_t n = 0;
-    for (size_t i = 0; i < json_array_size(files); i++)
-        n += json_string_length(json_object_get(json_array_get(files, i), "known")) > 0;
+    JSON_EACH(file, files) n += json_string_length(json_object_get(file, "known")) > 0;
     return n;
 }
 
@@ -105,9 +100,7 @@ static enum gz_err record_item(const struct robot_office *o, const char *text, s
     }
     TRY(record_make(o->bank, o->db, &item, 0, now, &answer));
     if (answer.result == INTAKE_ACCEPTED)
-        return json_object_set_new(collected, "record", json_string(answer.record.uuid)) == 0
-                   ? GZ_OK
-                   : GZ_MEMORY;
+        return json_put(collected, "record", json_string(answer.record.uuid));
     log_line(LOG_WARNING, "robot", "the loan takes no record of what was collected: %s",
              answer.code);
     return GZ_OK;

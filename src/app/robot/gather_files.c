@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/record/collected.h"
 #include "app/record/lookup_hash.h"
 #include "app/robot/read_papers.h"
 #include "app/robot/robot_desk.h"
@@ -55,9 +54,9 @@ static bool has_number(const struct gathered_files *f, int64_t number)
 static enum gz_err keep_pictures(const struct gathering *g, const json_t *cards,
                                  struct gathered_files *out)
 {
-    for (size_t i = 0; i < json_array_size(cards); i++) {
+    JSON_EACH(card, cards) {
         DEFER(wiped_buf_fini) struct buf name = {0}, content = {0};
-        const int64_t number = json_member_int(json_array_get(cards, i), "picture");
+        const int64_t                    number = json_member_int(card, "picture");
         if (number == 0 || has_number(out, number)) continue;
         const enum gz_err e = robot_file_open(&g->office, number, &name, &content);
         if (e == GZ_MISSING) continue;
@@ -87,7 +86,7 @@ static enum gz_err note_record(void *ctx, const struct record *r)
 
 static enum gz_err add_number(void *ctx, int64_t number)
 {
-    return json_array_append_new(ctx, json_integer(number)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, json_integer(number));
 }
 
 /* What stands in a paper counts as what stands on a page. */
@@ -120,7 +119,7 @@ static enum gz_err take_file(const struct gathering *g, const struct gathered_ro
         PUT("elsewhere", (bool)(x.own[0] == 0 && x.other != 0 && !x.is_common)),
         PUT("system", json_member_shared(run, "system")), PUT("page", buf_bytes(&name)),
         PUT("at", json_member_shared(collected, "at")), PUT("picture", json_integer(0)));
-    if (json_array_append_new(json_object_get(collected, "files"), row) != 0) return GZ_MEMORY;
+    TRY(json_append(json_object_get(collected, "files"), row));
     TRY(read_file(g, r, row, buf_bytes(&content), out->readings));
     return x.own[0] != 0 ? GZ_OK : keep_file(out, 0, &name, &content);
 }
@@ -136,8 +135,7 @@ enum gz_err files_gather(const struct gathering *g, const struct gathered_round 
         const json_t             *run = json_array_get(runs, i);
         const int64_t             task = json_member_int(run, "task");
         TRY(robot_file_list(g->office.db, task, ROBOT_DOWNLOAD, add_number, numbers));
-        for (size_t k = 0; k < json_array_size(numbers); k++)
-            TRY(take_file(g, r, run, json_integer_value(json_array_get(numbers, k)), out));
+        JSON_EACH(number, numbers) TRY(take_file(g, r, run, json_integer_value(number), out));
     }
     return keep_pictures(g, json_object_get(r->collected, "cards"), out);
 }

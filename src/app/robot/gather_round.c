@@ -12,6 +12,7 @@
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/overview.h"
 
 struct reading_tasks {
@@ -19,11 +20,6 @@ struct reading_tasks {
     json_t                 *collected;
     struct buf              contract_no;
 };
-
-static json_t *task_member(const json_t *object, const char *name)
-{
-    return json_object_get(object, name);
-}
 
 /* What became of the task, and its cards. */
 static enum gz_err take_task(void *ctx, const struct robot_task *t)
@@ -33,11 +29,11 @@ static enum gz_err take_task(void *ctx, const struct robot_task *t)
     DEFER(json_unref) json_t  *text = NULL;
     DEFER(buf_fini) struct buf system = {0};
     const struct cards         c = {flow_shelf_terms(x->g->office.flows),
-                                    task_member(x->collected, "cards"),
-                                    task_member(x->collected, "unknown")};
+                                    json_object_get(x->collected, "cards"),
+                                    json_object_get(x->collected, "unknown")};
     TRY(robot_task_open(&x->g->office, t, &text));
-    const char *why = json_string_value(task_member(text, "why"));
-    const char *number = json_string_value(task_member(text, "contract_no"));
+    const char *why = json_string_value(json_object_get(text, "why"));
+    const char *number = json_string_value(json_object_get(text, "contract_no"));
     if (f != NULL) TRY(buf_add(&system, f->system));
     TRY(buf_add_byte(&system, 0));
     if (x->contract_no.n == 0 && number != NULL) TRY(buf_add_str(&x->contract_no, number));
@@ -46,9 +42,9 @@ static enum gz_err take_task(void *ctx, const struct robot_task *t)
                             f == NULL ? (size_t)0 : f->name.n, "system", system.p, "state",
                             robot_state_name(t->state), "why",
                             why == NULL || t->state == ROBOT_DONE ? "" : why);
-    if (json_array_append_new(task_member(x->collected, "runs"), run) != 0) return GZ_MEMORY;
+    TRY(json_append(json_object_get(x->collected, "runs"), run));
     if (t->state != ROBOT_DONE) return GZ_OK;
-    return result_cards_add(&c, (const char *)system.p, task_member(text, "result"));
+    return result_cards_add(&c, (const char *)system.p, json_object_get(text, "result"));
 }
 
 static json_t *new_collected(int64_t round, struct time now)
@@ -68,10 +64,9 @@ static enum gz_err store_round(const struct gathering *g, const struct gathered_
     TRY(collected_seal(g->office.bank, g->office.db, r->collected, c));
     TRY(robot_collection_set(g->office.db, c));
     TRY(scans_hand_over(g, r, now));
-    const json_t *runs = task_member(r->collected, "runs");
-    for (size_t i = 0; i < json_array_size(runs); i++)
-        TRY(robot_file_remove(g->office.db,
-                              json_integer_value(task_member(json_array_get(runs, i), "task")),
+    const json_t *runs = json_object_get(r->collected, "runs");
+    JSON_EACH(run, runs)
+        TRY(robot_file_remove(g->office.db, json_integer_value(json_object_get(run, "task")),
                               ROBOT_DOWNLOAD));
     TRY(db_commit(g->office.db));
     g->recorded(g->ctx);
@@ -98,7 +93,8 @@ static enum gz_err gather_results(const struct gathering *g, struct robot_collec
     enum gz_err           e = robot_task_list_round(g->office.db, c->round, take_task, &x);
     struct gathered_round r = {c->matter_id, buf_bytes(&x.contract_no), collected, NULL};
     if (e == GZ_OK) e = files_gather(g, &r, &files);
-    if (e == GZ_OK && json_array_size(task_member(collected, "cards")) == 0) e = leave_round(g, c);
+    if (e == GZ_OK && json_array_size(json_object_get(collected, "cards")) == 0)
+        e = leave_round(g, c);
     else if (e == GZ_OK) {
         r.readings = files.readings;
         e = collection_paper(g->fonts, collected, files.list, files.n, now, &paper);

@@ -30,9 +30,7 @@ static enum gz_err note_scan(void *ctx, const struct scanned_paper *p)
 
 static enum gz_err find_known(struct known_files *known, int64_t matter_id, const json_t *collected)
 {
-    const json_t *files = json_object_get(collected, "files"), *f;
-    size_t        i;
-    json_array_foreach(files, i, f) {
+    JSON_EACH(f, json_object_get(collected, "files")) {
         if (json_string_length(json_object_get(f, "known")) > 0)
             json_object_set_new(known->sm3, json_string_value(json_object_get(f, "sm3")),
                                 json_true());
@@ -42,7 +40,7 @@ static enum gz_err find_known(struct known_files *known, int64_t matter_id, cons
 
 static enum gz_err add_number(void *ctx, int64_t number)
 {
-    return json_array_append_new(ctx, json_integer(number)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, json_integer(number));
 }
 
 static enum gz_err hand_over_file(const struct known_files *known, struct scan_origin *o,
@@ -66,10 +64,9 @@ enum gz_err scans_hand_over(const struct gathering *g, const struct gathered_rou
 {
     DEFER(json_unref) json_t *sm3 = json_object();
     struct known_files        known = {g, sm3, r->readings};
-    const json_t             *runs = json_object_get(r->collected, "runs"), *run;
-    size_t                    i;
+    const json_t             *runs = json_object_get(r->collected, "runs");
     TRY(find_known(&known, r->matter_id, r->collected));
-    json_array_foreach(runs, i, run) {
+    JSON_EACH(run, runs) {
         DEFER(json_unref) json_t *numbers = json_array();
         const char               *system = json_string_value(json_object_get(run, "system"));
         struct scan_origin        o = {
@@ -79,8 +76,7 @@ enum gz_err scans_hand_over(const struct gathering *g, const struct gathered_rou
         };
         TRY(robot_file_list(g->office.db, json_member_int(run, "task"), ROBOT_DOWNLOAD, add_number,
                             numbers));
-        for (size_t k = 0; k < json_array_size(numbers); k++)
-            TRY(hand_over_file(&known, &o, json_integer_value(json_array_get(numbers, k)), now));
+        JSON_EACH(number, numbers) TRY(hand_over_file(&known, &o, json_integer_value(number), now));
     }
     return GZ_OK;
 }

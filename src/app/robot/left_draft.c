@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/robot/robot_access.h"
 
 struct draft_search {
@@ -35,8 +36,7 @@ enum gz_err left_draft_hand_over(const struct robot_office *o, struct bytes syst
     TRY(robot_account_count(o->db, system, bytes_str(before.login), &accounts, &working));
     if (working == 0) return GZ_OK; /* a draft is not worth waiting for its account */
     TRY(robot_task_open(o, t, &text));
-    if (json_object_set_new(text, "saved", json_pack("{s:O}", "draft", draft)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(text, "saved", json_pack("{s:O}", "draft", draft)));
     memcpy(t->login, before.login, sizeof t->login);
     TRY(robot_task_seal(o, text, t));
     return robot_task_set(o->db, t);

@@ -8,8 +8,8 @@
 #include "base/content_type.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* Where cards of a paper go, and where it lay. */
 struct paper_source {
@@ -27,7 +27,7 @@ static enum gz_err tell_unsure(const struct paper_source *s, const char *name, c
     json_t *row = json_pack("{s:s, s:O, s:s, s:s}", "label", name, "value", text, "remedy",
                             s->remedy, "system", s->system);
     json_object_update(row, s->place);
-    return json_array_append_new(s->cards->unknown, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(s->cards->unknown, row);
 }
 
 static enum gz_err tell_if_unsure(const struct paper_source *s, const json_t *field)
@@ -124,9 +124,8 @@ static enum gz_err check_guarantee(const struct paper_source *s, const json_t *f
                                    bool *is_sure)
 {
     static const char *const about[] = {"保证方式", "保证期间"};
-    for (size_t i = 0; i < json_array_size(fields); i++) {
-        const json_t *field = json_array_get(fields, i);
-        const char   *name = json_member_str(field, "name");
+    JSON_EACH(field, fields) {
+        const char *name = json_member_str(field, "name");
         if ((strcmp(name, about[0]) != 0 && strcmp(name, about[1]) != 0) ||
             recognition_field_is_sure(field) || json_member_str(field, "text")[0] == 0)
             continue;

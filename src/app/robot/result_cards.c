@@ -24,12 +24,10 @@ static bool is_reading_of(const json_t *reading, const json_t *value)
     if (json_is_array(value)) return json_equal(json_object_get(reading, "rows"), value) != 0;
     if (json_array_size(fields) != json_object_size(value) || json_object_size(value) == 0)
         return false;
-    for (size_t i = 0; i < json_array_size(fields); i++) {
-        const json_t *field = json_array_get(fields, i);
+    JSON_EACH(field, fields)
         if (!json_equal(json_object_get(field, "value"),
                         json_object_get(value, json_member_str(field, "name"))))
             return false;
-    }
     return true;
 }
 
@@ -47,11 +45,8 @@ static json_t *place_json(const char *page, const json_t *seen)
 /* Of the reading that gave this value. */
 static json_t *place_of(const json_t *result, const json_t *value)
 {
-    const json_t *readings = json_object_get(result, "readings");
-    for (size_t i = 0; i < json_array_size(readings); i++) {
-        const json_t *r = json_array_get(readings, i);
+    JSON_EACH(r, json_object_get(result, "readings"))
         if (is_reading_of(r, value)) return place_json(json_member_str(r, "title"), r);
-    }
     return place_json("", NULL);
 }
 
@@ -61,8 +56,7 @@ static enum gz_err add_rows(const struct cards *c, const char *about, const char
                             const json_t *result, const json_t *rows)
 {
     DEFER(json_unref) json_t *where = place_of(result, rows);
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        TRY(card_add(c, about, "", system, where, json_copy(json_array_get(rows, i))));
+    JSON_EACH(row, rows) TRY(card_add(c, about, "", system, where, json_copy(row)));
     return GZ_OK;
 }
 
@@ -74,8 +68,7 @@ static enum gz_err tell_unchosen(const struct cards *c, const char *system, cons
 {
     DEFER(json_unref) json_t *card = json_copy((json_t *)(uintptr_t)where);
     json_object_set_new(card, "system", json_string(system));
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *row = json_array_get(rows, i);
+    JSON_EACH(row, rows) {
         DEFER(json_unref)
         json_t *text =
             json_sprintf("%s（%s，%s）", json_member_str(row, "详细地址"),
@@ -109,9 +102,8 @@ static enum gz_err choose_addresses(const struct cards *c, const char *of, const
 static enum gz_err add_addresses(const struct cards *c, const char *of, const char *system,
                                  const json_t *where, const json_t *rows)
 {
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *row = json_array_get(rows, i);
-        json_t       *values = json_copy((json_t *)(uintptr_t)row);
+    JSON_EACH(row, rows) {
+        json_t *values = json_copy((json_t *)(uintptr_t)row);
         json_object_set_new(values, "是否有效",
                             json_string(suit_terms_holds(c->terms, row) ? "是" : "否"));
         TRY(card_add(c, collected_card_word(CARD_ADDRESS), of, system, where, values));
@@ -153,8 +145,7 @@ static enum gz_err add_result(const struct cards *c, enum collected_card about, 
 {
     const char *word = collected_card_word(about);
     if (about == CARD_CUSTOMER) {
-        for (size_t i = 0; i < json_array_size(value); i++)
-            TRY(add_customer(c, system, result, json_array_get(value, i)));
+        JSON_EACH(item, value) TRY(add_customer(c, system, result, item));
         return GZ_OK;
     }
     if (json_is_array(value)) return add_rows(c, word, system, result, value);

@@ -1,15 +1,15 @@
 #include "app/robot/robot_accounts.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "app/advice.h"
 #include "base/beijing.h"
+#include "base/owned.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/working_day.h"
 #include "log/comeback.h"
 #include "store/evidence/audit.h"
@@ -55,12 +55,9 @@ static enum gz_err seal_values(const struct robot_office *o, const json_t *value
 {
     DEFER(vault_key_fini) struct vault_key key = {0};
     DEFER(wiped_buf_fini) struct buf       text = {0};
-    char                                  *whole = json_dumps(values, JSON_COMPACT);
+    DEFER(free_secret_text) char          *whole = json_dumps(values, JSON_COMPACT);
     if (whole == NULL) return GZ_MEMORY;
-    const enum gz_err e = buf_add_str(&text, whole);
-    explicit_bzero(whole, strlen(whole));
-    free(whole);
-    TRY(e);
+    TRY(buf_add_str(&text, whole));
     TRY(open_or_make_key(o, &key));
     return vault_seal(&key, bytes_str(a->system), buf_bytes(&text), &a->sealed);
 }
@@ -106,7 +103,7 @@ enum gz_err robot_account_lend(const struct robot_office *o, struct bytes system
     TRY(open_key(o, &key));
     const enum gz_err e = vault_unseal(&key, system, buf_bytes(&a.sealed), &text);
     if (e != GZ_OK) return e == GZ_MISMATCH ? GZ_CORRUPT : e;
-    *values = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *values = json_parse(buf_bytes(&text));
     return *values == NULL ? GZ_CORRUPT : GZ_OK;
 }
 

@@ -6,8 +6,6 @@
 #include "app/robot/robot_accounts.h"
 #include "app/robot/robot_traces.h"
 #include "app/robot/same_suits.h"
-#include "base/wiped_buf.h"
-#include "core/base64.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -37,7 +35,7 @@ static enum gz_err take_back_lost(const struct robot_office *o, int64_t now_ms)
 
 static enum gz_err add_paper(void *ctx, int64_t number)
 {
-    return json_array_append_new(ctx, json_integer(number)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, json_integer(number));
 }
 
 /* Nobody can do it any more: the loan was destroyed. */

@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "app/audit_note.h"
-#include "app/record/loan_text.h"
 #include "app/record/loan_number.h"
+#include "app/record/loan_text.h"
 #include "base/beijing.h"
+#include "base/owned.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
@@ -37,7 +39,7 @@ enum gz_err robot_task_open(const struct robot_office *o, const struct robot_tas
     char                             about[ABOUT_SIZE];
     TRY(loan_text_open(o->bank, o->db, t->matter_id, bytes_str(about_task(t, about)),
                        buf_bytes(&t->sealed), &said));
-    *text = json_loadb((const char *)said.p, said.n, 0, NULL);
+    *text = json_parse(buf_bytes(&said));
     return *text == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
@@ -45,12 +47,9 @@ enum gz_err robot_task_seal(const struct robot_office *o, const json_t *text, st
 {
     DEFER(wiped_buf_fini) struct buf said = {0};
     char                             about[ABOUT_SIZE];
-    char                            *whole = json_dumps(text, JSON_COMPACT);
+    DEFER(free_secret_text) char    *whole = json_dumps(text, JSON_COMPACT);
     if (whole == NULL) return GZ_MEMORY;
-    const enum gz_err e = buf_add_str(&said, whole);
-    explicit_bzero(whole, strlen(whole));
-    free(whole);
-    TRY(e);
+    TRY(buf_add_str(&said, whole));
     t->sealed.n = 0;
     return loan_text_seal(o->bank, o->db, t->matter_id, bytes_str(about_task(t, about)),
                           buf_bytes(&said), &t->sealed);
@@ -183,9 +182,8 @@ enum gz_err robot_collect(const struct robot_office *o, const struct account *by
     if (json_array_size(contracts) > COLLECTED_MAX) return GZ_LIMIT;
     TRY(next_time(wish->from, now, &common.from_ms));
     if (common.from_ms != 0) (void)robot_begins_text(common.from_ms, now, begins);
-    for (size_t i = 0; i < json_array_size(contracts); i++) {
-        const json_t *number = json_array_get(contracts, i);
-        const char   *text = json_string_value(number), *why = NULL;
+    JSON_EACH(number, contracts) {
+        const char *text = json_string_value(number), *why = NULL;
         if (text == NULL || text[0] == 0) return GZ_MALFORMED;
         TRY(collect_one(o, &common, bytes_str(text), now, &why));
         asked += why == NULL;

@@ -6,8 +6,8 @@
 #include "app/record/loan_text.h"
 #include "app/robot/robot_desk.h"
 #include "app/robot/robot_traces.h"
-#include "base/wiped_buf.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { ABOUT_SIZE = 96 };
 
@@ -47,7 +47,7 @@ static enum gz_err open_steps(void *ctx, struct bytes sealed)
     char                       named[ABOUT_SIZE];
     TRY(loan_text_open(x->o->bank, x->o->db, x->t->matter_id,
                        bytes_str(about_trace("steps", x->t->id, named)), sealed, &text));
-    DEFER(json_unref) json_t *some = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *some = json_parse(buf_bytes(&text));
     if (some == NULL) return GZ_CORRUPT;
     return json_array_extend(x->steps, some) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -1,11 +1,12 @@
 #include "app/robot/same_suits.h"
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/site_filing.h"
 
 static enum gz_err add_receipt(void *ctx, const char *receipt)
 {
-    return json_array_append_new(ctx, json_string(receipt)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, json_string(receipt));
 }
 
 static const json_t *application_of(const json_t *text)
@@ -55,8 +56,7 @@ enum gz_err same_suits_tell(const struct robot_office *o, const struct flow *f,
     struct open_suits              x = {o, application_of(text), why};
     const struct site_filing_asker asker = {f->system, bytes_str(t->login), t->id};
     json_t                        *receipts = json_array();
-    if (json_object_set_new(json_object_get(text, "parameters"), "别件编号", receipts) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(json_object_get(text, "parameters"), "别件编号", receipts));
     if (f->purpose != FLOW_FILE) return GZ_OK;
     TRY(site_filing_receipts(o->db, &asker, add_receipt, receipts));
     TRY(site_filing_doubles(o->db, f->system, add_receipt, receipts));

@@ -1,6 +1,7 @@
 #include "app/verify/bank_directory.h"
 
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/court_feed.h"
 
 enum gz_err bank_directory_read(struct db *db, json_t **out)
@@ -8,7 +9,7 @@ enum gz_err bank_directory_read(struct db *db, json_t **out)
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));
     DEFER(json_unref)
-    json_t *rules = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    json_t *rules = json_parse(buf_bytes(&feed.policy));
     *out = json_pack("{s:O*, s:O*}", "verify_page", json_object_get(rules, "verify_page"),
                      "member_names", json_object_get(rules, "member_names"));
     return *out == NULL ? GZ_MEMORY : GZ_OK;

@@ -6,6 +6,7 @@
 
 #include "app/verify/verify_input.h"
 #include "core/json.h"
+#include "host/directory.h"
 
 enum { BESIDE_MAX = 10000 }; /* certificates that are looked at */
 
@@ -133,11 +134,6 @@ static int by_id(const void *a, const void *b)
     return strcmp(x->id, y->id);
 }
 
-static void close_folder(DIR **d)
-{
-    if (*d != NULL) closedir(*d);
-}
-
 static bool is_certificate(const char *name)
 {
     const size_t n = strlen(name);
@@ -150,7 +146,7 @@ enum gz_err corrections_find_beside(const char *path, const struct verify_report
     DEFER(search_fini) struct search s = {.of = r, .history = history};
     DEFER(buf_fini) struct buf       folder = {0};
     TRY(input_folder(path, &folder));
-    DEFER(close_folder) DIR *d = opendir((const char *)folder.p);
+    DEFER(close_directory) DIR *d = opendir((const char *)folder.p);
     if (d == NULL) return GZ_OK;
     size_t seen = 0;
     for (struct dirent *entry; seen < BESIDE_MAX && (entry = readdir(d)) != NULL;) {

@@ -8,6 +8,7 @@
 
 #include "app/verify/verify_input.h"
 #include "document/package_read.h"
+#include "host/directory.h"
 
 void loose_files_fini(struct loose_files *l)
 {
@@ -42,14 +43,9 @@ enum gz_err loose_files_add(struct loose_files *l, const char *path)
     return GZ_IO;
 }
 
-static void close_folder(DIR **d)
-{
-    if (*d != NULL) closedir(*d);
-}
-
 enum gz_err loose_files_add_folder(struct loose_files *l, const char *folder, unsigned depth)
 {
-    DEFER(close_folder) DIR *d = opendir(folder);
+    DEFER(close_directory) DIR *d = opendir(folder);
     if (d == NULL) return errno == ENOENT || errno == ENOTDIR ? GZ_OK : GZ_IO;
     for (struct dirent *entry; (entry = readdir(d)) != NULL;) {
         DEFER(buf_fini) struct buf path = {0};

@@ -30,7 +30,7 @@ static enum gz_err add_earlier(const struct policies *p, uint64_t first, json_t 
 {
     const struct bytes text = policies_earlier(p);
     if (text.n == 0) return GZ_OK;
-    DEFER(json_unref) json_t *old = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *old = json_parse(text);
     JSON_EACH(v, json_object_get(old, "versions")) {
         const json_int_t version = json_member_int(v, "version");
         if (version < (json_int_t)first && json_array_append(list, v) != 0) return GZ_MEMORY;

@@ -3,7 +3,6 @@
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
 #include "host/json_value.h"
-#include "litigation/working_day.h"
 
 bool kind_is_made_for_suit(struct bytes kind)
 {

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { KEYS_FILE_MAX = 64 * 1024 };
 
@@ -130,8 +130,7 @@ static enum gz_err set_key(json_t *row, const char *member, const struct key *k)
     DEFER(buf_fini) struct buf vkey = {0};
     if (k == NULL) return GZ_OK;
     TRY(key_encode(k, &vkey));
-    json_t *text = json_stringn((const char *)vkey.p, vkey.n);
-    return json_object_set_new(row, member, text) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(row, member, json_stringn((const char *)vkey.p, vkey.n));
 }
 
 /* row is in force, and ends at size where its organisation has a new key. */
@@ -155,14 +154,13 @@ static enum gz_err put_keys(const struct continued_keys *keys, const struct proc
 {
     DEFER(json_unref) json_t *genesis = json_loadb((const char *)old->wire.p, old->wire.n, 0, NULL);
     DEFER(json_unref) json_t *added = json_array();
-    json_t                   *list = json_object_get(genesis, "organisations"), *row;
-    size_t                    i;
+    json_t                   *list = json_object_get(genesis, "organisations");
     TRY(buf_add(policy, old->genesis.policy_text));
-    for (i = 0; i < keys->n; i++) {
+    for (size_t i = 0; i < keys->n; i++) {
         const struct key *replaced = find_in_policy(old->genesis.policy, &keys->list[i]);
         if (replaced != NULL) TRY(replace_in_policy(replaced, &keys->list[i], policy));
     }
-    json_array_foreach(list, i, row)
+    JSON_EACH(row, list)
         if (json_is_null(json_object_get(row, "until_index")))
             TRY(renew_row(keys, row, (json_int_t)size, added));
     if (json_array_extend(list, added) != 0) return GZ_MEMORY;

@@ -87,13 +87,11 @@ static void print_court(const json_t *court)
 
 static void print_heads(const struct ledger_options *o, const json_t *found, bool is_here)
 {
-    size_t        i;
-    const json_t *one;
     printf("达到门限的最后一个检查点：%lld 条，根哈希 %s，共签于 %s\n",
            json_member_int(found, "size"), json_member_str(found, "root"),
            json_member_str(found, "quorum_time"));
-    json_array_foreach(json_object_get(found, "sides"), i, one) print_side(one);
-    json_array_foreach(json_object_get(found, "courts"), i, one) print_court(one);
+    JSON_EACH(one, json_object_get(found, "sides")) print_side(one);
+    JSON_EACH(one, json_object_get(found, "courts")) print_court(one);
     if (!is_here) {
         puts("请再给出另一银行副本的 log，或已共签该检查点的法院的副本");
         return;
@@ -101,7 +99,7 @@ static void print_heads(const struct ledger_options *o, const json_t *found, boo
     fputs("各方核对无误后，银行和其后有条目的机构各执行 guzheng ledger new-keys，然后\n"
           "  guzheng init-chain",
           stdout);
-    for (i = 0; i < o->words_n; i++) printf(" --continues %s", o->words[i]);
+    for (size_t i = 0; i < o->words_n; i++) printf(" --continues %s", o->words[i]);
     printf(" --genesis %s --at %lld --new-keys 公钥文件 --folder C\n", o->genesis,
            json_member_int(found, "size"));
 }

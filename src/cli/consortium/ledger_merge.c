@@ -104,7 +104,7 @@ static enum gz_err list_left(void *ctx, const struct merge_left *left)
 {
     json_t *one = json_pack("{s:s, s:s, s:s, s:s, s:s}", "id", left->uuid, "kind", left->kind,
                             "source", left->source, "event_number", left->number, "why", left->why);
-    return json_array_append_new(ctx, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, one);
 }
 
 static void print_merged(const struct merge_result *r, const json_t *left)

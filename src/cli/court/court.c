@@ -1,7 +1,6 @@
 /* guzheng court: the platform itself (--config), or what staff of a court do at its acceptance
  * desk. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "api/paper_limit.h"
@@ -140,8 +139,7 @@ static enum gz_err add_paper(const char *path, json_t *request)
                 e == GZ_LIMIT ? COURT_PAPER_TOO_LARGE : error_text(e));
     TRY(e);
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&pdf), &text));
-    json_t *j = json_stringn((const char *)text.p, text.n);
-    return json_object_set_new(request, "paper", j) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(request, "paper", json_stringn((const char *)text.p, text.n));
 }
 
 static json_t *desk_request(const struct desk_options *o, struct bytes password)
@@ -206,7 +204,7 @@ static void print_chain_state(const json_t *state)
 static enum gz_err warn_of_chain(struct bank_client *platform, json_t *request)
 {
     DEFER(json_unref) json_t *state = NULL;
-    if (json_object_set_new(request, "act", json_string("chain")) != 0) return GZ_MEMORY;
+    TRY(json_put(request, "act", json_string("chain")));
     TRY(bank_client_call(platform, "/control/court", request, &state));
     print_chain_state(state);
     return GZ_OK;

@@ -1,7 +1,6 @@
 /* guzheng case: suits of the bank, from an overdue loan to the court. */
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "api/paper_limit.h"
@@ -17,6 +16,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/options.h"
 #include "host/side_by_side.h"
 #include "host/typed_json.h"
@@ -173,8 +173,7 @@ static enum gz_err read_paper(const char *path, json_t **out)
                 e == GZ_LIMIT ? WITHDRAWAL_PAPER_TOO_LARGE : error_text(e));
     TRY(e);
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&pdf), &text));
-    *out = json_stringn((const char *)text.p, text.n);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_stringn((const char *)text.p, text.n));
 }
 
 static json_t *case_request(const struct case_options *o, struct bytes password,

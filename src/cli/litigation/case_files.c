@@ -8,8 +8,8 @@
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/file.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/side_by_side.h"
 
 enum { CASE_PATH = 4096, CASE_FILE_MODE = 0600, CASE_FOLDER_MODE = 0700 };
@@ -51,8 +51,7 @@ enum gz_err case_files_write(const json_t *answer, const char *folder)
     const enum gz_err e = folder_make(folder, CASE_FOLDER_MODE);
     if (e != GZ_OK) fprintf(stderr, "guzheng case: %s：%s\n", folder, error_text(e));
     TRY(e);
-    for (size_t i = 0; i < json_array_size(papers); i++)
-        TRY(write_pdf(folder, json_array_get(papers, i)));
+    JSON_EACH(paper, papers) TRY(write_pdf(folder, paper));
     if (suit == NULL) return GZ_OK; /* papers of the court alone */
     TRY(write_json(folder, "matter.json", suit));
     DEFER(json_unref)

@@ -9,9 +9,8 @@
 bool case_is_stopped(const json_t *answer)
 {
     const json_t *drafts = json_object_get(answer, "drafts");
-    for (size_t i = 0; i < json_array_size(drafts); i++)
-        if (strcmp(json_member_str(json_array_get(drafts, i), "outcome"), "drafted") != 0)
-            return true;
+    JSON_EACH(draft, drafts)
+        if (strcmp(json_member_str(draft, "outcome"), "drafted") != 0) return true;
     if (json_member_int(answer, "unsealed") > 0) return true;
     return strcmp(json_member_str(answer, "result"), "defects") == 0 ||
            strcmp(json_member_str(answer, "result"), "conflict") == 0;
@@ -19,10 +18,8 @@ bool case_is_stopped(const json_t *answer)
 
 static void print_findings(const json_t *of)
 {
-    const json_t *list = json_object_get(of, "findings");
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *f = json_array_get(list, i);
-        const char   *place = json_member_str(f, "place");
+    JSON_EACH(f, json_object_get(of, "findings")) {
+        const char *place = json_member_str(f, "place");
         printf("    %s  %s%s%s%s\n", json_member_str(f, "level"), json_member_str(f, "words"),
                place[0] == 0 ? "" : "（", place, place[0] == 0 ? "" : "）");
         if (json_object_get(f, "decision") != NULL)
@@ -33,24 +30,19 @@ static void print_findings(const json_t *of)
 static void print_changes(const json_t *of)
 {
     const json_t *list = json_object_get(of, "changes");
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *c = json_array_get(list, i);
+    JSON_EACH(c, list)
         printf("    起草后有变更  %s：%s → %s\n", json_member_str(c, "what"),
                json_member_str(c, "before"), json_member_str(c, "after"));
-    }
     list = json_object_get(of, "new_records");
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *r = json_array_get(list, i);
+    JSON_EACH(r, list)
         printf("    新的记录  %s  %s  %s\n", json_member_str(r, "record"), json_member_str(r, "on"),
                json_member_str(r, "event"));
-    }
 }
 
 static void print_court_warnings(const json_t *of)
 {
     const json_t *list = json_object_get(of, "court_warnings");
-    for (size_t i = 0; i < json_array_size(list); i++)
-        printf("    注意  %s\n", json_string_value(json_array_get(list, i)));
+    JSON_EACH(item, list) printf("    注意  %s\n", json_string_value(item));
 }
 
 static void print_suit(const json_t *s)
@@ -66,8 +58,8 @@ static void print_suit(const json_t *s)
 /* What only the court knows comes first: its fees and supplements have a last day too. */
 static void print_found(const json_t *list)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *f = json_array_get(list, i), *status = json_object_get(f, "status");
+    JSON_EACH(item, list) {
+        const json_t *f = item, *status = json_object_get(f, "status");
         printf("  %-20s  仅在法院  %s  %s\n    待办 %s：%s\n", json_member_str(f, "reference"),
                json_member_str(status, "state"), json_member_str(status, "case_number"),
                json_member_str(f, "task"), json_member_str(f, "words"));
@@ -80,11 +72,10 @@ static void print_list(const json_t *answer)
                  *loans = json_object_get(answer, "loans");
     print_found(json_object_get(answer, "found"));
     printf("诉讼 %zu 件\n", json_array_size(suits));
-    for (size_t i = 0; i < json_array_size(suits); i++) print_suit(json_array_get(suits, i));
+    JSON_EACH(suit, suits) print_suit(suit);
     printf("逾期未起诉 %zu 笔\n", json_array_size(loans));
-    for (size_t i = 0; i < json_array_size(loans); i++) {
-        const json_t *l = json_array_get(loans, i);
-        const char   *total = json_member_str(l, "total");
+    JSON_EACH(l, loans) {
+        const char *total = json_member_str(l, "total");
         printf("  %s  %s  %s%s\n", json_member_str(l, "contract_no"),
                json_member_str(l, "borrower"), total, total[0] == 0 ? "" : "元");
         print_findings(l);
@@ -95,9 +86,8 @@ static void print_drafts(const json_t *answer)
 {
     const json_t *drafts = json_object_get(answer, "drafts");
     if (json_array_size(drafts) == 0) puts("暂无可起草的逾期贷款");
-    for (size_t i = 0; i < json_array_size(drafts); i++) {
-        const json_t *d = json_array_get(drafts, i);
-        const bool    is_done = strcmp(json_member_str(d, "outcome"), "drafted") == 0;
+    JSON_EACH(d, drafts) {
+        const bool is_done = strcmp(json_member_str(d, "outcome"), "drafted") == 0;
         printf("  %s  %s  %s\n", json_member_str(d, "contract_no"), is_done ? "已起草" : "未起草",
                is_done ? json_member_str(d, "reference") : json_member_str(d, "why"));
         print_findings(d);
@@ -108,9 +98,8 @@ static void print_drafts(const json_t *answer)
 
 static void print_defects(const json_t *list)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *d = json_array_get(list, i);
-        const bool    is_stop = strcmp(json_member_str(d, "hinders"), "receipt") == 0;
+    JSON_EACH(d, list) {
+        const bool is_stop = strcmp(json_member_str(d, "hinders"), "receipt") == 0;
         if (strcmp(json_member_str(d, "code"), "site") == 0) { /* in the words of a court's site */
             printf("    %s\n", json_member_str(d, "detail"));
             continue;
@@ -144,8 +133,7 @@ static void print_filing(const json_t *f)
     const json_t *status = json_object_get(f, "status"), *tasks = json_object_get(f, "tasks");
     printf("  %-20s  %s  %s  %s\n", json_member_str(f, "reference"), json_member_str(f, "label"),
            json_member_str(status, "state"), json_member_str(status, "case_number"));
-    for (size_t i = 0; i < json_array_size(tasks); i++) {
-        const json_t *t = json_array_get(tasks, i);
+    JSON_EACH(t, tasks) {
         printf("    待办 %s：%s\n", json_member_str(t, "task"), json_member_str(t, "words"));
         print_defects(json_object_get(t, "detail"));
         if (json_object_get(t, "due_on") != NULL)
@@ -166,26 +154,22 @@ static void print_filings(const json_t *answer)
     const json_t *suits = json_object_get(answer, "suits");
     print_found(json_object_get(answer, "found"));
     if (json_array_size(suits) == 0) puts("暂无已提交法院的案件");
-    for (size_t i = 0; i < json_array_size(suits); i++) {
-        const json_t *filings = json_object_get(json_array_get(suits, i), "filings");
-        for (size_t k = 0; k < json_array_size(filings); k++)
-            print_filing(json_array_get(filings, k));
+    JSON_EACH(suit, suits) {
+        const json_t *filings = json_object_get(suit, "filings");
+        JSON_EACH(filing, filings) print_filing(filing);
     }
     const json_t *answers = json_object_get(answer, "answers");
-    for (size_t i = 0; i < json_array_size(answers); i++)
-        printf("  补正“%s”：%s\n", json_member_str(json_array_get(answers, i), "asked"),
-               json_member_str(json_array_get(answers, i), "says"));
+    JSON_EACH(item, answers)
+        printf("  补正“%s”：%s\n", json_member_str(item, "asked"), json_member_str(item, "says"));
 }
 
 static void print_seals(const json_t *suit)
 {
     const json_t *papers = json_object_get(suit, "papers");
     printf("  %s  %s\n", json_member_str(suit, "reference"), json_member_str(suit, "borrower"));
-    for (size_t i = 0; i < json_array_size(papers); i++) {
-        const json_t *p = json_array_get(papers, i);
+    JSON_EACH(p, papers)
         printf("    %s  %s  %s\n", json_member_str(p, "word"), json_member_str(p, "title"),
                json_member_str(p, "how"));
-    }
     if (json_member_int(suit, "unsealed") > 0)
         puts("    未盖章的文书：批准后用 --files 导出，打印盖章，再用 --paper 和 --scan 上传");
 }

@@ -1,7 +1,6 @@
 /* guzheng papers: the papers of a suit, row by row, and what keeps them back. docs/dev/documents.md
  * is its page. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"

@@ -16,6 +16,7 @@
 #include "host/http_client.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "host/options.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
@@ -103,7 +104,7 @@ static enum gz_err fetch_alarms(const char *url, json_t **answer)
     DEFER(http_answer_fini) struct http_answer  a = {0};
     TRY(http_client_new(&http));
     if (http_get(http, url, ANSWER_MS, ANSWER_MAX, &a) == GZ_OK && a.status == 200)
-        *answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+        *answer = json_parse(buf_bytes(&a.body));
     if (*answer != NULL) return GZ_OK;
     fprintf(stderr, "guzheng alarm: %s 无响应：请检查该进程是否在运行，升级后是否已重启\n", url);
     return GZ_IO;

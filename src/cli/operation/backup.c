@@ -1,7 +1,6 @@
 /* guzheng backup: asks the running bank or platform for a backup, or for the check of one; of a
  * witness or a node, which have no database, it makes the backup itself. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "cli/bank_client.h"

@@ -7,8 +7,8 @@
 #include "app/evidence/stamp_checkpoint.h"
 #include "app/litigation/filing/upload_files.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "process/process.h"
 #include "process/process_config.h"
 
@@ -120,7 +120,7 @@ static enum identity identify_peer(enum check_peer peer, const struct http_answe
                                    const struct genesis *g)
 {
     DEFER(json_unref)
-    json_t *said = json_loadb((const char *)answer->body.p, answer->body.n, 0, NULL);
+    json_t *said = json_parse(buf_bytes(&answer->body));
     switch (peer) {
     case PEER_LOG: return identify_log(answer, g);
     case PEER_WITNESS: return identify_witness(json_object_get(said, "logs"), g);

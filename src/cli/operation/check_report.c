@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "host/error_text.h"
+#include "host/json_value.h"
 
 enum { SENTENCE_SIZE = 4096, ROW_NAME_SIZE = 48 };
 
@@ -139,8 +140,8 @@ void check_take_error(const struct check *c, const char *row, enum gz_err e, str
 
 static void add_topic(const struct check *c, json_t *list, const char *topic)
 {
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (strcmp(json_string_value(json_array_get(list, i)), topic) == 0) return;
+    JSON_EACH(item, list)
+        if (strcmp(json_string_value(item), topic) == 0) return;
     if (json_array_append_new(list, shown_text(bytes_str(topic))) != 0) *c->is_incomplete = true;
 }
 

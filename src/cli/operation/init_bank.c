@@ -121,7 +121,7 @@ static enum gz_err create_bank(struct init_run *r, const struct init_options *o,
     DEFER(json_unref) json_t *values = json_copy(o->given);
     json_t                   *origin = json_incref(json_object_get(o->given, "origin"));
     if (origin == NULL) origin = json_sprintf("guzheng/%s", json_member_str(o->given, "name"));
-    if (json_object_set_new(described, "origin", origin) != 0) return GZ_MEMORY;
+    TRY(json_put(described, "origin", origin));
     TRY(add_own_values(r, o, values));
     TRY(init_claim_folder(r, o->folder, INIT_PRIVATE));
     for (size_t i = 0; i < COUNT_OF(bank_keys); i++)
@@ -192,9 +192,7 @@ static enum gz_err join_bank(struct init_run *r, const struct init_options *o, s
 static enum gz_err add_loopback(json_t *values, const char *name, const char *port)
 {
     if (port[0] == 0 || strcmp(port, "0") == 0) return GZ_OK;
-    return json_object_set_new(values, name, json_sprintf("http://127.0.0.1:%s", port)) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    return json_put(values, name, json_sprintf("http://127.0.0.1:%s", port));
 }
 
 static enum gz_err add_chain_addresses(struct init_run *r, const struct init_options *o,
@@ -225,7 +223,7 @@ static enum gz_err write_bare_folder(struct init_run *r, const struct init_optio
 {
     DEFER(buf_fini) struct buf config = {0};
     (void)json_object_del(values, "packaged");
-    if (json_object_set_new(values, "bare", json_true()) != 0) return GZ_MEMORY;
+    TRY(json_put(values, "bare", json_true()));
     TRY(init_template_config("bank.yaml", values, bank_config, bank_config_n, &config));
     TRY(init_write(r, o->folder, "config.yaml", buf_bytes(&config)));
     return buf_addf(said,

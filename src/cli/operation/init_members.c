@@ -152,9 +152,8 @@ static enum gz_err make_policy(struct init_members *m)
 
 static json_t *organisation_rows(const struct init_members *m)
 {
-    json_t *rows = json_array(), *member;
-    size_t  i;
-    json_array_foreach(m->list, i, member) {
+    json_t *rows = json_array();
+    JSON_EACH(member, m->list) {
         json_t *row = json_pack("{s:s, s:s, s:s, s:O?, s:i, s:n}", "name", name_of(member), "role",
                                 json_member_str(member, "role"), "submission",
                                 json_member_str(member, "submission"), "receipt",

@@ -53,12 +53,10 @@ static enum gz_err add_court_row(struct init_run *r, const char *given, json_t *
 static enum gz_err write_rules(struct init_run *r, const json_t *courts, const char *folder)
 {
     const struct bytes        text = court_policies[court_policies_n - 1].content;
-    DEFER(json_unref) json_t *rules = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *rules = json_parse(text);
     DEFER(json_unref) json_t *rows = json_array();
-    json_t                   *model = json_array_get(json_object_get(rules, "courts"), 0), *court;
-    size_t                    i;
-    json_array_foreach(courts, i, court)
-        TRY(add_court_row(r, json_string_value(court), model, rows));
+    json_t                   *model = json_array_get(json_object_get(rules, "courts"), 0);
+    JSON_EACH(court, courts) TRY(add_court_row(r, json_string_value(court), model, rows));
     if (json_object_set(rules, "courts", rows) != 0) return GZ_MEMORY;
     return init_write_json(r, folder, "policies/policy-1.json", rules);
 }
@@ -98,8 +96,7 @@ enum gz_err init_platform_configure(struct init_run *r, const struct init_option
 {
     DEFER(buf_fini) struct buf rows = {0}, config = {0};
     JSON_EACH(key, filers) TRY(buf_addf(&rows, "\n  - key: %s", json_string_value(key)));
-    if (json_object_set_new(values, "filers", json_stringn((const char *)rows.p, rows.n)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(values, "filers", json_stringn((const char *)rows.p, rows.n)));
     /* An older release may have done the first step. */
     if (init_is_there(folder, "seal.pem")) json_object_set_new(values, "seal", json_true());
     TRY(init_template_config("court.yaml", values, court_config, court_config_n, &config));

@@ -12,8 +12,8 @@
 
 #include "host/error_text.h"
 #include "host/file.h"
-#include "host/json_member.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "process/commands.h"
 #include "process/process.h"
 #include "vault/master.h"
@@ -75,7 +75,7 @@ int init_run_end(struct init_run *r, enum gz_err e)
 /* Before it is made, since what fails at its last sync is there all the same. */
 static enum gz_err note_path(struct init_run *r, const char *path)
 {
-    return json_array_append_new(r->made, json_string_nocheck(path)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(r->made, json_string_nocheck(path));
 }
 
 /* --- folders ---------------------------------------------------------------------------------- */
@@ -208,8 +208,7 @@ enum gz_err init_write_key(struct init_run *r, const char *folder, enum key_purp
     if (e != GZ_CONFLICT) TRY(note_path(r, path));
     TRY(e);
     TRY(key_encode(&key, &vkey));
-    json_t *text = json_stringn((const char *)vkey.p, vkey.n);
-    return json_object_set_new(described, word, text) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(described, word, json_stringn((const char *)vkey.p, vkey.n));
 }
 
 enum gz_err init_write_masters(struct init_run *r, const char *folder, bool has_data)

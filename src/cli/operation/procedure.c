@@ -7,8 +7,8 @@
 #include "cli/operation/exit_work.h"
 #include "cli/read_password.h"
 #include "cli/shown_text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/options.h"
 
 static void print_member_usage(FILE *out, const struct procedure_member *m)
@@ -56,9 +56,9 @@ static int print_procedure_usage(enum procedure_kind kind, FILE *out, int status
 /* Prints these members of each object as one line. The names end with NULL. */
 static void print_member_lines(const json_t *list, const char *const *names)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
+    JSON_EACH(item, list) {
         for (const char *const *name = names; *name != NULL; name++) {
-            const char *text = json_member_str(json_array_get(list, i), *name);
+            const char *text = json_member_str(item, *name);
             if (text[0] != 0) fputs("  ", stdout);
             shown_text_print(text);
         }
@@ -73,8 +73,7 @@ static void print_procedure_answer(json_t *answer)
     const json_t             *groups = json_object_get(answer, "groups");
     if (json_object_get(answer, "says") != NULL) puts(json_member_str(answer, "says"));
     else print_member_lines(itself, head);
-    for (size_t i = 0; i < json_array_size(groups); i++)
-        print_member_lines(json_object_get(json_array_get(groups, i), "items"), head);
+    JSON_EACH(group, groups) print_member_lines(json_object_get(group, "items"), head);
     print_member_lines(json_object_get(answer, "facts"),
                        (const char *const[]){"name", "says", NULL});
     print_member_lines(json_object_get(answer, "story"),

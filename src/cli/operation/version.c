@@ -6,6 +6,7 @@
 #include "cli/operation/running_copies.h"
 #include "cli/usage.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { STATUS_RUNS_OLD = 1, STATUS_UNKNOWN = 4 };
 
@@ -42,7 +43,7 @@ static enum gz_err list_copy(void *ctx, const struct running_copy *c)
                                 c->command, "config", json_string(c->config), "unit",
                                 c->unit[0] == 0 ? NULL : json_string(c->unit), "version",
                                 c->version.number, "is_replaced", c->is_replaced);
-    return json_array_append_new(l->processes, process) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(l->processes, process);
 }
 
 static enum gz_err print_json(json_t *processes, size_t hidden)

@@ -1,6 +1,5 @@
 /* guzheng account: who may log in at the bank, and as what. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -17,8 +16,8 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/options.h"
 #include "process/court_config.h"
 #include "process/process_people.h"
@@ -242,7 +241,7 @@ static enum gz_err show_account(void *ctx, const struct account *a)
     json_t *o =
         json_pack("{s:s, s:s, s:s, s:s, s:b}", "name", a->name, "person", a->person, "branch",
                   a->branch, "role", role_name(a->role), "disabled", a->is_disabled);
-    return json_array_append_new(list, o) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, o);
 }
 
 static enum gz_err list_accounts(struct db *db, const struct account_options *o)

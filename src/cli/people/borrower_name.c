@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "cli/read_password.h"
 #include "host/host.h"
-#include "litigation/working_day.h"
 #include "process/process_store.h"
 
 static_assert(2 * PERSON_HASH_SIZE <= ACCOUNT_NAME_MAX, "the hash is a name");

@@ -115,7 +115,7 @@ static enum gz_err decline_choices(struct learning *l, const json_t *lack)
         json_object_set_new(l->declined, subject, json_object());
     json_t *declined = json_object_get(l->declined, subject);
     for (size_t i = 0; i < json_array_size(json_object_get(lack, "choices")); i++)
-        if (json_object_set_new(declined, choice_text(lack, i), json_true()) != 0) return GZ_MEMORY;
+        TRY(json_put(declined, choice_text(lack, i), json_true()));
     return GZ_OK;
 }
 

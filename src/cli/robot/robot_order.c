@@ -2,12 +2,10 @@
  * about robots. */
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "cli/bank_client.h"
-#include "cli/commands.h"
 #include "cli/kept_session.h"
 #include "cli/read_password.h"
 #include "cli/robot/flow_files.h"
@@ -133,7 +131,7 @@ static enum gz_err account_request(const struct order_options *o, json_t **r)
         json_decref(values);
         return GZ_MALFORMED;
     }
-    return json_object_set_new(*r, "values", values) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(*r, "values", values);
 }
 
 static enum gz_err staff_request(const struct order_options *o, json_t **r)
@@ -168,19 +166,18 @@ static enum gz_err staff_request(const struct order_options *o, json_t **r)
 
 static int tell_answer(const struct order_options *o, const json_t *answer)
 {
-    const json_t *tasks = json_object_get(answer, "tasks"), *row;
+    const json_t *tasks = json_object_get(answer, "tasks");
     const json_t *refused = json_object_get(answer, "refused");
     const json_t *questions = json_object_get(answer, "questions");
-    size_t        i;
     if (o->json) {
         (void)json_dumpf(answer, stdout, JSON_INDENT(1));
         return putchar('\n') == EOF ? STATUS_FAILED : STATUS_OK;
     }
-    json_array_foreach(tasks, i, row)
+    JSON_EACH(row, tasks)
         printf("%lld  %s  %s  %s  %s\n", json_member_int(row, "id"),
                json_member_str(row, "contract_no"), json_member_str(row, "name"),
                json_member_str(row, "label"), json_member_str(row, "why"));
-    json_array_foreach(questions, i, row)
+    JSON_EACH(row, questions)
         printf("待应答 %lld  任务 %lld  %s（图见 --json 的 picture）\n",
                json_member_int(row, "question"), json_member_int(row, "task"),
                json_member_str(row, "text"));
@@ -191,7 +188,7 @@ static int tell_answer(const struct order_options *o, const json_t *answer)
         printf("已交办机器人：%lld 份合同%s%s\n", json_member_int(answer, "asked"),
                *json_member_str(answer, "begins") == 0 ? "" : "，",
                json_member_str(answer, "begins"));
-    json_array_foreach(refused, i, row)
+    JSON_EACH(row, refused)
         printf("未交办  %s  %s\n", json_member_str(row, "contract_no"),
                json_member_str(row, "why"));
     return json_array_size(refused) > 0 ? STATUS_REFUSED : STATUS_OK;

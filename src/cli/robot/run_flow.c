@@ -1,11 +1,9 @@
 /* guzheng robot run and dry-run: one flow in one browser, without a bank's process. */
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/refusal.h"
-#include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/learn_words.h"
 #include "cli/robot/robot_commands.h"
@@ -13,7 +11,6 @@
 #include "cli/robot/tried_draft.h"
 #include "cli/usage.h"
 #include "host/file.h"
-#include "host/host.h"
 #include "host/json_ref.h"
 #include "host/options.h"
 #include "robot/flow_once.h"

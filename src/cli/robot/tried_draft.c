@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/owned.h"
 #include "base/text.h"
 #include "core/crypto/hash.h"
 #include "host/file.h"
@@ -45,9 +46,7 @@ enum gz_err tried_draft_keep(const struct tried_draft *d, const json_t *saved)
         (void)unlink(d->path);
         return GZ_OK;
     }
-    char *text = json_dumps(draft, JSON_COMPACT);
+    DEFER(free_owned) char *text = json_dumps(draft, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    const enum gz_err e = file_replace(d->path, bytes_str(text), NOTE_MODE);
-    free(text);
-    return e;
+    return file_replace(d->path, bytes_str(text), NOTE_MODE);
 }

@@ -4,12 +4,12 @@
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "app/verify/verify_form.h"
 #include "app/verify/verify_input.h"
+#include "host/directory.h"
 
 enum { DEPTH_MAX = 4 }; /* of folders in which originals are looked for */
 
@@ -18,11 +18,6 @@ void folder_files_fini(struct folder_files *f)
     string_list_fini(&f->certificates);
     string_list_fini(&f->others);
     loose_files_fini(&f->loose);
-}
-
-static void close_folder(DIR **d)
-{
-    if (*d != NULL) closedir(*d);
 }
 
 /* --- listing ---------------------------------------------------------------------------------- */
@@ -127,7 +122,7 @@ static enum gz_err list_inside(struct listing *l, const char *inside, unsigned d
 {
     DEFER(buf_fini) struct buf path = {0};
     TRY(buf_addf(&path, "%s/%s%c", l->files->folder, inside, 0));
-    DEFER(close_folder) DIR *d = opendir((const char *)path.p);
+    DEFER(close_directory) DIR *d = opendir((const char *)path.p);
     if (d == NULL) return GZ_IO;
     for (struct dirent *entry; (entry = readdir(d)) != NULL;) {
         DEFER(buf_fini) struct buf name = {0};

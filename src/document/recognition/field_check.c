@@ -2,7 +2,6 @@
 
 #include "base/check_digit.h"
 #include "base/money.h"
-#include "base/text.h"
 #include "compliance/district.h"
 #include "document/recognition/recognition.h"
 #include "document/recognition/text_search.h"

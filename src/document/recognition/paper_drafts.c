@@ -8,6 +8,7 @@
 #include "document/recognition/page_kind.h"
 #include "document/recognition/party_head.h"
 #include "document/recognition/text_search.h"
+#include "host/json_value.h"
 
 void paper_drafts_fini(struct paper_drafts *d)
 {
@@ -41,7 +42,7 @@ static enum gz_err remark_add(json_t *remarks, const struct page_text *t, size_t
     const struct spot       s = lines_spot(t, line, line + 1);
     json_t *remark = json_pack("{s:s%, s:i, s:[i,i,i,i]}", "text", l->text.p, l->text.n, "page",
                                (int)s.page, "box", s.box[0], s.box[1], s.box[2], s.box[3]);
-    return json_array_append_new(remarks, remark) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(remarks, remark);
 }
 
 /* The sheet without them. Contracts and slips say such things themselves. */

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "base/check_digit.h"
 #include "document/recognition/field_check.h"
 #include "document/recognition/labelled_cell.h"
 #include "document/recognition/page_kind.h"
@@ -360,7 +359,7 @@ static enum gz_err part_add_field(const struct part *p, json_t *field, json_t *f
 {
     json_object_set_new(field, "confidence", json_integer(recognition_field_percent(field)));
     json_object_set_new(field, "paper", json_integer(p->number));
-    return json_array_append_new(fields, field) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(fields, field);
 }
 
 /* Any value may be the other paper's. The back of a card has none of the front's labels, but an
@@ -582,7 +581,7 @@ enum gz_err paper_fields_json(struct paper *p, const struct paper_rules *rules,
         const struct page_text      *first = &d.paper.pages[from];
         const enum recognition_kind  own = d.roles[from].kind;
         for (to = from + 1; to < d.paper.pages_n && !d.roles[to].begins;) to++;
-        if (json_array_append_new(papers, paper_json(first, own)) != 0) return GZ_MEMORY;
+        TRY(json_append(papers, paper_json(first, own)));
         part.to = to, part.number = (unsigned)json_array_size(papers);
         part.on_sheet = d.roles[from].number;
         part.rules = paper_kind_of(rules, own);

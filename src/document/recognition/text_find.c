@@ -173,7 +173,8 @@ static struct slanted_box box_around(const struct point *hull, size_t n)
     return best;
 }
 
-enum gz_err text_boxes_of(const float *likely, int width, int height, struct text_boxes *out)
+/* The boxes of a map of likelihoods, in its own pixels. */
+static enum gz_err text_boxes_of(const float *likely, int width, int height, struct text_boxes *out)
 {
     DEFER(patches_fini) struct patches       s;
     DEFER(text_boxes_fini) struct text_boxes boxes = {0};

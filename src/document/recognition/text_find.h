@@ -16,5 +16,3 @@ void        text_boxes_fini(struct text_boxes *b); /* for DEFER */
 enum gz_err text_finder_open(struct onnx *o, const char *path, struct onnx_model **out,
                              struct buf *why);
 enum gz_err text_find(const struct onnx_model *m, const struct picture *p, struct text_boxes *out);
-/* The boxes of a map of likelihoods, in its own pixels. */
-enum gz_err text_boxes_of(const float *likely, int width, int height, struct text_boxes *out);

@@ -157,8 +157,11 @@ static size_t likeliest_of(const float *column, size_t n)
     return top;
 }
 
-enum gz_err text_decode(const float *likely, size_t steps, size_t n, const struct bytes *characters,
-                        struct text_line *l)
+/* Of `steps` columns with the likelihoods of n characters each: the likeliest of each column, one
+ * that goes on over several once, 0 none. characters: n texts. Appends to *l, whose middles
+ * are then in columns. */
+static enum gz_err text_decode(const float *likely, size_t steps, size_t n,
+                               const struct bytes *characters, struct text_line *l)
 {
     size_t before = 0;
     float  best = 0; /* of the columns that one character goes on over */

@@ -46,11 +46,6 @@ void        text_reader_close(struct text_reader **r); /* for DEFER */
 /* Fills text and sure from the strip, in place of what was read before. */
 enum gz_err text_read(const struct text_reader *r, struct text_line *l);
 
-/* Of `steps` columns with the likelihoods of n characters each: the likeliest of each column, one
- * that goes on over several once, 0 none. characters: n texts. Appends to *l, whose middles
- * are then in columns. */
-enum gz_err text_decode(const float *likely, size_t steps, size_t n, const struct bytes *characters,
-                        struct text_line *l);
 /* Chinese, and the punctuation of Chinese texts. */
-bool        text_is_wide(uint32_t rune);
-bool        text_is_punctuation(uint32_t rune); /* or a blank; no point, as numbers have them */
+bool text_is_wide(uint32_t rune);
+bool text_is_punctuation(uint32_t rune); /* or a blank; no point, as numbers have them */

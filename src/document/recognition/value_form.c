@@ -1,9 +1,8 @@
 #include "document/recognition/value_form.h"
 
-#include "base/check_digit.h"
+#include "base/ascii.h"
 #include "base/date.h"
 #include "base/money.h"
-#include "base/text.h"
 #include "document/recognition/text_search.h"
 
 static const struct {
@@ -37,11 +36,6 @@ void value_fini(struct value *v)
     buf_fini(&v->text);
 }
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
 /* Is one of these texts at this place? Its length, else 0. */
 static size_t any_at(struct bytes text, size_t at, const char *const *texts, size_t n)
 {
@@ -59,7 +53,7 @@ static size_t take_number(struct bytes text, size_t *at, size_t max, int *out)
 {
     size_t n = 0;
     while (*at < text.n && text.p[*at] == ' ') (*at)++;
-    for (*out = 0; *at < text.n && is_digit(text.p[*at]) && n < max; (*at)++, n++)
+    for (*out = 0; *at < text.n && ascii_is_digit(text.p[*at]) && n < max; (*at)++, n++)
         *out = *out * 10 + (text.p[*at] - '0');
     return n;
 }
@@ -122,8 +116,8 @@ static enum gz_err find_date(struct bytes text, unsigned number, struct value *v
         size_t      at = i;
         struct date d;
         char        digits[DATE_TEXT_SIZE];
-        if (is_digit(text.p[i]) && i > 0 && is_digit(text.p[i - 1])) continue;
-        if (!(is_digit(text.p[i]) ? take_date : take_written_date)(text, &at, &d)) continue;
+        if (ascii_is_digit(text.p[i]) && i > 0 && ascii_is_digit(text.p[i - 1])) continue;
+        if (!(ascii_is_digit(text.p[i]) ? take_date : take_written_date)(text, &at, &d)) continue;
         if (number-- == 0) {
             v->from = i, v->to = at;
             return buf_add_str(&v->text, date_encode(d, digits));
@@ -170,12 +164,12 @@ static uint8_t as_code(uint8_t c)
 
 static bool is_id_character(uint8_t c)
 {
-    return is_digit(c) || c == 'X';
+    return ascii_is_digit(c) || c == 'X';
 }
 
 static bool is_code_character(uint8_t c)
 {
-    return is_digit(c) || (c >= 'A' && c <= 'Z');
+    return ascii_is_digit(c) || (c >= 'A' && c <= 'Z');
 }
 
 static bool is_gap(uint8_t c)
@@ -206,8 +200,8 @@ static enum gz_err find_phone(struct bytes text, struct value *v)
     enum { MOBILE = 11 };
     for (size_t i = 0; i < text.n; i++) {
         size_t n = i;
-        if (!is_digit(text.p[i])) continue;
-        while (n < text.n && (is_digit(text.p[n]) || text.p[n] == '-')) n++;
+        if (!ascii_is_digit(text.p[i])) continue;
+        while (n < text.n && (ascii_is_digit(text.p[n]) || text.p[n] == '-')) n++;
         if (n - i >= MOBILE && n - i <= MOBILE + 2 && (text.p[i] == '1' || text.p[i] == '0')) {
             v->from = i, v->to = n;
             return buf_add(&v->text, bytes_slice(text, i, n));
@@ -222,7 +216,7 @@ static size_t groups_end(struct bytes text, size_t at)
 {
     enum { GROUP = 4 };
     for (size_t end = at, n;; end++) {
-        for (n = 0; end < text.n && (is_digit(text.p[end]) || text.p[end] == '*'); end++) n++;
+        for (n = 0; end < text.n && (ascii_is_digit(text.p[end]) || text.p[end] == '*'); end++) n++;
         if (n == 0) return end == at ? at : end - 1;
         if (n % GROUP != 0 || end == text.n || text.p[end] != ' ') return end;
     }
@@ -237,7 +231,7 @@ static enum gz_err find_number(struct bytes text, struct value *v)
     size_t to = groups_end(text, from);
     while (to < text.n && any_at(text, to, ends, COUNT_OF(ends)) == 0) to++;
     bool has_digit = false;
-    for (size_t i = from; i < to; i++) has_digit |= is_digit(text.p[i]);
+    for (size_t i = from; i < to; i++) has_digit |= ascii_is_digit(text.p[i]);
     if (!has_digit) return GZ_MISSING;
     v->from = from, v->to = to;
     for (size_t i = from; i < to; i++)
@@ -270,8 +264,8 @@ static struct figures take_figures(struct bytes text, size_t at)
     for (size_t digits = 0; at < text.n && digits < DIGITS_MAX;) {
         const size_t comma = any_at(text, at, commas, COUNT_OF(commas));
         const size_t next = comma > 0 ? at + comma : at + 1;
-        const bool   has_next = next < text.n && is_digit(text.p[next]);
-        if (is_digit(text.p[at]) && f.places < 2) {
+        const bool   has_next = next < text.n && ascii_is_digit(text.p[next]);
+        if (ascii_is_digit(text.p[at]) && f.places < 2) {
             f.fen = f.fen * 10 + (text.p[at] - '0');
             f.places += is_behind, digits++;
         } else if (text.p[at] == '.' && has_next && !is_behind) is_behind = true;
@@ -299,13 +293,13 @@ static enum gz_err find_money(struct bytes text, struct value *v)
 {
     static const char *const units[] = {"万元", "万", "元", "圆", "%", "％"};
     for (size_t i = 0; i < text.n; i++) {
-        if (!is_digit(text.p[i])) continue;
+        if (!ascii_is_digit(text.p[i])) continue;
         const struct figures f = take_figures(text, i);
         const size_t         wan = any_at(text, f.end, units, 2);
         const size_t         yuan = any_at(text, f.end, units + 2, 2);
         const bool           is_rate = any_at(text, f.end, units + 4, 2) > 0;
         const bool           is_day = f.end + 1 < text.n && text.p[f.end] == '.' &&
-                            is_digit(text.p[f.end + 1]); /* 2026.11.15 */
+                            ascii_is_digit(text.p[f.end + 1]); /* 2026.11.15 */
         if (!is_rate && !is_day &&
             (wan > 0 || yuan > 0 || f.places == 2 || has_yuan_sign(text, i))) {
             v->from = i, v->to = f.end + wan + yuan;
@@ -394,8 +388,8 @@ static enum gz_err find_rate(struct bytes text, struct value *v)
     static const char *const signs[] = {"%", "％"};
     for (size_t i = 0; i < text.n; i++) {
         size_t at = i;
-        if (!is_digit(text.p[i])) continue;
-        while (at < text.n && (is_digit(text.p[at]) || text.p[at] == '.')) at++;
+        if (!ascii_is_digit(text.p[i])) continue;
+        while (at < text.n && (ascii_is_digit(text.p[at]) || text.p[at] == '.')) at++;
         const size_t end = at;
         while (at < text.n && text.p[at] == ' ') at++;
         const size_t sign = any_at(text, at, signs, COUNT_OF(signs));

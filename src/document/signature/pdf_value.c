@@ -1,5 +1,7 @@
 #include "document/signature/pdf_value.h"
 
+#include "base/ascii.h"
+
 /* --- characters ------------------------------------------------------------------------------- */
 
 enum { SPACE = 1, DELIMITER = 2 };
@@ -11,14 +13,9 @@ static const uint8_t classes[256] = {
     ['{'] = DELIMITER, ['}'] = DELIMITER, ['/'] = DELIMITER, ['%'] = DELIMITER,
 };
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
 static int hex_digit(uint8_t c)
 {
-    if (is_digit(c)) return c - '0';
+    if (ascii_is_digit(c)) return c - '0';
     c |= 0x20;
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
@@ -108,7 +105,7 @@ static bool read_digits(struct bytes in, size_t *at, uint32_t *out)
 {
     uint64_t     v = 0;
     const size_t from = *at;
-    for (; *at < in.n && is_digit(in.p[*at]); ++*at) {
+    for (; *at < in.n && ascii_is_digit(in.p[*at]); ++*at) {
         v = v * 10 + (uint64_t)(in.p[*at] - '0');
         if (v > UINT32_MAX) return false;
     }
@@ -135,10 +132,10 @@ static enum gz_err read_word(struct bytes in, size_t *at, struct pdf_value *out)
     const size_t  from = *at;
     const uint8_t c = in.p[from];
     out->type = PDF_REFERENCE;
-    if (is_digit(c) && read_reference(in, at, &out->number)) return GZ_OK;
+    if (ascii_is_digit(c) && read_reference(in, at, &out->number)) return GZ_OK;
     skip_regular(in, at);
     out->text = bytes_slice(in, from, *at);
-    const bool is_number = is_digit(c) || c == '+' || c == '-' || c == '.';
+    const bool is_number = ascii_is_digit(c) || c == '+' || c == '-' || c == '.';
     const bool is_null = bytes_eq(out->text, BYTES_LIT("null"));
     out->type = is_number ? PDF_NUMBER : is_null ? PDF_NOTHING : PDF_WORD;
     return out->text.n > 0 ? GZ_OK : GZ_MALFORMED;
@@ -319,7 +316,7 @@ bool pdf_value_thousandths(const struct pdf_value *v, int64_t *out)
     if (v->type != PDF_NUMBER) return false;
     for (; at < v->text.n; at++) {
         const uint8_t c = v->text.p[at];
-        if (c == '.' ? behind > 0 : !is_digit(c)) return false;
+        if (c == '.' ? behind > 0 : !ascii_is_digit(c)) return false;
         if (c != '.' && behind <= 3) n = n * 10 + (c - '0');
         behind += behind > 0 || c == '.';
         if (n > INT32_MAX) return false;

@@ -1,6 +1,7 @@
 /* Findings are told as they are met, and listed once for each code and note. */
 #include <stdlib.h>
 
+#include "base/date_text.h"
 #include "litigation/loan/loan_count.h"
 
 struct loan_told {
@@ -41,7 +42,7 @@ struct bytes loan_yuan_words(struct loan_count *c, int64_t amount)
 struct bytes loan_day_words(struct loan_count *c, int32_t day)
 {
     const struct date d = date_of_days(day);
-    return loan_keep_scratch(c, buf_addf(c->scratch, "%d年%d月%d日", d.year, d.month, d.day));
+    return loan_keep_scratch(c, buf_add_str(c->scratch, date_in_chinese(d).text));
 }
 
 /* --- the list --------------------------------------------------------------------------------- */

@@ -201,7 +201,7 @@ enum gz_err defence_read(const json_t *typed, struct date today, enum form_autho
     if (!json_is_object(typed) || !(is_absent(rows) || json_is_object(rows)))
         return refuse_part("答辩内容", "无法识别：请刷新页面后重试", why);
     TRY(form_read(&form, fields, why));
-    if (json_object_set_new(form.values, "rows", json_object()) != 0) return GZ_MEMORY;
+    TRY(json_put(form.values, "rows", json_object()));
     json_object_foreach(rows, key, reply) {
         const int row = defence_row_find(key);
         if (row < 0)

@@ -17,7 +17,7 @@ static enum gz_err move_word(json_t *words, const char *name, struct buf *text)
 {
     json_t *value = json_of_bytes(buf_bytes(text));
     text->n = 0;
-    return json_object_set_new(words, name, value) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(words, name, value);
 }
 
 /* "2026年12月26日 20:31" */

@@ -2,8 +2,8 @@
 
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static enum gz_err refuse_reply(const struct defence_question *q, const char *sentence,
                                 struct buf *why)
@@ -22,8 +22,8 @@ static const struct defence_question *find_question(const struct defence_questio
 
 static bool lists_row(const json_t *keys, int row)
 {
-    for (size_t i = 0; i < json_array_size(keys); i++) {
-        const char *key = json_string_value(json_array_get(keys, i));
+    JSON_EACH(item, keys) {
+        const char *key = json_string_value(item);
         if (key != NULL && strcmp(key, defence_rows[row].key) == 0) return true;
     }
     return false;
@@ -43,8 +43,7 @@ static enum gz_err fill_rows(const struct defence_question *q, const json_t *rep
     size_t        filled = 0;
     for (size_t i = 0; i < q->rows_n; i++) {
         if (json_array_size(chosen) > 0 && !lists_row(chosen, q->rows[i])) continue;
-        json_t *row = row_reply_json(reply);
-        if (json_object_set_new(rows, defence_rows[q->rows[i]].key, row) != 0) return GZ_MEMORY;
+        TRY(json_put(rows, defence_rows[q->rows[i]].key, row_reply_json(reply)));
         filled++;
     }
     if (chosen == NULL || (json_is_array(chosen) && json_array_size(chosen) <= filled))
@@ -69,9 +68,7 @@ static enum gz_err apply_reply(const struct defence_question *q, const json_t *r
                           "”中的说法已经变更：请刷新页面后重新回答");
     if (q->rows_n > 0) return fill_rows(q, reply, json_object_get(answer, "rows"), why);
     json_t *row = row_reply_json(reply);
-    return json_object_set_new(answer, q->subject == QUESTION_NOTICE ? "notice" : "other", row) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    return json_put(answer, q->subject == QUESTION_NOTICE ? "notice" : "other", row);
 }
 
 /* The sums are calculated on the accelerated loan, and the total includes the costs. Conceding one

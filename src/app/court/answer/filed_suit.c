@@ -24,7 +24,7 @@ static bool lists_name(const char *names, const char *name)
 
 static bool element_names(const struct filed_suit *s, const char *element)
 {
-    const char *key, *name = filed_text(filed_suit_defendant(s), "name");
+    const char *key, *name = json_member_str(filed_suit_defendant(s), "name");
     json_t     *value;
     json_object_foreach(json_object_get(s->line, "elements"), key, value)
         if (filed_is_element(key, element) && json_is_string(value) &&
@@ -49,9 +49,9 @@ json_t *filed_suit_notice_day_json(const struct filed_suit *s)
 json_t *filed_suit_contact_json(const struct filed_suit *s)
 {
     const json_t *defendant = filed_suit_defendant(s);
-    return json_pack("{s:s, s:s, s:s}", "address", filed_text(defendant, "address"), "phone",
-                     filed_text(defendant, "phone"), "employer",
-                     filed_text(json_object_get(defendant, "elements"), "employer"));
+    return json_pack("{s:s, s:s, s:s}", "address", json_member_str(defendant, "address"), "phone",
+                     json_member_str(defendant, "phone"), "employer",
+                     json_member_str(json_object_get(defendant, "elements"), "employer"));
 }
 
 /* Whether the text, which ends at `end`, lists the name as in "：name，address；name，address". */
@@ -68,8 +68,8 @@ static bool lists_address_of(const char *text, const char *end, const char *name
 /* The remarks have a line for each kind of defendant, numbered "1. " if there are several. */
 struct bytes filed_suit_service_clause(const struct filed_suit *s)
 {
-    const char *name = filed_text(filed_suit_defendant(s), "name");
-    const char *line = filed_text(json_object_get(s->line, "elements"), "other_facts");
+    const char *name = json_member_str(filed_suit_defendant(s), "name");
+    const char *line = json_member_str(json_object_get(s->line, "elements"), "other_facts");
     while (*line != 0) {
         line += strspn(line, "0123456789. \n");
         const char *end = line + strcspn(line, "\n"), *list = strstr(line, "送达地址：");

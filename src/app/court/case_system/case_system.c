@@ -148,7 +148,7 @@ static enum gz_err set_fee(const struct case_system *s, const json_t *event, con
     fee = json_pack("{s:s, s:s*, s:s*, s:s}", "amount", amount, "due_by",
                     json_string_value(case_says(s, event, "due_by")), "payment_code",
                     json_string_value(case_says(s, event, "payment_code")), "paid", "0.00");
-    return json_object_set_new(status, "fee", fee) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(status, "fee", fee);
 }
 
 /* What the event's result says goes before what its sort says: "codes" before "code", and "states"
@@ -180,7 +180,7 @@ static enum gz_err enter_number(const struct case_news *n, const char *number, j
                                 const struct filing_row *f)
 {
     if (number == NULL || json_object_get(status, "case_number") != NULL) return GZ_OK;
-    if (json_object_set_new(status, "case_number", json_string(number)) != 0) return GZ_MEMORY;
+    TRY(json_put(status, "case_number", json_string(number)));
     return notice_due_set(n->db, f->id);
 }
 
@@ -393,7 +393,7 @@ static enum gz_err fetch_paper(struct http_client *http, struct case_news *n)
                    number);
     const enum gz_err  e = case_get(s, http, target, &data);
     const json_t      *text = json_object_get(data, case_word(s, "fields", "content"));
-    const struct bytes wire = {(const uint8_t *)json_string_value(text), json_string_length(text)};
+    const struct bytes wire = json_string_bytes(text);
     if (e == GZ_MEMORY) return e;
     TRY(buf_reserve(&n->paper, wire.n + 1));
     if (base64_decode(BASE64_STD_PADDED, wire, n->paper.p, n->paper.cap, &n->paper.n) == GZ_OK &&

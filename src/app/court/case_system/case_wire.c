@@ -1,8 +1,8 @@
 #include "app/court/case_system/case_wire.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
+#include "base/owned.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -80,7 +80,7 @@ static enum gz_err ask_system(const struct case_system *s, struct http_client *h
                                           .timeout_ms = ANSWER_MS,
                                           .body_max = ANSWER_MAX};
     if (http_client_send(http, &r, &a) != GZ_OK || a.status != 200) return GZ_BUSY;
-    DEFER(json_unref) json_t *answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    DEFER(json_unref) json_t *answer = json_parse(buf_bytes(&a.body));
     const json_t             *rules = json_object_get(s->mapping, "answer");
     const json_t             *code = json_object_get(answer, case_word(s, "answer", "code"));
     if (answer == NULL || code == NULL) return GZ_BUSY;
@@ -106,15 +106,9 @@ enum gz_err case_find(const struct case_system *s, struct http_client *http, con
     return case_get(s, http, target, found);
 }
 
-static void free_text(char **text)
-{
-    if (*text != NULL) explicit_bzero(*text, strlen(*text));
-    free(*text);
-}
-
 enum gz_err case_post(const struct case_system *s, const char *path, const json_t *object)
 {
-    DEFER(free_text) char                      *text = json_dumps(object, JSON_COMPACT);
+    DEFER(free_secret_text) char               *text = json_dumps(object, JSON_COMPACT);
     DEFER(json_unref) json_t                   *data = NULL;
     DEFER(http_client_free) struct http_client *once = NULL;
     if (text == NULL) return GZ_MEMORY;

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
+#include "host/json_value.h"
 
 static void derive_event_key(const struct court *c, uint64_t seq, struct vault_key *out)
 {
@@ -41,6 +42,6 @@ enum gz_err waiting_event_open(const struct court *c, uint64_t seq, struct bytes
         TRY(vault_unseal(&key, about, buf_bytes(&sealed), &plain));
         stored = buf_bytes(&plain);
     }
-    *out = json_loadb((const char *)stored.p, stored.n, 0, NULL);
+    *out = json_parse(stored);
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }

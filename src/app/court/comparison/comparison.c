@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/court/filed_value.h"
 #include "base/folded_number.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -18,7 +17,7 @@ static void name_counterpart(const struct comparing *c, const struct comparison 
     if (row->record == NULL) return;
     const struct proved_origin *o = proved_origin_of(c->proved, row->record);
     (void)snprintf(out, WITH_SIZE, "%s%s，证据 %lld%s",
-                   row->with == NULL ? filed_text(o->record, "kind_label") : row->with,
+                   row->with == NULL ? json_member_str(o->record, "kind_label") : row->with,
                    row->record->corrected_by.n > 0 ? "（有更正）" : "", (long long)o->number,
                    o->is_late ? "，存证明显延迟" : "");
 }
@@ -45,7 +44,7 @@ enum gz_err comparison_add(const struct comparing *c, const struct comparison *r
                        PUT_IF_ANY("proved", matches ? NULL : json_of_bytes_if_any(row->proved)),
                        PUT_IF_ANY("evidence", number),
                        PUT_IF(row->result == COMPARISON_DIFFERS, "reason", row->reason));
-    return json_array_append_new(c->checks, check) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(c->checks, check);
 }
 
 bool comparison_is_of_contract(const struct comparing *c, const struct voucher_record *r)
@@ -74,7 +73,7 @@ static struct comparing begin_comparing(const json_t *line, const struct proved_
                                         claim_recalculator recalculate, json_t *checks)
 {
     const json_t      *elements = json_object_get(line, "elements");
-    const struct bytes number = bytes_str(filed_text(elements, "contract_number"));
+    const struct bytes number = bytes_str(json_member_str(elements, "contract_number"));
     return (struct comparing){.line = line,
                               .elements = elements,
                               .proved = proved,

@@ -4,7 +4,9 @@
 
 #include "app/court/comparison/comparison.h"
 #include "app/court/filed_value.h"
+#include "base/owned.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "litigation/same_text.h"
 
@@ -19,7 +21,7 @@ static int64_t add_up_filed(const struct comparing *c, const char *element)
     json_object_foreach(json_object_get(c->line, "elements"), name, value) {
         struct money m;
         if (!filed_is_element(name, element)) continue;
-        if (!input_money_decode(bytes_str(filed_text(c->elements, name)), &m)) return -1;
+        if (!input_money_decode(bytes_str(json_member_str(c->elements, name)), &m)) return -1;
         sum = (sum < 0 ? 0 : sum) + money_fen(m);
     }
     return sum;
@@ -29,9 +31,7 @@ static int64_t add_up_filed(const struct comparing *c, const char *element)
 
 static bool is_subject(const struct comparing *c, struct bytes note)
 {
-    size_t        i;
-    const json_t *subject;
-    json_array_foreach(json_object_get(c->line, "subject"), i, subject)
+    JSON_EACH(subject, json_object_get(c->line, "subject"))
         if (json_is_string(subject) &&
             numbers_are_same(bytes_str(json_string_value(subject)), note))
             return true;
@@ -98,14 +98,14 @@ static int64_t add_up_proved(const struct voucher *rows, const char *kind, const
 static int64_t recalculated_fen(const json_t *claim, const char *part)
 {
     struct money m;
-    return money_decode(bytes_str(filed_text(claim, part)), &m) == GZ_OK ? money_fen(m) : -1;
+    return money_decode(bytes_str(json_member_str(claim, part)), &m) == GZ_OK ? money_fen(m) : -1;
 }
 
 static enum gz_err recalculate_with(const struct comparing *c, const struct voucher *rows,
                                     json_t *costs, json_t **out)
 {
     struct date last;
-    if (!input_date_decode(bytes_str(filed_text(c->elements, "interest_until")), &last))
+    if (!input_date_decode(bytes_str(json_member_str(c->elements, "interest_until")), &last))
         return GZ_OK;
     const enum gz_err e = c->recalculate(rows, date_of_days(date_to_days(last) + 1), costs, out);
     return e == GZ_MEMORY ? e : GZ_OK; /* records that make no claim leave it unchecked */
@@ -122,7 +122,8 @@ static enum gz_err recalculate_claim(struct comparing *c, const struct voucher *
     TRY(recalculate_with(c, rows, NULL, &c->claim));
     if (add_up_filed(c, "costs") <= 0 || recalculated_fen(c->claim, "principal") == principal)
         return GZ_OK;
-    costs = json_pack("[{s:s, s:s}]", "name", "费用", "amount", filed_text(c->elements, "costs"));
+    costs =
+        json_pack("[{s:s, s:s}]", "name", "费用", "amount", json_member_str(c->elements, "costs"));
     TRY(recalculate_with(c, rows, costs, &other));
     if (recalculated_fen(other, "principal") != principal) return GZ_OK;
     json_decref(c->claim);
@@ -219,18 +220,13 @@ static enum gz_err compare_interest(const struct comparing *c)
                                 .says = "重算仅依据原告提交的记录；系统无法获知被告是否另有还款"});
 }
 
-static void free_records(struct voucher_record **records)
-{
-    free(*records);
-}
-
 /* A suit on several contracts has one sum for all, which no single contract's records give. */
 enum gz_err comparison_of_claim(struct comparing *c)
 {
-    DEFER(free_records)
+    DEFER(free_owned)
     struct voucher_record *records = calloc(c->proved->rows.records_n + 1, sizeof *records);
     if (records == NULL) return GZ_MEMORY;
-    const bool           is_one = filed_text(c->elements, "contract_number.2")[0] == 0;
+    const bool           is_one = json_member_str(c->elements, "contract_number.2")[0] == 0;
     const struct voucher rows = {.records_n = is_one ? select_records(c, records) : 0,
                                  .records = records};
     if (rows.records_n > 0) TRY(recalculate_claim(c, &rows));

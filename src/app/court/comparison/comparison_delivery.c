@@ -5,8 +5,9 @@
 
 #include "app/court/comparison/comparison.h"
 #include "app/court/filed_notice.h"
-#include "app/court/filed_value.h"
 #include "base/beijing.h"
+#include "base/date_text.h"
+#include "host/json_member.h"
 #include "litigation/same_text.h"
 #include "litigation/suit_fact.h"
 
@@ -35,7 +36,7 @@ static const char *write_delivery_day(const struct proved_records *p,
     out[0] = 0;
     if (time_decode(text, &at) == GZ_OK) day = date_in_beijing(at);
     else if (date_decode(text, &day) != GZ_OK) return out;
-    (void)snprintf(out, TEXT_SIZE, "%d年%d月%d日", day.year, day.month, day.day);
+    (void)snprintf(out, TEXT_SIZE, "%s", date_in_chinese(day).text);
     return out;
 }
 
@@ -74,7 +75,7 @@ enum gz_err comparison_of_delivery(const struct comparing *c)
                              .reason = "claims_unclear",
                              .filed = filed_notice_day(c->elements),
                              .says = "未从证据中读取到送达记录，未核对"};
-    if (!filed_is(c->elements, "early_maturity", "是")) return GZ_OK;
+    if (!json_member_is(c->elements, "early_maturity", "是")) return GZ_OK;
     row.record = find_delivered_call(c, row.filed);
     if (row.record == NULL) return comparison_add(c, &row);
     const json_int_t receipt = proved_origin_of(c->proved, row.record)->second_file;

@@ -11,12 +11,13 @@ enum { NAME_SIZE = 64, PAIR_SIZE = 1024 };
 
 static bool is_same_number(struct bytes number, const json_t *party)
 {
-    return number.n > 0 && numbers_are_same(number, bytes_str(filed_text(party, "id_number")));
+    return number.n > 0 && numbers_are_same(number, bytes_str(json_member_str(party, "id_number")));
 }
 
 static bool is_same_name(struct bytes name, const json_t *party)
 {
-    return name.n > 0 && texts_compare(bytes_str(filed_text(party, "name")), name) == TEXTS_SAME;
+    return name.n > 0 &&
+           texts_compare(bytes_str(json_member_str(party, "name")), name) == TEXTS_SAME;
 }
 
 static struct bytes write_pair(struct bytes name, struct bytes number, char out[PAIR_SIZE])
@@ -28,8 +29,8 @@ static struct bytes write_pair(struct bytes name, struct bytes number, char out[
 
 static struct bytes write_party(const json_t *party, char out[PAIR_SIZE])
 {
-    return write_pair(bytes_str(filed_text(party, "name")),
-                      bytes_str(filed_text(party, "id_number")), out);
+    return write_pair(bytes_str(json_member_str(party, "name")),
+                      bytes_str(json_member_str(party, "id_number")), out);
 }
 
 /* --- licences and cards ----------------------------------------------------------------------- */
@@ -66,7 +67,7 @@ static struct identity_paper find_paper(const struct comparing *c, const json_t 
     *fit = 0;
     for (size_t i = 0; i < c->proved->rows.records_n; i++) {
         if (!read_paper(c->proved, i, &paper)) continue;
-        if (paper.is_of_firm == filed_is(party, "type", "person")) continue;
+        if (paper.is_of_firm == json_member_is(party, "type", "person")) continue;
         const int own = 4 * is_same_number(paper.number, party) +
                         2 * is_same_name(paper.name, party) + !is_of_any_party(c, &paper);
         if (own <= *fit) continue;
@@ -92,7 +93,7 @@ static enum gz_err compare_identity(const struct comparing *c, const json_t *par
     if (paper.record == NULL) return comparison_add(c, &row);
     const bool is_number = is_same_number(paper.number, party);
     const bool is_rare =
-        texts_compare(bytes_str(filed_text(party, "name")), paper.name) == TEXTS_RARE;
+        texts_compare(bytes_str(json_member_str(party, "name")), paper.name) == TEXTS_RARE;
     row.says = NULL;
     row.result = is_number && is_same_name(paper.name, party)                ? COMPARISON_MATCHES
                  : (is_number && is_rare) || (fit == 1 && !paper.is_of_firm) ? COMPARISON_DOUBTFUL
@@ -109,7 +110,7 @@ static enum gz_err compare_identity(const struct comparing *c, const json_t *par
 /* A firm's contract has the number of who signed for it too; the firm is known by its code. */
 static struct bytes number_of_borrower(const struct comparing *c, const json_t *party)
 {
-    const bool is_person = filed_is(party, "type", "person");
+    const bool is_person = json_member_is(party, "type", "person");
     return proved_value(c->proved, c->contract,
                         is_person ? "borrower.id_number" : "borrower.credit_code");
 }
@@ -120,7 +121,7 @@ static size_t find_borrower(const json_t *parties, struct bytes name)
     size_t        i, first = json_array_size(parties);
     const json_t *party;
     json_array_foreach(parties, i, party) {
-        if (!filed_is(party, "role", "defendant")) continue;
+        if (!json_member_is(party, "role", "defendant")) continue;
         if (is_same_name(name, party)) return i;
         if (i < first) first = i;
     }
@@ -192,7 +193,7 @@ static enum gz_err compare_guarantor(const struct comparing *c, const json_t *pa
     if (names.n == 0 || (!is_pleaded && !lists_name(names, party))) return comparison_add(c, &row);
     row.says = NULL;
     row.result = lists_name(names, party) ? COMPARISON_MATCHES : COMPARISON_DOUBTFUL;
-    row.filed = bytes_str(filed_text(party, "name"));
+    row.filed = bytes_str(json_member_str(party, "name"));
     row.proved = names;
     row.record = c->contract;
     return comparison_add(c, &row);
@@ -203,9 +204,9 @@ enum gz_err comparison_of_parties(const struct comparing *c)
     const json_t *parties = json_object_get(c->line, "participants"), *party;
     size_t        i, all = 0, n = 0;
     char          label[NAME_SIZE];
-    json_array_foreach(parties, i, party) all += filed_is(party, "role", "defendant");
+    json_array_foreach(parties, i, party) all += json_member_is(party, "role", "defendant");
     json_array_foreach(parties, i, party) {
-        if (!filed_is(party, "role", "defendant")) continue;
+        if (!json_member_is(party, "role", "defendant")) continue;
         review_name_party("被告", ++n, all, label, sizeof label);
         TRY(compare_identity(c, party, i, label));
         TRY(compare_guarantor(c, party, i, label));

@@ -7,7 +7,6 @@
 #include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "litigation/same_text.h"
-#include "litigation/working_day.h"
 
 enum { PLACE_SIZE = 128 };
 
@@ -59,7 +58,7 @@ static enum gz_err compare_term(const struct comparing *c, const struct contract
     struct comparison row = {.what = t->what,
                              .at = place,
                              .reason = "claims_unclear",
-                             .filed = bytes_str(filed_text(c->elements, t->element)),
+                             .filed = bytes_str(json_member_str(c->elements, t->element)),
                              .proved = proved_value(c->proved, c->contract, t->field)};
     (void)snprintf(place, sizeof place, "/elements/%s", t->element);
     if (row.proved.n == 0) return comparison_add(c, &row);
@@ -74,19 +73,19 @@ static enum gz_err compare_term(const struct comparing *c, const struct contract
 static enum gz_err compare_loans(const struct comparing *c)
 {
     const struct bytes number = proved_value(c->proved, c->contract, "contract_no");
-    if (number.n == 0 || filed_text(c->elements, "contract_number.2")[0] != 0) return GZ_OK;
+    if (number.n == 0 || json_member_str(c->elements, "contract_number.2")[0] != 0) return GZ_OK;
     for (size_t i = 0; i < c->proved->rows.records_n; i++) {
         const struct voucher_record *r = &c->proved->records[i];
         const struct bytes           own = proved_value(c->proved, r, "contract_no");
         if (own.n == 0 || comparison_is_of_contract(c, r)) continue;
-        return comparison_add(
-            c, &(struct comparison){.what = "证据所属合同",
-                                    .at = "/elements/contract_number",
-                                    .result = COMPARISON_DIFFERS,
-                                    .says = "部分证据登记在另一份合同名下",
-                                    .filed = bytes_str(filed_text(c->elements, "contract_number")),
-                                    .proved = own,
-                                    .record = r});
+        return comparison_add(c, &(struct comparison){.what = "证据所属合同",
+                                                      .at = "/elements/contract_number",
+                                                      .result = COMPARISON_DIFFERS,
+                                                      .says = "部分证据登记在另一份合同名下",
+                                                      .filed = bytes_str(json_member_str(
+                                                          c->elements, "contract_number")),
+                                                      .proved = own,
+                                                      .record = r});
     }
     return GZ_OK;
 }
@@ -121,7 +120,8 @@ static const struct voucher_record *prove_penalty_rate(const struct comparing *c
     if (are_same_rates(rate, proved_value(c->proved, c->contract, "penalty_rate")))
         return c->contract;
     JSON_EACH(note, json_object_get(c->claim, "notes"))
-        if (are_same_rates(rate, bytes_str(filed_text(note, "penalty_rate")))) return c->contract;
+        if (are_same_rates(rate, bytes_str(json_member_str(note, "penalty_rate"))))
+            return c->contract;
     return NULL;
 }
 

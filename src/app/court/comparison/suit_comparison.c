@@ -12,6 +12,7 @@
 #include "app/outage.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "host/json_value.h"
 #include "store/court/compared_suit.h"
 #include "vault/object_store.h"
@@ -25,8 +26,8 @@ static int64_t count_changes(const json_t *status)
                                         "evidence", "amendment",  "joined",   "dropped"};
     int64_t                  n = 0;
     JSON_EACH(entry, json_object_get(status, "docket")) {
-        for (size_t k = 0; k < COUNT_OF(codes); k++) n += filed_is(entry, "code", codes[k]);
-        n += filed_is(entry, "result", "amendment"); /* the ruling on one */
+        for (size_t k = 0; k < COUNT_OF(codes); k++) n += json_member_is(entry, "code", codes[k]);
+        n += json_member_is(entry, "result", "amendment"); /* the ruling on one */
     }
     return n;
 }
@@ -65,14 +66,11 @@ static enum gz_err write_open(const json_t *checks, struct buf *out)
     JSON_EACH(c, checks)
         if (compared_check_asks(c))
             (void)json_array_append_new(
-                open, json_pack("{s:s, s:s, s:s, s:s}", "what", filed_text(c, "what"), "tone",
-                                filed_text(c, "tone"), "at", filed_text(c, "at"), "says",
-                                filed_is(c, "result", "differs") ? "与证据不符" : "需人工审查"));
-    char *text = json_dumps(open, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
-    const enum gz_err e = buf_add_str(out, text);
-    free(text);
-    return e;
+                open,
+                json_pack("{s:s, s:s, s:s, s:s}", "what", json_member_str(c, "what"), "tone",
+                          json_member_str(c, "tone"), "at", json_member_str(c, "at"), "says",
+                          json_member_is(c, "result", "differs") ? "与证据不符" : "需人工审查"));
+    return json_add_text(open, out);
 }
 
 /* It can be made anew at any time, so nobody waits for the disk. */
@@ -112,7 +110,7 @@ static enum gz_err add_twin_check(json_t *checks, const char *result, const char
     json_t    *check =
         json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s}", "what", "重复起诉", "result", result, "tone",
                   tone, "says", says, "with", matches ? says : NULL, "at", "/subject");
-    return json_array_append_new(checks, check) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(checks, check);
 }
 
 /* LAW 最高人民法院关于适用民事诉讼法的解释#247: a program cannot compare the claims, so where the
@@ -128,7 +126,7 @@ static enum gz_err check_twin(const struct court_desk *d, const struct suit_in_h
     (void)snprintf(says, sizeof says, "%s有一案，当事人及证据所载合同均相同：%s%s",
                    side == TWIN_EARLIER ? "此前已" : "此后另", is_ours ? "" : "在法院 ",
                    is_ours ? twin.reference : twin.court);
-    return side == TWIN_EARLIER && filed_text(s->line, "earlier_suit")[0] == 0
+    return side == TWIN_EARLIER && json_member_str(s->line, "earlier_suit")[0] == 0
                ? add_twin_check(checks, "differs", "bad", says)
                : add_twin_check(checks, "unchecked", "wait", says);
 }
@@ -140,7 +138,8 @@ static enum gz_err check_twins(const struct court_desk *d, const struct suit_in_
     enum gz_err     e = check_twin(d, s, TWIN_EARLIER, checks);
     if (e == GZ_MISSING) e = check_twin(d, s, TWIN_LATER, checks);
     if (e != GZ_MISSING) return e;
-    if (filed_text(s->line, "earlier_suit")[0] != 0) return GZ_OK; /* the filer's own words stand */
+    if (json_member_str(s->line, "earlier_suit")[0] != 0)
+        return GZ_OK; /* the filer's own words stand */
     TRY(compared_suit_doubt(d->db, s->row->id, &doubt));
     if (doubt == TWIN_DOUBT_NONE) return add_twin_check(checks, "matches", "ok", "全省平台未发现");
     return add_twin_check(checks, "unchecked", "wait",
@@ -173,7 +172,7 @@ enum gz_err suit_comparison_kept(const struct court_desk *d, const struct suit_i
     enum gz_err e = compared_suit_get(d->db, s->row->id, count_changes(s->status), &text);
     *out = NULL;
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *out = json_parse(buf_bytes(&text));
     if (!json_is_array(*out)) return GZ_CORRUPT;
     e = check_twin(d, s, TWIN_EARLIER, *out);
     return e == GZ_MISSING ? GZ_OK : e;

@@ -6,6 +6,7 @@
 #include "app/court/evidence/filed_evidence.h"
 #include "app/court/party/party_file.h"
 #include "app/verify/report_fixing.h"
+#include "base/date_text.h"
 #include "document/identity_checks.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -84,8 +85,8 @@ void contest_evidence_fini(struct contest_evidence *e)
 
 static bool names_row_of(const json_t *rows, int topic)
 {
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const int at = defence_row_find(json_string_value(json_array_get(rows, i)));
+    JSON_EACH(row, rows) {
+        const int at = defence_row_find(json_string_value(row));
         if (at >= 0 && defence_rows[at].topic == topic) return true;
     }
     return false;
@@ -118,9 +119,7 @@ static void add_exhibit_limits(const struct contest_exhibit *x, struct limits ou
     if (f->is_made && fixing_days(f) == 0)
         ADD_PHRASE(out.proved, "%s所依据的 %llu 条原始记录自发生当日存证后未改动", name,
                    (unsigned long long)f->basis.records);
-    else
-        ADD_PHRASE(out.proved, "%s自%d年%d月%d日存证后未改动", name, f->fixed.year, f->fixed.month,
-                   f->fixed.day);
+    else ADD_PHRASE(out.proved, "%s自%s存证后未改动", name, date_in_chinese(f->fixed).text);
     if (fixing_days(f) != 0)
         ADD_PHRASE(out.unproved, "%s%s在存证前是否改动", name, f->is_made ? "的原始记录" : "");
 }

@@ -18,8 +18,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/court_correction.h"
 #include "litigation/working_day.h"
 #include "store/court/call_back.h"
@@ -104,7 +104,7 @@ static enum gz_err add_reason(const struct doing *d, struct bytes code, json_t *
     json_t *j =
         json_pack("{s:s%, s:s%, s:s%, s:s}", "pointer", r.pointer.p, r.pointer.n, "code", code.p,
                   code.n, "detail", r.detail.p, r.detail.n, "hinders", "acceptance");
-    return json_array_append_new(reasons, j) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(reasons, j);
 }
 
 /* LAW 人民法院在线诉讼规则#9: all that has to be mended is told at once. */
@@ -121,7 +121,7 @@ static enum gz_err act_supplement(struct doing *d, enum court_state to)
     json_t *asked = json_pack("{s:s, s:O, s:b}", "due_by", date_encode(due, day), "reasons",
                               reasons, "takes_replies", true);
     d->entry.more = d->more = json_pack("{s:s}", "until", day);
-    return json_object_set_new(d->status, "supplement", asked) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(d->status, "supplement", asked);
 }
 
 /* The request for a supplement leaves the status with the return, so the entry keeps its points. */
@@ -512,7 +512,7 @@ static enum gz_err add_later(void *ctx, const struct filing_row *f)
     struct later *l = ctx;
     json_t       *line = NULL;
     TRY(desk_read_line(l->desk, f, &line));
-    return json_array_append_new(l->list, line) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(l->list, line);
 }
 
 enum gz_err desk_show(struct court_desk *d, struct bytes reference, json_t **out, struct buf *why)
@@ -534,7 +534,7 @@ enum gz_err desk_show(struct court_desk *d, struct bytes reference, json_t **out
 
 static enum gz_err add_status(void *ctx, const struct filing_row *f)
 {
-    return json_array_append_new(ctx, filing_status_load(f)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, filing_status_load(f));
 }
 
 enum gz_err desk_list(struct court_desk *d, enum court_state state, json_t **out)

@@ -83,8 +83,7 @@ static enum gz_err read_list_row(struct waiting_suits *w, const struct desk_row 
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(listed_suit_write(&w->lister, r, "decide", &text));
-    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_parse(buf_bytes(&text)));
 }
 
 static enum gz_err read_summary(struct waiting_suits *w, const struct desk_row *r,
@@ -313,7 +312,7 @@ static enum gz_err count_for_filer(void *ctx, const struct desk_row *r,
     TRY(read_list_row(c->waiting, r, &row));
     json_t *first =
         json_pack("{s:s, s:o, s:i}", "organisation", s->filer, "first", row, "count", 1);
-    return json_object_set_new(c->by_filer, s->filer, first) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(c->by_filer, s->filer, first);
 }
 
 enum gz_err desk_batches_list(const struct court_desk *d, json_t **out)
@@ -338,8 +337,7 @@ enum gz_err desk_batches_list(const struct court_desk *d, json_t **out)
                         sample_results[b.result], "size", (json_int_t)b.size, "drawn",
                         (json_int_t)b.samples_n, "passed", (json_int_t)b.passed_n, "samples",
                         b.samples, "rest", b.rest);
-        if (json_array_append_new(batches, one) != 0) return GZ_MEMORY;
+        TRY(json_append(batches, one));
     }
-    *out = json_pack("{s:O, s:O}", "filers", filers, "batches", batches);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s:O, s:O}", "filers", filers, "batches", batches));
 }

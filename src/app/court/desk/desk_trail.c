@@ -11,15 +11,13 @@
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
-#include "litigation/working_day.h"
 #include "store/court/desk_step.h"
 
 static json_t *transfer_entry(const json_t *docket, const struct filed_transfer *t)
 {
-    for (size_t i = 0; i < json_array_size(docket); i++) {
-        const struct docket_entry e = docket_entry_decode(json_array_get(docket, i));
-        if (e.code == DOCKET_TRANSFERRED && time_to_ms(e.at) == t->at_ms)
-            return json_array_get(docket, i);
+    JSON_EACH(item, docket) {
+        const struct docket_entry e = docket_entry_decode(item);
+        if (e.code == DOCKET_TRANSFERRED && time_to_ms(e.at) == t->at_ms) return item;
     }
     return NULL;
 }
@@ -38,8 +36,7 @@ static enum gz_err add_person(const struct court_desk *d, const struct filing_ro
     DEFER(buf_fini) struct buf person = {0};
     const enum gz_err          e = desk_step_person(d->db, bytes_str(f->reference), at_ms, &person);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    json_t *name = json_stringn((const char *)person.p, person.n);
-    return json_object_set_new(to, "person", name) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(to, "person", json_stringn((const char *)person.p, person.n));
 }
 
 /* --- of one filing ---------------------------------------------------------------------------- */
@@ -47,9 +44,8 @@ static enum gz_err add_person(const struct court_desk *d, const struct filing_ro
 /* The typed content of a defendant's paper is for the plaintiff's program. */
 static json_t *readable_files_json(const json_t *files)
 {
-    json_t *list = json_array(), *file;
-    size_t  i;
-    json_array_foreach(files, i, file)
+    json_t *list = json_array();
+    JSON_EACH(file, files)
         if (!json_member_is(file, "slot", "party_content")) (void)json_array_append(list, file);
     return list;
 }

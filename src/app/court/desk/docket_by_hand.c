@@ -275,7 +275,7 @@ static enum gz_err enter_step(struct entering *e)
     TRY(check_form(e, form));
     if (is_entering(e, "effective")) TRY(fill_force(e));
     TRY(docket_form_read(form, &c, e->said, &e->members, e->why));
-    if (json_object_set_new(e->members, DOCKET_ENTERED, json_true()) != 0) return GZ_MEMORY;
+    TRY(json_put(e->members, DOCKET_ENTERED, json_true()));
     e->entry.more = e->members;
     e->result = docket_result_of(json_member_str(e->members, "result"));
     e->entry.when = json_member_str(e->members, "when");
@@ -302,8 +302,7 @@ static enum gz_err read_text(struct entering *e)
     TRY(supplemented_mask(e->desk, e->suit, e->of.line.stored, &e->text));
     TRY(buf_add_byte(&e->text, 0));
     e->entry.text = (const char *)e->text.p;
-    return json_object_set_new(e->said, "text", json_string(e->entry.text)) == 0 ? GZ_OK
-                                                                                 : GZ_MEMORY;
+    return json_put(e->said, "text", json_string(e->entry.text));
 }
 
 /* A hearing may be held at a party's place, and a reason may name a party. */
@@ -313,8 +312,7 @@ static enum gz_err mask_member(const struct entering *e, const char *name)
     TRY(buf_add(&text, json_member_bytes(e->said, name)));
     if (text.n == 0) return GZ_OK;
     TRY(supplemented_mask(e->desk, e->suit, e->of.line.stored, &text));
-    json_t *masked = json_stringn((const char *)text.p, text.n);
-    return json_object_set_new(e->said, name, masked) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(e->said, name, json_stringn((const char *)text.p, text.n));
 }
 
 static enum gz_err open_case(struct entering *e)

@@ -4,10 +4,9 @@
 
 #include "app/court/case_members.h"
 #include "app/form/form.h"
-#include "base/beijing.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
 #define DECIDED "decision dismissed concluded"
@@ -273,7 +272,7 @@ enum gz_err docket_form_read(const struct docket_form *f, const struct docket_ca
     const char *hour = json_member_str(form.values, "time");
     json_t     *when = json_sprintf("%sT%s:00.000+08:00", json_member_str(form.values, "on"),
                                 hour[0] == 0 ? "00:00" : hour);
-    if (json_object_set_new(form.values, "when", when) != 0) return GZ_MEMORY;
+    TRY(json_put(form.values, "when", when));
     json_object_del(form.values, "on");
     json_object_del(form.values, "time");
     json_object_del(form.values, "text");

@@ -6,6 +6,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/make_receipt.h"
 #include "app/form/form.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -189,7 +190,7 @@ static enum gz_err word_facts(struct finding finding, struct buf *out)
     (void)add_facts(finding, &facts);
     for (size_t i = 0; i < facts.repayments_n; i++) {
         TRY(buf_add_str(out, "。另认定"));
-        TRY(fixing_add_day(facts.repayments[i].date, out));
+        TRY(date_add_chinese(facts.repayments[i].date, out));
         TRY(buf_add_str(out, "还款 "));
         TRY(money_add_grouped(facts.repayments[i].amount, out));
         TRY(buf_add_str(out, " 元"));
@@ -235,7 +236,7 @@ static enum gz_err enter_finding(struct party_case *c, const struct issue *issue
 {
     DEFER(buf_fini) struct buf text = {0};
     DEFER(json_unref) json_t  *members = entry_members(issue, finding);
-    if (json_object_set_new(members, DOCKET_ENTERED, json_true()) != 0) return GZ_MEMORY;
+    TRY(json_put(members, DOCKET_ENTERED, json_true()));
     TRY(word_finding(issue, finding, &text));
     TRY(supplemented_mask(&c->desk, &c->suit, c->open.line.stored, &text));
     TRY(buf_add_byte(&text, 0));

@@ -7,7 +7,6 @@
 #include "app/court/desk/desk_watch.h"
 #include "app/court/desk/listed_work.h"
 #include "app/court/desk/suit_terms.h"
-#include "app/court/filed_value.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing/review_points.h"
 #include "app/court/filing/supplemented.h"
@@ -198,7 +197,7 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
     TRY(filed_line_decode(s->line, &line));
     TRY(court_status_decode(s->status, NULL, &status));
     TRY(evidence_results_decode(s->status, &results));
-    if (l->policy == NULL) l->policy = json_loadb((const char *)rules.p, rules.n, 0, NULL);
+    if (l->policy == NULL) l->policy = json_parse(rules);
     if (l->policy == NULL) return GZ_MEMORY;
     TRY(unfiled_cases_like(d->db, &s->row, &cases));
     TRY(supplemented_answer(d, &s->row, &status, l->policy, &asked));
@@ -212,8 +211,7 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
                                     .today = today};
     TRY(review_points_find(&in, &points));
     DEFER(json_unref) json_t *entry = entry_of(l, &s->row, &status, &in, &points);
-    if (json_object_set_new(entry, "is_compared", json_boolean(compared != NULL)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(entry, "is_compared", json_boolean(compared != NULL)));
     const struct suit_summary summary = summary_of(l, &status, &in, &points);
     TRY(buf_add(out, (struct bytes){(const uint8_t *)&summary, sizeof summary}));
     return json_add_text(entry, out);
@@ -267,9 +265,9 @@ bool listed_suit_is_case(const struct desk_row *r)
 /* Each member of struct listed_step ends in a NUL. */
 enum gz_err listed_step_write(json_t *head, json_t *next, struct buf *out)
 {
-    const char               *on = filed_text(next, "on");
-    const char *const         members[] = {filed_text(next, "group"), filed_text(next, "whose"),
-                                           filed_text(head, "judge")};
+    const char       *on = json_member_str(next, "on");
+    const char *const members[] = {json_member_str(next, "group"), json_member_str(next, "whose"),
+                                   json_member_str(head, "judge")};
     DEFER(json_unref) json_t *row = json_copy(next);
     (void)json_object_del(row, "group");
     (void)json_object_del(row, "whose");
@@ -278,8 +276,8 @@ enum gz_err listed_step_write(json_t *head, json_t *next, struct buf *out)
         TRY(buf_add_str(out, members[i]));
         TRY(buf_add_byte(out, 0));
     }
-    TRY(buf_add_all(out, on[0] == 0 ? "~" : on, " ", filed_text(row, "at"), " ",
-                    filed_text(row, "case_number"), " ", filed_text(row, "reference")));
+    TRY(buf_add_all(out, on[0] == 0 ? "~" : on, " ", json_member_str(row, "at"), " ",
+                    json_member_str(row, "case_number"), " ", json_member_str(row, "reference")));
     TRY(buf_add_byte(out, 0));
     TRY(json_add_text(row, out));
     return buf_add_byte(out, 0);

@@ -202,8 +202,7 @@ enum gz_err listed_work_read(const struct court_desk *d, enum work_list list, si
 {
     DEFER(work_gathering_fini) struct work_gathering g = {.desk = d, .list = list, .rows.max = max};
     TRY(visit_accepted_suits(d, permit_unit(&d->permit), gather_suit_work, &g));
-    *out = shortlist_json(&g.rows);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, shortlist_json(&g.rows));
 }
 
 /* --- what is overdue -------------------------------------------------------------------------- */

@@ -3,12 +3,10 @@
 #include "app/court/comparison/comparison.h"
 #include "app/court/desk/desk_act.h"
 #include "app/court/evidence/filed_evidence.h"
-#include "app/court/filed_value.h"
 #include "app/court/filing/review_points.h"
 #include "app/court/filing/suit_request.h"
 #include "app/court/filing/supplemented.h"
 #include "app/court/request_lateness.h"
-#include "app/docket.h"
 #include "app/docket_roll.h"
 #include "app/response.h"
 #include "host/json_object_of.h"
@@ -66,15 +64,14 @@ static void add_change(json_t *changes, json_t *label, const char *before, const
 /* Long texts stand in the request itself. */
 static void add_element_changes(const struct showing *s, const json_t *amended, json_t *changes)
 {
-    const json_t *before = s->c->line.elements, *row;
-    size_t        i;
-    json_array_foreach(json_object_get(s->policy, "elements"), i, row) {
-        const char *name = filed_text(row, "name");
+    const json_t *before = s->c->line.elements;
+    JSON_EACH(row, json_object_get(s->policy, "elements")) {
+        const char *name = json_member_str(row, "name");
         if (amended == NULL ||
             !fact_has_word(BYTES_LIT("money date rate"), json_member_bytes(row, "type")))
             continue;
-        add_change(changes, json_string(filed_text(row, "label")), filed_text(before, name),
-                   filed_text(amended, name));
+        add_change(changes, json_string(json_member_str(row, "label")),
+                   json_member_str(before, name), json_member_str(amended, name));
     }
 }
 
@@ -87,14 +84,14 @@ static void add_party_changes(const json_t *roll, const json_t *amended, json_t 
     size_t                    i;
     json_array_foreach(after, i, now) {
         const json_t *old = json_array_get(roll, i);
-        const char   *name = filed_text(now, "name");
+        const char   *name = json_member_str(now, "name");
         const bool    was_named = old != NULL && json_object_get(old, "is_dropped") == NULL;
         const bool    is_named = docket_roll_place(amended, now) != 0;
-        if (filed_is(now, "role", "defendant"))
+        if (json_member_is(now, "role", "defendant"))
             add_change(changes, json_string("被告"), was_named ? name : "", is_named ? name : "");
         for (size_t k = 0; k < COUNT_OF(members) && was_named && is_named; k++)
             add_change(changes, json_sprintf("%s的%s", name, members[k][1]),
-                       filed_text(old, members[k][0]), filed_text(now, members[k][0]));
+                       json_member_str(old, members[k][0]), json_member_str(now, members[k][0]));
     }
 }
 
@@ -110,7 +107,7 @@ static enum gz_err add_checks(const struct open_case *c, const struct filing_row
     TRY(proved_records_read(evidence, &proved));
     TRY(comparison_make(line, &proved, c->desk->court->recalculate, &checks));
     JSON_EACH(check, checks)
-        if (filed_is(check, "result", "differs") ||
+        if (json_member_is(check, "result", "differs") ||
             fact_has_word(BYTES_LIT("/elements/principal /elements/interest /elements/term_interest"
                                     " /elements/penalty_interest /elements/compound_interest"),
                           json_member_bytes(check, "at")))

@@ -57,17 +57,17 @@ enum gz_err suit_terms_write(const struct filing_row *f, const json_t *line, con
                              struct buf *out)
 {
     TRY(add_search_term(SEARCH_NAME, f->reference, out));
-    TRY(add_search_term(SEARCH_NAME, filed_text(status, "case_number"), out));
+    TRY(add_search_term(SEARCH_NAME, json_member_str(status, "case_number"), out));
     TRY(add_search_term(SEARCH_NUMBER, f->receipt_id, out));
     JSON_EACH(one, json_object_get(line, "participants")) {
-        TRY(add_search_term(SEARCH_NAME, filed_text(one, "name"), out));
-        TRY(add_search_term(SEARCH_NUMBER, filed_text(one, "id_number"), out));
+        TRY(add_search_term(SEARCH_NAME, json_member_str(one, "name"), out));
+        TRY(add_search_term(SEARCH_NUMBER, json_member_str(one, "id_number"), out));
         TRY(add_element_terms(one, out));
     }
     JSON_EACH(one, json_object_get(line, "subject"))
         TRY(add_search_term(SEARCH_NUMBER, json_string_value(one), out));
     JSON_EACH(one, json_object_get(status, "evidence"))
-        TRY(add_search_term(SEARCH_NUMBER, filed_text(one, "id"), out));
+        TRY(add_search_term(SEARCH_NUMBER, json_member_str(one, "id"), out));
     return add_element_terms(line, out);
 }
 

@@ -3,12 +3,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/evidence/gate_report.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing_status.h"
-#include "app/court/evidence/gate_report.h"
 #include "app/court/plaintiff_response.h"
 #include "base/beijing.h"
+#include "base/owned.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { MARK_TEXT_MAX = 512 };
 
@@ -90,11 +92,6 @@ static enum gz_err check_documents(struct file_check *c)
     return GZ_OK;
 }
 
-static void free_uploads(struct upload **list)
-{
-    free(*list);
-}
-
 /* out has room for them all. *are_whole: each is there. */
 static enum gz_err check_record_files(struct file_check *c, const struct filing_evidence *e,
                                       const struct place *entry, struct upload *out,
@@ -118,9 +115,9 @@ static enum gz_err check_item(struct file_check *c, const struct filing_evidence
     const struct place at = {.up = entry, .name = BYTES_LIT("sm3")};
     const struct place at_certificate = {.up = entry, .name = BYTES_LIT("certificate")};
     DEFER(checked_item_fini) struct checked_item item = {0};
-    DEFER(free_uploads) struct upload *records = calloc(e->records_n + 1, sizeof *records);
-    struct upload                      file, certificate;
-    bool                               has_file, has_certificate, has_records;
+    DEFER(free_owned) struct upload *records = calloc(e->records_n + 1, sizeof *records);
+    struct upload                    file, certificate;
+    bool                             has_file, has_certificate, has_records;
     if (records == NULL) return GZ_MEMORY;
     TRY(check_file(c, &e->file, &at, true, &file, &has_file));
     TRY(check_file(c, &e->certificate, &at_certificate, false, &certificate, &has_certificate));
@@ -130,8 +127,7 @@ static enum gz_err check_item(struct file_check *c, const struct filing_evidence
                                        has_records ? e->records_n : 0, records};
     TRY(checked_item_make(c->b->gate, c->b->filer, &handed, &item));
     TRY(gate_report_add(e, &file, &item, &c->f->report));
-    if (json_array_append_new(c->f->evidence, checked_item_row(&item, e->number)) != 0)
-        return GZ_MEMORY;
+    TRY(json_append(c->f->evidence, checked_item_row(&item, e->number)));
     if (!gate_result_hinders(item.result)) return GZ_OK;
     const bool  is_own = item.result == item.own.result;
     const char *advice = is_own ? gate_result_advice(item.result)

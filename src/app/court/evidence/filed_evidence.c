@@ -3,8 +3,10 @@
 #include <stdlib.h>
 
 #include "app/court/evidence/checked_item.h"
+#include "base/owned.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 struct evidence_reading {
     struct db           *db;
@@ -16,11 +18,6 @@ static void evidence_reading_fini(struct evidence_reading *x)
 {
     evidence_gate_fini(&x->gate);
     court_filer_fini(&x->filer);
-}
-
-static void free_uploads(struct upload **list)
-{
-    free(*list);
 }
 
 static enum gz_err find_filed_upload(const struct evidence_reading *x, const char *digest,
@@ -38,7 +35,7 @@ static enum gz_err read_filed_item(struct evidence_reading *x, const struct file
     const bool                                   is_certified = filed->certificate[0] != 0;
     const size_t                                 n = json_array_size(filed->records);
     DEFER(checked_item_fini) struct checked_item item = {0};
-    DEFER(free_uploads) struct upload           *records = calloc(n + 1, sizeof *records);
+    DEFER(free_owned) struct upload             *records = calloc(n + 1, sizeof *records);
     struct upload                                file, certificate;
     if (records == NULL) return GZ_MEMORY;
     TRY(find_filed_upload(x, filed->sm3, &file));
@@ -49,7 +46,7 @@ static enum gz_err read_filed_item(struct evidence_reading *x, const struct file
     const struct handed_item handed = {&file, is_certified ? &certificate : NULL, n, records};
     TRY(checked_item_make(&x->gate, &x->filer, &handed, &item));
     const uint64_t number = (uint64_t)filed->number;
-    return json_array_append_new(list, checked_item_json(&item, number)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, checked_item_json(&item, number));
 }
 
 /* A filing has to open also where a file of it is lost or the chain cannot be judged by just now:
@@ -68,7 +65,7 @@ enum gz_err filed_evidence_read(const struct court_desk *d, const struct filing_
         if (e == GZ_MEMORY) return e;
         json_t *unchecked = json_pack("{s:I, s:s}", "number", (json_int_t)filed->number, "result",
                                       gate_result_name(GATE_PENDING));
-        if (json_array_append_new(list, unchecked) != 0) return GZ_MEMORY;
+        TRY(json_append(list, unchecked));
     }
     *out = json_incref(list);
     return GZ_OK;

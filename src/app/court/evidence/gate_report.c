@@ -1,6 +1,7 @@
 #include "app/court/evidence/gate_report.h"
 
 #include "base/beijing.h"
+#include "base/date_text.h"
 #include "base/text.h"
 #include "core/json.h"
 #include "core/wording.h"
@@ -150,7 +151,7 @@ static enum gz_err add_conclusion(const struct checked_item *found, struct buf *
         TRY(buf_add_str(out, "（其原始记录）"));
     if (found->original_fixed.year != 0) {
         TRY(buf_add_str(out, "\n  存证的是另一份文件，"));
-        TRY(fixing_add_day(found->original_fixed, out));
+        TRY(date_add_chinese(found->original_fixed, out));
         TRY(buf_add_str(out, "存证。"));
     }
     if (gate_result_proves(found->result)) {
@@ -184,8 +185,8 @@ enum gz_err gate_report_add(const struct filing_evidence *item, const struct upl
 enum gate_result checked_evidence_worst(const struct checked_evidence *e)
 {
     enum gate_result worst = GATE_MATCHES;
-    for (size_t i = 0; i < json_array_size(e->results); i++) {
-        const enum gate_result r = result_in(json_array_get(e->results, i));
+    JSON_EACH(result, e->results) {
+        const enum gate_result r = result_in(result);
         if (r > worst) worst = r;
     }
     return worst;
@@ -213,8 +214,8 @@ static enum gz_err add_summary(const struct checked_evidence *e, struct buf *out
     TRY(buf_add_str(out, "本次提交 "));
     TRY(gate_report_add_verdict(e->results, "", out));
     TRY(buf_add_str(out, "\n"));
-    for (size_t i = 0; i < json_array_size(e->results); i++) {
-        const json_t *row = json_array_get(e->results, i), *fixing = json_object_get(row, "fixing");
+    JSON_EACH(result, e->results) {
+        const json_t *row = result, *fixing = json_object_get(row, "fixing");
         const bool    is_proved = gate_result_proves(result_in(row));
         if (strcmp(text_in(fixing, "tone", ""), "ok") == 0) continue;
         TRY(buf_addf(out, "  第 %lld 份：%s\n", (long long)json_member_int(row, "number"),

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "app/court/filed_value.h"
 #include "app/verify/known_kinds.h"
 #include "host/json_value.h"
 
@@ -25,7 +24,8 @@ static void add_origin(const json_t *item, const json_t *record, struct proved_r
     const json_int_t number = json_member_int(item, "number");
     size_t           i = 0;
     if (fields == NULL) return;
-    while (i < p->rows.records_n && !filed_is(p->origins[i].record, "id", filed_text(record, "id")))
+    while (i < p->rows.records_n &&
+           !json_member_is(p->origins[i].record, "id", json_member_str(record, "id")))
         i++;
     struct proved_origin *o = &p->origins[i];
     if (i == p->rows.records_n || (record == item && !o->is_item)) {
@@ -36,7 +36,7 @@ static void add_origin(const json_t *item, const json_t *record, struct proved_r
         o->seq = json_member_int(record, "seq");
         o->fields = fields;
     }
-    if (record == item && filed_is(item, "file", "file/2")) o->second_file = number;
+    if (record == item && json_member_is(item, "file", "file/2")) o->second_file = number;
     if (record != item && json_member_flag(basis, "checked")) o->is_whole = true;
     if (i == p->rows.records_n) p->rows.records_n++;
 }
@@ -69,10 +69,10 @@ static void fill_row(const struct proved_origin *o, struct voucher_field *fields
     const json_t *record = o->record;
     const char   *name;
     json_t       *value;
-    *out = (struct voucher_record){.id = bytes_str(filed_text(record, "id")),
-                                   .kind = bytes_str(filed_text(record, "kind")),
-                                   .kind_label = bytes_str(filed_text(record, "kind_label")),
-                                   .corrects = bytes_str(filed_text(record, "corrects")),
+    *out = (struct voucher_record){.id = bytes_str(json_member_str(record, "id")),
+                                   .kind = bytes_str(json_member_str(record, "kind")),
+                                   .kind_label = bytes_str(json_member_str(record, "kind_label")),
+                                   .corrects = bytes_str(json_member_str(record, "corrects")),
                                    .seq = (uint64_t)o->seq,
                                    .fields = fields};
     json_object_foreach(o->fields, name, value)

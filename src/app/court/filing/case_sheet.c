@@ -1,6 +1,7 @@
 #include "app/court/filing/case_sheet.h"
 
 #include "base/beijing.h"
+#include "base/date_text.h"
 #include "litigation/fixing.h"
 
 void case_sheet_fini(struct case_sheet *s)
@@ -69,6 +70,6 @@ enum gz_err case_sheet_finish(struct case_sheet *s, const struct pdf_attachment 
 enum gz_err case_sheet_add_minute(struct time t, struct buf *out)
 {
     char text[TIME_TEXT_SIZE];
-    TRY(fixing_add_day(date_in_beijing(t), out));
+    TRY(date_add_chinese(date_in_beijing(t), out));
     return buf_addf(out, " %.5s", time_encode(t, BEIJING_MINUTES, text) + DATE_TEXT_SIZE);
 }

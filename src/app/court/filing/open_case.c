@@ -1,6 +1,5 @@
 #include "app/court/filing/open_case.h"
 
-#include "app/court/filer_key.h"
 #include "app/court/filing/supplemented.h"
 #include "base/beijing.h"
 #include "host/json_object_of.h"

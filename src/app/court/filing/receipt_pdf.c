@@ -1,9 +1,10 @@
 #include "app/court/filing/receipt_pdf.h"
 
-#include "app/court/filed_value.h"
 #include "app/court/filing/case_sheet.h"
 #include "base/beijing.h"
+#include "base/date_text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/filing_receipt.h"
 #include "litigation/fixing.h"
 #include "store/evidence/record.h"
@@ -15,7 +16,7 @@ static enum gz_err write_receipt_facts(struct case_sheet *s, const struct printe
     const bool                 is_on_paper = p->on_paper.year != 0;
     TRY(case_sheet_add_minute(received_at, &minute));
     TRY(buf_add_str(&sentence, "本院于 "));
-    TRY(is_on_paper ? fixing_add_day(p->on_paper, &sentence)
+    TRY(is_on_paper ? date_add_chinese(p->on_paper, &sentence)
                     : buf_add(&sentence, buf_bytes(&minute)));
     TRY(buf_add_str(&sentence, " 收到下列材料。"));
     TRY(write_banner(&s->w, buf_bytes(&sentence)));
@@ -79,7 +80,7 @@ static enum gz_err add_document_labels(struct filed_documents documents, const j
                                        struct buf *out)
 {
     POOL_EACH(one, documents) {
-        const char *label = filed_text(labels, one->slot);
+        const char *label = json_member_str(labels, one->slot);
         size_t      n = 0, earlier = 0;
         POOL_EACH(other, documents) {
             const bool is_same = strcmp(other->slot, one->slot) == 0;
@@ -98,14 +99,14 @@ enum gz_err filing_receipt_pdf(const struct court_desk *d, const struct filing_r
                                struct buf *out)
 {
     const struct bytes        text = court_rules_on(d->court->rules, date_in_beijing(d->now))->text;
-    DEFER(json_unref) json_t *rules = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *rules = json_parse(text);
     DEFER(filed_line_fini) struct filed_line line = {0}; /* without its supplements */
     DEFER(open_case_fini) struct open_case   c = {0};
     DEFER(buf_fini) struct buf               what = {0};
     const json_t                            *labels = json_object_get(rules, "labels");
     TRY(open_case_init(&c, d, f));
     TRY(filed_line_read(d, f, &line));
-    TRY(buf_add_str(&what, filed_text(labels, f->kind)));
+    TRY(buf_add_str(&what, json_member_str(labels, f->kind)));
     TRY(add_document_labels(line.documents, labels, &what));
     if (line.evidence.n > 0) TRY(buf_addf(&what, "；证据 %zu 份", line.evidence.n));
     const struct printed_receipt p = {

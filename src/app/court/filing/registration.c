@@ -10,13 +10,13 @@
 #include "app/docket.h"
 #include "base/beijing.h"
 #include "base/check_digit.h"
+#include "base/owned.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/court_correction.h"
-#include "litigation/working_day.h"
 #include "store/court/desk_step.h"
 
 #define CORRECTION_ABOUT BYTES_LIT("correction")
@@ -187,7 +187,7 @@ static enum gz_err check_changes(const struct court_desk *d, const json_t *line,
         if (defect != NULL) return refuse_all(why, GZ_MALFORMED, known.label, defect);
         json_t *one = json_pack("{s:s, s:s, s:s, s:O}", "at", at, "label", known.label, "before",
                                 known.text, "value", value);
-        if (json_array_append_new(checked, one) != 0) return GZ_MEMORY;
+        TRY(json_append(checked, one));
     }
     return GZ_OK;
 }
@@ -219,12 +219,9 @@ static enum gz_err store_changes(const struct court_desk *d, const struct filing
     DEFER(court_filer_fini) struct court_filer filer = {0};
     DEFER(buf_fini) struct buf                 sealed = {0};
     TRY(court_filer_of(d->court, d->db, f->filer_id, &filer));
-    char *text = json_dumps(checked, JSON_COMPACT);
+    DEFER(free_secret_text) char *text = json_dumps(checked, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    const enum gz_err e = vault_seal(&filer.key, CORRECTION_ABOUT, bytes_str(text), &sealed);
-    explicit_bzero(text, strlen(text));
-    free(text);
-    TRY(e);
+    TRY(vault_seal(&filer.key, CORRECTION_ABOUT, bytes_str(text), &sealed));
     return filed_correction_add(d->db, f->id, time_to_ms(d->now), buf_bytes(&sealed));
 }
 
@@ -254,7 +251,7 @@ static enum gz_err read_correction(void *ctx, int64_t at_ms, struct bytes sealed
     TRY(court_filer_of(r->desk->court, r->desk->db, r->filer_id, &filer));
     TRY(vault_unseal(&filer.key, CORRECTION_ABOUT, sealed, &text));
     json_t *one = json_pack("{s:I, s:o}", "at_ms", (json_int_t)at_ms, "changes",
-                            json_loadb((const char *)text.p, text.n, 0, NULL));
+                            json_parse(buf_bytes(&text)));
     return json_array_append_new(r->list, one) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 

@@ -57,7 +57,7 @@ const char *point_tone_name(enum point_tone tone)
 static enum point_tone tone_of_compared(const json_t *check)
 {
     enum point_tone tone = POINT_BAD;
-    while (tone != POINT_UNCHECKED && !filed_is(check, "tone", point_tone_name(tone))) tone--;
+    while (tone != POINT_UNCHECKED && !json_member_is(check, "tone", point_tone_name(tone))) tone--;
     return tone;
 }
 
@@ -225,9 +225,9 @@ static enum gz_err add_claims(const struct reviewing *r)
                                                 .value = money_encode(principal, text),
                                                 .at = "/elements/principal",
                                                 .unchecked = "未与证据核对"}));
-    TRY(add_sum(r, &interest, filed_text(elements, "interest")));
+    TRY(add_sum(r, &interest, json_member_str(elements, "interest")));
     TRY(add_sum(r, &amount, r->in->line->amount));
-    const char *security = filed_text(elements, "security_claim");
+    const char *security = json_member_str(elements, "security_claim");
     if (security[0] == 0) return GZ_OK;
     return add_point(
         r, &(struct review_point){.group = "请求",
@@ -255,7 +255,7 @@ static enum gz_err add_cases(const struct reviewing *r)
 
 static enum gz_err add_jurisdiction(const struct reviewing *r)
 {
-    const char         *clause = filed_text(r->in->line->elements, "jurisdiction_clause");
+    const char         *clause = json_member_str(r->in->line->elements, "jurisdiction_clause");
     const char         *earlier = r->in->line->earlier_suit;
     const bool          is_agreed = clause[0] != 0;
     struct review_point p = {.group = "管辖",
@@ -292,7 +292,7 @@ static enum gz_err add_papers(const struct reviewing *r)
     size_t       there = 0;
     char         count[64];
     JSON_EACH(slot, slots) {
-        const char *name = filed_text(slot, "slot");
+        const char *name = json_member_str(slot, "slot");
         bool        is_there = false;
         POOL_EACH(document, r->in->line->documents) is_there |= strcmp(document->slot, name) == 0;
         if (is_there) {
@@ -363,11 +363,11 @@ static enum gz_err add_compared(const struct reviewing *r)
         if (!compared_check_asks(c)) continue;
         TRY(add_point(
             r, &(struct review_point){.group = "核对",
-                                      .label = filed_text(c, "what"),
-                                      .value = filed_text(c, "filed"),
+                                      .label = json_member_str(c, "what"),
+                                      .value = json_member_str(c, "filed"),
                                       .tone = tone_of_compared(c),
-                                      .says = filed_text(c, "says"),
-                                      .at = filed_text(c, "at"),
+                                      .says = json_member_str(c, "says"),
+                                      .at = json_member_str(c, "at"),
                                       .reason = json_string_value(json_object_get(c, "reason"))}));
     }
     return GZ_OK;
@@ -376,18 +376,18 @@ static enum gz_err add_compared(const struct reviewing *r)
 static enum gz_err add_unanswered(const struct reviewing *r)
 {
     JSON_EACH(item, json_object_get(r->in->asked, "items")) {
-        const bool is_missing = filed_is(item, "result", "missing");
-        if (filed_is(item, "result", "came")) continue;
+        const bool is_missing = json_member_is(item, "result", "missing");
+        if (json_member_is(item, "result", "came")) continue;
         char says[TEXT_SIZE];
-        (void)snprintf(says, sizeof says, "“%s”%s", filed_text(item, "what"),
+        (void)snprintf(says, sizeof says, "“%s”%s", json_member_str(item, "what"),
                        is_missing ? "未提交" : "是否已提交，需人工审查");
-        TRY(add_point(
-            r, &(struct review_point){.group = "补正",
-                                      .label = "已要求的补正",
-                                      .tone = POINT_WARN,
-                                      .says = says,
-                                      .at = "/supplement",
-                                      .reason = is_missing ? filed_text(item, "code") : NULL}));
+        TRY(add_point(r, &(struct review_point){.group = "补正",
+                                                .label = "已要求的补正",
+                                                .tone = POINT_WARN,
+                                                .says = says,
+                                                .at = "/supplement",
+                                                .reason = is_missing ? json_member_str(item, "code")
+                                                                     : NULL}));
     }
     return GZ_OK;
 }
@@ -420,7 +420,7 @@ enum gz_err review_checks_find(const struct review_input *in, struct review_poin
     JSON_EACH(c, in->compared) {
         struct review_point p = {.compared = c, .tone = tone_of_compared(c)};
         for (enum point_result result = 0; result < COUNT_OF(result_names); result++)
-            if (filed_is(c, "result", result_names[result])) p.result = result;
+            if (json_member_is(c, "result", result_names[result])) p.result = result;
         TRY(add_point(&r, &p));
     }
     TRY(add_own(&r));

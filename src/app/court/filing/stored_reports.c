@@ -60,7 +60,7 @@ static enum gz_err take_report(json_t *reports, struct bytes text)
         const json_int_t number = number_of(heading);
         if (number == 0 && !is_end) continue;
         const char *key = is_end ? "unproved" : text_of_u64((uint64_t)number, name);
-        if (json_object_set_new(reports, key, take_section(&text)) != 0) return GZ_MEMORY;
+        TRY(json_put(reports, key, take_section(&text)));
     }
     return GZ_OK;
 }

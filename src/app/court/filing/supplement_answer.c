@@ -37,7 +37,7 @@ static bool is_new_file(const struct supplement_input *in, const char *digest)
 static void take_file(const struct supplement_input *in, struct filed_document file, bool is_new,
                       struct supplement_finding *f)
 {
-    const struct bytes at = bytes_str(filed_text(in->known, file.sm3));
+    const struct bytes at = bytes_str(json_member_str(in->known, file.sm3));
     struct date        day;
     char               note[NOTE_SIZE];
     if (is_new) {
@@ -99,9 +99,9 @@ static void check_verified(const struct supplement_input *in, struct supplement_
 /* Blanks are no change, and what was only taken away supplies nothing. */
 static bool has_changed(const json_t *before, const json_t *now, const char *member)
 {
-    const struct bytes text = bytes_str(filed_text(now, member));
+    const struct bytes text = bytes_str(json_member_str(now, member));
     return texts_compare(text, BYTES_LIT("")) != TEXTS_SAME &&
-           texts_compare(bytes_str(filed_text(before, member)), text) != TEXTS_SAME;
+           texts_compare(bytes_str(json_member_str(before, member)), text) != TEXTS_SAME;
 }
 
 static const char *change_of_defendant(const json_t *old, const json_t *party)
@@ -119,15 +119,14 @@ static const char *change_of_defendant(const json_t *old, const json_t *party)
 /* He is known again by his number or name, since the list may have another order. */
 static void find_defendants(const struct supplement_input *in, struct supplement_finding *f)
 {
-    const json_t *earlier = in->before->roll, *party;
-    size_t        i;
+    const json_t *earlier = in->before->roll;
     char          note[NOTE_SIZE];
     set_finding(f, SUPPLEMENT_MISSING, "被告的名称、证件号码、住址和电话均未变更");
-    json_array_foreach(in->answer->roll, i, party) {
-        if (!filed_is(party, "role", "defendant")) continue;
-        const char   *number = filed_text(party, "id_number");
+    JSON_EACH(party, in->answer->roll) {
+        if (!json_member_is(party, "role", "defendant")) continue;
+        const char   *number = json_member_str(party, "id_number");
         const json_t *old = number[0] == 0 ? NULL : filed_row(earlier, "id_number", number);
-        if (old == NULL) old = filed_row(earlier, "name", filed_text(party, "name"));
+        if (old == NULL) old = filed_row(earlier, "name", json_member_str(party, "name"));
         const char *change = change_of_defendant(old, party);
         if (change == NULL) continue;
         (void)snprintf(note, sizeof note, "被告的%s已修改，见起诉状", change);
@@ -153,8 +152,8 @@ struct service_addresses {
 
 static struct service_addresses service_addresses_of(const struct filed_line *filing)
 {
-    return (struct service_addresses){.lines =
-                                          bytes_str(filed_text(filing->elements, "other_facts"))};
+    return (struct service_addresses){
+        .lines = bytes_str(json_member_str(filing->elements, "other_facts"))};
 }
 
 /* Returns one defendant's entry, which is empty after the last one. */
@@ -195,7 +194,7 @@ static void find_element(const struct supplement_input *in, const char *name,
     const bool    is_changed = has_changed(in->before->elements, in->answer->elements, name);
     char          note[NOTE_SIZE];
     (void)snprintf(note, sizeof note, "“%s”%s",
-                   element == NULL ? name : filed_text(element, "label"),
+                   element == NULL ? name : json_member_str(element, "label"),
                    is_changed ? "已修改，见起诉状" : "未变更");
     if (is_changed || f->note[0] == 0)
         set_finding(f, is_changed ? SUPPLEMENT_CAME : SUPPLEMENT_MISSING, note);
@@ -222,9 +221,9 @@ static void find_answer(const struct supplement_input *in, const char *code,
 {
     static const char elements[] = "/elements/";
     const json_t     *reason = filed_row(json_object_get(in->policy, "reasons"), "code", code);
-    const char       *pointer = filed_text(reason, "pointer");
+    const char       *pointer = json_member_str(reason, "pointer");
     const bool        is_for_verifying = strcmp(code, "evidence_differs") == 0;
-    if (!filed_is(reason, "slot", "")) find_papers(in, filed_text(reason, "slot"), f);
+    if (!json_member_is(reason, "slot", "")) find_papers(in, json_member_str(reason, "slot"), f);
     else if (strcmp(code, "signature_missing") == 0) find_papers(in, "complaint", f);
     else if (strcmp(code, "defendant_unclear") == 0) find_defendants(in, f);
     else if (strcmp(pointer, "/evidence") == 0) find_evidence(in, is_for_verifying, f);
@@ -252,7 +251,7 @@ static enum gz_err add_reason(const struct supplement_input *in, const char *cod
         PUT("code", code), PUT("what", review_label(in->policy, code)),
         PUT("result", results[f.result][0]), PUT("says", results[f.result][1]), PUT("note", f.note),
         PUT("files", json_incref(files)), PUT_IF_ANY("reply", json_member_shared(reply, "text")));
-    return json_array_append_new(items, item) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(items, item);
 }
 
 static json_t *list_new_files(const struct supplement_input *in)

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "app/court/filed_value.h"
 #include "app/court/filing/registration.h"
 #include "app/court/filing/supplement_answer.h"
 #include "app/court/filing_status.h"
@@ -41,14 +40,12 @@ int supplemented_put_item(json_t *list, json_t *item)
 static int join_member(json_t *line, const char *member, json_t *value)
 {
     static const char *const own[] = {"reference", "kind", "court", "about", "batch", "replies"};
-    size_t                   i;
-    json_t                  *item;
     int                      failed = 0;
-    for (i = 0; i < COUNT_OF(own); i++)
+    for (size_t i = 0; i < COUNT_OF(own); i++)
         if (strcmp(member, own[i]) == 0) return 0;
     if (strcmp(member, "documents") == 0) return json_array_extend(list_in(line, member), value);
     if (strcmp(member, "evidence") != 0) return json_object_set(line, member, value);
-    json_array_foreach(value, i, item) failed |= supplemented_put_item(list_in(line, member), item);
+    JSON_EACH(item, value) failed |= supplemented_put_item(list_in(line, member), item);
     return failed;
 }
 
@@ -87,7 +84,7 @@ static enum gz_err join_one(void *ctx, const struct filing_row *f)
     const json_t *amended = json_object_get(later, "participants");
     if (amended == NULL || strcmp(f->kind, "amendment") != 0) return GZ_OK;
     json_t *roll = docket_roll_amend(json_object_get(j->line, "participants"), amended);
-    return json_object_set_new(j->line, "participants", roll) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(j->line, "participants", roll);
 }
 
 /* Lists ask this of every case, and hardly any has such an entry. */
@@ -104,7 +101,7 @@ static enum gz_err mark_dropped(const struct filing_row *f, json_t *line)
         const struct docket_entry *last =
             docket_last(&d, DOCKET_BIT(JOINED) | DOCKET_BIT(DROPPED), (int)i + 1);
         if (!docket_is(last, DOCKET_BIT(DROPPED))) continue;
-        if (json_object_set_new(one, "is_dropped", json_true()) != 0) return GZ_MEMORY;
+        TRY(json_put(one, "is_dropped", json_true()));
     }
     return GZ_OK;
 }
@@ -156,19 +153,17 @@ enum gz_err supplemented_with(const struct court_desk *d, const struct filing_ro
         if ((may_bring(amendment, member) || strcmp(member, "participants") == 0) &&
             join_member(line, member, value) != 0)
             return GZ_MEMORY;
-    *out = supplemented_parties_left(line);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, supplemented_parties_left(line));
 }
 
 json_t *supplemented_parties_left(const json_t *line)
 {
-    json_t *copy = json_copy((json_t *)(uintptr_t)line), *left = json_array(), *one;
-    size_t  i;
+    json_t *copy = json_copy((json_t *)(uintptr_t)line), *left = json_array();
     if (json_object_get(line, "participants") == NULL) {
         json_decref(left);
         return copy;
     }
-    json_array_foreach(json_object_get(line, "participants"), i, one)
+    JSON_EACH(one, json_object_get(line, "participants"))
         if (json_object_get(one, "is_dropped") == NULL) (void)json_array_append(left, one);
     (void)json_object_set_new(copy, "participants", left);
     return copy;
@@ -229,8 +224,8 @@ static enum gz_err note_files(json_t *known, const json_t *line, int64_t receive
     (void)time_encode((struct time){received_ms / 1000, 0}, BEIJING_MINUTES, at);
     for (size_t i = 0; i < COUNT_OF(lists); i++)
         JSON_EACH(file, json_object_get(line, lists[i]))
-            if (json_object_get(known, filed_text(file, "sm3")) == NULL)
-                failed |= json_object_set_new(known, filed_text(file, "sm3"), json_string(at));
+            if (json_object_get(known, json_member_str(file, "sm3")) == NULL)
+                failed |= json_object_set_new(known, json_member_str(file, "sm3"), json_string(at));
     return failed != 0 ? GZ_MEMORY : GZ_OK;
 }
 
@@ -277,8 +272,8 @@ enum gz_err supplemented_answer(const struct court_desk *d, const struct filing_
                                         .results = &results,
                                         .policy = policy};
     TRY(supplement_compare(&in, out));
-    json_t *times =
-        json_pack("{s:s, s:s}", "asked_at", filed_text(docket_stored(status->stored, asked), "at"),
-                  "came_at", filed_text(came, "at"));
+    json_t *times = json_pack("{s:s, s:s}", "asked_at",
+                              json_member_str(docket_stored(status->stored, asked), "at"),
+                              "came_at", json_member_str(came, "at"));
     return json_object_update_new(*out, times) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -12,6 +12,7 @@
 #include "app/court/make_receipt.h"
 #include "app/court/plaintiff_response.h"
 #include "base/beijing.h"
+#include "base/owned.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -382,11 +383,9 @@ static enum gz_err take_lines(struct filing_batch *b, struct bytes lines, enum f
         TRY(answer_line(b, line, ++number, mode, until_ms, results));
     }
     TRY(db_sync(b->db));
-    char *text = json_dumps(results, JSON_COMPACT);
+    DEFER(free_owned) char *text = json_dumps(results, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    const enum gz_err e = buf_add_all(out, "{\"results\":", text, "}");
-    free(text);
-    return e;
+    return buf_add_all(out, "{\"results\":", text, "}");
 }
 
 enum gz_err filings_take(struct filing_batch *b, struct bytes lines, enum filing_mode mode,

@@ -303,7 +303,7 @@ static enum gz_err next_told(struct db *db, const struct filing_row *f, struct t
         TRY(told_entry_next(db, f->id, c->id, &t));
         c->id = t.id;
         json_decref(c->row);
-        c->row = json_loadb((const char *)t.told.p, t.told.n, 0, NULL);
+        c->row = json_parse(buf_bytes(&t.told));
         if (c->row == NULL) return GZ_CORRUPT;
         c->step = step_of_entry(json_object_get(c->row, "entry"));
         c->step.moves = json_member_flag(c->row, "moves");
@@ -323,7 +323,7 @@ enum gz_err told_entries_list(struct db *db, const struct filing_row *f, json_t 
         const enum role whose = permission_first_role(told_entry_act(&c.step.entry));
         json_t *row = json_pack("{s:I, s:s, s:O}", "id", (json_int_t)c.id, "role", role_name(whose),
                                 "entry", c.step.stored);
-        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+        TRY(json_append(list, row));
     }
     if (e != GZ_MISSING) return e;
     *out = json_incref(list);
@@ -349,7 +349,7 @@ static enum gz_err add_waiting(void *ctx, const struct filing_row *f)
     bool                  waits = false;
     TRY(told_entries_wait(l->db, f, &waits));
     if (!waits) return GZ_OK;
-    return json_array_append_new(l->statuses, filing_status_load(f)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(l->statuses, filing_status_load(f));
 }
 
 enum gz_err told_entries_filings(const struct court_desk *d, json_t **out)

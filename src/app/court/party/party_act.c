@@ -265,8 +265,7 @@ static enum gz_err add_new_paper(const struct party_action *a)
         "{s:O, s:b, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
         p.is_on_paper, "is_by_general_agent", is_by_general_agent(a), "by", p.by, "receipt",
         (const char *)receipt.p, receipt.n, "receipt_id", p.receipt_id, "exhibit_id", p.exhibit_id);
-    if (json_object_set_new(stored, "kept_id", json_integer(a->order->kept_id)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(stored, "kept_id", json_integer(a->order->kept_id)));
     p.stored = stored;
     return party_case_put_paper(a->of, a->order->place, &p, 0);
 }
@@ -398,7 +397,7 @@ static enum gz_err forward_listed_paper(const struct court_desk *d, const struct
 {
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *body = json_copy(listed);
-    if (json_object_set_new(body, "act", json_string("forward")) != 0) return GZ_MEMORY;
+    TRY(json_put(body, "act", json_string("forward")));
     const struct party_order o = {c->suit.id, (int)json_member_int(body, "place"), .body = body,
                                   .read = c};
     const enum gz_err        e = party_act(d, &o, NULL, &why);
@@ -406,7 +405,7 @@ static enum gz_err forward_listed_paper(const struct court_desk *d, const struct
     json_t *refusal =
         json_pack("{s:i, s:O, s:s%}", "place", o.place, "paper", json_object_get(body, "paper"),
                   "why", why.n == 0 ? "" : (const char *)why.p, why.n);
-    return json_array_append_new(refusals, refusal) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(refusals, refusal);
 }
 
 enum gz_err party_forward_all(const struct court_desk *d, int64_t suit_id, const json_t *papers,

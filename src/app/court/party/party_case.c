@@ -37,7 +37,7 @@ enum gz_err party_case_unseal(const struct party_case *c, const char *use, int p
     DEFER(wiped_buf_fini) struct buf text = {0};
     char                             binding[BINDING_SIZE];
     TRY(vault_unseal(&c->filer.key, write_binding(c, use, place, binding), sealed, &text));
-    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *out = json_parse(buf_bytes(&text));
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 

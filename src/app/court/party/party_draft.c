@@ -5,9 +5,9 @@
 #include "base/wiped_buf.h"
 #include "document/glyph.h"
 #include "document/printed_text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/court/party_rows.h"
 
 enum gz_err party_draft_read(const struct party_case *c, int place, json_t **out)
@@ -17,8 +17,7 @@ enum gz_err party_draft_read(const struct party_case *c, int place, json_t **out
         party_draft_get(c->desk.db, (struct party_key){c->suit.id, place}, &sealed);
     if (e == GZ_OK) return party_case_unseal(c, "draft", place, buf_bytes(&sealed), out);
     if (e != GZ_MISSING) return e;
-    *out = json_object();
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_object());
 }
 
 enum gz_err party_draft_save(const struct party_case *c, int place, const json_t *draft,
@@ -63,8 +62,7 @@ enum gz_err party_answer_read(const json_t *typed, struct date today, enum form_
     DEFER(defence_fini) struct defence answer = {0};
     if (!json_is_object(typed)) return refuse(why, GZ_MALFORMED, "尚未填写答辩内容：请先回答问题");
     TRY(defence_read(typed, today, author, &answer, why));
-    *out = defence_encode(&answer);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, defence_encode(&answer));
 }
 
 static enum gz_err print_answer(const struct filed_suit *suit, const struct case_defendant *d,

@@ -215,7 +215,7 @@ static enum gz_err enter_with_ticket(const struct court_desk *d, const json_t *b
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_CONFLICT : e;
     TRY(party_filer_open(d->court, d->db, &parties));
     TRY(vault_unseal(&parties.key, BYTES_OF(name.b), buf_bytes(&sealed), &text));
-    DEFER(json_unref) json_t *holder = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *holder = json_parse(buf_bytes(&text));
     const struct entry_ticket ticket = ticket_of_holder(holder, court_time_of_ms(issued_ms), firms);
     const struct bytes        about = json_member_bytes(holder, "about");
     TRY(find_own_case(d, &ticket, about.n > 0 ? about : json_member_bytes(body, "case_number"),

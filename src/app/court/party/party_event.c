@@ -46,7 +46,7 @@ static enum gz_err read_new_paper(const struct court_desk *d, struct form *form,
     if (e->kind == PARTY_ANSWER && (typed != NULL || !p->is_on_paper)) {
         json_t *answer = NULL;
         TRY(party_answer_read(typed, form->today, form->author, &answer, why));
-        if (json_object_set_new(t->content, "answer", answer) != 0) return GZ_MEMORY;
+        TRY(json_put(t->content, "answer", answer));
     }
     p->content = paper_content_decode(t->content);
     e->item = p->content.item;

@@ -125,7 +125,7 @@ enum gz_err party_checked_paper_json(const struct court_desk *d, const struct su
                                   "result_label", gate_result_word(c.result), "id", p->exhibit_id,
                                   "fixed", json_of_date_if_any(c.fixed_on));
         if (c.is_kept) json_object_set_new(check, "kept", json_integer(p->kept_id));
-        if (json_object_set_new(paper, "check", check) != 0) return GZ_MEMORY;
+        TRY(json_put(paper, "check", check));
     }
     *out = json_incref(paper);
     return GZ_OK;

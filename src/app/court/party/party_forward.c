@@ -120,8 +120,7 @@ static enum gz_err list_rows(const struct paper_content *says, json_t *rows)
     for (size_t i = 0; i < DEFENCE_ROWS; i++)
         if (answer.rows[i].stance == DEFENCE_OBJECTS)
             failed |= json_array_append_new(rows, json_string(defence_rows[i].key));
-    for (size_t i = 0; i < json_array_size(says->rows); i++)
-        failed |= json_array_append(rows, json_array_get(says->rows, i));
+    JSON_EACH(row, says->rows) failed |= json_array_append(rows, row);
     return failed == 0 ? GZ_OK : GZ_MEMORY;
 }
 

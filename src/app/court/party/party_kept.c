@@ -131,7 +131,7 @@ enum gz_err party_kept_list(const struct party_case *c, const struct case_defend
             "{s:I, s:s, s:s, s:o}", "id", (json_int_t)id, "number",
             json_member_str(k.fields, "number"), "title", json_member_str(k.fields, "title"), "on",
             json_of_date(date_in_beijing(k.certificate.report.entry.recorded_at)));
-        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+        TRY(json_append(list, row));
     }
     return GZ_OK;
 }

@@ -7,6 +7,7 @@
 #include "app/court/party/party_file.h"
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
+#include "base/date_text.h"
 #include "base/text.h"
 
 enum { REPORT_COLUMNS = 6, TIMELINE_COLUMN = 4, RESULT_COLUMN = 5, EXHIBIT_COLUMNS = 5 };
@@ -27,7 +28,7 @@ static struct page_row report_row(const struct bytes texts[REPORT_COLUMNS], enum
 
 static enum gz_err add_day_or_dash(struct date day, struct buf *out)
 {
-    return day.year != 0 ? fixing_add_day(day, out) : buf_add_str(out, "—");
+    return day.year != 0 ? date_add_chinese(day, out) : buf_add_str(out, "—");
 }
 
 /* It ends with the check and not today, so that all sides get the same paper on any day. */

@@ -98,8 +98,7 @@ enum gz_err shared_paper_mark(const struct party_case *c, struct submitted_paper
         return refuse(why, GZ_CONFLICT, advice.why);
     p->is_shared = is_shared != NULL ? json_is_true(is_shared)
                                      : advice.sharing == SHARING_USUAL && c->defendants_n > 1;
-    return json_object_set_new(p->stored, "is_shared", json_boolean(p->is_shared)) == 0 ? GZ_OK
-                                                                                        : GZ_MEMORY;
+    return json_put(p->stored, "is_shared", json_boolean(p->is_shared));
 }
 
 enum gz_err shared_paper_change(const struct court_desk *d, const struct party_order *o,

@@ -6,6 +6,7 @@
 #include "app/litigation/filing/filing_line.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char *text_at(const json_t *object, const char *path)
 {
@@ -33,13 +34,10 @@ static bool names_document(const char *words, const json_t *document)
 static bool asks_for_document(const struct asked_supplement *a, const json_t *reason,
                               const json_t *document)
 {
-    const json_t *known = json_object_get(a->rules, "reasons");
-    for (size_t i = 0; i < json_array_size(known); i++) {
-        const json_t *rule = json_array_get(known, i);
+    JSON_EACH(rule, json_object_get(a->rules, "reasons"))
         if (json_equal(json_object_get(rule, "code"), json_object_get(reason, "code")) &&
             json_equal(json_object_get(rule, "slot"), json_object_get(document, "slot")))
             return true;
-    }
     return names_document(text_at(reason, "detail"), document);
 }
 
@@ -66,10 +64,8 @@ static bool asks_for_file(const struct asked_supplement *a, const json_t *reason
 
 static bool has_digest(const json_t *list, const json_t *file)
 {
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (json_equal(json_object_get(json_array_get(list, i), "sm3"),
-                       json_object_get(file, "sm3")))
-            return true;
+    JSON_EACH(item, list)
+        if (json_equal(json_object_get(item, "sm3"), json_object_get(file, "sm3"))) return true;
     return false;
 }
 
@@ -89,8 +85,8 @@ static bool goes_with_supplement(const struct asked_supplement *a, const char *m
     const json_t *reasons = a->status->supplement.reasons;
     const json_t *had = json_object_get(a->had, member), *whole = json_object_get(a->whole, member);
     const json_t *file = json_array_get(whole, place);
-    for (size_t i = 0; i < json_array_size(reasons); i++)
-        if (asks_for_file(a, json_array_get(reasons, i), member, place)) return true;
+    JSON_EACH(reason, reasons)
+        if (asks_for_file(a, reason, member, place)) return true;
     return !has_digest(had, file) || (strcmp(member, "documents") == 0 &&
                                       (is_superseded(had, whole, file) ||
                                        names_document(court_status_clerk_words(a->status), file)));
@@ -150,8 +146,7 @@ json_t *asked_supplement_answers(const struct asked_supplement *a)
 {
     const json_t *reasons = a->status->supplement.reasons;
     json_t       *list = json_array();
-    for (size_t i = 0; i < json_array_size(reasons); i++) {
-        const json_t     *reason = json_array_get(reasons, i);
+    JSON_EACH(reason, reasons) {
         const enum answer answer = answer_to_reason(a, reason);
         json_array_append_new(list,
                               json_pack("{s:s, s:s, s:s, s:s}", "code", text_at(reason, "code"),

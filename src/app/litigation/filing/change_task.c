@@ -13,9 +13,9 @@
 static unsigned reasons_named(const json_t *names)
 {
     unsigned reasons = 0;
-    for (size_t i = 0; i < json_array_size(names); i++)
+    JSON_EACH(item, names)
         for (size_t place = 0; place < CHANGE_REASONS_N; place++) {
-            const char *name = json_string_value(json_array_get(names, i));
+            const char *name = json_string_value(item);
             if (name != NULL && strcmp(name, change_reason_name(place)) == 0)
                 reasons |= 1U << place;
         }

@@ -97,7 +97,7 @@ static enum gz_err exchange_signed(struct court_client *c, const char *method, c
     const enum gz_err                e = http_client_send(c->http, &r, &answer);
     if (e == GZ_MEMORY || e == GZ_MALFORMED) return e;
     if (e == GZ_OK) {
-        a.body = json_loadb((const char *)answer.body.p, answer.body.n, 0, NULL);
+        a.body = json_parse(buf_bytes(&answer.body));
         judge_answer(&answer, &a);
         a.raw = answer.body;
         answer.body = (struct buf){0};

@@ -11,7 +11,7 @@ enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
 
 json_t *court_rules_decode(const struct court_feed *f)
 {
-    return f->policy.n == 0 ? NULL : json_loadb((const char *)f->policy.p, f->policy.n, 0, NULL);
+    return json_parse(buf_bytes(&f->policy));
 }
 
 static size_t least_of(const json_t *limits, const char *member, size_t ours)
@@ -38,10 +38,9 @@ enum gz_err court_code_of(const struct court_feed *f, struct bytes name,
     DEFER(json_unref) json_t *rules = court_rules_decode(f);
     const json_t             *courts = json_object_get(rules, "courts");
     if (rules == NULL) return GZ_BUSY;
-    for (size_t i = 0; i < json_array_size(courts); i++) {
-        const json_t *court = json_array_get(courts, i);
-        const char   *found = json_string_value(json_object_get(court, "name"));
-        const char   *its = json_string_value(json_object_get(court, "code"));
+    JSON_EACH(court, courts) {
+        const char *found = json_string_value(json_object_get(court, "name"));
+        const char *its = json_string_value(json_object_get(court, "code"));
         if (found == NULL || its == NULL || !bytes_eq(bytes_str(found), name)) continue;
         return snprintf(code, COURT_CODE_MAX + 1, "%s", its) <= COURT_CODE_MAX ? GZ_OK : GZ_MISSING;
     }
@@ -53,8 +52,7 @@ uint64_t court_file_max(const struct court_feed *f, const char *member, struct b
     DEFER(json_unref) json_t *rules = court_rules_decode(f);
     const json_t             *courts = json_object_get(rules, "courts");
     if (rules == NULL) return ORIGINAL_COURT_MAX;
-    for (size_t i = 0; i < json_array_size(courts); i++) {
-        const json_t    *court = json_array_get(courts, i);
+    JSON_EACH(court, courts) {
         const json_int_t max = json_member_int(court, "file_bytes");
         if (max > 0 && bytes_eq(json_member_bytes(court, member), value)) return (uint64_t)max;
     }
@@ -64,8 +62,8 @@ uint64_t court_file_max(const struct court_feed *f, const char *member, struct b
 bool court_rules_have_kind(const json_t *rules, const char *kind)
 {
     const json_t *kinds = json_object_get(rules, "kinds");
-    for (size_t i = 0; i < json_array_size(kinds); i++) {
-        const char *own = json_string_value(json_object_get(json_array_get(kinds, i), "kind"));
+    JSON_EACH(item, kinds) {
+        const char *own = json_string_value(json_object_get(item, "kind"));
         if (own != NULL && strcmp(own, kind) == 0) return true;
     }
     return false;

@@ -24,8 +24,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_news.h"
@@ -237,7 +237,7 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
     DEFER(json_unref) json_t *counted = loan_claim_kept(&d->loan.claim);
     if (decided == NULL || counted == NULL) return GZ_MEMORY;
     TRY(suit_settings_keep_terms(l->settings, counted));
-    if (json_object_set_new(counted, ADVERSE_SCREENED_MEMBER, json_true()) != 0) return GZ_MEMORY;
+    TRY(json_put(counted, ADVERSE_SCREENED_MEMBER, json_true()));
     json_t *story = NULL;
     TRY(correction_story(l->db, &d->loan.facts, d->loan.mendings, 0, &story));
     DEFER(json_unref)

@@ -7,6 +7,7 @@
 #include "app/litigation/filing/filing_store.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static const char certificate_slot[] = "receipt_certificate";
 
@@ -58,14 +59,13 @@ static void take_name(const json_t *file, struct court_paper *p)
 
 static enum gz_err want_papers(void *ctx, const struct filing *f)
 {
-    DEFER(json_unref) json_t *status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    DEFER(json_unref) json_t *status = json_parse(buf_bytes(&f->status));
     const json_t             *docket = json_object_get(status, "docket");
     struct court_paper        certificate = {.name = "receipt.gzcert"};
     (void)snprintf(certificate.slot, sizeof certificate.slot, "%s", certificate_slot);
-    for (size_t i = 0; i < json_array_size(docket); i++) {
-        const json_t *files = json_object_get(json_array_get(docket, i), "files");
-        for (size_t k = 0; k < json_array_size(files); k++) {
-            const json_t      *file = json_array_get(files, k);
+    JSON_EACH(item, docket) {
+        const json_t *files = json_object_get(item, "files");
+        JSON_EACH(file, files) {
             const char        *digest = json_string_value(json_object_get(file, "sm3"));
             struct court_paper p = {0};
             take_name(file, &p);

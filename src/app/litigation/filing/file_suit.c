@@ -59,7 +59,7 @@ static enum gz_err merge_line(const struct filed_papers *x, const struct filing 
     DEFER(buf_fini) struct buf line = {0};
     if (f->context.state != FILING_FILED) return GZ_OK;
     TRY(filing_open_line(x->l->bank, x->l->db, f, &line));
-    DEFER(json_unref) json_t *said = json_loadb((const char *)line.p, line.n, 0, NULL);
+    DEFER(json_unref) json_t *said = json_parse(buf_bytes(&line));
     return said == NULL ? GZ_CORRUPT : filing_merge(x->file, said);
 }
 
@@ -143,7 +143,7 @@ static enum gz_err read_rules(struct db *db, json_t **out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));
-    if (feed.policy.n > 0) *out = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    if (feed.policy.n > 0) *out = json_parse(buf_bytes(&feed.policy));
     return GZ_OK;
 }
 
@@ -155,9 +155,7 @@ static enum gz_err add_replies(struct filed_papers *has, json_t *supplement)
     if (!has->first->status.supplement.takes_replies) return GZ_OK;
     TRY(suit_demands_read(has->l, has->suit.row->matter_id, &has->suit, &d));
     if (json_array_size(d.replies) == 0 || d.has_other_replies) return GZ_OK;
-    return json_object_set_new(supplement, "replies", suit_demands_replies_by_code(&d)) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    return json_put(supplement, "replies", suit_demands_replies_by_code(&d));
 }
 
 /* What the court does not have or has asked for, about the suit that it has. */
@@ -414,8 +412,7 @@ static enum gz_err name_batch(struct filing *f, struct filing_parcel *p, struct 
         return refuse(why, GZ_MALFORMED, "批次名称最多 20 个字：请缩短");
     memcpy(f->batch, batch.p, batch.n);
     f->batch[batch.n] = 0;
-    json_t *name = json_stringn((const char *)batch.p, batch.n);
-    return json_object_set_new(p->filing, "batch", name) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(p->filing, "batch", json_stringn((const char *)batch.p, batch.n));
 }
 
 /* --- acts ------------------------------------------------------------------------------------- */
@@ -673,8 +670,8 @@ static enum gz_err ask_for_check(struct court_client *c, const struct filing_par
 static bool lacks_files(const json_t *result)
 {
     const json_t *errors = json_object_get(result, "errors");
-    for (size_t i = 0; i < json_array_size(errors); i++) {
-        const char *code = json_string_value(json_object_get(json_array_get(errors, i), "code"));
+    JSON_EACH(error, errors) {
+        const char *code = json_string_value(json_object_get(error, "code"));
         if (code != NULL && strcmp(code, "file_missing") == 0) return true;
     }
     return false;

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "host/json_value.h"
+
 /* --- values ----------------------------------------------------------------------------------- */
 
 /* "240,000.00" → "240000.00". */
@@ -73,9 +75,7 @@ static enum gz_err set_element(json_t *owner, char *name, json_t *value)
 {
     char *dot = strrchr(name, '.');
     if (dot != NULL && strcmp(dot, ".1") == 0) *dot = 0;
-    return json_object_set_new(child_of(owner, "elements", json_object), name, value) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    return json_put(child_of(owner, "elements", json_object), name, value);
 }
 
 /* The participants as they come, each under its key: "defendant.2". */
@@ -105,8 +105,7 @@ static enum gz_err set_participant(struct participants *p, char *role, char *res
     (void)snprintf(key, sizeof key, "%s.%s", role, rest);
     json_t *one = participant_of(p, key, role);
     for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (strcmp(member, members[i]) == 0)
-            return json_object_set_new(one, member, value) == 0 ? GZ_OK : GZ_MEMORY;
+        if (strcmp(member, members[i]) == 0) return json_put(one, member, value);
     return set_element(one, member, value);
 }
 
@@ -118,12 +117,12 @@ static enum gz_err set_member(json_t *filing, struct participants *p, struct byt
     memcpy(name, key.p, key.n);
     name[key.n] = 0;
     char *rest = strchr(name, '.');
-    if (rest == NULL) return json_object_set_new(filing, name, value) == 0 ? GZ_OK : GZ_MEMORY;
+    if (rest == NULL) return json_put(filing, name, value);
     *rest++ = 0;
     if (strcmp(name, "elements") == 0) return set_element(filing, rest, value);
     if (strcmp(name, "subject") != 0) return set_participant(p, name, rest, value);
     json_t *list = child_of(filing, "subject", json_array);
-    return json_array_append_new(list, value) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, value);
 }
 
 enum gz_err filing_add_members(struct opened_suit *s, json_t *filing)
@@ -173,9 +172,8 @@ json_t *filing_difference(const json_t *before, const json_t *filing)
             json_object_set(out, member, value);
             continue;
         }
-        for (size_t i = 0; i < json_array_size(value); i++)
-            if (!has_file(had, json_array_get(value, i)))
-                json_array_append(child_of(out, member, json_array), json_array_get(value, i));
+        JSON_EACH(item, value)
+            if (!has_file(had, item)) json_array_append(child_of(out, member, json_array), item);
     }
     return out;
 }

@@ -11,6 +11,7 @@
 #include "core/receipt.h"
 #include "host/alarm.h"
 #include "host/host.h"
+#include "host/json_text.h"
 #include "host/json_value.h"
 #include "litigation/filing_receipt.h"
 #include "store/litigation/filing_todo.h"
@@ -20,12 +21,8 @@
 
 static enum gz_err dump_json(const json_t *value, struct buf *out)
 {
-    char *text = json_dumps(value, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
     out->n = 0;
-    const enum gz_err e = buf_add_str(out, text);
-    free(text);
-    return e;
+    return json_add_text(value, out);
 }
 
 static enum gz_err keep_status(struct db *db, struct filing *f, const json_t *status)

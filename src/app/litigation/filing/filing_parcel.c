@@ -9,7 +9,6 @@
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
-#include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/evidence/matter.h"
@@ -59,7 +58,7 @@ enum gz_err filing_parcel_add_file(struct filing_parcel *p, struct bytes record,
 static enum gz_err append_to(json_t *filing, const char *member, json_t *item)
 {
     if (json_object_get(filing, member) == NULL) json_object_set_new(filing, member, json_array());
-    return json_array_append_new(json_object_get(filing, member), item) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(json_object_get(filing, member), item);
 }
 
 enum gz_err filing_parcel_add_paper(struct filing_parcel *p, const char *slot, const char *name,
@@ -209,7 +208,7 @@ static enum gz_err add_evidence(struct parcel_loan *loan, const struct suit_exhi
         TRY(add_identity(p, row->cells[1], buf_bytes(&original), digest));
     if (certified != GZ_OK) return GZ_OK;
     TRY(add_file(p, (struct bytes){0}, buf_bytes(&certificate), &proof));
-    if (json_object_set_new(item, "certificate", proof) != 0) return GZ_MEMORY;
+    TRY(json_put(item, "certificate", proof));
     return add_records(loan, e->id, p, item);
 }
 

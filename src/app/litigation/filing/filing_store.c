@@ -2,11 +2,10 @@
 
 #include <stdio.h>
 
-#include "app/litigation/suit/suit_text.h"
 #include "app/record/loan_text.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 
 enum { ABOUT_MAX = 160 };
 
@@ -102,7 +101,7 @@ enum gz_err court_paper_read_content(const struct bank *bank, struct db *db, con
         const enum gz_err                      e = court_paper_get(db, f->id, digest, &paper);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
         TRY(court_paper_open(bank, db, f, &paper, &text));
-        *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+        *out = json_parse(buf_bytes(&text));
     }
     return GZ_OK;
 }

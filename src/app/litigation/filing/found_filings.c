@@ -1,7 +1,6 @@
 #include "app/litigation/filing/found_filings.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -14,8 +13,9 @@
 #include "base/text.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
@@ -55,12 +55,8 @@ enum gz_err filings_wait_known(const struct litigation *l, struct buf *why)
 
 static enum gz_err put_found(struct db *db, const json_t *status, struct found_filing *f)
 {
-    char *text = json_dumps(status, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
     f->status.n = 0;
-    const enum gz_err e = buf_add_str(&f->status, text);
-    free(text);
-    TRY(e);
+    TRY(json_add_text(status, &f->status));
     return found_filing_put(db, f);
 }
 
@@ -105,8 +101,8 @@ static enum gz_err search_originals(const struct filing_sender *s, const json_t 
                                     struct loan_search *x)
 {
     const json_t *list = json_object_get(line, "evidence");
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const char  *digest = json_member_str(json_array_get(list, i), "sm3");
+    JSON_EACH(item, list) {
+        const char  *digest = json_member_str(item, "sm3");
         const size_t before = x->n;
         struct hash  sm3;
         uint8_t      keyed[HASH_SIZE];
@@ -207,7 +203,7 @@ static enum gz_err check_is_suit(struct db *db, struct bytes reference, struct b
 {
     DEFER(found_filing_fini) struct found_filing f = {0};
     TRY(get_open(db, reference, &f, why));
-    DEFER(json_unref) json_t *status = json_loadb((const char *)f.status.p, f.status.n, 0, NULL);
+    DEFER(json_unref) json_t *status = json_parse(buf_bytes(&f.status));
     if (strcmp(json_member_str(status, "kind"), "first_instance") == 0) return GZ_OK;
     return refuse(why, GZ_CONFLICT, "该申请属于另一案件：请先指定该案件的贷款，本申请随后自动接管");
 }

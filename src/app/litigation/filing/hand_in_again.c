@@ -9,6 +9,7 @@
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing_todo.h"
@@ -20,8 +21,8 @@ bool docket_has_lost(const json_t *held, const json_t *newer)
 {
     const json_t *ours = json_object_get(held, "docket"),
                  *theirs = json_object_get(newer, "docket");
-    for (size_t i = 0; i < json_array_size(ours); i++)
-        if (!docket_has_entry(theirs, json_array_get(ours, i))) return true;
+    JSON_EACH(item, ours)
+        if (!docket_has_entry(theirs, item)) return true;
     return false;
 }
 
@@ -36,12 +37,9 @@ static enum gz_err write_joined(const json_t *kept, const json_t *newer, struct 
 {
     DEFER(json_unref) json_t *all = json_deep_copy(kept);
     json_t                   *docket = json_object_get(all, "docket");
-    const json_t             *later = json_object_get(newer, "docket");
-    for (size_t i = 0; i < json_array_size(later); i++) {
-        json_t *entry = json_array_get(later, i);
+    JSON_EACH(entry, json_object_get(newer, "docket"))
         if (!docket_has_entry(docket, entry) && json_array_append(docket, entry) != 0)
             return GZ_MEMORY;
-    }
     char *text = all == NULL ? NULL : json_dumps(all, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     const enum gz_err e = buf_add_str(out, text);
@@ -56,8 +54,8 @@ static enum gz_err keep_status(struct db *db, const struct filing *f)
     DEFER(kept_status_fini) struct kept_status old = {0}, now = {0};
     const enum gz_err                          e = kept_status_get(db, f->id, &old);
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    DEFER(json_unref) json_t *kept = json_loadb((const char *)old.status.p, old.status.n, 0, NULL);
-    DEFER(json_unref) json_t *last = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    DEFER(json_unref) json_t *kept = json_parse(buf_bytes(&old.status));
+    DEFER(json_unref) json_t *last = json_parse(buf_bytes(&f->status));
     if (docket_has_lost(kept, last)) TRY(write_joined(kept, last, &now.status));
     else TRY(buf_add(&now.status, buf_bytes(&f->status)));
     now.filing_id = f->id;

@@ -12,8 +12,8 @@
 
 static bool has_code(const json_t *days, const char *code)
 {
-    for (size_t i = 0; i < json_array_size(days); i++)
-        if (strcmp(json_member_str(json_array_get(days, i), "code"), code) == 0) return true;
+    JSON_EACH(day, days)
+        if (strcmp(json_member_str(day, "code"), code) == 0) return true;
     return false;
 }
 
@@ -75,7 +75,7 @@ enum gz_err party_days_of(struct held_suit *held, uint64_t his, enum party_stage
         json_t *day = json_pack("{s:O, s:O, s:O}", "code", json_object_get(row, "code"), "last",
                                 json_object_get(row, "last"), "is_provisional",
                                 json_object_get(row, "provisional"));
-        if (json_array_append_new(days, day) != 0) return GZ_MEMORY;
+        TRY(json_append(days, day));
     }
     *out = json_incref(days);
     return days == NULL ? GZ_MEMORY : GZ_OK;

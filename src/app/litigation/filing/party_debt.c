@@ -75,7 +75,7 @@ static enum gz_err add_contract_sums(const struct litigation *l, const struct lo
     json_t *owed =
         json_pack("{s:o, s:o, s:s}", "today", json_of_money(money_of_fen(now.sums.total)),
                   "tomorrow", json_of_money(money_of_fen(next.sums.total)), "delay", "0.00");
-    return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(debt, "owed", owed);
 }
 
 /* --- by the judgment -------------------------------------------------------------------------- */

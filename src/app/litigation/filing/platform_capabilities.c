@@ -4,6 +4,7 @@
 #include "app/response.h"
 #include "host/alarm.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* The last release without `capabilities` already reads day fields. It differs from earlier ones in
  * the kind `settlement`, which a court may close, and in members that a court may configure. */
@@ -18,9 +19,8 @@ static bool is_last_release_without_list(const json_t *rules)
 struct court_capabilities platform_capabilities_decode(const json_t *rules)
 {
     struct court_capabilities set = {0};
-    const json_t             *names = json_object_get(rules, "capabilities"), *name;
-    size_t                    i;
-    json_array_foreach(names, i, name)
+    const json_t             *names = json_object_get(rules, "capabilities");
+    JSON_EACH(name, names)
         if (json_is_string(name))
             court_capabilities_add_named(&set, bytes_str(json_string_value(name)));
     if (names == NULL && is_last_release_without_list(rules))
@@ -28,7 +28,8 @@ struct court_capabilities platform_capabilities_decode(const json_t *rules)
     return set;
 }
 
-enum gz_err platform_capabilities_get(struct db *db, struct court_capabilities *out)
+/* Decodes the rules that were read last. GZ_MISSING: they were never read. */
+static enum gz_err platform_capabilities_get(struct db *db, struct court_capabilities *out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));

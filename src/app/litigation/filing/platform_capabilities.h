@@ -7,8 +7,6 @@
 
 /* Decodes the court's rules, the answer of GET /v1/policy. */
 struct court_capabilities platform_capabilities_decode(const json_t *rules);
-/* Decodes the rules that were read last. GZ_MISSING: they were never read. */
-enum gz_err               platform_capabilities_get(struct db *db, struct court_capabilities *out);
 /* Whether the rules list this kind of filing, and the program reads what such a filing has. */
 bool                      platform_takes_kind(const json_t *rules, const char *kind);
 

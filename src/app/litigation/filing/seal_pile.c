@@ -10,6 +10,7 @@
 #include "document/sheet_text.h"
 #include "host/error_text.h"
 #include "host/host.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 
 enum {
@@ -210,7 +211,7 @@ static enum gz_err list_next_suit(const struct pile_work *w)
 static enum gz_err note_stranger(const struct pile_work *w, unsigned number)
 {
     TURN_TAKE(w->all->lock);
-    return json_array_append_new(w->pile->strangers, json_integer(number)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(w->pile->strangers, json_integer(number));
 }
 
 /* The quick reading errs more often than a scan is wrong, so the better one is asked too. */

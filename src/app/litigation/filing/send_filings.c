@@ -201,10 +201,9 @@ static enum gz_err begin_batch(struct filing_sender *s, struct batch *b)
 static bool lacks_only_files(const json_t *errors)
 {
     size_t missing = 0, others = 0;
-    for (size_t i = 0; i < json_array_size(errors); i++) {
-        const json_t *e = json_array_get(errors, i);
-        const char   *code = json_string_value(json_object_get(e, "code"));
-        const char   *hinders = json_string_value(json_object_get(e, "hinders"));
+    JSON_EACH(e, errors) {
+        const char *code = json_string_value(json_object_get(e, "code"));
+        const char *hinders = json_string_value(json_object_get(e, "hinders"));
         if (code != NULL && strcmp(code, "file_missing") == 0) missing++;
         else others += hinders == NULL || strcmp(hinders, "receipt") == 0;
     }

@@ -4,8 +4,8 @@
 #include "app/litigation/suit/loaded_suit.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static bool read_file_digest(const json_t *file, struct hash *out)
 {
@@ -24,13 +24,10 @@ static enum gz_err note_complaint(struct complaint_search *x, const struct filin
     DEFER(wiped_buf_fini) struct buf text = {0};
     if (f->status.n == 0 || !filing_has_suit_papers(f)) return GZ_OK;
     TRY(filing_open_line(x->bank, x->db, f, &text));
-    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
-    const json_t             *documents = json_object_get(line, "documents");
-    for (size_t i = 0; i < json_array_size(documents); i++) {
-        const json_t *file = json_array_get(documents, i);
+    DEFER(json_unref) json_t *line = json_parse(buf_bytes(&text));
+    JSON_EACH(file, json_object_get(line, "documents"))
         if (json_member_is(file, "slot", "complaint") && read_file_digest(file, &x->digest))
             x->newest = f;
-    }
     return GZ_OK;
 }
 

@@ -107,7 +107,7 @@ static enum gz_err add_request(struct suit_at_court *s, const struct loaded_fili
     DEFER(wiped_buf_fini) struct buf line = {0};
     if (f->status.n == 0 || !party_news_reads(f->kind)) return GZ_OK;
     TRY(filing_open_line(s->search->bank, s->search->db, f, &line));
-    json_t *said = json_loadb((const char *)line.p, line.n, 0, NULL);
+    json_t *said = json_parse(buf_bytes(&line));
     if (json_array_append_new(s->lines, said) != 0 || loaded->status.stored == NULL)
         return GZ_CORRUPT;
     const struct party_request request = {f->kind, loaded->status.course.state,
@@ -129,7 +129,7 @@ static enum gz_err read_suit_text(const struct suit_at_court *at, const struct s
         if (e == GZ_OK && hash_eq(former.content, at->taken)) s = &former;
     }
     TRY(suit_text_open(x->bank, x->db, s, &text));
-    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *out = json_parse(buf_bytes(&text));
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 

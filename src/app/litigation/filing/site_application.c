@@ -7,8 +7,8 @@
 #include "app/litigation/filing/filing_line.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { PATH_PARTS = 3, NAME_SIZE = 64, PHONE_DIGITS = 11, DIVISION_AT = 2 };
 
@@ -147,7 +147,7 @@ static enum gz_err complete_address(const json_t *application, json_t *party, co
         if (memcmp(code.p + DIVISION_AT, provinces[i].code, 2) == 0) province = provinces[i].name;
     if (province == NULL) return GZ_OK;
     json_t *whole = json_sprintf("%s%.*s", province, (int)rest.n, (const char *)rest.p);
-    return json_object_set_new(party, member, whole) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(party, member, whole);
 }
 
 /* --- parties ---------------------------------------------------------------------------------- */
@@ -175,8 +175,7 @@ static enum gz_err complete_name(json_t *party, const char *member)
         else if (text.p[i] != ' ') TRY(buf_add_byte(&name, text.p[i]));
     }
     if (name.n == 0) return GZ_OK;
-    json_t *whole = json_stringn((const char *)name.p, name.n);
-    return json_object_set_new(party, member, whole) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(party, member, json_stringn((const char *)name.p, name.n));
 }
 
 static enum gz_err complete_party(const json_t *application, json_t *party)
@@ -201,8 +200,7 @@ static enum gz_err list_names(json_t *application)
         if (i > 0) TRY(buf_add_str(&names, "、"));
         TRY(buf_add(&names, json_member_bytes(json_array_get(parties, i), "被告名称")));
     }
-    json_t *text = json_stringn((const char *)names.p, names.n);
-    return json_object_set_new(application, "被告名单", text) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(application, "被告名单", json_stringn((const char *)names.p, names.n));
 }
 
 static bool is_mobile(struct bytes phone)
@@ -217,8 +215,7 @@ static enum gz_err choose_agent(json_t *application, struct buf *why)
 {
     const json_t      *agents = json_object_get(application, "代理人");
     const struct bytes head = json_member_bytes(application, "负责人电话");
-    for (size_t i = 0; i < json_array_size(agents); i++) {
-        json_t            *agent = json_array_get(agents, i);
+    JSON_EACH(agent, agents) {
         const struct bytes phone = json_member_bytes(agent, "代理人电话");
         if (!is_mobile(phone) || bytes_eq(phone, head)) continue;
         if (json_object_update(application, agent) != 0) return GZ_MEMORY;
@@ -246,8 +243,7 @@ static enum gz_err check_application(const json_t *application, struct buf *why)
 {
     static const char *const texts[] = {"诉讼请求", "事实与理由"};
     const json_t            *parties = json_object_get(application, "被告");
-    for (size_t i = 0; i < json_array_size(parties); i++)
-        TRY(check_party(json_array_get(parties, i), why));
+    JSON_EACH(party, parties) TRY(check_party(party, why));
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         if (count_characters(json_member_bytes(application, texts[i])) > SITE_TEXT_MAX)
             TRY(buf_addf(why, "%s超过 %d 字，超出网站上限：请到立案窗口提交；", texts[i],
@@ -262,8 +258,7 @@ enum gz_err site_application_make(struct opened_suit *s, json_t **out, struct bu
     TRY(read_rows(s, application));
     json_t *parties = json_object_get(application, "被告");
     TRY(complete_address(application, application, "原告住所", "原告信用代码"));
-    for (size_t i = 0; i < json_array_size(parties); i++)
-        TRY(complete_party(application, json_array_get(parties, i)));
+    JSON_EACH(party, parties) TRY(complete_party(application, party));
     TRY(list_names(application));
     TRY(choose_agent(application, why));
     TRY(check_application(application, why));

@@ -41,7 +41,7 @@ static enum gz_err read_site_suit(struct db *db, const struct filing *motion, st
     TRY(suit_get_id(db, motion->suit_id, &suit));
     TRY(filing_get(db, bytes_str(suit.reference), &out->filing));
     TRY(site_filing_get(db, out->filing.id, &out->site));
-    out->status = json_loadb((const char *)out->filing.status.p, out->filing.status.n, 0, NULL);
+    out->status = json_parse(buf_bytes(&out->filing.status));
     return out->status == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
@@ -66,10 +66,9 @@ enum gz_err site_motion_received(struct db *db, const struct filing *f, struct t
 /* An appeal or an enforcement that the court has refused keeps no last day. */
 static enum gz_err strike_motion(json_t *status, const struct filing *f, struct time now)
 {
-    json_t *docket = json_object_get(status, "docket"), *entry;
-    size_t  i;
+    json_t *docket = json_object_get(status, "docket");
     if (strcmp(f->kind, "appeal") != 0 && strcmp(f->kind, "enforcement") != 0) return GZ_OK;
-    json_array_foreach(docket, i, entry) {
+    JSON_EACH(entry, docket) {
         if (!json_member_is(entry, "code", f->kind) || !json_member_is(entry, "text", f->reference))
             continue;
         TRY(site_status_add(status, "judge", "struck", f->reference, now));
@@ -85,7 +84,7 @@ static enum gz_err end_site_suit(struct db *db, struct site_suit *suit, struct t
     if (json_member_is(suit->status, "state", "withdrawn")) return GZ_OK; /* staff knew it first */
     suit->site.look_ms = 0;
     TRY(site_filing_put(db, &suit->site));
-    if (json_object_set_new(suit->status, "state", json_string("withdrawn")) != 0) return GZ_MEMORY;
+    TRY(json_put(suit->status, "state", json_string("withdrawn")));
     return site_status_add(suit->status, "judge", "withdrawn", "", now);
 }
 
@@ -121,7 +120,7 @@ enum gz_err site_motion_look(struct db *db, struct filing *f, struct site_filing
     if (r == NULL) return GZ_MISSING;
     if (strcmp(r->state, "received") != 0) s->look_ms = 0;
     if (!json_member_is(status, "state", "received") || s->look_ms != 0) return GZ_OK;
-    if (json_object_set_new(status, "state", json_string(r->state)) != 0) return GZ_MEMORY;
+    TRY(json_put(status, "state", json_string(r->state)));
     TRY(site_status_add(status, "judge", r->state, r->word, now));
     TRY(site_status_take(db, f, status));
     return r->notice == NULL ? GZ_OK : tell_site_suit(db, f, r, now);

@@ -89,7 +89,7 @@ static enum gz_err put_supplement(json_t *status, const char *said)
                               "detail", said);
     if (asked == NULL) return GZ_MEMORY;
     if (find_day(said, day)) json_object_set_new(asked, "due_by", json_string(day));
-    return json_object_set_new(status, "supplement", asked) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(status, "supplement", asked);
 }
 
 static enum gz_err put_fee(json_t *status, const json_t *progress)
@@ -170,8 +170,8 @@ static enum gz_err note_others(json_t *status, const json_t *once)
     /* A flow that does nothing `once` has not looked into the site's list. */
     if (json_array_size(once) == 0 && json_object_set_new(site, "unseen", json_true()) != 0)
         return GZ_MEMORY;
-    for (size_t i = 0; i < json_array_size(once); i++) {
-        others = json_object_get(json_array_get(once, i), "others");
+    JSON_EACH(item, once) {
+        others = json_object_get(item, "others");
         if (json_array_size(others) > 0 && json_object_set(site, "others", others) != 0)
             return GZ_MEMORY;
     }

@@ -11,6 +11,7 @@
 #include "base/refusal.h"
 #include "document/pdf_join.h"
 #include "document/signature/pdf_signature_find.h"
+#include "host/json_value.h"
 
 enum { MB = 1024 * 1024 };
 
@@ -183,7 +184,7 @@ static enum gz_err put_exhibits(struct site_parcel *p, const struct pdf_stack *e
 static enum gz_err name_files(struct site_parcel *p)
 {
     json_t *files = json_object();
-    if (json_object_set_new(p->application, "材料", files) != 0) return GZ_MEMORY;
+    TRY(json_put(p->application, "材料", files));
     for (size_t i = 0; i < p->n; i++) {
         const struct site_paper *one = &p->papers[i];
         if (json_object_get(files, one->slot) == NULL)

@@ -9,12 +9,12 @@ enum gz_err site_status_add(json_t *status, const char *by, const char *code, co
 {
     json_t *entry = json_pack("{s:o, s:s, s:s, s:s}", "at", json_of_time(now), "by", by, "code",
                               code, "text", text);
-    return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(json_object_get(status, "docket"), entry);
 }
 
 json_t *site_status_of(const struct filing *f, const struct site_filing *s, struct time now)
 {
-    if (f->status.n > 0) return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    if (f->status.n > 0) return json_parse(buf_bytes(&f->status));
     return JSON_OBJECT_OF(
         PUT("reference", f->reference), PUT("kind", f->kind), PUT("state", "received"),
         PUT("received_at", now), PUT("evidence", json_array()), PUT("docket", json_array()),

@@ -14,8 +14,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
 #include "store/evidence/matter.h"
@@ -128,15 +128,13 @@ static enum gz_err take_files(struct filing_sender *s, struct lost_filing *l)
 {
     static const char *const lists[] = {"documents", "evidence"};
     for (size_t i = 0; i < COUNT_OF(lists); i++) {
-        const json_t *list = json_object_get(l->parcel.filing, lists[i]);
-        for (size_t k = 0; k < json_array_size(list); k++) {
-            const json_t *item = json_array_get(list, k);
+        JSON_EACH(item, json_object_get(l->parcel.filing, lists[i])) {
             const json_t *records = json_object_get(item, "records");
             TRY(take_file(s, l, json_member_str(item, "sm3")));
             if (json_object_get(item, "certificate") != NULL)
                 TRY(take_file(s, l, json_member_str(item, "certificate")));
-            for (size_t r = 0; r < json_array_size(records); r++) {
-                const char *digest = json_string_value(json_array_get(records, r));
+            JSON_EACH(record, records) {
+                const char *digest = json_string_value(record);
                 if (digest != NULL) TRY(take_file(s, l, digest));
             }
         }

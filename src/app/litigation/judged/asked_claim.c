@@ -16,7 +16,7 @@
 
 static json_t *load_text(const struct buf *text)
 {
-    return text->n == 0 ? NULL : json_loadb((const char *)text->p, text->n, 0, NULL);
+    return json_parse(buf_bytes(text));
 }
 
 /* --- the suit --------------------------------------------------------------------------------- */

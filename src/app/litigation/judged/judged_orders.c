@@ -1,5 +1,6 @@
 #include "app/litigation/judged/judged_orders.h"
 
+#include "base/date_text.h"
 #include "base/wiped_buf.h"
 #include "host/json_value.h"
 
@@ -13,7 +14,7 @@ enum gz_err judged_say_yuan(const char *before, int64_t amount_fen, struct buf *
 enum gz_err judged_say_day(const char *before, int32_t day, const char *after, struct buf *out)
 {
     const struct date d = date_of_days(day);
-    return buf_addf(out, "%s%d年%d月%d日%s", before, d.year, d.month, d.day, after);
+    return buf_addf(out, "%s%s%s", before, date_in_chinese(d).text, after);
 }
 
 enum gz_err judged_say_rate(const struct operative_part *part, struct buf *out)
@@ -172,8 +173,7 @@ enum gz_err judged_orders_set(struct judged_debt *d)
         TRY(sentences[i](d, &words));
         if (words.n == 0) continue;
         TRY(buf_add_str(&words, "。"));
-        if (json_array_append_new(d->orders, json_of_bytes(buf_bytes(&words))) != 0)
-            return GZ_MEMORY;
+        TRY(json_append(d->orders, json_of_bytes(buf_bytes(&words))));
     }
     return d->orders == NULL ? GZ_MEMORY : GZ_OK;
 }

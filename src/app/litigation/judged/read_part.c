@@ -152,7 +152,7 @@ static enum gz_err set_part_liable(const struct asked_claim *asked, const struct
     json_t *liable = json_array();
     char    key[40];
     bool    has_any = false;
-    if (json_object_set_new(entry, "liable", liable) != 0) return GZ_MEMORY;
+    TRY(json_put(entry, "liable", liable));
     for (size_t i = 0; i < asked->liable.n; i++) {
         (void)snprintf(key, sizeof key, "liable.%zu", i + 1);
         const enum liability liability = liability_of_words(json_member_str(entry, key));
@@ -169,7 +169,7 @@ static enum gz_err set_part_liable(const struct asked_claim *asked, const struct
         json_t *one = JSON_OBJECT_OF(
             PUT("key", asked->liable.all[i].key), PUT("part", liability_codes[liability]),
             PUT_IF(has_max, "max", max), PUT_IF(has_principal, "max_principal", principal));
-        if (json_array_append_new(liable, one) != 0) return GZ_MEMORY;
+        TRY(json_append(liable, one));
         has_any |= is_liable;
     }
     if (has_any || asked->liable.n == 0 || judged_total(p->sums) == 0) return GZ_OK;

@@ -4,10 +4,10 @@
 
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 
 enum { ABOUT_MAX = 96 };
 
@@ -62,7 +62,7 @@ static enum gz_err open_part(struct motion_part *p, const struct buf *sealed, js
     TRY(loan_text_open(p->l->bank, p->l->db, p->matter_id, bytes_str(p->about), buf_bytes(sealed),
                        &text));
     p->digest = hash_of(SUITE_GM, buf_bytes(&text));
-    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *out = json_parse(buf_bytes(&text));
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 

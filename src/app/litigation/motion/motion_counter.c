@@ -5,7 +5,6 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 

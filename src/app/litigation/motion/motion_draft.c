@@ -72,7 +72,7 @@ static enum gz_err note_drafted_paper(void *list, const struct motion_paper *p)
     text_to_hex(BYTES_OF(digest.b), hex);
     json_t *one =
         json_pack("{s:s, s:b, s:s}", "name", p->name, "needs_seal", p->needs_seal, "sm3", hex);
-    return json_array_append_new(list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, one);
 }
 
 static enum gz_err compose_motion(struct motion_work *w, const json_t *answers)

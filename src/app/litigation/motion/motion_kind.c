@@ -4,7 +4,6 @@
 
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
-#include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"

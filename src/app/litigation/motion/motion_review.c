@@ -1,7 +1,6 @@
 #include "app/form/form.h"
 #include "app/litigation/motion/motion_turn.h"
 #include "base/refusal.h"
-#include "base/text.h"
 #include "host/error_text.h"
 
 bool motion_is_own(const struct motion *m, const struct account *who)

@@ -76,7 +76,7 @@ enum gz_err motion_turn_prepare(struct motion_work *w, const struct motion_turn 
     json_t *step =
         json_pack("{s:s, s:I, s:s, s:I}", "act", t->act, "at_ms", (json_int_t)m->row.changed_ms,
                   "by", w->by->person, "version", (json_int_t)m->row.version);
-    if (json_array_append_new(m->story, step) != 0) return GZ_MEMORY;
+    TRY(json_append(m->story, step));
     json_member_set(step, "says", t->says);
     if (t->more != NULL && json_object_update(step, t->more) != 0) return GZ_MEMORY;
     return motion_close_story(w->l, w->suit, m);

@@ -107,8 +107,8 @@ bool settings_may_change(const struct permit *p, const json_t *places, const jso
     bool          has_lender = false;
     changing.act = ACT_SETTING_CHANGE;
     if (lent.house.n > 0) return permit_ask(&changing, &lent) == VERDICT_ALLOWED;
-    for (size_t i = 0; i < json_array_size(places); i++) {
-        lent.house = json_member_bytes(json_object_get(json_array_get(places, i), "for"), "lender");
+    JSON_EACH(place, places) {
+        lent.house = json_member_bytes(json_object_get(place, "for"), "lender");
         has_lender |= lent.house.n > 0;
         if (lent.house.n > 0 && permit_ask(&changing, &lent) == VERDICT_ALLOWED) return true;
     }
@@ -142,11 +142,10 @@ static json_t *names_of_unit(const struct settings_changing *c, const char *unit
  * the place that the user edited. */
 static json_t *reached_names(const struct litigation *l, const struct settings_changing *c)
 {
-    json_t *all = json_pack("[o]", json_copy(c->names)), *row;
-    size_t  i;
+    json_t *all = json_pack("[o]", json_copy(c->names));
     if (!c->is_for_all || strcmp(c->form->list, "branches") != 0) return all;
     const json_t *own = settings_row(l->settings, "branches", c->names);
-    json_array_foreach(json_object_get(l->settings, "branches"), i, row) {
+    JSON_EACH(row, json_object_get(l->settings, "branches")) {
         const char *unit = json_string_value(json_object_get(row, "sub_branch"));
         if (unit == NULL || row == own) continue;
         DEFER(json_unref) json_t *names = names_of_unit(c, unit);
@@ -175,9 +174,8 @@ static json_t *changed_values(const struct litigation *l, const struct settings_
 static bool is_overtaken(const struct litigation *l, const struct settings_changing *c)
 {
     DEFER(json_unref) json_t *reached = reached_names(l, c), *since = json_array();
-    const json_t             *seen = settings_shelf_at(l->shelf, c->seen), *names;
-    size_t                    i;
-    json_array_foreach(reached, i, names) {
+    const json_t             *seen = settings_shelf_at(l->shelf, c->seen);
+    JSON_EACH(names, reached) {
         add_differing_values(c->form, "", settings_row(seen, c->form->list, names),
                              settings_row(l->settings, c->form->list, names), since);
     }

@@ -257,7 +257,7 @@ static enum gz_err list_agents(json_t *plaintiff)
     json_object_foreach(agents, place, agent) {
         if (json_is_string(json_object_get(agent, "name"))) json_array_append(list, agent);
     }
-    return json_object_set_new(plaintiff, "agents", list) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(plaintiff, "agents", list);
 }
 
 enum gz_err setting_form_read(const struct setting_form *form, const json_t *values,

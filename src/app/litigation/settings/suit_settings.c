@@ -144,10 +144,8 @@ static bool row_says(const json_t *row, const char *member, struct bytes text)
 static json_t *row_saying(const json_t *rows, const char *const members[2],
                           const struct bytes said[2])
 {
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_t *row = json_array_get(rows, i);
+    JSON_EACH(row, rows)
         if (row_says(row, members[0], said[0]) && row_says(row, members[1], said[1])) return row;
-    }
     return NULL;
 }
 
@@ -238,8 +236,7 @@ json_t *suit_settings_matter(const json_t *settings, const struct loan_facts *f)
     json_t                    *found = NULL;
     DEFER(buf_fini) struct buf folded = {0};
     if (folded_number_add(no, &folded) != GZ_OK) return NULL;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_t     *row = json_array_get(rows, i);
+    JSON_EACH(row, rows) {
         const char *contract = json_string_value(json_object_get(row, "contract_no"));
         bool        is_same = false;
         if (contract == NULL) continue;

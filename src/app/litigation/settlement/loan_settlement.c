@@ -105,8 +105,7 @@ static json_t *encode_moves(const struct loan_settlement *s)
 
 static void decode_moves(const json_t *list, struct loan_settlement *s)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t                *one = json_array_get(list, i);
+    JSON_EACH(one, list) {
         const struct settlement_move m = {
             .kind = (enum settlement_event_kind)json_member_int(one, "kind"),
             .at = {.s = json_member_int(one, "at")},
@@ -170,7 +169,7 @@ enum gz_err loan_settlement_read(const struct bank *bank, struct db *db, int64_t
     out->loan_id = loan_id;
     if (e != GZ_OK) return e == GZ_MISSING ? decode_settlement(NULL, out) : e;
     TRY(loan_text_open(bank, db, loan_id, bytes_str(sealed_as), buf_bytes(&sealed), &text));
-    DEFER(json_unref) json_t *stored = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *stored = json_parse(buf_bytes(&text));
     return stored == NULL ? GZ_CORRUPT : decode_settlement(stored, out);
 }
 

@@ -3,6 +3,7 @@
 #include "app/litigation/suit/filed_line.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 static enum gz_err set_amended_total(const struct loaded_suit *s, const struct filing *f,
                                      json_t *row)
@@ -10,7 +11,7 @@ static enum gz_err set_amended_total(const struct loaded_suit *s, const struct f
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(s->bank->gate);
     DEFER(wiped_buf_fini) struct buf       text = {0};
     TRY(filing_open_line(s->bank, s->db, f, &text));
-    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *line = json_parse(buf_bytes(&text));
     json_t                   *amount = json_object_get(line, "amount");
     return amount == NULL || json_object_set(row, "total", amount) == 0 ? GZ_OK : GZ_MEMORY;
 }

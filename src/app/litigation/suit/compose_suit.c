@@ -43,13 +43,11 @@ static enum gz_err complete_defendant(json_t *d, const json_t *answer, const cha
 static enum gz_err answer_defendant(const struct loan_facts *f, json_t *defendants, json_t *answer)
 {
     static const char *const numbers[] = {"credit_code", "id_number"};
-    for (size_t i = 0; i < json_array_size(defendants); i++) {
-        json_t *d = json_array_get(defendants, i);
+    JSON_EACH(d, defendants) {
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
             if (has_number(d, answer, numbers[k])) return complete_defendant(d, answer, numbers[k]);
     }
-    for (size_t i = 0; i < json_array_size(defendants); i++) {
-        json_t *d = json_array_get(defendants, i);
+    JSON_EACH(d, defendants) {
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
             if (had_number(f, d, answer, numbers[k]))
                 return complete_defendant(d, answer, numbers[k]);
@@ -81,8 +79,7 @@ static enum gz_err answer_suit(const struct loan_facts *f, json_t *suit, const j
             return refusef(why, GZ_MALFORMED,
                            "%s 由存证记录和计算得出，不能填写：请删除该项，或更正记录", member);
         if (strcmp(member, "defendants") == 0) {
-            for (size_t i = 0; i < json_array_size(value); i++)
-                TRY(answer_defendant(f, there, json_array_get(value, i)));
+            JSON_EACH(item, value) TRY(answer_defendant(f, there, item));
             continue;
         }
         const int failed = json_is_object(there) && json_is_object(value)
@@ -113,7 +110,7 @@ static enum gz_err add_note(json_t *list, const struct loan_note *n)
                              json_of_money(money_of_fen(n->drawn)), "paid", "principal",
                              json_of_money(money_of_fen(principal)), "interest",
                              json_of_money(money_of_fen(interest > 0 ? interest : 0)));
-    return json_array_append_new(list, note) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, note);
 }
 
 static enum gz_err set_notes(json_t *suit, const struct loan_answer *a)
@@ -147,8 +144,7 @@ static void set_terms_in_force(json_t *contract, const struct loan_answer *a)
                         json_of_money(money_of_fen(loan_entry_number(a->contract, LOAN_AMOUNT))));
     json_object_set_new(contract, "to",
                         json_of_date(date_of_days(loan_entry_day(a->contract, LOAN_TERM_END))));
-    if (n->box.n > 0)
-        json_object_set_new(contract, "method", json_stringn((const char *)n->box.p, n->box.n));
+    if (n->box.n > 0) json_object_set_new(contract, "method", json_of_bytes(n->box));
 }
 
 /* --- defendants ------------------------------------------------------------------------------- */
@@ -156,9 +152,8 @@ static void set_terms_in_force(json_t *contract, const struct loan_answer *a)
 /* A guarantee without a paper of its own stands in the loan contract. */
 static void name_guarantees(json_t *suit)
 {
-    json_t *title = json_object_get(json_object_get(suit, "contract"), "title"), *d;
-    size_t  i;
-    json_array_foreach(json_object_get(suit, "defendants"), i, d) {
+    json_t *title = json_object_get(json_object_get(suit, "contract"), "title");
+    JSON_EACH(d, json_object_get(suit, "defendants")) {
         json_t *guarantee = json_object_get(d, "guarantee");
         if (guarantee != NULL && title != NULL && json_object_get(guarantee, "title") == NULL)
             json_object_set(guarantee, "title", title);
@@ -168,9 +163,8 @@ static void name_guarantees(json_t *suit)
 /* The papers cite such a guarantee by the loan contract's clauses, and file the contract once. */
 static void mark_guarantees_in_contract(json_t *suit)
 {
-    const json_t *title = json_path_get(suit, "contract/title"), *d;
-    size_t        i;
-    json_array_foreach(json_object_get(suit, "defendants"), i, d) {
+    const json_t *title = json_path_get(suit, "contract/title");
+    JSON_EACH(d, json_object_get(suit, "defendants")) {
         json_t *guarantee = json_object_get(d, "guarantee");
         if (json_equal(json_object_get(guarantee, "title"), title))
             json_object_set_new(guarantee, "in_contract", json_true());

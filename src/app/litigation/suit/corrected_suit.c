@@ -144,7 +144,7 @@ static enum gz_err add_source(const struct loan_facts *f, const struct voucher_r
             PUT("seq", c->seq), PUT("record", c->kind_label),
             PUT("system", loan_fact(f, c, "source_system")),
             PUT("at", loan_fact(f, c, "occurred_at")), PUT("id", c->id));
-        return json_object_set_new(sources, at, source) == 0 ? GZ_OK : GZ_MEMORY;
+        return json_put(sources, at, source);
     }
     return GZ_OK;
 }

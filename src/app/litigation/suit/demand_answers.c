@@ -2,8 +2,8 @@
 
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/demand_answer.h"
@@ -20,7 +20,7 @@ static enum gz_err open_answer(void *ctx, const struct demand_answer *a)
     const struct answer_reading     *x = ctx;
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(loan_text_open(x->l->bank, x->l->db, a->matter_id, sealed_as, a->sealed, &text));
-    DEFER(json_unref) json_t *answer = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *answer = json_parse(buf_bytes(&text));
     const char               *key = json_member_str(answer, "key");
     if (answer == NULL) return GZ_CORRUPT;
     json_object_del(x->answers, key);

@@ -33,7 +33,7 @@ void held_suit_fini(struct held_suit *h)
 
 static json_t *load_json(const struct buf *text)
 {
-    return text->n == 0 ? NULL : json_loadb((const char *)text->p, text->n, 0, NULL);
+    return json_parse(buf_bytes(text));
 }
 
 /* --- the docket ------------------------------------------------------------------------------- */
@@ -61,9 +61,8 @@ static enum gz_err join_kept_status(struct db *db, int64_t filing_id, json_t *st
     const enum gz_err                          e = kept_status_get(db, filing_id, &k);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     DEFER(json_unref) json_t *kept = load_json(&k.status);
-    json_t                   *docket = json_object_get(status, "docket"), *entry;
-    size_t                    i;
-    json_array_foreach(json_object_get(kept, "docket"), i, entry)
+    json_t                   *docket = json_object_get(status, "docket");
+    JSON_EACH(entry, json_object_get(kept, "docket"))
         if (!docket_has_entry(docket, entry)) TRY(insert_entry(docket, entry));
     return kept == NULL || json_object_update_missing(status, kept) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -119,7 +119,7 @@ static enum gz_err parse_part(struct loaded_suit *s, enum suit_text_part part, j
 {
     struct bytes text;
     TRY(read_part(s, part, &text));
-    *out = text.n == 0 ? NULL : json_loadb((const char *)text.p, text.n, 0, NULL);
+    *out = json_parse(text);
     return text.n > 0 && *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 

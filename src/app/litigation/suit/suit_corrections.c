@@ -28,7 +28,7 @@ static enum gz_err open_correction(void *ctx, const struct loan_mending *m)
     const struct correction_reader  *x = ctx;
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(loan_text_open(x->bank, x->db, m->matter_id, SEALED_AS, m->sealed, &text));
-    json_t *correction = json_loadb((const char *)text.p, text.n, 0, NULL);
+    json_t *correction = json_parse(buf_bytes(&text));
     if (json_array_append_new(x->list, correction) != 0) return GZ_CORRUPT;
     DEFER(json_unref)
     json_t *known = json_pack("{s:I, s:I, s:o}", "id", (json_int_t)m->id, "at_ms",

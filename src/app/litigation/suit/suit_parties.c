@@ -10,25 +10,20 @@
 #include "litigation/repayment_method.h"
 #include "litigation/same_text.h"
 
-static void set_text(json_t *object, const char *member, struct bytes text)
-{
-    if (text.n > 0) json_object_set_new(object, member, json_stringn((const char *)text.p, text.n));
-}
-
 static void set_person(json_t *to, const struct loan_facts *f, const struct voucher_record *r,
                        const char *name_field)
 {
-    set_text(to, "name", loan_fact(f, r, name_field));
-    set_text(to, "id_number", loan_fact(f, r, "id_number"));
-    set_text(to, "people", loan_fact(f, r, "people"));
-    set_text(to, "address", loan_fact(f, r, "address"));
+    json_member_set(to, "name", loan_fact(f, r, name_field));
+    json_member_set(to, "id_number", loan_fact(f, r, "id_number"));
+    json_member_set(to, "people", loan_fact(f, r, "people"));
+    json_member_set(to, "address", loan_fact(f, r, "address"));
 }
 
 static json_t *head_of_firm(const struct loan_facts *f, const struct voucher_record *r)
 {
     json_t *head = json_object();
-    set_text(head, "name", loan_fact(f, r, "person.name"));
-    set_text(head, "phone", loan_fact(f, r, "phone"));
+    json_member_set(head, "name", loan_fact(f, r, "person.name"));
+    json_member_set(head, "phone", loan_fact(f, r, "phone"));
     return head;
 }
 
@@ -45,9 +40,9 @@ static json_t *defendant_of(const struct loan_facts *f, const struct voucher_rec
     json_t *d = json_pack("{s:s, s:s}", "role", role, "kind", kind);
     if (strcmp(kind, "person") == 0) set_person(d, f, r, "name");
     else {
-        set_text(d, "name", loan_fact(f, r, "name"));
-        set_text(d, "credit_code", loan_fact(f, r, "credit_code"));
-        set_text(d, "address", loan_fact(f, r, "address"));
+        json_member_set(d, "name", loan_fact(f, r, "name"));
+        json_member_set(d, "credit_code", loan_fact(f, r, "credit_code"));
+        json_member_set(d, "address", loan_fact(f, r, "address"));
     }
     if (strcmp(kind, "firm") == 0) json_object_set_new(d, "head", head_of_firm(f, r));
     if (strcmp(kind, "trader") == 0) {
@@ -58,9 +53,9 @@ static json_t *defendant_of(const struct loan_facts *f, const struct voucher_rec
         set_person(operator, f, r, "person.name");
         json_object_set_new(d, "operator", operator);
     }
-    set_text(d, "phone", loan_fact(f, r, "phone"));
-    set_text(d, "service_address", loan_fact(f, r, "service_address"));
-    set_text(d, "e_service", loan_fact(f, r, "e_service"));
+    json_member_set(d, "phone", loan_fact(f, r, "phone"));
+    json_member_set(d, "service_address", loan_fact(f, r, "service_address"));
+    json_member_set(d, "e_service", loan_fact(f, r, "e_service"));
     /* The papers say that the contract has agreed on both, which a correction need not bear out. */
     if (is_corrected(f, r, "phone") || is_corrected(f, r, "service_address"))
         json_object_set_new(d, "is_contact_corrected", json_true());
@@ -77,8 +72,8 @@ static json_t *recorded_guarantee(const struct loan_facts *f, const struct vouch
     if (mode.n == 0) return NULL;
     json_t *g =
         json_pack("{s:s}", "mode", bytes_eq(mode, BYTES_LIT("一般保证")) ? "general" : "joint");
-    set_text(g, "title", loan_fact(f, r, "guarantee.title"));
-    set_text(g, "max", loan_fact(f, r, "guarantee.max"));
+    json_member_set(g, "title", loan_fact(f, r, "guarantee.title"));
+    json_member_set(g, "max", loan_fact(f, r, "guarantee.max"));
     if (loan_day(said_day.n > 0 ? said_day : loan_fact(f, loan_first_contract(f), "occurred_at"),
                  &day) == GZ_OK)
         json_object_set_new(g, "signed_on", json_of_date(day));
@@ -147,10 +142,9 @@ json_t *suit_defendants(const struct loan_facts *f)
 
 static bool has_successor(const json_t *list, const json_t *d)
 {
-    const json_t *name = json_object_get(d, "name"), *other;
-    size_t        i;
+    const json_t *name = json_object_get(d, "name");
     if (name == NULL) name = json_object_get(json_object_get(d, "operator"), "name");
-    json_array_foreach(list, i, other) {
+    JSON_EACH(other, list) {
         const json_t *of = json_object_get(json_object_get(other, "stands_for"), "name");
         if (name != NULL && of != NULL && json_object_get(d, "stands_for") == NULL &&
             texts_compare(bytes_str(json_string_value(name)), bytes_str(json_string_value(of))) ==
@@ -170,7 +164,7 @@ static enum gz_err set_day(json_t *object, const char *member, struct bytes text
 {
     struct date day;
     TRY(loan_day(text, &day));
-    return json_object_set_new(object, member, json_of_date(day)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(object, member, json_of_date(day));
 }
 
 static json_t *recorded_clauses(const struct loan_facts *f, const struct voucher_record *contract)
@@ -180,7 +174,7 @@ static json_t *recorded_clauses(const struct loan_facts *f, const struct voucher
                                              {"service", "clause.service"}};
     json_t                  *out = json_object();
     for (size_t i = 0; i < COUNT_OF(clauses); i++)
-        set_text(out, clauses[i][0], loan_fact(f, contract, clauses[i][1]));
+        json_member_set(out, clauses[i][0], loan_fact(f, contract, clauses[i][1]));
     return out;
 }
 
@@ -199,11 +193,11 @@ enum gz_err suit_contract(const struct loan_facts *f, json_t **out)
     json_t                       *c = json_object();
     *out = c;
     if (c == NULL) return GZ_MEMORY;
-    set_text(c, "no", loan_fact(f, r, "contract_no"));
+    json_member_set(c, "no", loan_fact(f, r, "contract_no"));
     if (place != NULL) json_object_set_new(c, "place", json_string(place));
-    set_text(c, "amount", loan_fact(f, r, "amount"));
-    set_text(c, "method", method.form);
-    set_text(c, "bp", loan_fact(f, r, "rate_bp"));
+    json_member_set(c, "amount", loan_fact(f, r, "amount"));
+    json_member_set(c, "method", method.form);
+    json_member_set(c, "bp", loan_fact(f, r, "rate_bp"));
     json_object_set_new(c, "clauses", recorded_clauses(f, r));
     TRY(set_day(c, "signed_on", loan_fact(f, r, "occurred_at")));
     TRY(set_day(c, "from", loan_fact(f, r, "term.start")));

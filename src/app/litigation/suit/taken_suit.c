@@ -6,7 +6,6 @@
 
 #include "base/date.h"
 #include "base/err.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 
 static const char mark[] = "taken_over";
@@ -78,9 +77,8 @@ static void add_participants(json_t *suit, const json_t *line)
     const json_t *list = json_object_get(line, "participants");
     json_t       *defendants = json_array();
     json_object_set_new(suit, "defendants", defendants);
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *one = json_array_get(list, i);
-        const char   *role = json_string_value(json_object_get(one, "role"));
+    JSON_EACH(one, list) {
+        const char *role = json_string_value(json_object_get(one, "role"));
         if (role != NULL && strcmp(role, "defendant") == 0)
             json_array_append_new(defendants, party_of(elements, one));
         if (role != NULL && strcmp(role, "plaintiff") == 0)

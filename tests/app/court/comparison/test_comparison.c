@@ -75,8 +75,8 @@ static void assert_rows(const char *result, const char *wanted)
     assert_ok(proved_records_read(evidence, &proved));
     assert_ok(comparison_make(line, &proved, disclosed_claim_make, &checks));
     json_array_foreach(checks, i, check)
-        if (filed_is(check, "result", result))
-            assert_ok(buf_add_all(&found, filed_text(check, "what"), " "));
+        if (json_member_is(check, "result", result))
+            assert_ok(buf_add_all(&found, json_member_str(check, "what"), " "));
     assert_ok(buf_add_byte(&found, 0));
     assert_string_equal((const char *)found.p, wanted);
 }
@@ -98,8 +98,8 @@ static void assert_row(const char *what, const char *wanted)
     assert_ok(comparison_make(line, &proved, disclosed_claim_make, &checks));
     const json_t *row = filed_row(checks, "what", what);
     if (row != NULL)
-        (void)snprintf(found, sizeof found, "%s %s", filed_text(row, "result"),
-                       filed_text(row, "tone"));
+        (void)snprintf(found, sizeof found, "%s %s", json_member_str(row, "result"),
+                       json_member_str(row, "tone"));
     assert_string_equal(found, wanted);
 }
 

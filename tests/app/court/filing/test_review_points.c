@@ -100,7 +100,7 @@ static json_t *check_filing_text(const char *line, const json_t *evidence, json_
 static bool says_anywhere(const json_t *checks, const char *words)
 {
     for (size_t i = 0; i < json_array_size(checks); i++)
-        if (strstr(filed_text(json_array_get(checks, i), "says"), words) != NULL) return true;
+        if (strstr(json_member_str(json_array_get(checks, i), "says"), words) != NULL) return true;
     return false;
 }
 
@@ -118,7 +118,7 @@ static void what_is_only_there_does_not_match(void **state)
     assert_true(says_anywhere(checks, "校验通过") && says_anywhere(checks, "齐全"));
     /* Numbers that pass, papers that are there, clauses that nobody read. */
     NEVER_SAYS("相符", assert_null(filed_row(checks, "result", "matches")));
-    assert_string_equal(filed_text(heading, "says"), "系统均无法核对，7 项需人工审查");
+    assert_string_equal(json_member_str(heading, "says"), "系统均无法核对，7 项需人工审查");
 }
 
 static void only_a_check_digit_passes(void **state)
@@ -138,7 +138,7 @@ static void only_a_check_digit_passes(void **state)
     NEVER_SAYS("校验通过", assert_false(says_anywhere(checks, "校验通过")));
     /* A paper that the rules ask for is missing. */
     NEVER_SAYS("齐全", assert_false(says_anywhere(checks, "齐全")));
-    assert_string_equal(filed_text(heading, "says"), "2 处不符，1 份证据存证明显延迟");
+    assert_string_equal(json_member_str(heading, "says"), "2 处不符，1 份证据存证明显延迟");
 }
 
 int main(void)

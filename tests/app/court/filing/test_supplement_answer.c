@@ -37,11 +37,12 @@ static void assert_answer(const char *code, const char *line, const char *result
     char                          said[256];
     assert_ok(supplement_compare(&in, &out));
     const json_t *item = json_array_get(json_object_get(out, "items"), 0);
-    (void)snprintf(said, sizeof said, "%s %s", filed_text(item, "says"), filed_text(item, "note"));
+    (void)snprintf(said, sizeof said, "%s %s", json_member_str(item, "says"),
+                   json_member_str(item, "note"));
     assert_string_equal(said, wanted);
-    assert_string_equal(filed_text(out, "says"), filed_is(item, "result", "came")
-                                                     ? "要求 1 项，已提交 1 项"
-                                                     : "要求 1 项，已提交 0 项");
+    assert_string_equal(json_member_str(out, "says"), json_member_is(item, "result", "came")
+                                                          ? "要求 1 项，已提交 1 项"
+                                                          : "要求 1 项，已提交 0 项");
 }
 
 static void a_paper_is_new_and_of_its_kind(void **state)
@@ -107,9 +108,9 @@ static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **state)
         &(struct supplement_input){&filed, &supplement, .reasons = reasons, .policy = rules},
         &out));
     const json_t *items = json_object_get(out, "items");
-    assert_string_equal(filed_text(json_array_get(items, 0), "reply"), "");
-    assert_string_equal(filed_text(json_array_get(items, 1), "reply"), "地址无误。");
-    assert_string_equal(filed_text(out, "says"), "要求 2 项，已提交 0 项");
+    assert_string_equal(json_member_str(json_array_get(items, 0), "reply"), "");
+    assert_string_equal(json_member_str(json_array_get(items, 1), "reply"), "地址无误。");
+    assert_string_equal(json_member_str(out, "says"), "要求 2 项，已提交 0 项");
 }
 
 static void evidence_has_to_verify(void **state)

@@ -93,9 +93,8 @@ static json_t *defendants_beyond(const json_t *participants, const json_t *other
 static json_t *defendant_names(const json_t *line)
 {
     DEFER(json_unref) json_t *sued = participants_sued(json_object_get(line, "participants"));
-    json_t                   *names = json_object(), *p;
-    size_t                    i;
-    json_array_foreach(sued, i, p)
+    json_t                   *names = json_object();
+    JSON_EACH(p, sued)
         json_object_set(names, json_member_str(p, "id_number"), json_object_get(p, "name"));
     return names;
 }

@@ -4,7 +4,6 @@
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
-#include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"

@@ -41,9 +41,8 @@ bool court_file_has_note(const struct court_file *f, struct bytes no)
 
 json_t *participants_sued(const json_t *participants)
 {
-    json_t *list = json_array(), *p;
-    size_t  i;
-    json_array_foreach(participants, i, p)
+    json_t *list = json_array();
+    JSON_EACH(p, participants)
         if (json_member_is(p, "role", "defendant")) json_array_append(list, p);
     return list;
 }
@@ -92,15 +91,14 @@ static void note_numbers(struct court_file *file, const json_t *line)
 
 static enum gz_err note_had(void *had, const char *record)
 {
-    return json_object_set_new(had, record, json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(had, record, json_true());
 }
 
 static enum gz_err note_items(struct court_file *file, const json_t *items)
 {
     char key[EVIDENCE_KEY_SIZE];
-    for (size_t i = 0; i < json_array_size(items); i++)
-        TRY(note_had(file->had,
-                     evidence_file_key(suit_evidence_file(json_array_get(items, i)), key)));
+    JSON_EACH(item, items)
+        TRY(note_had(file->had, evidence_file_key(suit_evidence_file(item), key)));
     return GZ_OK;
 }
 
@@ -154,7 +152,7 @@ static enum gz_err take_filing(struct file_reading *x, const struct loaded_filin
     const bool                       is_motion = motion_kind_read(bytes_str(f->kind), &kind);
     if (is_motion ? has_come_to_nothing(f) : !is_of_suit_itself(f)) return GZ_OK;
     TRY(filing_open_line(l->bank, l->db, f, &text));
-    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *line = json_parse(buf_bytes(&text));
     const enum line_standing  standing = is_motion ? filing_standing(loaded) : LINE_HOLDS;
     note_numbers(x->file, line);
     if (standing == LINE_NOT_TAKEN) return GZ_OK;
@@ -245,13 +243,12 @@ static enum gz_err name_parties(struct file_reading *x)
 {
     const struct history_suit *suit = loan_history_suit(x->m->history, x->m->suit->reference);
     DEFER(json_unref) json_t  *court = suit->court[0] == 0 ? NULL : json_string(suit->court);
-    json_t                    *plaintiff = NULL, *p;
+    json_t                    *plaintiff = NULL;
     json_t                    *defendants = participants_sued(x->participants);
-    size_t                     i;
-    for (i = json_array_size(defendants); i-- > 0;)
+    for (size_t i = json_array_size(defendants); i-- > 0;)
         if (is_dropped_by_court(x->m, json_array_get(defendants, i)))
             json_array_remove(defendants, i);
-    json_array_foreach(x->participants, i, p)
+    JSON_EACH(p, x->participants)
         if (json_member_is(p, "role", "plaintiff")) plaintiff = p;
     x->file->parties =
         json_pack("{s:O*, s:s*, s:O*, s:o}", "court",

@@ -41,16 +41,11 @@ static enum gz_err keep_paper(const struct paper *p, json_t **out)
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static struct bytes string_bytes(const json_t *text)
-{
-    return (struct bytes){(const uint8_t *)json_string_value(text), json_string_length(text)};
-}
-
 static struct paper_row row_of_json(const json_t *cells)
 {
     struct paper_row row = {0};
     for (; row.cells_n < json_array_size(cells) && row.cells_n < PAPER_CELLS_MAX; row.cells_n++)
-        row.cells[row.cells_n] = string_bytes(json_array_get(cells, row.cells_n));
+        row.cells[row.cells_n] = json_string_bytes(json_array_get(cells, row.cells_n));
     return row;
 }
 
@@ -94,7 +89,7 @@ static void form_memory_fini(struct arena *arena)
 static struct date day_of_json(const json_t *text)
 {
     struct date day;
-    return date_decode(string_bytes(text), &day) == GZ_OK ? day : (struct date){0};
+    return date_decode(json_string_bytes(text), &day) == GZ_OK ? day : (struct date){0};
 }
 
 static struct suit_person head_of_participant(const json_t *p)
@@ -143,11 +138,12 @@ static enum gz_err read_lines(const json_t *list, struct arena *arena, struct su
     if (lines == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         const json_t *line = json_array_get(list, i);
-        lines[i] = (struct motion_line){
-            .text = json_is_string(line) ? string_bytes(line) : json_member_bytes(line, "text"),
-            .before = json_member_bytes(line, "before"),
-            .after = json_member_bytes(line, "after"),
-            .until = day_of_json(json_object_get(line, "until"))};
+        lines[i] =
+            (struct motion_line){.text = json_is_string(line) ? json_string_bytes(line)
+                                                              : json_member_bytes(line, "text"),
+                                 .before = json_member_bytes(line, "before"),
+                                 .after = json_member_bytes(line, "after"),
+                                 .until = day_of_json(json_object_get(line, "until"))};
     }
     *out = (struct suit_list){lines, n};
     return GZ_OK;
@@ -156,9 +152,9 @@ static enum gz_err read_lines(const json_t *list, struct arena *arena, struct su
 static enum gz_err read_fact(const struct fact *f, const json_t *value, struct arena *arena,
                              void *field)
 {
-    if (f->type == FACT_TEXT) *(struct bytes *)field = string_bytes(value);
+    if (f->type == FACT_TEXT) *(struct bytes *)field = json_string_bytes(value);
     if (f->type == FACT_DATE) *(struct date *)field = day_of_json(value);
-    if (f->type == FACT_MONEY) return money_decode(string_bytes(value), field);
+    if (f->type == FACT_MONEY) return money_decode(json_string_bytes(value), field);
     if (f->type != FACT_LIST) return GZ_OK;
     return f->group == &party_group ? read_parties(value, arena, field)
                                     : read_lines(value, arena, field);

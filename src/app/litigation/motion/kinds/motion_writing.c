@@ -7,6 +7,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/loan/loan_claim.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -62,8 +63,7 @@ enum gz_err motion_ask(struct motion_writing *d, const struct form_field *f, con
     struct form_field field = *f;
     field.check = check_no_seal;
     field.known = known != NULL && known[0] != 0 ? known : NULL;
-    if (json_array_append_new(json_object_get(d->form, "fields"), form_field_json(&field)) != 0)
-        return GZ_MEMORY;
+    TRY(json_append(json_object_get(d->form, "fields"), form_field_json(&field)));
     if (d->answers == NULL) return GZ_OK;
     DEFER(json_unref) json_t    *usual = json_pack("{s:s*}", f->key, field.known);
     DEFER(form_fini) struct form form = {.body = usual, .today = d->day, .fonts = d->m->l->fonts};
@@ -184,7 +184,7 @@ struct spoken spoken_day(const char *day)
     struct spoken s = {"不详"};
     struct date   d;
     if (date_decode(bytes_str(day), &d) == GZ_OK)
-        (void)snprintf(s.text, sizeof s.text, "%d年%d月%d日", d.year, d.month, d.day);
+        (void)snprintf(s.text, sizeof s.text, "%s", date_in_chinese(d).text);
     return s;
 }
 

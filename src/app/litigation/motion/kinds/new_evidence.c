@@ -10,9 +10,9 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "litigation/citation.h"
 
 enum { PUBLISH_WAIT_MS = 30000 };
@@ -169,7 +169,7 @@ static enum gz_err add_line_item(struct motion_writing *d, const json_t *item, j
         "source", json_array_get(row, LIST_SOURCE), "proves", json_array_get(row, LIST_PROVES),
         "sm3", sm3, "id", json_object_get(item, "id"));
     if (file.n > 1) json_object_set_new(added, "file", json_integer(file.n));
-    return json_array_append_new(line, added) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(line, added);
 }
 
 /* items stand in the order of a list already. */

@@ -4,9 +4,7 @@
 
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
-#include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"

@@ -40,9 +40,8 @@ enum mending_time { MENDED_BEFORE, MENDED_SINCE };
 static json_t *mendings_of_time(const struct court_file *file, const json_t *mendings,
                                 enum mending_time time)
 {
-    json_t *list = json_array(), *mending;
-    size_t  i;
-    json_array_foreach(mendings, i, mending) {
+    json_t *list = json_array();
+    JSON_EACH(mending, mendings) {
         const bool is_later = json_member_int(mending, "id") > file->mended;
         if (is_later == (time == MENDED_SINCE)) json_array_append(list, mending);
     }
@@ -80,16 +79,15 @@ static enum gz_err keep_left_out(const struct motion_writing *d, const json_t *m
     DEFER(json_unref) json_t *later = mendings_of_time(&d->file, mendings, MENDED_SINCE);
     DEFER(json_unref) json_t *liable = NULL;
     const json_t             *sent = json_object_get(d->file.sent, "defendants");
-    json_t                   *now = json_object_get(r->suit, "defendants"), *one;
-    size_t                    i;
+    json_t                   *now = json_object_get(r->suit, "defendants");
     bool                      has_more = false;
-    json_array_foreach(now, i, one)
+    JSON_EACH(one, now)
         has_more |= defendant_find(&r->facts, sent, defendant_key(one)) == json_array_size(sent);
     if (!has_more || d->file.seen_seq == 0) return GZ_OK;
     TRY(loan_facts_read_until(l->bank, l->db, bytes_str(r->facts.matter), d->file.seen_seq, &then));
     TRY(suit_compose_liable(&then, l->settings, NULL, earlier, &liable));
     suit_defendants_succeed(json_object_get(liable, "defendants"));
-    json_array_foreach(json_object_get(liable, "defendants"), i, one) {
+    JSON_EACH(one, json_object_get(liable, "defendants")) {
         const size_t place = defendant_find(&r->facts, now, defendant_key(one));
         if (defendant_find(&then, sent, defendant_key(one)) == json_array_size(sent) &&
             !is_decided_on(&r->facts, later, now, place))
@@ -158,17 +156,15 @@ static void set_cleared_claim(const json_t *sent, const json_t *costs, struct da
                               json_t *suit)
 {
     static const char *const members[] = {"notes", "claim", "result", "overdue_since"};
-    json_t                  *note;
-    size_t                   i;
-    for (i = 0; i < COUNT_OF(members); i++)
+    for (size_t i = 0; i < COUNT_OF(members); i++)
         json_object_set_new(suit, members[i], json_deep_copy(json_object_get(sent, members[i])));
     json_t *result = json_object_get(suit, "result");
     json_object_set_new(json_object_get(suit, "claim"), "cutoff", json_of_date(cutoff));
     json_object_del(result, "warnings");
     clear_sums(result, "total");
     set_cost_steps(result, costs);
-    json_array_foreach(json_object_get(result, "notes"), i, note) clear_sums(note, "overdue");
-    json_array_foreach(json_object_get(suit, "notes"), i, note)
+    JSON_EACH(note, json_object_get(result, "notes")) clear_sums(note, "overdue");
+    JSON_EACH(note, json_object_get(suit, "notes"))
         json_object_set(json_object_get(note, "paid"), "principal",
                         json_object_get(note, "amount"));
 }

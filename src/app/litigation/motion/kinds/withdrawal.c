@@ -2,7 +2,6 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
-#include "app/loan/loan_claim.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -64,7 +63,7 @@ static enum gz_err say_rights(const struct motion_writing *d, json_t **out)
     }
     if (has_frozen)
         json_array_append_new(*out, json_string("撤诉后须及时申请解除保全（保全规定第23条）。"));
-    return json_array_append_new(*out, say_fee(d)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(*out, say_fee(d));
 }
 
 /* Who was served decides what is left against guarantors (担保解释31). */

@@ -1,0 +1,19 @@
+/* ASCII digits, whatever the locale is. Pure. */
+#pragma once
+#include "base/bytes.h"
+
+/* It takes a char, a byte or a code point. */
+static inline bool ascii_is_digit(int64_t c)
+{
+    return c >= '0' && c <= '9';
+}
+
+/* Takes at most `max` digits off the front of the text, and returns how many there were. */
+static inline size_t ascii_take_digits(struct bytes *text, size_t max, int *out)
+{
+    size_t n = 0;
+    for (*out = 0; n < max && n < text->n && ascii_is_digit(text->p[n]); n++)
+        *out = *out * 10 + (text->p[n] - '0');
+    *text = bytes_slice(*text, n, text->n);
+    return n;
+}

@@ -1,0 +1,17 @@
+/* Cleanup functions for DEFER that release memory from malloc. The pointer may be NULL. */
+#pragma once
+#include <stdlib.h>
+#include <string.h>
+
+/* It takes the address of a pointer of any type. */
+static inline void free_owned(void *address)
+{
+    free(*(void **)address);
+}
+
+/* It overwrites the text first. */
+static inline void free_secret_text(char **text)
+{
+    if (*text != NULL) explicit_bzero(*text, strlen(*text));
+    free(*text);
+}
