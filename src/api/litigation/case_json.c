@@ -75,8 +75,7 @@ enum gz_err case_checked_json(const struct litigation *l, struct loaded_suit *s,
     json_t                   *suit;
     TRY(loaded_suit_json(s, &suit));
     suit_set_summary(answer, suit);
-    if (json_object_set_new(answer, "findings", suit_findings_json(&c->findings)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(answer, "findings", suit_findings_json(&c->findings)));
     json_object_set(answer, "suit", suit);
     TRY(set_changes(&c->changes, answer));
     if (l->has_court) TRY(platform_capabilities_set_warnings(l->db, answer));
@@ -88,8 +87,7 @@ static enum gz_err add_paper(void *ctx, const char *name, struct bytes pdf)
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(base64_add(BASE64_STD_PADDED, pdf, &text));
-    json_t *paper = json_pack("{s:s, s:s%}", "name", name, "pdf", text.p, text.n);
-    return json_array_append_new(ctx, paper) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, json_pack("{s:s, s:s%}", "name", name, "pdf", text.p, text.n));
 }
 
 static enum gz_err set_papers(const struct litigation *l, struct loaded_suit *s, json_t *to)
@@ -180,8 +178,7 @@ enum gz_err case_show_many_json(const struct litigation *l, const json_t *refere
         if (s->error != GZ_OK) return refuse_shown(s, why);
         if (json_array_append(suits, s->answer) != 0) return GZ_MEMORY;
     }
-    *out = json_pack("{s:O}", "suits", suits);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, json_pack("{s:O}", "suits", suits));
 }
 
 /* --- the list --------------------------------------------------------------------------------- */
@@ -222,7 +219,7 @@ static enum gz_err add_loan(void *ctx, const struct overview *o)
     for (size_t i = 0; i < COUNT_OF(members); i++)
         json_object_set(row, members[i], json_object_get(brief, members[i]));
     json_object_set(row, "findings", findings);
-    return json_array_append_new(x->rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->rows, row);
 }
 
 enum gz_err case_list_json(const struct litigation *l, json_t **out)
@@ -305,16 +302,16 @@ static enum gz_err begin_draft(struct drafting *x, struct bytes loan, struct buf
 
 static enum gz_err note_overdue(void *ids, const struct overview *o)
 {
-    return json_array_append_new(ids, json_integer(o->matter_id)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ids, json_integer(o->matter_id));
 }
 
 static enum gz_err draft_all(struct drafting *x, struct buf *why)
 {
     DEFER(json_unref) json_t *ids = json_array();
     TRY(loans_in_default_each(x->l, note_overdue, ids));
-    for (size_t i = 0; i < json_array_size(ids); i++) {
+    JSON_EACH(item, ids) {
         struct matter m;
-        TRY(matter_get_id(x->l->db, json_integer_value(json_array_get(ids, i)), &m));
+        TRY(matter_get_id(x->l->db, json_integer_value(item), &m));
         TRY(begin_draft(x, bytes_str(m.handle), why));
     }
     return GZ_OK;
@@ -323,8 +320,7 @@ static enum gz_err draft_all(struct drafting *x, struct buf *why)
 static enum gz_err draft_chosen(struct drafting *x, const json_t *loans, struct buf *why)
 {
     x->is_chosen = true;
-    for (size_t i = 0; i < json_array_size(loans); i++)
-        TRY(begin_draft(x, bytes_str(json_string_value(json_array_get(loans, i))), why));
+    JSON_EACH(loan, loans) TRY(begin_draft(x, bytes_str(json_string_value(loan)), why));
     return GZ_OK;
 }
 

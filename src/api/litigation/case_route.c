@@ -1,6 +1,5 @@
 #include "api/litigation/case_route.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "api/litigation/case_json.h"
@@ -221,7 +220,7 @@ static enum gz_err run_act(struct case_site *site, const struct http_request *r,
 
 enum gz_err case_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t  *request = json_parse(r->body);
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(buf_fini) struct buf why = {0};
     const enum gz_err          e = run_act(ctx, r, request, &answer, &why);

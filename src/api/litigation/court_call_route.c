@@ -12,8 +12,8 @@
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/http_signature.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* The configuration names the keys that count now. */
 static enum gz_err find_court_key(void *ctx, struct bytes keyid, struct http_key *out)
@@ -81,7 +81,7 @@ enum gz_err court_call_handle(void *ctx, const struct http_request *r, struct ht
     TRY(caller);
     struct routed found;
     TRY(route_enter(AT_COURT_CALLS, r, ROLE_CALLER, &found));
-    DEFER(json_unref) json_t *call = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref) json_t *call = json_parse(r->body);
     const json_t             *status = json_object_get(call, "data");
     if (!json_is_object(status)) return GZ_MALFORMED;
     audit_note_program("court", ROLE_CALLER);

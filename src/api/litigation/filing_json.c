@@ -22,7 +22,7 @@ struct filing_listing {
 
 static json_t *json_of_text(struct bytes text)
 {
-    json_t *value = text.n == 0 ? NULL : json_loadb((const char *)text.p, text.n, 0, NULL);
+    json_t *value = json_parse(text);
     return value == NULL ? json_null() : value;
 }
 
@@ -31,7 +31,7 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
     json_t *task = json_pack("{s:s, s:s, s:I, s:o}", "task", filing_task_name(t->task), "words",
                              filing_task_sentence(t->task), "told_ms", (json_int_t)t->told_ms,
                              "detail", json_of_text(t->detail));
-    if (json_array_append_new(ctx, task) != 0) return GZ_MEMORY;
+    TRY(json_append(ctx, task));
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
     const struct change_task change = change_task_of(t);
     return change_task_set(&change, task);
@@ -48,7 +48,7 @@ static enum gz_err add_filing(const struct filing_listing *x, const struct filin
                                  PUT("label", label), PUT("sent_s", f->context.sent_s),
                                  PUT("due_s", f->due_s), PUT("tasks", json_incref(tasks)),
                                  PUT("status", json_of_text(buf_bytes(&f->status))));
-    return json_array_append_new(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->list, row);
 }
 
 static enum gz_err add_filed_suit(void *ctx, const struct suit *s)
@@ -61,7 +61,7 @@ static enum gz_err add_filed_suit(void *ctx, const struct suit *s)
     POOL_EACH(f, all) TRY(add_filing(&inner, &f->row));
     if (json_array_size(filings) == 0) return GZ_OK;
     json_t *row = json_pack("{s:s, s:O}", "reference", s->reference, "filings", filings);
-    return json_array_append_new(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->list, row);
 }
 
 /* Court's words on it are all that is known here. */
@@ -73,7 +73,7 @@ static enum gz_err add_found(void *ctx, const struct found_filing *f)
                             found_state_name(f->state), "words", found_state_label(f->state),
                             "label", court_state_label(status.course.state), "found_ms",
                             (json_int_t)f->found_ms, "status", status.stored);
-    return json_array_append_new(ctx, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(ctx, row);
 }
 
 enum gz_err found_filings_json(struct db *db, json_t **out)
@@ -101,7 +101,7 @@ enum gz_err filings_json(struct db *db, struct bytes reference, json_t **out, st
     if (reference.n > 0) return GZ_OK;
     json_t *found = NULL;
     TRY(found_filings_json(db, &found));
-    return json_object_set_new(*out, "found", found) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(*out, "found", found);
 }
 
 /* --- papers ----------------------------------------------------------------------------------- */
@@ -117,8 +117,8 @@ struct paper_listing {
 static json_t *unique_paper_name(const json_t *list, const char *reference, const char *name)
 {
     DEFER(json_unref) json_t *plain = json_sprintf("%s_%s", reference, name);
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (json_equal(json_object_get(json_array_get(list, i), "name"), plain))
+    JSON_EACH(item, list)
+        if (json_equal(json_object_get(item, "name"), plain))
             return json_sprintf("%s_%zu_%s", reference, json_array_size(list), name);
     return json_incref(plain);
 }
@@ -130,7 +130,7 @@ static enum gz_err add_paper(json_t *list, const char *reference, const char *na
     TRY(base64_add(BASE64_STD_PADDED, content, &text));
     json_t *paper = json_pack("{s:o, s:s%}", "name", unique_paper_name(list, reference, name),
                               "pdf", text.p, text.n);
-    return json_array_append_new(list, paper) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, paper);
 }
 
 static enum gz_err add_court_paper(void *ctx, const struct court_paper *p)
@@ -167,12 +167,10 @@ enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *a
     const json_t *suits = json_object_get(answer, "suits");
     json_t       *list = json_array();
     json_object_set_new(answer, "papers", list);
-    for (size_t i = 0; i < json_array_size(suits); i++) {
-        const json_t *filings = json_object_get(json_array_get(suits, i), "filings");
-        for (size_t k = 0; k < json_array_size(filings); k++) {
-            const json_t *f = json_array_get(filings, k);
+    JSON_EACH(suit, suits) {
+        const json_t *filings = json_object_get(suit, "filings");
+        JSON_EACH(f, filings)
             TRY(add_papers_of(bank, db, json_string_value(json_object_get(f, "reference")), list));
-        }
     }
     return GZ_OK;
 }
@@ -184,9 +182,7 @@ static enum gz_err add_changes(const struct litigation *l, const json_t *filing)
     DEFER(suit_fini) struct suit                 s = {0};
     DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_of(l->bank, l->db, &s);
     DEFER(suit_changes_fini) struct suit_changes c = {0};
-    const json_t                                *tasks = json_object_get(filing, "tasks");
-    for (size_t i = 0; i < json_array_size(tasks); i++) {
-        json_t     *task = json_array_get(tasks, i);
+    JSON_EACH(task, json_object_get(filing, "tasks")) {
         const char *name = json_string_value(json_object_get(task, "task"));
         if (filing_task_named(bytes_str(name)) != FILING_TASK_CHANGED) continue;
         TRY(suit_get(l->db, bytes_str(json_string_value(json_object_get(filing, "reference"))),
@@ -200,9 +196,7 @@ static enum gz_err add_changes(const struct litigation *l, const json_t *filing)
 enum gz_err filings_add_changes(const struct litigation *l, json_t *answer)
 {
     const json_t *suits = json_object_get(answer, "suits");
-    for (size_t i = 0; i < json_array_size(suits); i++)
-        TRY(add_changes(l,
-                        json_array_get(json_object_get(json_array_get(suits, i), "filings"), 0)));
+    JSON_EACH(suit, suits) TRY(add_changes(l, json_array_get(json_object_get(suit, "filings"), 0)));
     return GZ_OK;
 }
 

@@ -8,6 +8,7 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/repayment_split.h"
 #include "base/beijing.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -128,9 +129,7 @@ enum gz_err repayment_act_split(const struct litigation *l, const struct loan_fa
     }
     TRY(e);
     for (size_t i = 0; i < PARTS; i++)
-        if (json_object_set_new(body, part_fields[i].key,
-                                json_of_money(money_of_fen(part_of(split, i)))) != 0)
-            return GZ_MEMORY;
+        TRY(json_put(body, part_fields[i].key, json_of_money(money_of_fen(part_of(split, i)))));
     TRY(buf_add_str(says, BY_CONTRACT "抵充："));
     TRY(say_split(split, says));
     return buf_add_str(says, "。");
@@ -142,7 +141,7 @@ static enum gz_err say_resplit(const struct missplit_repayment *list, size_t n, 
 {
     TRY(buf_add_str(out, "以下还款的本息拆分与合同顺序不同，因此账面本金与欠款计算不一致。"));
     for (const struct missplit_repayment *r = list; r < list + n; r++) {
-        TRY(buf_addf(out, "%d年%d月%d日：", r->day.year, r->day.month, r->day.day));
+        TRY(buf_addf(out, "%s：", date_in_chinese(r->day).text));
         TRY(say_split(r->recorded, out));
         TRY(buf_add_str(out, "，更正为"));
         TRY(say_split(r->by_contract, out));
@@ -181,7 +180,7 @@ enum gz_err resplit_act_run(const struct litigation *l, const struct loan_facts 
         for (size_t i = 0; i < PARTS; i++) {
             if (part_of(r->recorded, i) == part_of(r->by_contract, i)) continue;
             json_t *value = json_of_money(money_of_fen(part_of(r->by_contract, i)));
-            if (json_array_append_new(values, value) != 0) return GZ_MEMORY;
+            TRY(json_append(values, value));
             const struct entered_correction c = {
                 .record = r->record->id,
                 .field = bytes_str(part_fields[i].key),

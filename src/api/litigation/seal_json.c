@@ -86,7 +86,7 @@ static enum gz_err set_doubt(const struct seal_row *r, const struct paper_seal *
     if (sheets.n > 0) json_object_set_new(to, "sheet", json_integer(sheets.first));
     json_t *doubt = json_pack("{s:s%, s:b, s:o}", "says", says.p, says.n, "has_scan", sheets.n > 0,
                               "acts", doubt_acts(r, p, &sheets));
-    return json_object_set_new(to, "doubt", doubt) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(to, "doubt", doubt);
 }
 
 enum shown_seal { NONE, SEALED, OPEN, LATER, WITHOUT };
@@ -114,7 +114,7 @@ static enum gz_err add_paper(const struct seal_row *r, const struct paper_seal *
         json_pack("{s:s, s:s, s:b, s:s, s:s, s:i}", "name", p->name, "title", p->title,
                   "is_authority", bytes_starts(bytes_str(p->title), BYTES_LIT(AUTHORITY_TITLE)),
                   "state", states[state][0], "word", states[state][1], "pages", pages);
-    if (json_array_append_new(list, one) != 0) return GZ_MEMORY;
+    TRY(json_append(list, one));
     if (state == SEALED) TRY(set_how(r, &p->kept, one));
     const bool is_doubtful = p->has_sheets || (state == OPEN && r->is_begun);
     return r->is_in_hand && is_doubtful ? set_doubt(r, p, one) : GZ_OK;
@@ -238,7 +238,7 @@ enum gz_err seal_json_add_files(const struct litigation *l, const struct suit *s
                                        : sealed_part_open(l, s, &p->kept, &pdf));
         TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&pdf), &text));
         json_t *said = json_stringn((const char *)text.p, text.n);
-        if (json_object_set_new(json_array_get(papers, i), "pdf", said) != 0) return GZ_MEMORY;
+        TRY(json_put(json_array_get(papers, i), "pdf", said));
     }
     return GZ_OK;
 }

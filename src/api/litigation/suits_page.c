@@ -7,6 +7,7 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 #include "store/litigation/suit.h"
 
@@ -47,7 +48,7 @@ static enum gz_err refuse_draft(json_t *rows, const char *id, const char *why)
 {
     json_t *row = json_pack("{s:s, s:s, s:s, s:s}", "id", id, "contract_no", "", "outcome",
                             "stopped", "why", why);
-    return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(rows, row);
 }
 
 /* Another draft would take back what somebody has approved meanwhile: that is done at the suit. */
@@ -64,7 +65,7 @@ static enum gz_err choose_loan(const struct litigation *l, const struct page_cal
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && s.state != SUIT_DRAFTING)
         return refuse_draft(rows, id, "该笔贷款的诉讼已由他人起草");
-    return json_array_append_new(chosen, json_string(id)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(chosen, json_string(id));
 }
 
 static enum gz_err check_request(const json_t *body, struct buf *why)
@@ -74,8 +75,7 @@ static enum gz_err check_request(const json_t *body, struct buf *why)
     bool is_fine = json_is_array(loans) && json_array_size(loans) > 0 &&
                    json_array_size(loans) <= DRAFTS_MAX &&
                    (decisions == NULL || json_is_object(decisions));
-    for (size_t i = 0; i < json_array_size(loans); i++)
-        is_fine = is_fine && json_is_string(json_array_get(loans, i));
+    JSON_EACH(loan, loans) is_fine = is_fine && json_is_string(loan);
     if (!is_fine) (void)buf_addf(why, "每次请选择 1 至 %d 笔贷款", DRAFTS_MAX);
     return is_fine ? GZ_OK : GZ_MALFORMED;
 }
@@ -92,8 +92,7 @@ static enum gz_err draft_loans(void *ctx, struct page_call *call, json_t **answe
     TRY(check_request(call->body, &call->why));
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));
-    for (size_t i = 0; i < json_array_size(loans); i++)
-        TRY(choose_loan(l, call, json_string_value(json_array_get(loans, i)), chosen, refused));
+    JSON_EACH(loan, loans) TRY(choose_loan(l, call, json_string_value(loan), chosen, refused));
     json_t *decisions = json_object_get(call->body, "decisions");
     if (decisions != NULL) json_object_set(request, "decisions", decisions);
     TRY(case_draft_json(l, &call->who, request, answer, &call->why));

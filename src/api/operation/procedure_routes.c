@@ -160,8 +160,7 @@ static enum gz_err list_open_grievance(void *ctx, const struct procedure_row *ro
     const enum gz_err e = row->matter_id == 0 ? GZ_MISSING : procedure_user_admit(l->u, row);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(matter_get_id(l->u->db, row->matter_id, &loan));
-    json_t *one = json_pack("{ss ss}", "key", row->number, "loan", loan.handle);
-    return json_array_append_new(l->list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(l->list, json_pack("{ss ss}", "key", row->number, "loan", loan.handle));
 }
 
 static enum gz_err get_business(void *ctx, struct page_call *call, json_t **answer)

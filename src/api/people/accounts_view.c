@@ -2,7 +2,9 @@
 
 #include "api/page_act.h"
 #include "app/people/second_factor.h"
+#include "base/date_text.h"
 #include "base/wiped_buf.h"
+#include "host/json_value.h"
 
 enum { UNUSED_WARNING_DAYS = 60, TRAINING_WARNING_DAYS = 30, TO_THE_MINUTE = 16 };
 enum staff_group { STAFF_WAITING, STAFF_WATCHED, STAFF_PRESENT, STAFF_GONE, STAFF_GROUPS };
@@ -121,7 +123,7 @@ static void add_staff_fact(json_t *facts, const char *name, json_t *says)
 static json_t *staff_day_text(int64_t days)
 {
     const struct date day = date_of_days(days);
-    return json_sprintf("%d年%d月%d日", day.year, day.month, day.day);
+    return json_string(date_in_chinese(day).text);
 }
 
 static json_t *staff_facts(const struct account_life *a)
@@ -161,9 +163,7 @@ static enum gz_err add_staff_item(const struct staff_office *o, const struct sta
         post_text(a->asked == REQUESTED_MOVE ? &a->asked_post : &a->post), "facts", staff_facts(a),
         "acts", "story", "due",
         a->state == ACCOUNT_INVITED ? date_encode(date_of_days(a->invited_until), day) : NULL);
-    if (json_array_append_new(json_object_get(json_array_get(groups, is.group), "items"), item) !=
-        0)
-        return GZ_MEMORY;
+    TRY(json_append(json_object_get(json_array_get(groups, is.group), "items"), item));
     for (enum account_event_kind kind = ACCOUNT_INVITE; kind <= ACCOUNT_LEAVE; kind++)
         if (accounts_offer(o, s, kind))
             json_array_append_new(json_object_get(item, "acts"), account_act_json(site, s, kind));
@@ -248,5 +248,5 @@ enum gz_err accounts_view(const struct staff_office *o, const struct staff_site 
         waiting += all[i].life.asked != REQUESTED_NOTHING;
     }
     json_t *title = waiting > 0 ? json_sprintf("%zu 人待审批", waiting) : json_string("人员与权限");
-    return json_object_set_new(*out, "title", title) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(*out, "title", title);
 }

@@ -5,15 +5,15 @@
 #include "api/sign_in_gate.h"
 #include "app/people/absence.h"
 #include "app/people/staff_password.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/people/stand_in.h"
 
 /* Takes says and act over. act may be NULL. */
 static enum gz_err add_own_row(json_t *rows, const char *name, json_t *says, json_t *act)
 {
-    json_t *row = json_pack("{ss so s[o*]}", "name", name, "says", says, "acts", act);
-    return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(rows, json_pack("{ss so s[o*]}", "name", name, "says", says, "acts", act));
 }
 
 static struct absence_desk absence_desk_of(struct db *db, const struct page_call *call)
@@ -48,7 +48,7 @@ static enum gz_err add_absence_row(const struct absence_desk *d, json_t *rows)
 static json_t *valid_until_text(int64_t last_day)
 {
     const struct date day = date_of_days(last_day);
-    return json_sprintf("有效期至%d年%d月%d日", day.year, day.month, day.day);
+    return json_sprintf("有效期至%s", date_in_chinese(day).text);
 }
 
 static enum gz_err add_password_row(const struct staff *s, json_t *rows)

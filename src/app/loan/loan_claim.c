@@ -225,8 +225,7 @@ enum gz_err loan_claim_since(const struct loan_claim *now, const json_t *kept,
 
 bool suit_has_note(const json_t *suit, struct bytes no)
 {
-    const json_t *notes = json_object_get(suit, "notes");
-    JSON_EACH(note, notes) {
+    JSON_EACH(note, json_object_get(suit, "notes")) {
         const char *own = json_string_value(json_object_get(note, "no"));
         if (own != NULL && bytes_eq(bytes_str(own), no)) return true;
     }

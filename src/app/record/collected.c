@@ -1,6 +1,5 @@
 #include "app/record/collected.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "app/record/loan_text.h"

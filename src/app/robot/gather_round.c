@@ -64,8 +64,7 @@ static enum gz_err store_round(const struct gathering *g, const struct gathered_
     TRY(collected_seal(g->office.bank, g->office.db, r->collected, c));
     TRY(robot_collection_set(g->office.db, c));
     TRY(scans_hand_over(g, r, now));
-    const json_t *runs = json_object_get(r->collected, "runs");
-    JSON_EACH(run, runs)
+    JSON_EACH(run, json_object_get(r->collected, "runs"))
         TRY(robot_file_remove(g->office.db, json_integer_value(json_object_get(run, "task")),
                               ROBOT_DOWNLOAD));
     TRY(db_commit(g->office.db));

@@ -8,8 +8,7 @@
 
 bool case_is_stopped(const json_t *answer)
 {
-    const json_t *drafts = json_object_get(answer, "drafts");
-    JSON_EACH(draft, drafts)
+    JSON_EACH(draft, json_object_get(answer, "drafts"))
         if (strcmp(json_member_str(draft, "outcome"), "drafted") != 0) return true;
     if (json_member_int(answer, "unsealed") > 0) return true;
     return strcmp(json_member_str(answer, "result"), "defects") == 0 ||
@@ -41,8 +40,8 @@ static void print_changes(const json_t *of)
 
 static void print_court_warnings(const json_t *of)
 {
-    const json_t *list = json_object_get(of, "court_warnings");
-    JSON_EACH(item, list) printf("    注意  %s\n", json_string_value(item));
+    JSON_EACH(item, json_object_get(of, "court_warnings"))
+        printf("    注意  %s\n", json_string_value(item));
 }
 
 static void print_suit(const json_t *s)
@@ -155,11 +154,9 @@ static void print_filings(const json_t *answer)
     print_found(json_object_get(answer, "found"));
     if (json_array_size(suits) == 0) puts("暂无已提交法院的案件");
     JSON_EACH(suit, suits) {
-        const json_t *filings = json_object_get(suit, "filings");
-        JSON_EACH(filing, filings) print_filing(filing);
+        JSON_EACH(filing, json_object_get(suit, "filings")) print_filing(filing);
     }
-    const json_t *answers = json_object_get(answer, "answers");
-    JSON_EACH(item, answers)
+    JSON_EACH(item, json_object_get(answer, "answers"))
         printf("  补正“%s”：%s\n", json_member_str(item, "asked"), json_member_str(item, "says"));
 }
 

@@ -28,8 +28,8 @@ static struct board_batch *find_batch(struct board_batches *b, const char *name)
 
 static bool has_text(const json_t *list, const json_t *text)
 {
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (json_equal(json_array_get(list, i), text)) return true;
+    JSON_EACH(item, list)
+        if (json_equal(item, text)) return true;
     return false;
 }
 

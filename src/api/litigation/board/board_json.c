@@ -25,10 +25,8 @@
 
 static const char *element_label(const json_t *rules, const char *name)
 {
-    const json_t *elements = json_object_get(rules, "elements");
-    for (size_t i = 0; i < json_array_size(elements); i++) {
-        const json_t *e = json_array_get(elements, i);
-        const char   *own = json_string_value(json_object_get(e, "name"));
+    JSON_EACH(e, json_object_get(rules, "elements")) {
+        const char *own = json_string_value(json_object_get(e, "name"));
         if (own != NULL && strcmp(own, name) == 0)
             return json_string_value(json_object_get(e, "label"));
     }
@@ -82,11 +80,10 @@ struct case_detail {
 
 static void add_defects(struct case_detail *d, const json_t *list)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *one = json_array_get(list, i);
-        const char   *code = json_string_value(json_object_get(one, "code"));
-        const char   *remedy = json_string_value(json_object_get(one, "detail"));
-        const char   *pointer = json_string_value(json_object_get(one, "pointer"));
+    JSON_EACH(one, list) {
+        const char *code = json_string_value(json_object_get(one, "code"));
+        const char *remedy = json_string_value(json_object_get(one, "detail"));
+        const char *pointer = json_string_value(json_object_get(one, "pointer"));
         json_array_append_new(
             d->defects, json_pack("{s:o, s:s, s:s, s:s}", "place", place_json(d->rules, pointer),
                                   "cause", case_label_of(d->rules, code), "remedy",
@@ -121,7 +118,7 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
                              filing_task_name(t->task), "words", words_of(t, detail), "told_on",
                              json_of_date_or_null(board_day(t->told_ms / 1000)), "can_finish",
                              !filing_task_is_passing(t->task) || is_fee_on_site(d->l->db, t));
-    if (json_array_append_new(d->tasks, task) != 0) return GZ_MEMORY;
+    TRY(json_append(d->tasks, task));
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
     const struct change_task change = change_task_of(t);
     json_object_set_new(task, "can_confirm",
@@ -136,7 +133,7 @@ static enum gz_err put_paper(struct case_detail *d, size_t number, const char *n
     json_t    *whole = json_sprintf(is_suits ? "%s%s" : "%s（%s）", label, d->kind);
     json_t    *paper = json_pack("{s:s, s:I, s:s, s:o}", "filing", d->filing, "number",
                                  (json_int_t)number, "name", name, "label", whole);
-    return json_array_append_new(d->papers, paper) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(d->papers, paper);
 }
 
 struct paper_count {

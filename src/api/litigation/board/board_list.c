@@ -2,6 +2,7 @@
 
 #include "api/litigation/board/board_batches.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 struct board_listing {
     const struct board_look *look;
@@ -23,7 +24,7 @@ static enum gz_err list_case(void *ctx, const struct kept_suit *s)
     if (s->stamp <= x->look->since) return GZ_OK;
     if (s->row != NULL)
         return buf_add_all(x->out, x->written++ == 0 ? "{" : ",{", s->row, s->progress, "}");
-    return json_array_append_new(x->gone, json_string(s->head.reference)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->gone, json_string(s->head.reference));
 }
 
 enum gz_err board_list_write(struct suit_board *b, const struct permit *who, struct date today,

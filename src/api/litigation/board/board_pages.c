@@ -20,6 +20,7 @@
 #include "base/text.h"
 #include "host/error_text.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* Filing needs a court's platform besides the settings for suits. */
 static enum gz_err check_court(const struct case_site *site, struct buf *why)
@@ -194,7 +195,7 @@ static enum gz_err file_one(const struct board_view *v, const struct page_call *
     audit_note_refusal(err_name(e));
     if (why.n == 0) (void)buf_add_str(&why, error_text(e));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
-    return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(refused, row);
 }
 
 static enum gz_err post_file(void *ctx, struct page_call *call, json_t **answer)
@@ -215,8 +216,7 @@ static enum gz_err post_file(void *ctx, struct page_call *call, json_t **answer)
         TRY(file_one(&v, call, reference == NULL ? "" : reference, filed, refused));
     }
     if (json_array_size(filed) > 0) p->site->filed(p->site->ctx);
-    *answer = json_pack("{s:O, s:O}", "filed", filed, "refused", refused);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:O}", "filed", filed, "refused", refused));
 }
 
 static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)

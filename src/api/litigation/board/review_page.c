@@ -73,9 +73,8 @@ static enum gz_err add_shown_paper(void *list, const char *name, const struct pa
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(paper_add_json(p, &text));
-    json_t *one = json_pack("{s:s, s:o}", "name", name, "paper",
-                            json_loadb((const char *)text.p, text.n, 0, NULL));
-    return json_array_append_new(list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    json_t *one = json_pack("{s:s, s:o}", "name", name, "paper", json_parse(buf_bytes(&text)));
+    return json_append(list, one);
 }
 
 /* With what people had mended when it was drafted. */
@@ -89,8 +88,7 @@ static enum gz_err set_shown_papers(struct loaded_suit *s, json_t *to)
     TRY(suit_open(text, &opened));
     TRY(suit_rows_each(opened, add_shown_paper, list));
     TRY(loaded_suit_mendings(s, &mended));
-    json_t *rows = mended.rows == NULL ? json_array() : json_incref(mended.rows);
-    if (json_object_set_new(to, "differences", rows) != 0) return GZ_MEMORY;
+    TRY(json_put(to, "differences", mended.rows == NULL ? json_array() : json_incref(mended.rows)));
     return json_object_set(to, "papers", list) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -182,7 +180,7 @@ static enum gz_err approve_usual(const struct board_view *v, const struct review
     audit_note_refusal(err_name(e));
     if (why.n == 0) (void)buf_add_str(&why, error_text(e));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
-    return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(refused, row);
 }
 
 static enum gz_err post_together(void *ctx, struct page_call *call, json_t **answer)
@@ -199,8 +197,7 @@ static enum gz_err post_together(void *ctx, struct page_call *call, json_t **ans
     TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who, &call->permit};
     for (size_t i = 0; i < n; i++) TRY(approve_usual(&v, &r, json_array_get(wanted, i), refused));
-    *answer = json_pack("{s:O}", "refused", refused);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O}", "refused", refused));
 }
 
 const struct page_route review_routes[] = {

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/duty_words.h"
 #include "app/litigation/board/procedure_duties.h"
 #include "base/refusal.h"
@@ -163,7 +162,7 @@ static enum gz_err append_row(const struct duty_row *r, json_t *rows)
                                  PUT("is_change", (bool)(d->group == DUTIES_CHANGE)),
                                  PUT("is_court", (bool)(d->group == DUTIES_COURT)),
                                  PUT("is_waiting", d->is_waiting), PUT("is_shared", d->is_shared));
-    if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
+    TRY(json_append(rows, row));
     set_figures(r, row);
     set_owner(r, row);
     return set_words(r, row);
@@ -198,7 +197,7 @@ static enum gz_err list_group(const struct duty_list *l, const struct duty_view 
     json_t *group =
         json_pack("{s:s, s:s, s:I, s:I}", "name", groups[g].name, "title", groups[g].title, "rows",
                   (json_int_t)rows, "n", (json_int_t)(*at - begin));
-    return json_array_append_new(listed, group) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(listed, group);
 }
 
 static bool is_in_view(const void *view, const struct duty *d)

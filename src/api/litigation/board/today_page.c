@@ -8,9 +8,9 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/operation/change_count.h"
 #include "store/operation/work_due.h"
 
@@ -204,7 +204,7 @@ static enum gz_err add_colleague(void *list, const struct account *a, size_t n)
     const struct bytes  place = permit_unit(&his);
     json_t *one = json_pack("{s:I, s:s, s:s%, s:I}", "id", (json_int_t)a->id, "person", a->person,
                             "place", place.p, place.n, "n", (json_int_t)n);
-    return json_array_append_new(list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, one);
 }
 
 static enum gz_err get_colleagues(void *ctx, struct page_call *call, json_t **answer)
@@ -262,9 +262,9 @@ static enum gz_err post_seen(void *ctx, struct page_call *call, json_t **answer)
     if (!json_is_array(keys) || json_array_size(keys) > TODAY_SEEN_MAX)
         return refusef(&call->why, GZ_MALFORMED, "keys 请列出看过的行，一次最多 %d 行",
                        TODAY_SEEN_MAX);
-    for (size_t i = 0; i < json_array_size(keys); i++) {
-        const char *key = json_string_value(json_array_get(keys, i));
-        if (json_object_set_new(c.keys, key == NULL ? "" : key, json_true()) != 0) return GZ_MEMORY;
+    JSON_EACH(item, keys) {
+        const char *key = json_string_value(item);
+        TRY(json_put(c.keys, key == NULL ? "" : key, json_true()));
     }
     DB_SESSION(db, p->bank->pool);
     DEFER(duty_list_fini) struct duty_list l = {0};

@@ -9,7 +9,7 @@
 #include "app/people/export_approval.h"
 #include "app/people/reveal_limit.h"
 #include "base/text.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 #define EXPORT_IS_MISSING "导出申请不存在，或属于其他机构"
@@ -61,8 +61,7 @@ static enum gz_err reveal_field(void *ctx, struct page_call *call, json_t **answ
         return safeguard_gate_refuse(call, VERDICT_LIMIT,
                                      "每 10 分钟限查看 5 次，每日限 30 次：请稍后重试");
     TRY(e);
-    *answer = json_pack("{ss%}", "text", text.p, text.n);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{ss%}", "text", text.p, text.n));
 }
 
 /* --- exports ---------------------------------------------------------------------------------- */

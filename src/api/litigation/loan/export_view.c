@@ -92,7 +92,7 @@ static enum gz_err add_masked_loan(const struct export_work *w, struct bytes han
     json_t *fact = json_pack("{so ss% s{ss ss}}", "name", json_sprintf("第 %zu 笔", place), "says",
                              says.p, says.n, "reveal", "loan", f.matter, "field", "borrower.name");
     if (is_firm) json_object_del(fact, "reveal");
-    return json_array_append_new(facts, fact) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(facts, fact);
 }
 
 /* Only an open request lists its loans, because each of them has to be decrypted. */
@@ -135,7 +135,7 @@ static enum gz_err add_export_item(const struct export_work *w, const struct exp
                   "says", asker.person, "state", export_states[state].label, "tone",
                   export_states[state].tone, "next", export_states[state].next, "facts",
                   export_facts_json(x, &asker), "acts", export_acts_json(w, x), "story");
-    if (json_array_append_new(items, item) != 0) return GZ_MEMORY;
+    TRY(json_append(items, item));
     json_t *story = json_object_get(item, "story");
     TRY(add_export_event(db, story, "申请", x->asked_by, x->asked_s));
     TRY(add_export_event(db, story, state == EXPORT_DENIED ? "退回" : "批准", x->decided_by,

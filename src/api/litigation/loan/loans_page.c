@@ -14,9 +14,9 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 /* --- finding ---------------------------------------------------------------------------------- */
@@ -52,7 +52,7 @@ static enum gz_err add_found_loan(void *ctx, const struct loan_facts *named,
                             json_pack("{ss ss% ss}", "loan", named->matter, "record",
                                       match->record.p, match->record.n, "field",
                                       match->masked_field));
-    return json_array_append_new(x->loans, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->loans, row);
 }
 
 static bool has_sought(const struct finding_loans *x, const char *text)
@@ -78,7 +78,7 @@ static enum gz_err add_found_suit(void *ctx, const struct kept_suit *s)
     if (!has_sought(x, s->reference) && !has_sought(x, number)) return GZ_OK;
     json_t *row = json_pack("{s:s, s:s, s:s*}", "reference", s->reference, "borrower",
                             json_member_str(brief, "borrower"), "case_number", number);
-    return json_array_append_new(x->suits, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->suits, row);
 }
 
 static bool has_digit(struct bytes text)
@@ -151,8 +151,7 @@ static enum gz_err show_records(void *ctx, struct page_call *call, json_t **answ
 {
     DEFER(loan_call_fini) struct loan_call c = {0};
     TRY(open_loan(ctx, call, ALL_RECORDS, &c));
-    *answer = loan_page_json(c.l, &c.facts, &call->who, date_in_beijing(call->now));
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, loan_page_json(c.l, &c.facts, &call->who, date_in_beijing(call->now)));
 }
 
 static enum gz_err show_record(void *ctx, struct page_call *call, json_t **answer)
@@ -161,8 +160,7 @@ static enum gz_err show_record(void *ctx, struct page_call *call, json_t **answe
     TRY(open_loan(ctx, call, ALL_RECORDS, &c));
     const struct voucher_record *r = cited_record_of(&c.facts, call->names[1]);
     if (r == NULL) return refuse(&call->why, GZ_MISSING, "该笔贷款下无此记录");
-    *answer = loan_record_json(c.l, &c.facts, r, &call->who);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, loan_record_json(c.l, &c.facts, r, &call->who));
 }
 
 static enum gz_err post_loan_event(void *ctx, struct page_call *call, json_t **answer)

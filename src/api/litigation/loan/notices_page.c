@@ -8,8 +8,8 @@
 #include "app/litigation/notice/write_letters.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 /* --- the acts of a letter --------------------------------------------------------------------- */
 
@@ -149,8 +149,7 @@ static enum gz_err post_notice_event(void *ctx, struct page_call *call, json_t *
     TRY(open_notice_call(ctx, call, &c));
     TRY(run_notice_act(&c.desk, call, &anew));
     const struct bytes number = anew != NULL ? json_member_bytes(anew, "number") : call->names[0];
-    *answer = json_pack("{s:s%}", "number", number.p, number.n);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:s%}", "number", number.p, number.n));
 }
 
 const struct page_route notices_page_routes[] = {

@@ -17,7 +17,6 @@
 #include "document/recognition/recognition.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "litigation/working_day.h"
 
 enum { DAY_MS = 24 * 3600 * 1000 };
 
@@ -83,7 +82,7 @@ static enum gz_err list_paper(void *ctx, const struct scanned_paper *p)
     TRY(e);
     json_t *row = scan_json(p, about);
     overview_name_borrower(v->l->bank, v->l->db, p->matter_id, row);
-    return json_array_append_new(v->list, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(v->list, row);
 }
 
 /* A new reference. Lines of rules that are quoted in it may be cut. */
@@ -209,9 +208,8 @@ static void set_label_and_place(json_t *field)
 /* Earlier versions have stored a low confidence with fields that bear no mark. */
 static json_t *shown_fields(const json_t *result)
 {
-    json_t *fields = list_or_empty(result, "fields"), *f;
-    size_t  i;
-    json_array_foreach(fields, i, f) {
+    json_t *fields = list_or_empty(result, "fields");
+    JSON_EACH(f, fields) {
         json_object_set_new(f, "confidence", json_integer(recognition_field_percent(f)));
         set_label_and_place(f);
     }

@@ -5,6 +5,7 @@
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 /* Borrowers have the same permissions, but only on the phone, which checks whose loan it is. */
@@ -41,8 +42,7 @@ static enum gz_err show_settlement(void *ctx, struct page_call *call, json_t **a
     TRY(admit_staff(ctx, call, &l));
     TRY(find_settled_loan(l, call, &loan_id));
     TRY(settlement_check(l, loan_id, &c));
-    *answer = settlement_panel_json(&c, &call->who);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, settlement_panel_json(&c, &call->who));
 }
 
 static enum gz_err post_settlement_event(void *ctx, struct page_call *call, json_t **answer)

@@ -12,8 +12,8 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "store/litigation/court_paper.h"
 
 /* --- a suit's hearing ------------------------------------------------------------------------- */
@@ -41,8 +41,7 @@ static enum gz_err get_hearing(void *ctx, struct page_call *call, json_t **answe
     DEFER(course_call_fini) struct course_call c = {0};
     TRY(course_call_open(ctx, call, http_query(call->request, "suit"), &c));
     TRY(check_coming_hearing(&c, call));
-    *answer = coming_hearing_json(&c, &call->who);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, coming_hearing_json(&c, &call->who));
 }
 
 static enum gz_err find_chosen_goer(const struct course_call *c, struct page_call *call,
@@ -98,10 +97,9 @@ static enum gz_err get_hearings(void *ctx, struct page_call *call, json_t **answ
     for (size_t i = 0, n = hearing_list_all(&l, &all); i < n; i++) {
         if (!all[i].is_reached) continue;
         mine += all[i].goer.account == call->who.id;
-        if (json_array_append_new(list, hearing_json(&l, &all[i])) != 0) return GZ_MEMORY;
+        TRY(json_append(list, hearing_json(&l, &all[i])));
     }
-    *answer = json_pack("{s:O, s:I}", "hearings", list, "mine", mine);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:I}", "hearings", list, "mine", mine));
 }
 
 static enum gz_err get_calendar(void *ctx, struct page_call *call, json_t **answer)
@@ -128,8 +126,7 @@ static enum gz_err note_paper_number(void *numbers, const struct court_paper *p)
 {
     char hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(p->content.b), hex);
-    json_t *number = json_integer((json_int_t)json_object_size(numbers) + 1);
-    return json_object_set_new(numbers, hex, number) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(numbers, hex, json_integer((json_int_t)json_object_size(numbers) + 1));
 }
 
 /* A suit that went to the counter has neither docket nor papers. */

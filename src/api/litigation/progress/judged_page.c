@@ -101,8 +101,7 @@ static enum gz_err post_judged(void *ctx, struct page_call *call, json_t **answe
     TRY(record_act_file(call, "proof", &x.scan));
     TRY(act->run(&x));
     c.l->recorded(c.l->ctx);
-    *answer = json_pack("{s:s, s:s}", "says", act->done, "record", x.record);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:s, s:s}", "says", act->done, "record", x.record));
 }
 
 const struct page_route judged_page_routes[] = {

@@ -1,5 +1,6 @@
 #include "api/litigation/progress/judged_stages.h"
 
+#include "base/date_text.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 
@@ -81,7 +82,7 @@ json_t *judged_yuan_words(const char *before, int64_t amount_fen, const char *af
 json_t *judged_day_words(const char *before, struct date d, const char *after)
 {
     if (d.year == 0) return NULL;
-    return json_sprintf("%s%d年%d月%d日%s", before, d.year, d.month, d.day, after);
+    return json_sprintf("%s%s%s", before, date_in_chinese(d).text, after);
 }
 
 json_t *judged_person_words(const struct judged_offer *o, const char *account)

@@ -129,7 +129,7 @@ static enum gz_err enter_fee_item(const struct litigation *l, struct page_call *
     audit_note_refusal(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, "未能保存：请重试，仍失败的请联系运维人员"));
     json_t *row = json_pack("{s:s, s:s%}", "reference", entry.suit, "why", why.p, why.n);
-    return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(refused, row);
 }
 
 static enum gz_err enter_fee_batch(const struct suits_page *p, struct page_call *call,

@@ -79,7 +79,7 @@ static enum gz_err set_report_lines(struct reported_suits *suits, enum report_ax
     POOL_EACH(line, lines) {
         json_t *row = json_pack("{s:s, s:s, s:o}", "key", line->group.key, "name", line->group.name,
                                 "figures", report_figures_json(line->values));
-        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+        TRY(json_append(list, row));
     }
     return json_object_set(to, axis_names[axis], list) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -140,7 +140,7 @@ static json_t *reported_suit_json(const struct reported_suit *s)
 {
     DEFER(buf_fini) struct buf text = {0};
     if (reported_suit_add_json(s, &text) != GZ_OK) return NULL;
-    return json_loadb((const char *)text.p, text.n, 0, NULL);
+    return json_parse(buf_bytes(&text));
 }
 
 static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **answer)
@@ -161,7 +161,7 @@ static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **
                       s->groups[REPORT_OFFICER].name, "filed_on", json_of_date(s->figures.filed_on),
                       "progress", suit_stage_json(s->figures.stage), "figures",
                       report_figures_json(s->figures.values));
-        if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
+        TRY(json_append(rows, row));
     }
     audit_note_count(json_array_size(rows));
     *answer = json_pack("{s:O, s:o}", "rows", rows, "total", report_figures_json(total.values));

@@ -176,9 +176,8 @@ static json_t *sheet_of_defendant(const struct correction_page *p, size_t place)
 
 static json_t *sheet_of_others(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("其他被告"), *row;
-    size_t  i;
-    json_array_foreach(p->story, i, row) {
+    json_t *sheet = sheet_new("其他被告");
+    JSON_EACH(row, p->story) {
         const char *key = json_member_str(row, "party");
         if (strcmp(json_member_str(row, "member"), "sued") != 0 ||
             next_draft_party(&p->m, key) != NULL)
@@ -207,9 +206,8 @@ static void offer_at_item(const struct correction_page *p, const char *form, con
 
 static json_t *sheet_of_things(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("担保物"), *thing;
-    size_t  i;
-    json_array_foreach(json_object_get(p->m.suit, "collateral"), i, thing) {
+    json_t *sheet = sheet_new("担保物");
+    JSON_EACH(thing, json_object_get(p->m.suit, "collateral")) {
         json_t *entry =
             add_entry(sheet, json_member_str(thing, "kind"), correction_form_shown("thing", thing));
         set_origin(entry, find_told_item(p, thing), NULL);
@@ -254,9 +252,8 @@ static json_t *sheet_of_the_rest(const struct correction_page *p)
 
 static json_t *sheet_of_costs(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("实现债权的费用"), *cost;
-    size_t  i;
-    json_array_foreach(p->m.costs, i, cost) {
+    json_t *sheet = sheet_new("实现债权的费用");
+    JSON_EACH(cost, p->m.costs) {
         json_t *entry =
             add_entry(sheet, json_member_str(cost, "name"), correction_form_shown("cost", cost));
         set_origin(entry, find_told_item(p, cost), NULL);
@@ -317,9 +314,8 @@ static bool is_in_draft(const struct correction_page *p, const json_t *named)
  * excluded. */
 static json_t *sheet_of_evidence(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("补充和不采用的证据"), *named;
-    size_t  i;
-    json_array_foreach(json_object_get(p->m.suit, "evidence"), i, named) {
+    json_t *sheet = sheet_new("补充和不采用的证据");
+    JSON_EACH(named, json_object_get(p->m.suit, "evidence")) {
         const bool  is_unused = json_object_get(named, "is_unused") != NULL;
         const char *called = json_member_str(named, "called");
         if (!is_unused && (json_object_get(named, "is_added") == NULL || is_in_draft(p, named)))

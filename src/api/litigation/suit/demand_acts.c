@@ -6,8 +6,8 @@
 #include "api/litigation/suit/correction_acts.h"
 #include "api/page_act.h"
 #include "app/litigation/suit/demand_answers.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { WAY_MAX = 48, RECORD_LINKS_MAX = 4 };
 
@@ -338,9 +338,8 @@ static bool speaks_of(const char *text, size_t subject)
 
 static json_t *changes_about(const char *words, const json_t *changes)
 {
-    json_t *list = json_array(), *change;
-    size_t  i;
-    json_array_foreach(changes, i, change) {
+    json_t *list = json_array();
+    JSON_EACH(change, changes) {
         bool is_meant = false;
         for (size_t k = 0; k < COUNT_OF(ways_of_words); k++)
             is_meant |= speaks_of(words, k) && speaks_of(json_member_str(change, "what"), k);

@@ -54,7 +54,7 @@ static enum gz_err add_offer(const struct motion_suit *suit, enum motion_kind ki
     json_t *offer =
         json_pack("{s:s, s:s, s:o*}", "kind", code, "title", motion_kind_title(kind), "act", act);
     json_member_set(offer, "why", buf_bytes(&why));
-    return json_array_append_new(list, offer) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, offer);
 }
 
 static bool has_kind_in_hand(const struct buf *list, enum motion_kind kind)
@@ -111,7 +111,7 @@ static enum gz_err offer_redraft(const struct motion_view *v)
         v->outdated.n > 0 || v->m->state == MOTION_RETURNED || v->m->state == MOTION_UNTAKEN;
     json_object_update_new(
         act, json_pack("{s:s, s:s, s:b}", "key", "draft", "name", "重新起草", "main", is_next));
-    return json_array_append_new(v->acts, act) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(v->acts, act);
 }
 
 static const char *what_follows_approval(const struct motion_view *v)
@@ -202,15 +202,14 @@ static enum gz_err add_trouble(void *list, const struct filing_todo *t)
     if (t->task == FILING_TASK_REQUEST_REFUSED) return GZ_OK; /* its state says so */
     if (json_array_size(defects) == 0)
         json_array_append_new(list, json_string(filing_task_sentence(t->task)));
-    for (size_t i = 0; i < json_array_size(defects); i++)
-        json_array_append(list, json_object_get(json_array_get(defects, i), "detail"));
+    JSON_EACH(defect, defects) json_array_append(list, json_object_get(defect, "detail"));
     return GZ_OK;
 }
 
 static enum gz_err add_court_paper(void *list, const struct court_paper *p)
 {
     const char *name = strcmp(p->slot, "receipt_certificate") == 0 ? "回执的存证证书" : p->name;
-    return json_array_append_new(list, json_string(name)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, json_string(name));
 }
 
 static enum gz_err set_outcome(const struct motion_view *v, json_t *to)

@@ -65,7 +65,7 @@ static enum gz_err add_motion_json(struct motion_call *c, const char *reference,
     json_t *one = NULL;
     TRY(read_named_motion(c, bytes_str(reference)));
     TRY(motion_json(&c->w, &c->basis, &one));
-    return json_array_append_new(list, one) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, one);
 }
 
 static void forget_basis(struct motion_call *c)
@@ -255,8 +255,7 @@ static enum gz_err take_motion_step(struct motion_call *c, const struct motion_s
     TRY(read_named_motion(c, bytes_str(reference)));
     if (c->w.motion.state == MOTION_SENDING && c->site->court != NULL) c->site->filed(c->site->ctx);
     TRY(motion_json(&c->w, &c->basis, &shown));
-    *answer = json_pack("{s:s, s:o}", "says", step->done, "motion", shown);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:s, s:o}", "says", step->done, "motion", shown));
 }
 
 static enum gz_err post_new_motion(void *ctx, struct page_call *call, json_t **answer)

@@ -97,7 +97,7 @@ static enum gz_err add_suit_row(struct seal_call *c, int64_t id, json_t *rows)
     json_t                      *row = NULL;
     TRY(suit_get_id(c->l->db, id, &s));
     TRY(seal_suit_json(&v, &s, &row));
-    return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(rows, row);
 }
 
 static enum gz_err answer_seals(const struct seal_call *c, json_t *rows, int64_t only,
@@ -232,7 +232,7 @@ static enum gz_err seal_one(const struct seal_call *c, int64_t id, json_t *refus
     audit_note_refusal(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", s.reference, "why", why.p, why.n);
-    return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(refused, row);
 }
 
 /* A page that was open for long may name suits that have been filed since. */
@@ -296,8 +296,8 @@ static enum gz_err post_seals(void *ctx, struct page_call *call, json_t **answer
     *answer = json_pack("{s:o}", "refused", refused);
     if (*answer == NULL) return GZ_MEMORY;
     TRY(seal_call_begin(ctx, call, &c));
-    for (size_t i = 0; i < json_array_size(references); i++) {
-        const char *reference = json_string_value(json_array_get(references, i));
+    JSON_EACH(item, references) {
+        const char *reference = json_string_value(item);
         TRY(admit_suit(&c, bytes_str(reference == NULL ? "" : reference)));
     }
     if (c.n > 0 && bytes_eq(act, BYTES_LIT("scan"))) return take_scans(&c);

@@ -41,13 +41,12 @@ struct shown_place {
 static const json_t *row_offered(const struct shown_place *p, const struct setting_form *form)
 {
     const struct setting_field *first = setting_fields;
-    const json_t               *lender = json_path_get(p->place, "for/lender"), *row;
-    size_t                      i;
+    const json_t               *lender = json_path_get(p->place, "for/lender");
     while (!setting_form_has(form, first)) first++;
     if (!bytes_starts(bytes_str(first->path), BYTES_LIT("plaintiff/")) ||
         setting_text(first, p->row)[0] != 0 || !setting_form_is_lacking(form, p->row, p->now))
         return p->row;
-    json_array_foreach(json_object_get(p->settings, form->list), i, row) {
+    JSON_EACH(row, json_object_get(p->settings, form->list)) {
         if (json_equal(json_object_get(row, "lender"), lender) && setting_text(first, row)[0] != 0)
             return row;
     }
@@ -111,7 +110,7 @@ static enum gz_err add_forms(struct shown_place *p)
     for (size_t i = 0; i < setting_forms_n; i++)
         if (strcmp(setting_forms[i].list, list) == 0)
             json_array_append_new(forms, form_json(p, &setting_forms[i]));
-    return json_object_set_new(p->place, "forms", forms) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(p->place, "forms", forms);
 }
 
 static json_t *history_json(const struct litigation *l)
@@ -152,8 +151,8 @@ static enum gz_err show_settings(void *ctx, struct page_call *call, json_t **ans
     if (loan != NULL) TRY(read_asked_loan(l, call, bytes_str(loan), &asked));
     TRY(loan_index_try_catch_up(l->bank, l->db, &is_behind));
     TRY(setting_places_list(l, loan == NULL ? NULL : &asked, &places));
-    for (size_t i = 0; i < json_array_size(places); i++) {
-        struct shown_place p = {l->settings, json_array_get(places, i), .now = call->now};
+    JSON_EACH(place, places) {
+        struct shown_place p = {l->settings, place, .now = call->now};
         p.may_change = settings_may_change(&call->permit, places, json_object_get(p.place, "for"));
         TRY(add_forms(&p));
     }

@@ -1,6 +1,5 @@
 #include "api/litigation/suit/suit_archive.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "app/evidence/print_records.h"
@@ -13,8 +12,8 @@
 #include "document/package_write.h"
 #include "document/paper_parts.h"
 #include "document/spreadsheet.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "intake/original.h"
 
 enum { ARCHIVED_NAME_MAX = 150 }; /* bytes; file systems take 255 */
@@ -235,7 +234,7 @@ static enum gz_err archive_filing(struct suit_archive *a, const struct filing *f
     if (filing_is_unsent(f)) return GZ_OK;
     a->filing = f;
     if (f->sealed.n > 0) TRY(filing_open_line(a->l->bank, a->l->db, f, &text));
-    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *line = json_parse(buf_bytes(&text));
     TRY(archive_filed_items(a, json_object_get(line, "documents")));
     TRY(archive_filed_items(a, json_object_get(line, "evidence")));
     TRY(buf_add(&receipt, buf_bytes(&f->receipt)));

@@ -576,8 +576,7 @@ enum gz_err suit_now_set(const struct litigation *l, const struct page_call *cal
     if (is_at_counter) json_object_set_new(page, "is_at_counter", json_true());
     if ((n.is_at_court || is_at_counter) && !n.is_outdated) return GZ_OK;
     const struct demand_answer end = suit_demands_answer(&n.demands, DEMAND_END);
-    if (is_in_hand(&n) && end.is_given)
-        return json_object_set_new(page, "now", ended_json(&n, &end)) == 0 ? GZ_OK : GZ_MEMORY;
+    if (is_in_hand(&n) && end.is_given) return json_put(page, "now", ended_json(&n, &end));
     TRY(list_demands(&n));
     const struct date due = n.is_at_court ? v->task.due : v->at.status->supplement.due_by;
     json_t *now = json_pack("{s:o, s:s, s:o*, s:O, s:O, s:o, s:o}", "title", title_of(&n), "says",
@@ -587,7 +586,7 @@ enum gz_err suit_now_set(const struct litigation *l, const struct page_call *cal
         (!n.wants_draft || court_status_asks_only_seal(v->at.status)))
         json_object_set_new(now, "may_seal", json_true());
     if (n.today.facts.rows.unpublished > 0) json_object_set_new(now, "is_unsigned", json_true());
-    return json_object_set_new(page, "now", now) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(page, "now", now);
 }
 
 /* --- answering -------------------------------------------------------------------------------- */
@@ -633,8 +632,8 @@ static enum gz_err set_done(const struct answering *a)
     const bool         is_end = strcmp(a->key, DEMAND_END) == 0;
     if (did == NULL || is_end != bytes_starts(way, BYTES_LIT("end:")))
         return refuse(&a->call->why, GZ_MALFORMED, "不支持该处理方式：请刷新页面");
-    if (json_object_set_new(a->answer, "way", json_of_bytes(way)) != 0) return GZ_MEMORY;
-    return json_object_set_new(a->answer, "did", json_string(did)) == 0 ? GZ_OK : GZ_MEMORY;
+    TRY(json_put(a->answer, "way", json_of_bytes(way)));
+    return json_put(a->answer, "did", json_string(did));
 }
 
 static enum gz_err set_amended(const struct now *n, const struct answering *a,
@@ -646,8 +645,7 @@ static enum gz_err set_amended(const struct now *n, const struct answering *a,
             &a->call->why, GZ_CONFLICT,
             "本版本之后尚无新的修改（还款等新增记录不计）：请先修改，或点击“不修改，说明理由”");
     DEFER(json_unref) json_t *left = suit_demands_unnamed(&n->demands, &n->v->s, amended);
-    json_t                   *named = demand_changes_meant(asked->words, left, amended);
-    return json_object_set_new(a->answer, "changes", named) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(a->answer, "changes", demand_changes_meant(asked->words, left, amended));
 }
 
 static enum gz_err answer_asked(const struct now *n, const struct answering *a,
@@ -665,7 +663,7 @@ static enum gz_err make_answer(const struct now *n, struct answering *a)
 {
     const bool is_end = strcmp(a->act, "end") == 0 && n->v->s.id == 0;
     if (is_end) a->key = DEMAND_END;
-    if (json_object_set_new(a->answer, "key", json_string(a->key)) != 0) return GZ_MEMORY;
+    TRY(json_put(a->answer, "key", json_string(a->key)));
     if (is_end) {
         json_object_set_new(a->answer, "words", json_string(""));
         TRY(set_done(a));

@@ -110,11 +110,11 @@ static enum gz_err verify_suit(struct suit_call *c, json_t **answer)
     DEFER(json_unref) json_t *evidence = suit_evidence_all(c->view.suit);
     json_t                   *list = json_array();
     *answer = json_pack("{s:o}", "evidence", list);
-    for (size_t i = 0; i < json_array_size(evidence); i++) {
+    JSON_EACH(item, evidence) {
         struct verified_evidence v = {0};
-        const char *id = json_string_value(json_object_get(json_array_get(evidence, i), "id"));
+        const char              *id = json_string_value(json_object_get(item, "id"));
         if (id == NULL) continue;
-        const struct evidence_file file = suit_evidence_file(json_array_get(evidence, i));
+        const struct evidence_file file = suit_evidence_file(item);
         const enum gz_err          e = evidence_verify(c->l->bank, c->l->db, file, &v);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         const char *check = e == GZ_OK ? v.check : "无原件";

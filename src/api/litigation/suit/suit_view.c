@@ -125,11 +125,10 @@ static enum gz_err set_sums(const struct suit_view *v, json_t *page)
     const json_t *steps = json_object_get(result, "steps");
     json_t       *sums = json_object();
     json_object_set_new(page, "sums", sums);
-    for (size_t i = 0; i < json_array_size(steps); i++) {
-        const json_t *step = json_array_get(steps, i);
-        const char   *kind = json_string_value(json_object_get(step, "kind"));
-        const char   *text = json_string_value(json_object_get(step, "amount"));
-        struct money  amount = {0}, sum = {0};
+    JSON_EACH(step, steps) {
+        const char  *kind = json_string_value(json_object_get(step, "kind"));
+        const char  *text = json_string_value(json_object_get(step, "amount"));
+        struct money amount = {0}, sum = {0};
         if (kind == NULL || text == NULL) return GZ_CORRUPT;
         TRY(money_decode(bytes_str(text + (text[0] == '-')), &amount));
         const char *before = json_string_value(json_object_get(sums, kind));
@@ -179,7 +178,7 @@ static enum gz_err add_act(void *ctx, int64_t id, const struct audit *a)
     json_t *event = json_pack(
         "{s:s, s:s%, s:s, s:s, s:s}", "at", time_encode(then, BEIJING_MINUTES, at), "code",
         a->action.p, a->action.n, "what", what, "tone", "", "by", e == GZ_OK ? by.person : "");
-    return json_array_append_new(x->list, event) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->list, event);
 }
 
 /* Only the suit's own docket is shown: "accepted" on a supplement says that it was taken. */
@@ -194,7 +193,7 @@ static enum gz_err add_docket(const struct court_status *status, const json_t *l
         json_t *event = json_pack("{s:O, s:s+, s:s, s:s}", "at",
                                   json_object_get(docket_stored(status->stored, e), "at"), "what",
                                   words, docket_struck_mark(e), "tone", "", "by", "法院");
-        if (json_array_append_new(list, event) != 0) return GZ_MEMORY;
+        TRY(json_append(list, event));
     }
     return GZ_OK;
 }
@@ -204,8 +203,7 @@ static enum gz_err add_court_history(struct db *db, const struct court_status *s
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));
     DEFER(json_unref)
-    json_t *rules =
-        feed.policy.n == 0 ? NULL : json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    json_t *rules = json_parse(buf_bytes(&feed.policy));
     return add_docket(status, json_object_get(rules, "labels"), list);
 }
 
@@ -305,7 +303,7 @@ static enum gz_err set_filed(struct suit_view *v, json_t *page)
     TRY(loaded_suit_filings(&v->loaded, &filings));
     if (filings->n == 0) return GZ_OK;
     json_t *filed = suit_filed_json(filings, &v->at);
-    if (json_object_set_new(page, "filed", filed) != 0) return GZ_MEMORY;
+    TRY(json_put(page, "filed", filed));
     if (v->at.status->case_number[0] == 0) TRY(set_entered_number(v->loaded.db, v, filed));
     if (v->at.is_filed)
         json_object_set_new(filed, "is_waiting", json_boolean(is_waiting_for_papers(v)));
@@ -323,7 +321,7 @@ static enum gz_err set_standing(const struct litigation *l, struct suit_view *v,
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
     if (v->s.id != 0) TRY(suit_stage_set(&v->loaded, history, v->today, page));
     json_t *owed = debt_full_json(history, v->s.id == 0 ? NULL : v->s.reference, v->today);
-    return json_object_set_new(page, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(page, "owed", owed);
 }
 
 static enum gz_err begin_page(const struct litigation *l, struct suit_view *v, json_t **out)
@@ -355,7 +353,7 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
     json_object_set_new(page, "balances", balances);
     if (v->task.from != 0) {
         json_t *task = json_object();
-        if (json_object_set_new(page, "change_task", task) != 0) return GZ_MEMORY;
+        TRY(json_put(page, "change_task", task));
         TRY(change_task_set(&v->task, task));
     }
     TRY(set_filed(v, page));

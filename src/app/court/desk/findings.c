@@ -10,7 +10,6 @@
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
-#include "litigation/fixing.h"
 #include "litigation/input_value.h"
 #include "store/court/call_back.h"
 #include "store/court/judge_findings.h"

@@ -14,7 +14,6 @@
 #include "app/court/kept_texts.h"
 #include "app/court/party/party_case.h"
 #include "app/court/unfiled_cases.h"
-#include "app/docket.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"

@@ -2,7 +2,6 @@
 
 #include "base/beijing.h"
 #include "base/date_text.h"
-#include "litigation/fixing.h"
 
 void case_sheet_fini(struct case_sheet *s)
 {

@@ -6,7 +6,6 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/filing_receipt.h"
-#include "litigation/fixing.h"
 #include "store/evidence/record.h"
 
 static enum gz_err write_receipt_facts(struct case_sheet *s, const struct printed_receipt *p,

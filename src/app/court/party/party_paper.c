@@ -3,7 +3,6 @@
 #include "app/court/answer/defence.h"
 #include "app/court/filing/open_case.h"
 #include "base/refusal.h"
-#include "base/text.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/case/domicile.h"
@@ -81,8 +80,8 @@ static int find_point(const char *code)
 static unsigned decode_codes(const json_t *list, int (*find)(const char *code))
 {
     unsigned bits = 0;
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const char *code = json_string_value(json_array_get(list, i));
+    JSON_EACH(item, list) {
+        const char *code = json_string_value(item);
         const int   index = code == NULL ? -1 : find(code);
         if (index < 0 || (bits & STEP_BIT(index)) != 0) return 0;
         bits |= STEP_BIT(index);

@@ -12,7 +12,7 @@ enum gz_err case_rules_read(struct db *db, json_t **out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));
-    if (feed.policy.n > 0) *out = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    if (feed.policy.n > 0) *out = json_parse(buf_bytes(&feed.policy));
     if (*out == NULL) *out = json_object();
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

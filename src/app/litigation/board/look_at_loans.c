@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/draft/screen_loan.h"
 #include "app/litigation/history/history_json.h"
@@ -15,7 +14,6 @@
 #include "base/wiped_buf.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "store/evidence/matter.h"

@@ -150,5 +150,5 @@ enum gz_err suit_stage_set(struct loaded_suit *s, const struct loan_history *h, 
 {
     enum suit_stage stage;
     TRY(find_stage(s, s->row->reference, h, day, &stage));
-    return json_object_set_new(page, "progress", suit_stage_json(stage)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(page, "progress", suit_stage_json(stage));
 }

@@ -1,5 +1,7 @@
 #include "app/litigation/brought/collected_conflict.h"
 
+#include "host/json_value.h"
+
 void conflict_fini(struct conflict *c)
 {
     json_decref(c->values);
@@ -22,7 +24,7 @@ enum gz_err conflict_say(struct conflict *c, struct bytes value, json_t *source)
     TRY(buf_add(&c->words, buf_bytes(&masked)));
     const struct bytes shown = c->mask == MASK_ADDRESS && value.n > 0 ? value : buf_bytes(&masked);
     json_t            *row = json_pack("{s:s%, s:o}", "value", shown.p, shown.n, "source", source);
-    return json_array_append_new(c->values, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(c->values, row);
 }
 
 enum gz_err conflict_tell(struct suit_findings *out, struct conflict *c, const char *remedy)

@@ -1,13 +1,12 @@
 #include "app/litigation/brought/collected_conflicts.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "app/litigation/brought/collected_conflict.h"
 #include "app/litigation/brought/collected_facts.h"
 #include "app/loan/party_kind.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "litigation/same_text.h"
 
 struct comparing {
@@ -25,9 +24,8 @@ static bool is_guarantor(const struct comparing *x, const struct voucher_record 
 
 static bool has_customer(const struct comparing *x, struct bytes number)
 {
-    for (size_t i = 0; i < json_array_size(x->cards); i++) {
-        const json_t *card = json_array_get(x->cards, i);
-        const char   *of = json_string_value(json_object_get(card, "of"));
+    JSON_EACH(card, x->cards) {
+        const char *of = json_string_value(json_object_get(card, "of"));
         if (collected_is(card, CARD_CUSTOMER) && bytes_eq(bytes_str(of), number)) return true;
     }
     return false;
@@ -196,9 +194,9 @@ static enum gz_err find_newer_address(const struct comparing *x, const struct vo
 static bool is_replaced(const struct comparing *x, struct bytes name)
 {
     const json_t *defendants = json_object_get(x->suit, "defendants");
-    for (size_t i = 0; i < json_array_size(defendants); i++) {
-        const char *of = json_string_value(
-            json_object_get(json_object_get(json_array_get(defendants, i), "stands_for"), "name"));
+    JSON_EACH(defendant, defendants) {
+        const char *of =
+            json_string_value(json_object_get(json_object_get(defendant, "stands_for"), "name"));
         if (of != NULL && texts_compare(name, bytes_str(of)) == TEXTS_SAME) return true;
     }
     return false;
@@ -207,10 +205,9 @@ static bool is_replaced(const struct comparing *x, struct bytes name)
 /* Staff have left him out: no defendant has his name or his number. */
 static bool is_unsued(const struct comparing *x, const struct voucher_record *party)
 {
-    const json_t      *defendants = json_object_get(x->suit, "defendants"), *d;
+    const json_t      *defendants = json_object_get(x->suit, "defendants");
     const struct bytes name = loan_fact(x->f, party, "name"), number = party_number(x->f, party);
-    size_t             i;
-    json_array_foreach(defendants, i, d)
+    JSON_EACH(d, defendants)
         if (bytes_eq(json_member_bytes(d, "name"), name) ||
             bytes_eq(json_member_bytes(d, "id_number"), number) ||
             bytes_eq(json_member_bytes(d, "credit_code"), number))

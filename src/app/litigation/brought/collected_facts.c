@@ -145,11 +145,11 @@ static enum gz_err note_fact(const struct filling *x, size_t place, const char *
     char          at[POINTER_MAX];
     if (x->facts == NULL) return GZ_OK;
     (void)snprintf(at, sizeof at, "/defendants/%zu/%s", place, member);
-    for (size_t i = 0; i < json_array_size(x->facts); i++) /* a better rule has told it */
-        if (strcmp(text_of(json_array_get(x->facts, i), "at"), at) == 0) return GZ_OK;
+    JSON_EACH(item, x->facts) /* a better rule has told it */
+        if (strcmp(text_of(item, "at"), at) == 0) return GZ_OK;
     json_t *fact = json_pack("{s:s, s:s, s:s, s:s, s:o}", "at", at, "who", name_of(d), "label",
                              label, "value", value, "source", collected_source(card));
-    return json_array_append_new(x->facts, fact) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->facts, fact);
 }
 
 static enum gz_err fill_member(const struct filling *x, size_t place, const struct fact_rule *r)
@@ -166,7 +166,7 @@ static enum gz_err fill_member(const struct filling *x, size_t place, const stru
     json_t *owner = owner_of(d, r->member, true, &last);
     if (owner == NULL) return GZ_MEMORY;
     if (text_of(owner, last)[0] != 0 && !r->is_better) return GZ_OK;
-    return json_object_set_new(owner, last, json_string(value)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(owner, last, json_string(value));
 }
 
 /* What the clause of the loan contract says of him. Without a mode it is of no use to a suit; where
@@ -190,7 +190,7 @@ static enum gz_err fill_guarantee(const struct filling *x, size_t place)
                                   json_object_get(contract, "signed_on"));
     if (months[0] != 0)
         json_object_set_new(guarantee, "months", json_integer(strtol(months, NULL, 10)));
-    return json_object_set_new(d, "guarantee", guarantee) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(d, "guarantee", guarantee);
 }
 
 /* How the ledger says that the loan is secured: a suit without security names none. */
@@ -201,7 +201,7 @@ static enum gz_err note_security(const struct filling *x)
     if (x->facts == NULL || *kind == 0) return GZ_OK;
     json_t *fact = json_pack("{s:s, s:s, s:s, s:s, s:o}", "at", SECURITIES, "who", "", "label",
                              "担保方式", "value", kind, "source", collected_source(loan));
-    return json_array_append_new(x->facts, fact) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->facts, fact);
 }
 
 enum gz_err collected_fill(const json_t *collected, json_t *suit, json_t *facts)
@@ -226,8 +226,7 @@ static bool is_secured_by(const json_t *suit, const char *value)
     const json_t            *things = json_object_get(suit, "collateral");
     for (size_t k = 0; k < COUNT_OF(kinds); k++) {
         bool has = false;
-        for (size_t i = 0; i < json_array_size(things); i++)
-            has |= strcmp(text_of(json_array_get(things, i), "kind"), kinds[k]) == 0;
+        JSON_EACH(thing, things) has |= strcmp(text_of(thing, "kind"), kinds[k]) == 0;
         if (has != (strstr(value, kinds[k]) != NULL)) return false;
     }
     return true;
@@ -254,8 +253,7 @@ enum gz_err collected_facts(const json_t *collected, const json_t *suit, json_t 
 {
     DEFER(json_unref) json_t *copy = json_deep_copy(suit);
     TRY(collected_fill(collected, copy, facts));
-    for (size_t i = 0; i < json_array_size(facts); i++) {
-        json_t     *fact = json_array_get(facts, i);
+    JSON_EACH(fact, facts) {
         const char *at = json_string_value(json_object_get(fact, "at"));
         const char *value = json_string_value(json_object_get(fact, "value"));
         json_object_set_new(fact, "is_used", json_boolean(suit_says(suit, at, value)));
@@ -267,8 +265,8 @@ enum gz_err collected_add_sources(const json_t *collected, const json_t *suit, j
 {
     DEFER(json_unref) json_t *facts = json_array();
     TRY(collected_facts(collected, suit, facts));
-    for (size_t i = 0; i < json_array_size(facts); i++) {
-        const json_t *fact = json_array_get(facts, i), *source = json_object_get(fact, "source");
+    JSON_EACH(item, facts) {
+        const json_t *fact = item, *source = json_object_get(fact, "source");
         const char   *at = json_string_value(json_object_get(fact, "at"));
         const json_t *before = json_object_get(json_object_get(sources, at), "value");
         json_t       *scan = json_object_get(source, "record"); /* NULL: it stood on a page */
@@ -285,7 +283,7 @@ enum gz_err collected_add_sources(const json_t *collected, const json_t *suit, j
                         json_incref(scan == NULL ? json_object_get(collected, "record") : scan)),
             PUT("page", json_member_shared(source, "page")),
             PUT("picture", json_member_shared(source, "picture")));
-        if (json_object_set_new(sources, at, row) != 0) return GZ_MEMORY;
+        TRY(json_put(sources, at, row));
     }
     return GZ_OK;
 }

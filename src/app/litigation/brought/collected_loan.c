@@ -6,7 +6,6 @@
 #include "app/litigation/brought/collected_facts.h"
 #include "app/loan/loan_claim.h"
 #include "base/money.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/input_value.h"
 #include "litigation/repayment_method.h"
@@ -187,8 +186,7 @@ static enum gz_err tell_guarantor(const struct loan_comparing *x, const json_t *
 static enum gz_err compare_guarantors(const struct loan_comparing *x)
 {
     const struct bytes line = card_text(x->loan, "保证人");
-    for (size_t i = 0; i < json_array_size(x->cards); i++) {
-        const json_t      *card = json_array_get(x->cards, i);
+    JSON_EACH(card, x->cards) {
         const struct bytes name = card_text(card, "担保人姓名");
         if (!collected_is(card, CARD_GUARANTOR) || name.n == 0) continue;
         if (!has_name(line, name) || !is_known_guarantor(x, name))
@@ -243,8 +241,7 @@ static struct paid ledger_paid(const struct loan_comparing *x, struct bytes note
 {
     static const char *const parts[] = {"还本", "还息", "还罚息", "还复利"};
     struct paid              p = {0};
-    for (size_t i = 0; i < json_array_size(x->cards); i++) {
-        const json_t      *card = json_array_get(x->cards, i);
+    JSON_EACH(card, x->cards) {
         const struct bytes at = card_text(card, "还款日期");
         const bool         is_back = bytes_eq(card_text(card, "交易类型"), BYTES_LIT("冲正"));
         if (!collected_is(card, CARD_REPAYMENT) || !bytes_eq(card_text(card, "借据编号"), note) ||
@@ -390,8 +387,7 @@ enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *sui
     for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_term(&x, &terms[i]));
     TRY(find_state(&x));
     TRY(compare_guarantors(&x));
-    for (size_t i = 0; i < json_array_size(cards); i++)
-        if (collected_is(json_array_get(cards, i), CARD_NOTE))
-            TRY(compare_repayments(&x, json_array_get(cards, i)));
+    JSON_EACH(card, cards)
+        if (collected_is(card, CARD_NOTE)) TRY(compare_repayments(&x, card));
     return GZ_OK;
 }

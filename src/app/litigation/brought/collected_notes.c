@@ -3,6 +3,7 @@
 #include "app/litigation/brought/collected_facts.h"
 #include "app/loan/loan_claim.h"
 #include "base/money.h"
+#include "host/json_value.h"
 
 struct note_comparing {
     const struct loan_facts *f;
@@ -62,10 +63,8 @@ static const struct voucher_record *find_drawdown(const struct note_comparing *x
 
 static const json_t *find_card(const struct note_comparing *x, struct bytes no)
 {
-    for (size_t i = 0; i < json_array_size(x->cards); i++) {
-        const json_t *card = json_array_get(x->cards, i);
+    JSON_EACH(card, x->cards)
         if (collected_is(card, CARD_NOTE) && bytes_eq(card_text(card, "借据编号"), no)) return card;
-    }
     return NULL;
 }
 
@@ -108,8 +107,7 @@ enum gz_err collected_compare_notes(const struct loan_facts *f, const json_t *su
 {
     const struct note_comparing x = {f, cards, out};
     const json_t               *first = collected_first(cards, CARD_NOTE);
-    for (size_t i = 0; i < json_array_size(cards); i++) {
-        const json_t      *card = json_array_get(cards, i);
+    JSON_EACH(card, cards) {
         const struct bytes no = card_text(card, "借据编号");
         if (!collected_is(card, CARD_NOTE) || no.n == 0) continue;
         const struct voucher_record *r = find_drawdown(&x, no);

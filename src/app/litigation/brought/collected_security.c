@@ -23,9 +23,7 @@ static const struct voucher_record *find_party(const struct loan_facts *f, const
 /* What the borrower himself has given stands in no record: staff have answered it. */
 static bool has_collateral(const json_t *suit, const char *kind)
 {
-    const json_t *things = json_object_get(suit, "collateral"), *thing;
-    size_t        i;
-    json_array_foreach(things, i, thing) {
+    JSON_EACH(thing, json_object_get(suit, "collateral")) {
         const char *own = json_string_value(json_object_get(thing, "kind"));
         if (own != NULL && strcmp(own, kind) == 0) return true;
     }

@@ -13,7 +13,6 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "intake/field_value.h"
-#include "litigation/working_day.h"
 #include "store/litigation/overview.h"
 
 /* Inside of the key gate. */
@@ -63,15 +62,14 @@ static enum gz_err correct_field(json_t *fields, const char *name, const json_t 
 static enum gz_err correct_fields(json_t *read, const json_t *corrections, bool *changed,
                                   struct buf *why)
 {
-    json_t       *fields = json_object_get(read, "fields"), *f;
+    json_t       *fields = json_object_get(read, "fields");
     const char   *name;
     const json_t *value;
-    size_t        i;
     if (strcmp(json_string_value(json_object_get(read, "kind")), "unknown") == 0)
         return refuse(why, GZ_MALFORMED, "材料类型未确定：请先选择材料类型，由系统重新识别");
     json_object_foreach((json_t *)(uintptr_t)corrections, name, value)
         TRY(correct_field(fields, name, value, changed, why));
-    json_array_foreach(fields, i, f) recognition_field_settle(f);
+    JSON_EACH(f, fields) recognition_field_settle(f);
     return GZ_OK;
 }
 
@@ -113,8 +111,7 @@ static enum gz_err note_correction(const struct scan_answer *a, const struct acc
         (void)json_object_set_new(about, "corrections", json_array());
     json_t *one = json_pack("{s:s, s:s, s:s}", "record", a->record, "person", by->person, "reason",
                             a->reason);
-    return json_array_append_new(json_object_get(about, "corrections"), one) == 0 ? GZ_OK
-                                                                                  : GZ_MEMORY;
+    return json_append(json_object_get(about, "corrections"), one);
 }
 
 enum gz_err scan_confirm(const struct litigation *l, const struct account *by,

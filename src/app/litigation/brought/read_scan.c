@@ -22,10 +22,9 @@ enum gz_err scan_is_waiting(struct db *db, bool *out)
 /* Of all its fields; 0: one is missing, or the program does not know the paper. */
 static unsigned worst_percent(const json_t *result)
 {
-    const json_t *fields = json_object_get(result, "fields"), *f;
+    const json_t *fields = json_object_get(result, "fields");
     unsigned      worst = 100;
-    size_t        i;
-    json_array_foreach(fields, i, f)
+    JSON_EACH(f, fields)
         if (recognition_field_percent(f) < worst) worst = recognition_field_percent(f);
     return json_array_size(fields) == 0 ? 0 : worst;
 }

@@ -7,11 +7,9 @@
 #include "app/litigation/brought/scan_subject.h"
 #include "app/loan/verify_evidence.h"
 #include "app/record/make_record.h"
-#include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "document/read_fields.h"
-#include "document/recognition/recognition.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "intake/json_item.h"
@@ -122,17 +120,15 @@ static json_t *fields_of(const struct scan_item *x, const struct kind *kind, str
         PUT("source_system", json_string_value(json_object_get(x->about, "source"))),
         PUT("occurred_at", now));
     if (fields == NULL) return NULL;
-    if (all.n > 0) json_object_set_new(fields, READ_FIELDS, json_stringn((char *)all.p, all.n));
-    if (as_is.n > 0)
-        json_object_set_new(fields, "corroboration", json_stringn((char *)as_is.p, as_is.n));
+    if (all.n > 0) json_object_set_new(fields, READ_FIELDS, json_of_bytes(buf_bytes(&all)));
+    if (as_is.n > 0) json_object_set_new(fields, "corroboration", json_of_bytes(buf_bytes(&as_is)));
     const json_t *last =
         json_array_get(json_object_get(x->about, "corrections"), scan_corrections(x->about) - 1);
     if (last != NULL) json_object_set(fields, "reason", json_object_get(last, "reason"));
     if (x->by != NULL) json_object_set_new(fields, "collected_by", json_string(x->by));
     if (x->is_corrected) json_object_set_new(fields, "corrected_by", json_string(x->by));
     if (s->credit_code.n > 0)
-        json_object_set_new(fields, "subject.credit_code",
-                            json_stringn((const char *)s->credit_code.p, s->credit_code.n));
+        json_object_set_new(fields, "subject.credit_code", json_of_bytes(s->credit_code));
     return fields;
 }
 

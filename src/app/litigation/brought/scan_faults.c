@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "document/recognition/field_check.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 enum { FAULT_VALUES_MAX = 64 };
 
@@ -79,7 +79,7 @@ static enum gz_err add_paper_faults(const json_t *fields, size_t *at, struct dat
         const struct buf *why = &p.values[i].check;
         if (why->n == 0) continue;
         json_t *fault = json_pack("{s:s, s:s%}", "name", p.names[i], "why", why->p, why->n);
-        if (json_array_append_new(faults, fault) != 0) return GZ_MEMORY;
+        TRY(json_append(faults, fault));
     }
     return GZ_OK;
 }

@@ -15,9 +15,7 @@
 
 const char *scan_value(const json_t *read, const char *name)
 {
-    const json_t *fields = json_object_get(read, "fields"), *f;
-    size_t        i;
-    json_array_foreach(fields, i, f) {
+    JSON_EACH(f, json_object_get(read, "fields")) {
         if (strcmp(json_string_value(json_object_get(f, "name")), name) == 0)
             return json_string_value(json_object_get(f, "text"));
     }

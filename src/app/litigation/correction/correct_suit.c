@@ -154,7 +154,7 @@ static enum gz_err read_defendant(const struct correction_act *x, json_t **out)
     if (is_person) return GZ_OK;
     json_t *head = json_pack("{s:s, s:O*}", "name", correction_typed(x, "head"), "phone",
                              json_object_get(x->values, "phone"));
-    return json_object_set_new(d, is_firm ? "head" : "operator", head) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(d, is_firm ? "head" : "operator", head);
 }
 
 /* Adds the defendant d to the suit. `as` describes the defendant's role; it is taken over. */
@@ -328,12 +328,10 @@ static enum gz_err correct_thing(struct correction_act *x)
 /* Removes the evidence that was uploaded with any version of this collateral or cost. */
 static enum gz_err drop_its_evidence(const struct correction_act *x, const json_t *item)
 {
-    const json_t *slot = json_object_get(suit_corrections_origin(x->m.corrections, item), "slot"),
-                 *correction, *step;
-    size_t i, k;
-    json_array_foreach(x->m.corrections, i, correction) {
+    const json_t *slot = json_object_get(suit_corrections_origin(x->m.corrections, item), "slot");
+    JSON_EACH(correction, x->m.corrections) {
         if (!json_equal(json_object_get(correction, "slot"), slot)) continue;
-        json_array_foreach(json_object_get(correction, "steps"), k, step)
+        JSON_EACH(step, json_object_get(correction, "steps"))
             if (json_is_true(json_path_get(step, "add/is_added")))
                 TRY(correction_list(x, "evidence", "drop", json_object_get(step, "add")));
     }

@@ -73,7 +73,7 @@ enum gz_err correction_place(const struct correction_act *x, const char *party, 
 
 enum gz_err correction_add_step(const struct correction_act *x, json_t *step)
 {
-    return json_array_append_new(x->steps, step) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(x->steps, step);
 }
 
 static const char *key_or_none(const json_t *party)

@@ -85,7 +85,7 @@ static enum gz_err tell_correction(struct db *db, const struct loan_facts *f,
         PUT("at_ms", whole.received_ms), PUT("why", voucher_recorded(c, BYTES_LIT("reason"))));
     DEFER(json_unref) json_t *place = place_at_party(f, c, target);
     if (place != NULL) (void)json_object_update(told, place);
-    return json_array_append_new(list, told) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, told);
 }
 
 /* --- rows ------------------------------------------------------------------------------------- */
@@ -142,7 +142,7 @@ static enum gz_err tell_files(const json_t *corrections, json_t *correction, jso
             PUT("after", "补充一个文件"), PUT_IF_ANY("by", json_member_shared(correction, "by")),
             PUT_IF_ANY("why", json_member_shared(correction, "why")),
             PUT_IF_ANY("at_ms", json_member_shared(correction, "at_ms")));
-        if (json_array_append_new(list, told) != 0) return GZ_MEMORY;
+        TRY(json_append(list, told));
     }
     return GZ_OK;
 }
@@ -176,7 +176,7 @@ enum gz_err correction_story(struct db *db, const struct loan_facts *f, const js
         if (time_of_told(told) > since_ms) TRY(fold_told(folded, told));
     json_array_foreach(folded, i, told) {
         if (json_equal(json_object_get(told, "before"), json_object_get(told, "after"))) continue;
-        if (json_array_append_new(list, story_row(told)) != 0) return GZ_MEMORY;
+        TRY(json_append(list, story_row(told)));
     }
     *rows = json_incref(list);
     return GZ_OK;
@@ -189,13 +189,13 @@ static enum gz_err add_given_row(const json_t *common, json_t *row, json_t *rows
 {
     DEFER(json_unref) json_t *told = row;
     if (json_object_update_missing(told, (json_t *)(uintptr_t)common) != 0) return GZ_MEMORY;
-    return json_array_append_new(rows, story_row(told)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(rows, story_row(told));
 }
 
 static bool tells_of_member(const json_t *rows, const char *member)
 {
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (strcmp(json_member_str(json_array_get(rows, i), "member"), member) == 0) return true;
+    JSON_EACH(row, rows)
+        if (strcmp(json_member_str(row, "member"), member) == 0) return true;
     return false;
 }
 

@@ -3,15 +3,15 @@
 #include <string.h>
 
 #include "app/litigation/brought/loan_collected.h"
-#include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/correction/correction_form.h"
-#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/party_kind.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
 #include "host/json_path.h"
+#include "host/json_value.h"
 
 void next_draft_fini(struct next_draft *m)
 {
@@ -31,7 +31,7 @@ static enum gz_err open_last_draft(const struct litigation *l, struct next_draft
     const enum gz_err                e = suit_of_matter(l->db, m->facts.matter_id, &s);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(suit_text_open(l->bank, l->db, &s, &text));
-    m->draft = json_loadb((const char *)text.p, text.n, 0, NULL);
+    m->draft = json_parse(buf_bytes(&text));
     return GZ_OK;
 }
 

@@ -15,6 +15,7 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "base/beijing.h"
+#include "base/owned.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
@@ -102,11 +103,6 @@ static enum gz_err read_state(const struct recounting *x, uint64_t seq, const js
 
 /* --- why it has changed ----------------------------------------------------------------------- */
 
-static void free_truths(bool **list)
-{
-    free(*list);
-}
-
 static enum gz_err add_stop(const struct loan_finding *f, struct suit_changes *out)
 {
     DEFER(wiped_buf_fini) struct buf says = {0};
@@ -123,8 +119,8 @@ static enum gz_err add_stop(const struct loan_finding *f, struct suit_changes *o
 static enum gz_err find_stops(const struct loan_claim *now, const json_t *known,
                               struct suit_changes *out)
 {
-    DEFER(free_truths) bool *is_new = calloc(now->counted.findings_n + 1, sizeof *is_new);
-    struct loan_since        since;
+    DEFER(free_owned) bool *is_new = calloc(now->counted.findings_n + 1, sizeof *is_new);
+    struct loan_since       since;
     if (is_new == NULL) return GZ_MEMORY;
     TRY(loan_claim_since(now, known, &since, is_new));
     for (size_t i = 0; !since.is_same && i < now->counted.findings_n; i++)
@@ -244,7 +240,7 @@ static enum gz_err name_records(const struct loan_state *then, const struct loan
             json_pack("{s:o, s:o, s:o, s:o, s:o, s:o*}", "id", json_of_bytes(r->id), "event",
                       json_of_bytes(r->event), "kind", json_of_bytes(r->kind), "record",
                       json_of_bytes(r->kind_label), "on", json_of_date(day), "amount", amount);
-        if (json_array_append_new(out->records, row) != 0) return GZ_MEMORY;
+        TRY(json_append(out->records, row));
     }
     return GZ_OK;
 }
@@ -430,7 +426,7 @@ static enum gz_err add_corrected(const struct litigation *l, struct loaded_suit 
             json_pack("{s:O, s:O*, s:o, s:o}", "what", json_object_get(told, "name"), "topic",
                       json_object_get(told, "topic"), "before", shown_or_none(told, "before"),
                       "after", shown_or_none(told, "after"));
-        if (json_array_append_new(out->rows, row) != 0) return GZ_MEMORY;
+        TRY(json_append(out->rows, row));
         TRY(note_amended(out, row));
         out->reasons |= CHANGE_PAPERS;
         out->is_corrected = true;

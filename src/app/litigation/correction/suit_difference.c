@@ -62,12 +62,10 @@ static enum gz_err add_row(json_t *rows, json_t *what, json_t *before, json_t *a
     json_t *row = json_pack("{s:o, s:o, s:o}", "what", what, "before", before, "after", after);
     if (row == NULL) return GZ_MEMORY;
     if (json_equal(before, after)) return GZ_OK;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *told = json_array_get(rows, i);
+    JSON_EACH(told, rows)
         if (json_equal(json_object_get(told, "before"), before) &&
             json_equal(json_object_get(told, "after"), after))
             return GZ_OK;
-    }
     return json_array_append(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -159,18 +157,16 @@ static enum gz_err compare_defendant(const json_t *then, const json_t *now, json
 static enum gz_err compare_suits(const json_t *then, const json_t *now, json_t *rows)
 {
     DEFER(json_unref) json_t *left = json_copy(json_object_get(then, "defendants"));
-    const json_t             *defendants = json_object_get(now, "defendants");
-    for (size_t i = 0; i < json_array_size(defendants); i++) {
-        const json_t *d = json_array_get(defendants, i);
-        const size_t  at = find_defendant(left, d);
+    JSON_EACH(d, json_object_get(now, "defendants")) {
+        const size_t at = find_defendant(left, d);
         TRY(at < json_array_size(left) ? compare_defendant(json_array_get(left, at), d, rows)
                                        : add_row(rows, json_string("被告"), shown_member(NULL),
                                                  json_string(name_of_defendant(d))));
         (void)json_array_remove(left, at);
     }
-    for (size_t i = 0; i < json_array_size(left); i++)
-        TRY(add_row(rows, json_string("被告"),
-                    json_string(name_of_defendant(json_array_get(left, i))), shown_member(NULL)));
+    JSON_EACH(item, left)
+        TRY(add_row(rows, json_string("被告"), json_string(name_of_defendant(item)),
+                    shown_member(NULL)));
     for (size_t i = 0; i < COUNT_OF(suit_members); i++)
         TRY(add_row(rows, json_string(suit_members[i].label),
                     shown_member(json_path_get(then, suit_members[i].path)),

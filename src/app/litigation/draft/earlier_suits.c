@@ -22,7 +22,7 @@ enum gz_err earlier_suits_name(const struct loan_history *history, const char *o
                                 earlier->case_number[0] == 0 ? NULL : earlier->case_number,
                                 "filed_on", json_of_date(filed->on), "end",
                                 event_shapes[end->kind].name, "ended_on", json_of_date(end->on));
-        if (json_array_append_new(named, one) != 0) return GZ_MEMORY;
+        TRY(json_append(named, one));
     }
     if (json_array_size(named) == 0) return GZ_OK;
     return json_object_set(suit, "earlier", named) == 0 ? GZ_OK : GZ_MEMORY;

@@ -4,7 +4,6 @@
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
 #include "litigation/loan/loan_field.h"
-#include "litigation/working_day.h"
 
 /* A correction is fixed on its own day, but speaks of the day of the record that it corrects. */
 static struct fixing days_of_record(const struct bank *bank, const struct loan_facts *f,

@@ -16,6 +16,7 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit_findings.h"
 #include "app/loan/verify_evidence.h"
+#include "base/owned.h"
 #include "base/text.h"
 #include "document/identity_checks.h"
 #include "document/paper_page.h"
@@ -44,11 +45,6 @@ void evidence_links_free(struct evidence_links **l)
     }
     free(*l);
     *l = NULL;
-}
-
-static void free_rows(const struct voucher_record ***rows)
-{
-    free((void *)*rows);
 }
 
 /* --- links ------------------------------------------------------------------------------------ */
@@ -199,7 +195,7 @@ static enum gz_err link_sheet(struct linking *x, struct evidence_link like, cons
 static enum gz_err begin_exhibit_of_kinds(struct linking *x, const char *title,
                                           const char *const *kinds, struct exhibit **out)
 {
-    DEFER(free_rows)
+    DEFER(free_owned)
     const struct voucher_record **rows = calloc(x->f->rows.records_n + 1, sizeof(void *));
     size_t                        n = 0;
     if (rows == NULL) return GZ_MEMORY;
@@ -280,8 +276,8 @@ static const json_t *person_of(const json_t *defendant)
 static enum gz_err link_identities(struct linking *x)
 {
     const json_t *defendants = json_object_get(x->suit, "defendants");
-    for (size_t i = 0; i < json_array_size(defendants); i++) {
-        const json_t                *d = json_array_get(defendants, i), *person = person_of(d);
+    JSON_EACH(defendant, defendants) {
+        const json_t                *d = defendant, *person = person_of(d);
         const struct voucher_record *r =
             person != NULL
                 ? identity_image(x->f, IMAGE_OF_PERSON, json_member_bytes(person, "id_number"))
@@ -318,8 +314,8 @@ static enum gz_err link_checks_of(struct linking *x, const struct voucher_record
     like.about = loan_fact(x->f, checks.passed != NULL ? checks.passed : first, "subject.name");
     if (checks.passed != NULL) TRY(link_sheet(x, like, "签约身份核验记录", &checks.passed, 1));
     if (!checks.has_failure) return GZ_OK;
-    size_t                                         n = 0, own = 0;
-    DEFER(free_rows) const struct voucher_record **rows = rows_of(x->f, "identity.check", &n);
+    size_t                                          n = 0, own = 0;
+    DEFER(free_owned) const struct voucher_record **rows = rows_of(x->f, "identity.check", &n);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         if (identity_check_is_of(&x->f->rows, rows[i], number)) rows[own++] = rows[i];
@@ -396,8 +392,8 @@ static enum gz_err link_undelivered(struct linking *x)
     static const char          title[] = "未能送达的通知记录";
     const struct evidence_link like = {
         .kind = "other", .annex = "undelivered", .about = bytes_str(title)};
-    size_t                                         n = 0, adverse = 0;
-    DEFER(free_rows) const struct voucher_record **rows = rows_of(x->f, "loan.notice", &n);
+    size_t                                          n = 0, adverse = 0;
+    DEFER(free_owned) const struct voucher_record **rows = rows_of(x->f, "loan.notice", &n);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         if (notice_is_adverse(x->f, x->claim, rows[i])) rows[adverse++] = rows[i];
@@ -424,8 +420,8 @@ static enum gz_err link_guarantor_demands(struct linking *x)
     static const char          title[] = "向保证人发出通知的记录";
     const struct evidence_link like = {
         .kind = "other", .annex = "demand", .about = bytes_str(title)};
-    size_t                                         n = 0, demands = 0;
-    DEFER(free_rows) const struct voucher_record **rows = rows_of(x->f, "loan.notice", &n);
+    size_t                                          n = 0, demands = 0;
+    DEFER(free_owned) const struct voucher_record **rows = rows_of(x->f, "loan.notice", &n);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         if (is_to_sued_guarantor(x, rows[i]) && !notice_is_adverse(x->f, x->claim, rows[i]))
@@ -661,14 +657,7 @@ static enum gz_err add_timing(const struct bank *bank, const struct loan_facts *
     if (fixing.fixed.year != 0) json_object_set_new(item, "fixed_on", json_of_date(fixing.fixed));
     if (fixing.is_made) json_object_set_new(item, "is_made", json_true());
     json_object_set_new(item, "timing_tone", json_string(fixing_tone(&fixing)));
-    return json_object_set_new(item, "timing", json_string(fixing_short(&fixing, words))) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
-}
-
-static void set_said(json_t *item, const char *member, struct bytes text)
-{
-    if (text.n > 0) json_object_set_new(item, member, json_stringn((const char *)text.p, text.n));
+    return json_put(item, "timing", json_string(fixing_short(&fixing, words)));
 }
 
 static enum gz_err list_item(const struct bank *bank, struct db *db, const struct loan_facts *f,
@@ -686,11 +675,11 @@ static enum gz_err list_item(const struct bank *bank, struct db *db, const struc
                   (json_int_t)v.pages, "on", json_of_date(v.on), "check", v.check);
     json_object_set_new(item, "file", json_integer(file.n));
     if (l->annex != NULL) json_object_set_new(item, "annex", json_string(l->annex));
-    set_said(item, "about", l->about);
-    set_said(item, "called", l->called);
-    set_said(item, "proves", l->proves);
+    json_member_set(item, "about", l->about);
+    json_member_set(item, "called", l->called);
+    json_member_set(item, "proves", l->proves);
     if (l->is_copy) json_object_set_new(item, "is_copy", json_true());
-    if (json_array_append_new(list, item) != 0) return GZ_MEMORY;
+    TRY(json_append(list, item));
     return add_timing(bank, f, id, item);
 }
 

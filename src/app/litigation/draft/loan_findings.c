@@ -49,9 +49,7 @@ static enum gz_err add_finding(const struct loan_claim *c, const struct loan_fin
     struct suit_finding *one = suit_findings_last(f);
     one->records = json_array();
     for (size_t i = 0; i < found->records_n; i++)
-        if (json_array_append_new(one->records,
-                                  json_of_bytes(loan_claim_record(c, found->records[i])->id)) != 0)
-            return GZ_MEMORY;
+        TRY(json_append(one->records, json_of_bytes(loan_claim_record(c, found->records[i])->id)));
     if (found->note != NULL) one->note = pool_text(&f->pool, found->note->no);
     return one->records == NULL ? GZ_MEMORY : pool_check(&f->pool);
 }

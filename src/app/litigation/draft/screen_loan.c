@@ -111,10 +111,8 @@ static enum gz_err find_scans(struct screened_loan *s, struct db *db)
 /* A system that could not be read has contradicted nothing. */
 static enum gz_err find_unread(struct screened_loan *s, const json_t *collected)
 {
-    const json_t *runs = json_object_get(collected, "runs");
-    for (size_t i = 0; i < json_array_size(runs); i++) {
-        const json_t *run = json_array_get(runs, i);
-        char          words[400];
+    JSON_EACH(run, json_object_get(collected, "runs")) {
+        char words[400];
         if (strcmp(json_string_value(json_object_get(run, "state")), "done") == 0) continue;
         (void)snprintf(words, sizeof words, "机器人未读取到%s",
                        json_string_value(json_object_get(run, "system")));

@@ -59,7 +59,7 @@ enum gz_err screened_rules_set(const struct screened_loan *s, enum screened_exte
         const char *lacks = suit_rule_group_lacks(g, basis);
         json_t     *rule =
             json_pack("{s:s, s:s}", "name", g->name, "says", lacks == NULL ? g->passed : lacks);
-        if (json_array_append_new(lacks == NULL ? passed : unchecked, rule) != 0) return GZ_MEMORY;
+        TRY(json_append(lacks == NULL ? passed : unchecked, rule));
     }
     return json_object_set(to, "passed", passed) == 0 &&
                    json_object_set(to, "unchecked", unchecked) == 0

@@ -11,6 +11,7 @@
 #include "app/loan/party_kind.h"
 #include "app/loan/verify_evidence.h"
 #include "app/verify/report_fixing.h"
+#include "base/owned.h"
 #include "base/time.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -18,11 +19,6 @@
 #include "store/evidence/record.h"
 
 enum { POINTER_MAX = 128 };
-
-static void free_rows(const struct voucher_record ***rows)
-{
-    free((void *)*rows);
-}
 
 /* --- which record says it --------------------------------------------------------------------- */
 
@@ -53,7 +49,7 @@ static enum gz_err add_source(const struct sourcing *x, const char *at, const st
                   json_of_bytes(value), "record", json_of_bytes(r->kind_label), "system",
                   json_of_bytes(loan_fact(x->f, r, "source_system")), "at",
                   json_of_bytes(loan_fact(x->f, r, "occurred_at")), "id", json_of_bytes(r->id));
-    return json_object_set_new(x->out, pointer, source) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(x->out, pointer, source);
 }
 
 static enum gz_err add_sources(const struct sourcing *x, const char *at, const struct origin *list,
@@ -67,7 +63,7 @@ static enum gz_err add_sources(const struct sourcing *x, const char *at, const s
 static enum gz_err find_record(const struct loan_facts *f, const char *kind, const char *field,
                                struct bytes value, const struct voucher_record **out)
 {
-    DEFER(free_rows)
+    DEFER(free_owned)
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     if (rows == NULL) return GZ_MEMORY;
     const size_t n = voucher_list(&f->rows, kind, 0, "occurred_at", rows);
@@ -123,7 +119,7 @@ static enum gz_err add_notes(const struct sourcing *x, const json_t *suit)
 static enum gz_err find_party(const struct loan_facts *f, const json_t *d,
                               const struct voucher_record **out)
 {
-    DEFER(free_rows)
+    DEFER(free_owned)
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     const json_t                 *keeper = json_object_get(d, "operator");
     struct bytes                  number = json_member_bytes(d, "credit_code");
@@ -211,8 +207,7 @@ enum gz_err suit_evidence_times(const struct litigation *l, const struct loan_fa
                                 const json_t *evidence, json_t **out)
 {
     DEFER(json_unref) json_t *list = json_deep_copy(evidence);
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        json_t *item = json_array_get(list, i);
+    JSON_EACH(item, list) {
         json_object_set_new(item, "is_intact",
                             json_boolean(json_member_is(item, "check", EVIDENCE_INTACT)));
         TRY(time_item(l, f, item));
@@ -228,7 +223,7 @@ static enum gz_err add_event(json_t *list, struct bytes at, const char *tone,
 {
     json_t *event = json_pack("{s:o, s:o, s:s}", "at", json_of_bytes(at), "what",
                               json_of_bytes(buf_bytes(what)), "tone", tone);
-    return json_array_append_new(list, event) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, event);
 }
 
 /* "放款 300,000.00 元". words: what happened, and what leads to the figure if there is one. */
@@ -265,7 +260,7 @@ static bool has_later_report(const struct loan_facts *f, const struct voucher_re
 
 static enum gz_err add_notices(const struct loan_facts *f, json_t *list)
 {
-    DEFER(free_rows)
+    DEFER(free_owned)
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     if (rows == NULL) return GZ_MEMORY;
     const size_t n = voucher_list(&f->rows, "loan.notice", 0, "occurred_at", rows);
@@ -282,7 +277,7 @@ static enum gz_err add_notices(const struct loan_facts *f, json_t *list)
 
 static enum gz_err add_drawdowns(const struct loan_facts *f, json_t *list)
 {
-    DEFER(free_rows)
+    DEFER(free_owned)
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     if (rows == NULL) return GZ_MEMORY;
     const size_t             n = voucher_list(&f->rows, "loan.drawdown", 0, "occurred_at", rows);
@@ -338,7 +333,7 @@ enum gz_err suit_balances(const struct loan_facts *f, const json_t *suit, json_t
             "{s:o, s:o, s:o, s:o}", "note", json_of_bytes(no), "own", json_of_bytes(own), "ours",
             json_of_bytes(json_member_bytes(json_array_get(results, i), "principal")), "at",
             json_of_bytes(as_of.n > 0 ? as_of : loan_fact(f, r, "occurred_at")));
-        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+        TRY(json_append(list, row));
     }
     *out = json_incref(list);
     return GZ_OK;

@@ -61,8 +61,7 @@ uint64_t court_file_max(const struct court_feed *f, const char *member, struct b
 
 bool court_rules_have_kind(const json_t *rules, const char *kind)
 {
-    const json_t *kinds = json_object_get(rules, "kinds");
-    JSON_EACH(item, kinds) {
+    JSON_EACH(item, json_object_get(rules, "kinds")) {
         const char *own = json_string_value(json_object_get(item, "kind"));
         if (own != NULL && strcmp(own, kind) == 0) return true;
     }

@@ -64,8 +64,7 @@ static enum gz_err want_papers(void *ctx, const struct filing *f)
     struct court_paper        certificate = {.name = "receipt.gzcert"};
     (void)snprintf(certificate.slot, sizeof certificate.slot, "%s", certificate_slot);
     JSON_EACH(item, docket) {
-        const json_t *files = json_object_get(item, "files");
-        JSON_EACH(file, files) {
+        JSON_EACH(file, json_object_get(item, "files")) {
             const char        *digest = json_string_value(json_object_get(file, "sm3"));
             struct court_paper p = {0};
             take_name(file, &p);

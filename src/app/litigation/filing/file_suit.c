@@ -669,8 +669,7 @@ static enum gz_err ask_for_check(struct court_client *c, const struct filing_par
 
 static bool lacks_files(const json_t *result)
 {
-    const json_t *errors = json_object_get(result, "errors");
-    JSON_EACH(error, errors) {
+    JSON_EACH(error, json_object_get(result, "errors")) {
         const char *code = json_string_value(json_object_get(error, "code"));
         if (code != NULL && strcmp(code, "file_missing") == 0) return true;
     }

@@ -100,8 +100,7 @@ static enum gz_err note_loan(void *ctx, const struct record *r)
 static enum gz_err search_originals(const struct filing_sender *s, const json_t *line,
                                     struct loan_search *x)
 {
-    const json_t *list = json_object_get(line, "evidence");
-    JSON_EACH(item, list) {
+    JSON_EACH(item, json_object_get(line, "evidence")) {
         const char  *digest = json_member_str(item, "sm3");
         const size_t before = x->n;
         struct hash  sm3;

@@ -242,8 +242,7 @@ static enum gz_err check_party(const json_t *party, struct buf *why)
 static enum gz_err check_application(const json_t *application, struct buf *why)
 {
     static const char *const texts[] = {"诉讼请求", "事实与理由"};
-    const json_t            *parties = json_object_get(application, "被告");
-    JSON_EACH(party, parties) TRY(check_party(party, why));
+    JSON_EACH(party, json_object_get(application, "被告")) TRY(check_party(party, why));
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         if (count_characters(json_member_bytes(application, texts[i])) > SITE_TEXT_MAX)
             TRY(buf_addf(why, "%s超过 %d 字，超出网站上限：请到立案窗口提交；", texts[i],

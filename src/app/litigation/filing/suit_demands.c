@@ -22,11 +22,6 @@ void suit_demands_fini(struct suit_demands *d)
     *d = (struct suit_demands){0};
 }
 
-static json_t *json_of_stored(struct bytes text)
-{
-    return text.n == 0 ? NULL : json_loadb((const char *)text.p, text.n, 0, NULL);
-}
-
 static uint32_t printable_rune(uint32_t r)
 {
     if (text_is_hidden_rune(r) || r == 0x23ce) return ' ';
@@ -126,7 +121,7 @@ static enum gz_err add_court_items(const struct asking *x, enum demand_source fr
 static enum gz_err add_defects_of_task(void *ctx, const struct filing_todo *t)
 {
     if (t->task != FILING_TASK_DEFECTS) return GZ_OK;
-    DEFER(json_unref) json_t *defects = json_of_stored(t->detail);
+    DEFER(json_unref) json_t *defects = json_parse(t->detail);
     return add_court_items(ctx, DEMAND_FROM_INTAKE, t->told_ms, defects);
 }
 
@@ -136,7 +131,7 @@ static enum gz_err add_court_demands(struct loaded_suit *s, struct suit_demands 
     const struct suit_filings               *filings;
     TRY(court_feed_get(s->db, &feed));
     TRY(loaded_suit_filings(s, &filings));
-    DEFER(json_unref) json_t *rules = json_of_stored(buf_bytes(&feed.policy));
+    DEFER(json_unref) json_t *rules = json_parse(buf_bytes(&feed.policy));
     POOL_EACH(f, *filings) {
         struct asking             x = {json_object_get(rules, "labels"), out, f->row.reference};
         const struct case_course *course = &f->status.course;
@@ -236,10 +231,8 @@ static bool is_answered_behind(const struct demand *demand, const struct suit *s
 /* NULL: none of the rows is about the same thing. */
 static json_t *find_same_row(const json_t *rows, const json_t *row)
 {
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (json_equal(json_object_get(json_array_get(rows, i), "what"),
-                       json_object_get(row, "what")))
-            return json_array_get(rows, i);
+    JSON_EACH(item, rows)
+        if (json_equal(json_object_get(item, "what"), json_object_get(row, "what"))) return item;
     return NULL;
 }
 

@@ -185,7 +185,7 @@ enum gz_err docket_add_counter_costs(const struct litigation *l, struct loan_his
         if (e == GZ_MISSING) continue;
         TRY(e);
         TRY(suit_text_open(l->bank, l->db, &s, &text));
-        DEFER(json_unref) json_t *said = json_loadb((const char *)text.p, text.n, 0, NULL);
+        DEFER(json_unref) json_t *said = json_parse(buf_bytes(&text));
         suit->costs = money_fen(decode_sum(json_object_get(said, "result"), "costs").sum);
     }
     return GZ_OK;

@@ -8,8 +8,8 @@
 #include "app/form/form.h"
 #include "app/litigation/history/history_json.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define BETWEEN "、"
 enum { DAYS_MAX = 1200, NUMBER_END = 4 };
@@ -183,8 +183,8 @@ static json_t *key_words(const struct loan_history *history, enum entered_type t
 
 static void add_once(json_t *list, const char *text)
 {
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (strcmp(json_string_value(json_array_get(list, i)), text) == 0) return;
+    JSON_EACH(item, list)
+        if (strcmp(json_string_value(item), text) == 0) return;
     json_array_append_new(list, json_string(text));
 }
 
@@ -298,8 +298,8 @@ static enum gz_err read_names(struct form_value *v)
     DEFER(json_unref) json_t *whole = key_named(x->history, m->type, v->json), *keys = json_array();
     DEFER(json_unref)
     json_t *names = m->is_list && whole == NULL ? split_names(text) : json_pack("[O]", v->json);
-    for (size_t i = 0; i < json_array_size(names); i++) {
-        DEFER(json_unref) json_t *key = key_named(x->history, m->type, json_array_get(names, i));
+    JSON_EACH(name, names) {
+        DEFER(json_unref) json_t *key = key_named(x->history, m->type, name);
         if (key == NULL && m->type == ENTERED_THING && !m->is_list)
             return v->form->is_stored ? GZ_OK : form_check_length(v, ENTERED_TEXT_MAX);
         if (key == NULL) return refuse_stranger(v, x);

@@ -148,15 +148,10 @@ json_t *loan_history_encode(const struct loan_history *h)
 
 /* --- decoding --------------------------------------------------------------------------------- */
 
-static struct bytes borrow_text(const json_t *value)
-{
-    return (struct bytes){(const uint8_t *)json_string_value(value), json_string_length(value)};
-}
-
 static struct bytes decode_name(const json_t *value, struct pool *pool)
 {
     return json_string_length(value) == 0 ? (struct bytes){0}
-                                          : bytes_str(pool_text(pool, borrow_text(value)));
+                                          : bytes_str(pool_text(pool, json_string_bytes(value)));
 }
 
 static struct name_list decode_names(const json_t *list, struct pool *pool)
@@ -185,13 +180,15 @@ static void decode_members(const struct kept_member *table, const json_t *from, 
         void             *at = (char *)to + m->at;
         struct known_sum *sum = at;
         switch (m->type) {
-        case KEPT_TEXT: *(const char **)at = pool_text(pool, borrow_text(value)); break;
+        case KEPT_TEXT: *(const char **)at = pool_text(pool, json_string_bytes(value)); break;
         case KEPT_NAME: *(struct bytes *)at = decode_name(value, pool); break;
         case KEPT_NAMES: *(struct name_list *)at = decode_names(value, pool); break;
-        case KEPT_DATE: (void)(date_decode(borrow_text(value), at) == GZ_OK); break;
+        case KEPT_DATE: (void)(date_decode(json_string_bytes(value), at) == GZ_OK); break;
         case KEPT_FLAG: *(bool *)at = json_is_true(value); break;
         case KEPT_NUMBER: *(int64_t *)at = json_integer_value(value); break;
-        case KEPT_SUM: sum->is_known = money_decode(borrow_text(value), &sum->sum) == GZ_OK; break;
+        case KEPT_SUM:
+            sum->is_known = money_decode(json_string_bytes(value), &sum->sum) == GZ_OK;
+            break;
         case KEPT_CHOICE: *(enum event_choice *)at = decode_choice(from); break;
         }
     }
@@ -210,8 +207,8 @@ struct loan_event loan_event_decode(const json_t *json, struct pool *pool)
 
 static void decode_events(const json_t *list, struct event_list *out)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const struct loan_event e = loan_event_decode(json_array_get(list, i), &out->pool);
+    JSON_EACH(item, list) {
+        const struct loan_event e = loan_event_decode(item, &out->pool);
         POOL_APPEND(&out->pool, *out, &e);
     }
 }

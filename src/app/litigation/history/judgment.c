@@ -249,8 +249,7 @@ enum gz_err judgments_add(const json_t *settings, const struct loan_facts *f,
         decode_entries(suit, &history->pool);
         const struct judged_loan loan = scope_of_money(f, a, history, reference);
         judgment_money_add(&loan, suit, &history->pool);
-        if (json_object_set_new(suit->judged, "came_in", received_list_encode(suit->came_in)) != 0)
-            return GZ_MEMORY;
+        TRY(json_put(suit->judged, "came_in", received_list_encode(suit->came_in)));
         if (suit->remitted > 0)
             json_object_set_new(suit->judged, "remitted",
                                 json_of_money(money_of_fen(suit->remitted)));

@@ -25,9 +25,7 @@ static json_t *entry_of_record(const struct voucher_record *r)
         json_member_set(entry, entry_texts[i], voucher_recorded(r, bytes_str(entry_texts[i])));
     for (size_t i = 0; i < COUNT_OF(entry_lists); i++) {
         const struct bytes text = voucher_recorded(r, bytes_str(entry_lists[i]));
-        if (text.n > 0)
-            json_object_set_new(entry, entry_lists[i],
-                                json_loadb((const char *)text.p, text.n, 0, NULL));
+        if (text.n > 0) json_object_set_new(entry, entry_lists[i], json_parse(text));
     }
     json_member_set(entry, "record", r->id);
     if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) json_member_set(entry, "scan", r->id);

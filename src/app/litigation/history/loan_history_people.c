@@ -55,9 +55,8 @@ static enum gz_err copy_drafted(const struct litigation *l, int64_t loan_id,
 /* The newest draft may know more, from the answers that staff gave for it alone. */
 static void take_drafted(const struct loan_facts *f, const json_t *drafted, json_t *liable)
 {
-    json_t *defendants = json_object_get(liable, "defendants"), *d;
-    size_t  i;
-    json_array_foreach(json_object_get(drafted, "defendants"), i, d) {
+    json_t *defendants = json_object_get(liable, "defendants");
+    JSON_EACH(d, json_object_get(drafted, "defendants")) {
         size_t at = defendant_find(f, defendants, defendant_key(d));
         if (at == json_array_size(defendants))
             at = defendant_find(f, defendants, defendant_name(d));
@@ -267,10 +266,8 @@ static enum gz_err add_unnamed_mortgage(const struct people_making *x, const jso
 {
     DEFER(wiped_buf_fini) struct buf name = {0};
     const char                      *key = loan_history_party(x->history, owner);
-    for (size_t i = 0; i < json_array_size(collateral); i++) {
-        const json_t *thing = json_array_get(collateral, i);
+    JSON_EACH(thing, collateral)
         if (loan_history_party(x->history, json_member_bytes(thing, "owner")) == key) return GZ_OK;
-    }
     TRY(buf_add(&name, owner));
     TRY(buf_add_str(&name, "提供的抵押物"));
     add_mortgage(x, buf_bytes(&name));
@@ -280,12 +277,10 @@ static enum gz_err add_unnamed_mortgage(const struct people_making *x, const jso
 /* LAW 担保解释#44: the right to a pledge in the bank's own hands does not end. */
 static enum gz_err add_things(const struct people_making *x, const json_t *collateral)
 {
-    for (size_t i = 0; i < json_array_size(collateral); i++) {
-        const json_t *thing = json_array_get(collateral, i);
+    JSON_EACH(thing, collateral)
         if (strcmp(json_member_str(thing, "kind"), "质押") != 0 ||
             json_member_bytes(thing, "registered").n > 0)
             add_mortgage(x, json_member_bytes(thing, "object"));
-    }
     for (size_t i = 0; i < x->f->rows.records_n; i++) {
         const struct voucher_record *r = &x->f->rows.records[i];
         if (record_holds(x->f, r, "loan.party") &&

@@ -6,7 +6,6 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/loaded_suit.h"
-#include "app/litigation/suit/suit_text.h"
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_of.h"

@@ -35,7 +35,7 @@ static enum gz_err unseal_letter(void *ctx, const struct notice_letter *n)
                  (long long)n->matter_id);
     if (e != GZ_OK) return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
     TRY(matter_get_id(x->l->db, n->loan_id, &loan));
-    DEFER(json_unref) json_t *letter = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *letter = json_parse(buf_bytes(&text));
     if (letter == NULL) return GZ_CORRUPT;
     json_t *standing = json_pack("{s:s, s:I, s:i, s:o, s:I, s:I}", "loan", loan.handle, "loan_id",
                                  (json_int_t)n->loan_id, "state", (int)n->state, "since",

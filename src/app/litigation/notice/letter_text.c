@@ -66,8 +66,7 @@ static enum gz_err compose_letter_parties(const struct litigation *l, struct let
     TRY(loan_collected(l, &loan->facts, &collected));
     TRY(suit_compose_liable(&loan->facts, l->settings, collected, mendings, &loan->said));
     loan->parties = json_object_get(loan->said, "defendants");
-    for (size_t i = 0; i < json_array_size(loan->parties); i++)
-        has_borrower |= is_contracts_borrower(loan, json_array_get(loan->parties, i));
+    JSON_EACH(party, loan->parties) has_borrower |= is_contracts_borrower(loan, party);
     if (!has_borrower) json_array_insert_new(loan->parties, 0, borrower_of_contract(loan));
     suit_defendants_succeed(loan->parties);
     return GZ_OK;
@@ -262,9 +261,8 @@ static enum gz_err set_contract_figures(const struct loan_claim *c, const struct
     out->total = money_of_fen(d->sums.total);
     out->paid_today = money_of_fen(loan_sums_total(a->claimed) - loan_sums_total(d->contract));
     out->not_due = money_of_fen(a->claimed.principal);
-    for (size_t i = 0; i < json_array_size(results); i++)
-        TRY(money_subtract(out->not_due,
-                           money_or_zero(json_member_bytes(json_array_get(results, i), "overdue")),
+    JSON_EACH(result, results)
+        TRY(money_subtract(out->not_due, money_or_zero(json_member_bytes(result, "overdue")),
                            &out->not_due));
     if (money_cmp(out->not_due, out->principal) > 0) out->not_due = out->principal;
     return GZ_OK;
@@ -312,8 +310,7 @@ static struct notice_facts facts_without_figures(const struct letter_loan  *loan
         .amount = money_or_zero(loan_fact(f, contract, "amount"))};
     (void)loan_day(loan_fact(f, contract, "occurred_at"), &facts.signed_on);
     facts.is_secured = loan->history->things.n > 0;
-    for (size_t i = 0; i < json_array_size(loan->parties); i++)
-        facts.is_secured |= !json_member_is(json_array_get(loan->parties, i), "role", "borrower");
+    JSON_EACH(item, loan->parties) facts.is_secured |= !json_member_is(item, "role", "borrower");
     return facts;
 }
 
@@ -327,7 +324,7 @@ static enum gz_err write_letter_rows(enum notice_kind kind, const struct notice_
                           &paper));
     for (const struct paper_row *r = paper.rows; r < paper.rows + paper.rows_n; r++) {
         json_t *row = json_pack("[o, o]", json_of_bytes(r->cells[0]), json_of_bytes(r->cells[1]));
-        if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
+        TRY(json_append(rows, row));
     }
     return GZ_OK;
 }
@@ -376,7 +373,7 @@ struct date letter_day(const json_t *letter)
 static struct bytes letter_cell(const json_t *letter, enum notice_row row, size_t cell)
 {
     const json_t *text = json_array_get(json_array_get(json_object_get(letter, "rows"), row), cell);
-    return (struct bytes){(const uint8_t *)json_string_value(text), json_string_length(text)};
+    return json_string_bytes(text);
 }
 
 struct bytes letter_row_text(const json_t *letter, enum notice_row row)
@@ -400,8 +397,7 @@ enum gz_err letter_row_pdf(struct fonts *fonts, const json_t *letter, enum notic
 enum gz_err letters_pdf(struct fonts *fonts, const json_t *letters, struct buf *out)
 {
     DEFER(buf_fini) struct buf rows = {0};
-    for (size_t i = 0; i < json_array_size(letters); i++) {
-        const json_t          *letter = json_array_get(letters, i);
+    JSON_EACH(letter, letters) {
         const struct paper_row two[] = {letter_row(letter, NOTICE_ROW_LETTER),
                                         letter_row(letter, NOTICE_ROW_RECEIPT)};
         TRY(buf_add(&rows, (struct bytes){(const uint8_t *)two, sizeof two}));

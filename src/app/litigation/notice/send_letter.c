@@ -12,7 +12,6 @@
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
 #include "document/pdf_join.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "host/turn.h"
 #include "litigation/loan/loan_field.h"

@@ -12,8 +12,8 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 #include "host/turn.h"
 #include "store/evidence/search.h"
 
@@ -131,7 +131,7 @@ static enum gz_err write_to_party(const struct letter_desk *d, const struct lett
     json_t *row = json_pack("{s:s, s:s, s:s, s:b}", "number", json_member_str(letter, "number"),
                             "loan", json_member_str(letter, "loan"), "to",
                             json_member_str(letter, "to"), "is_new", made != NULL);
-    return json_array_append_new(written, row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(written, row);
 }
 
 static enum gz_err skip_loan(const struct lettered_loan *x, const char *handle, const char *why,
@@ -143,7 +143,7 @@ static enum gz_err skip_loan(const struct lettered_loan *x, const char *handle, 
     if (x->letters != NULL) audit_note_refusal(err_name(GZ_CONFLICT)); /* the loan was opened */
     json_t *row = json_pack("{s:s, s:s%, s:s}", "loan", handle, "borrower",
                             name.n == 0 ? "" : (const char *)name.p, name.n, "why", why);
-    return json_array_append_new(json_object_get(answer, "skipped"), row) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(json_object_get(answer, "skipped"), row);
 }
 
 static enum gz_err write_for_loan(const struct letter_desk *d, const struct letters_asked *asked,
@@ -159,8 +159,7 @@ static enum gz_err write_for_loan(const struct letter_desk *d, const struct lett
     TRY(e);
     const char *obstacle = letter_loan_obstacle(&x.loan, asked->kind);
     if (obstacle != NULL) return skip_loan(&x, handle, obstacle, answer);
-    for (size_t i = 0; i < json_array_size(x.loan.parties); i++) {
-        const json_t             *party = json_array_get(x.loan.parties, i);
+    JSON_EACH(party, x.loan.parties) {
         const struct letter_order order = {asked->kind, party, NULL, address_for(&x, party)};
         if (!is_letter_for(asked, party)) continue;
         const char *own = letter_party_obstacle(&x.loan, party);
@@ -177,8 +176,8 @@ static enum gz_err write_for_loan(const struct letter_desk *d, const struct lett
 
 static bool is_list_of_texts(const json_t *list, size_t max)
 {
-    for (size_t i = 0; i < json_array_size(list); i++)
-        if (json_string_length(json_array_get(list, i)) == 0) return false;
+    JSON_EACH(item, list)
+        if (json_string_length(item) == 0) return false;
     return json_array_size(list) > 0 && json_array_size(list) <= max;
 }
 
@@ -189,8 +188,7 @@ enum gz_err letters_write(const struct letter_desk *d, const struct letters_aske
     if (!is_list_of_texts(asked->loans, LETTER_LOANS_MAX))
         return refusef(why, GZ_MALFORMED, "每次可为 1 至 %d 笔贷款起草通知：超出的请分次办理",
                        LETTER_LOANS_MAX);
-    for (size_t i = 0; i < json_array_size(asked->loans); i++)
-        TRY(write_for_loan(d, asked, json_string_value(json_array_get(asked->loans, i)), answer));
+    JSON_EACH(loan, asked->loans) TRY(write_for_loan(d, asked, json_string_value(loan), answer));
     *out = json_incref(answer);
     return GZ_OK;
 }
@@ -218,10 +216,10 @@ enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, st
     if (!is_list_of_texts(numbers, LETTERS_PRINT_MAX))
         return refusef(why, GZ_MALFORMED, "每次可打印 1 至 %d 份通知：超出的请分次打印",
                        LETTERS_PRINT_MAX);
-    for (size_t i = 0; i < json_array_size(numbers); i++) {
+    JSON_EACH(number, numbers) {
         json_t *letter = NULL;
-        TRY(letter_read(d, bytes_str(json_string_value(json_array_get(numbers, i))), &letter, why));
-        if (json_array_append_new(letters, letter) != 0) return GZ_MEMORY;
+        TRY(letter_read(d, bytes_str(json_string_value(number)), &letter, why));
+        TRY(json_append(letters, letter));
         TRY(name_if_overtaken(d, letter, &overtaken, why));
     }
     if (overtaken.n > 0) {
@@ -231,8 +229,7 @@ enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, st
     }
     TRY(letters_pdf(d->l->fonts, letters, out));
     DB_BEGIN(d->l->db);
-    for (size_t i = 0; i < json_array_size(letters); i++)
-        TRY(letter_audit(d, "notice_printed", json_array_get(letters, i)));
+    JSON_EACH(item, letters) TRY(letter_audit(d, "notice_printed", item));
     return db_commit(d->l->db);
 }
 

@@ -10,7 +10,6 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
-#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/citation.h"
