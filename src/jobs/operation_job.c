@@ -25,7 +25,7 @@ static bool is_time_for(int64_t *at_ms, int64_t every_ms)
 
 struct measurer {
     uint64_t         published_seen;
-    json_t          *deadline_kinds;
+    uint64_t         deadline_codes;
     struct kept_json compared, drills;
     int64_t          count_at_ms, days_at_ms;
 };
@@ -50,7 +50,7 @@ static enum gz_err measure_indicators(struct job *job)
     TRY(procedures_measure(db, o->fund_least_yuan * 100, clock_now()));
     if (is_time_for(&m->count_at_ms, SLOW_MS)) TRY(indicators_count_work(db, clock_now()));
     if (o->days == NULL || !is_time_for(&m->days_at_ms, DAYS_MS)) return GZ_OK;
-    return days_indicators_measure(o->days, clock_now(), &m->deadline_kinds);
+    return days_indicators_measure(o->days, clock_now(), &m->deadline_codes);
 }
 
 /* Values that cannot be read stay as they were; damage has an alarm where it is found. */
@@ -75,7 +75,6 @@ static void close_measurer(struct job *job)
     struct measurer *m = job->state;
     kept_json_close(&m->compared);
     kept_json_close(&m->drills);
-    json_decref(m->deadline_kinds);
 }
 
 const struct job_kind indicator_job = {

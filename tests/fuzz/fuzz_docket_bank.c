@@ -32,8 +32,8 @@ static json_t *hold_suit(json_t *status)
 
 static void read_for_staff(const struct held_suit *held, const struct docket *docket)
 {
-    DEFER(loan_history_free) struct loan_history *course = loan_history_new();
-    DEFER(json_unref) json_t                     *rows = NULL;
+    DEFER(loan_history_free) struct loan_history  *course = loan_history_new();
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     require(course != NULL && docket_events_add_held(held, COURSE_FOR_BANK, course) == GZ_OK);
     require(deadline_rows_of(course, today, NULL, &rows) == GZ_OK);
 

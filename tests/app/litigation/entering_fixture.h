@@ -5,6 +5,7 @@
 
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/deadline/enter_event.h"
+#include "host/json_object_of.h"
 
 #define SCAN BYTES_LIT("%PDF-1.7 a")
 
@@ -88,12 +89,17 @@ static inline void desk_enter(struct desk *d, const char *event, const char *on,
     if (desk_try(d, event, on, more) != GZ_OK) fail_msg("%s: %s", event, d->why);
 }
 
-/* A new reference; NULL: there is none. */
+/* The first row of this code in a form that tests compare. A new reference, or NULL. */
 static inline json_t *desk_row(const struct desk *d, const char *code)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
-    for (size_t i = 0; i < json_array_size(days.rows); i++)
-        if (strcmp(json_member_str(json_array_get(days.rows, i), "code"), code) == 0)
-            return json_incref(json_array_get(days.rows, i));
+    POOL_EACH(row, days.rows)
+        if (strcmp(row->words->code, code) == 0)
+            return JSON_OBJECT_OF(
+                PUT("names", last_day_members(row)), PUT("state", deadline_state_name(row->state)),
+                PUT("from", row->from), PUT("last", json_of_date_or_null(row->last)),
+                PUT("latest", json_of_date_or_null(row->latest)),
+                PUT("rests_until", json_of_date_or_null(row->rests_until)),
+                PUT("waits_for_review", row->waits_for_review));
     return NULL;
 }

@@ -45,34 +45,32 @@ static enum letter_state listed_state(const json_t *letter)
 /* Rows come by their last day, so the first that is noted is the earliest. A letter that has
  * arrived since the row began is not asked for again: the board learns of it a moment later. */
 static void note_saved_row(const struct notice_listing *x, const struct loan_history *history,
-                           const json_t *row, enum notice_kind kind)
+                           const struct last_day *row, enum notice_kind kind)
 {
     const char *loan = history->id;
-    json_t     *last = json_object_get(row, "last"), *letter;
     bool        is_written = false;
-    size_t      i;
-    json_array_foreach(json_object_get(x->by_loan, loan), i, letter) {
+    JSON_EACH(letter, json_object_get(x->by_loan, loan)) {
         if (!letter_is_about_row(letter, row)) continue;
         const bool has_arrived = listed_state(letter) == LETTER_ARRIVED;
-        is_written |= !has_arrived ||
-                      strcmp(json_member_str(letter, "since"), json_member_str(row, "from")) >= 0;
+        is_written |=
+            !has_arrived || strcmp(json_member_str(letter, "since"), day_text(row->from).text) >= 0;
         if (!has_arrived && json_object_get(letter, "due") == NULL)
-            json_object_set_new(letter, "due", json_copy(last));
+            json_object_set_new(letter, "due", json_of_date_or_null(row->last));
     }
     DEFER(json_unref) json_t *key = json_sprintf("%s %s", notice_kind_name(kind), loan);
     if (is_written || json_object_get(x->unwritten, json_string_value(key)) != NULL) return;
     json_object_set_new(x->unwritten, json_string_value(key),
                         json_pack("{s:s, s:s, s:o}", "loan", loan, "kind", notice_kind_name(kind),
-                                  "due", json_copy(last)));
+                                  "due", json_of_date_or_null(row->last)));
 }
 
 static enum gz_err note_loans_days(void *ctx, const struct listed_days *loan)
 {
     const struct notice_listing *x = ctx;
     enum notice_kind             kind;
-    for (size_t i = 0; i < json_array_size(loan->rows); i++)
-        if (letter_saves_row(loan->history, json_array_get(loan->rows, i), x->today, &kind))
-            note_saved_row(x, loan->history, json_array_get(loan->rows, i), kind);
+    POOL_EACH(row, loan->rows)
+        if (letter_saves_row(loan->history, row, x->today, &kind))
+            note_saved_row(x, loan->history, row, kind);
     return GZ_OK;
 }
 

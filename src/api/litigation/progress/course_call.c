@@ -2,7 +2,6 @@
 
 #include "app/litigation/board/choose_goer.h"
 #include "base/beijing.h"
-#include "host/json_value.h"
 #include "store/evidence/search.h"
 
 void course_call_fini(struct course_call *c)
@@ -41,7 +40,7 @@ static enum gz_err read_suit_text(struct course_call *c)
 }
 
 static enum gz_err read_coming_hearing(const struct suits_page *p, const struct page_call *call,
-                                       const json_t *row, struct course_call *c)
+                                       const struct last_day *row, struct course_call *c)
 {
     c->all = (struct hearing_list){.db = c->l->db, .who = &call->permit};
     TRY(hearing_read(c->l->db, c->loan.facts.matter_id, c->loan.history, row, &c->hearing));
@@ -58,8 +57,7 @@ enum gz_err course_call_open(const struct suits_page *p, struct page_call *call,
     const enum gz_err e = read_named_suit(out, call, suit);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "案件不存在，或属于其他支行");
     TRY(e);
-    JSON_EACH(row, out->loan.rows)
-        if (json_member_is(row, "code", "hearing") && json_member_is(row, "suit", out->reference))
-            return read_coming_hearing(p, call, row, out);
-    return GZ_OK;
+    const struct last_day *row =
+        deadline_rows_find(&out->loan.rows, LAST_DAY_HEARING, out->reference);
+    return row == NULL ? GZ_OK : read_coming_hearing(p, call, row, out);
 }

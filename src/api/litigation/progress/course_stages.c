@@ -10,14 +10,15 @@
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_object_of.h"
 
 /* While one stage is composed. It is shown once it has a state or a step. */
 struct stage {
     const struct course_source *s;
     const struct loan_history  *history;
     const struct history_suit  *suit;
-    json_t                     *shown;
+    json_t                     *shown, *facts, *acts; /* the two lists are members of shown */
+    bool                        has_state;
 };
 
 /* --- what all stages use ---------------------------------------------------------------------- */
@@ -27,23 +28,20 @@ static const struct loan_event *last_event(const struct stage *g, uint64_t kinds
     return suit_progress_last(g->history, g->s->reference, kinds);
 }
 
-static bool is_suit_row(const struct stage *g, const json_t *row, const char *code)
-{
-    return json_member_is(row, "code", code) &&
-           strcmp(deadline_row_suit(row), g->s->reference) == 0;
-}
-
 /* party NULL: whoever's. Borrowed; NULL: there is none. */
-static const json_t *find_suit_row(const struct stage *g, const char *code, const char *party)
+static const struct last_day *find_suit_row(const struct stage *g, enum deadline_code code,
+                                            const char *party)
 {
-    JSON_EACH(row, g->s->offer.loan->rows)
-        if (is_suit_row(g, row, code) && (party == NULL || json_member_is(row, "party", party)))
+    POOL_EACH(row, g->s->offer.loan->rows)
+        if (row->code == code && strcmp(row->suit, g->s->reference) == 0 &&
+            (party == NULL || strcmp(row->party, party) == 0))
             return row;
     return NULL;
 }
 
 static void set_state(struct stage *g, const char *tone, const char *state, const char *on)
 {
+    g->has_state = true;
     json_object_set_new(g->shown, "tone", json_string(tone));
     json_object_set_new(g->shown, "state", json_string(state));
     json_member_set(g->shown, "on", bytes_str(on));
@@ -60,8 +58,7 @@ static void add_fact(struct stage *g, const char *name, json_t *says, const char
     DEFER(json_unref) json_t *own = says;
     if (json_string_length(own) > 0)
         json_array_append_new(
-            json_object_get(g->shown, "facts"),
-            json_pack("{s:s, s:O, s:s*}", "name", name, "says", own, "tone", tone));
+            g->facts, json_pack("{s:s, s:O, s:s*}", "name", name, "says", own, "tone", tone));
 }
 
 static void add_told_fact(struct stage *g, const char *name, const json_t *from, const char *member)
@@ -69,18 +66,12 @@ static void add_told_fact(struct stage *g, const char *name, const json_t *from,
     add_fact(g, name, json_string(json_member_str(from, member)), NULL);
 }
 
-/* Takes act over, which may be NULL. */
-static void add_stage_act(struct stage *g, json_t *act)
-{
-    json_array_append_new(json_object_get(g->shown, "acts"), act);
-}
-
 /* The suit's reference stands between front and back. */
 static void add_stage_link(struct stage *g, const char *name, const char *front, const char *back)
 {
     DEFER(json_unref) json_t *to = json_sprintf("%s%s%s", front, g->s->reference, back);
-    add_stage_act(g, page_act_json(&(struct page_act){
-                         .key = name, .name = name, .to = json_string_value(to)}));
+    json_array_append_new(g->acts, page_act_json(&(struct page_act){
+                                       .key = name, .name = name, .to = json_string_value(to)}));
 }
 
 /* "3月2日送达", with the year where it is not this one. */
@@ -118,19 +109,18 @@ static void compose_filing(struct stage *g)
 static void compose_fee(struct stage *g)
 {
     DEFER(buf_fini) struct buf state = {0};
-    const json_t              *row = find_suit_row(g, "fee", NULL);
+    const struct last_day     *row = find_suit_row(g, LAST_DAY_FEE, NULL);
     const struct loan_event   *paid = last_event(g, ON(FEE_PAID));
     if (row == NULL && paid == NULL) return;
     /* A second fee is that of an appeal, whose sum the suit's status does not have. */
-    const bool            is_first = row == NULL || paid == NULL;
-    const struct day_text paid_on = day_text(loan_event_on(paid));
+    const bool is_first = row == NULL || paid == NULL;
     if (is_first && g->suit->fee.is_known && money_add_grouped(g->suit->fee.sum, &state) == GZ_OK)
         (void)buf_add_str(&state, " 元");
     if (buf_add_str(&state, row != NULL ? "待缴" : "已缴") != GZ_OK ||
         buf_add_byte(&state, 0) != GZ_OK)
         return;
     set_state(g, row != NULL ? "warn" : "ok", (const char *)state.p,
-              row != NULL ? json_member_str(row, "last") : paid_on.text);
+              day_text(row != NULL ? row->last : loan_event_on(paid)).text);
     if (row == NULL) return;
     json_object_set_new(g->shown, "is_last_day", json_true());
     set_says(g, "逾期未缴的，按撤诉处理。");
@@ -177,9 +167,9 @@ static void add_defendant_fact(struct stage *g, const json_t *sued, const char *
         return;
     }
     if (on[0] == 0) return add_fact(g, json_string_value(name), json_string("尚未送达"), NULL);
+    const struct last_day *row = find_suit_row(g, LAST_DAY_ANSWER, party);
     DEFER(json_unref)
-    json_t *answer =
-        say_day(g, "，答辩期至", board_date(find_suit_row(g, "answer", party), "last"), "");
+    json_t *answer = row == NULL ? json_string("") : say_day(g, "，答辩期至", row->last, "");
     count->served++;
     if (strcmp(on, count->last_on) > 0) count->last_on = on;
     DEFER(json_unref) json_t *rest = json_sprintf("送达%s", json_string_value(answer));
@@ -215,26 +205,26 @@ static void compose_service(struct stage *g)
 
 static void compose_preservation(struct stage *g)
 {
-    const json_t *first = NULL;
-    size_t        frozen = 0;
-    JSON_EACH(row, g->s->offer.loan->rows) {
-        if (!is_suit_row(g, row, "renew")) continue;
-        const bool is_over = json_member_is(row, "state", "over");
+    const struct last_day *first = NULL;
+    size_t                 frozen = 0;
+    POOL_EACH(row, g->s->offer.loan->rows) {
+        if (row->code != LAST_DAY_RENEW || strcmp(last_day_suit(row), g->s->reference) != 0)
+            continue;
+        const bool is_over = row->state == DEADLINE_OVER;
         frozen += !is_over;
         if (first == NULL && !is_over) first = row;
-        add_fact(g, json_member_str(row, "thing_name"),
-                 say_day(g, "至", board_date(row, "latest"), is_over ? "，已失效" : ""),
+        add_fact(g, row->thing_name, say_day(g, "至", row->latest, is_over ? "，已失效" : ""),
                  is_over ? "bad" : NULL);
     }
     if (first == NULL) return;
-    const bool is_near = json_is_string(json_object_get(first, "level"));
+    const bool is_near = first->level != DEADLINE_QUIET;
     DEFER(json_unref)
     json_t *state = is_near ? json_string("待申请续行保全") : json_sprintf("%zu 项保全中", frozen);
     DEFER(json_unref)
-    json_t *says = say_day(g, "需续行的，最迟于", board_date(first, "last"), "申请。");
+    json_t *says = say_day(g, "需续行的，最迟于", first->last, "申请。");
     set_state(g, is_near ? "warn" : "ok", json_string_value(state), "");
     set_says(g, json_string_value(says));
-    add_stage_act(g, deadline_motion_act(&g->s->offer, first));
+    json_array_append_new(g->acts, deadline_motion_act(&g->s->offer, first));
 }
 
 static void compose_coming_hearing(struct stage *g, const json_t *hearing)
@@ -261,14 +251,14 @@ static void compose_coming_hearing(struct stage *g, const json_t *hearing)
                           clash[0] == 0 ? "" : "：", clash),
              clash[0] == 0 ? NULL : "bad");
     add_told_fact(g, "携带材料", hearing, "bring");
-    json_array_extend(json_object_get(g->shown, "acts"), json_object_get(hearing, "acts"));
+    json_array_extend(g->acts, json_object_get(hearing, "acts"));
 }
 
 /* The program is not told whether a hearing took place, only that its day is past. */
 static void compose_hearing(struct stage *g)
 {
     const struct loan_event *set = last_event(g, ON(HEARING));
-    const json_t            *proof = find_suit_row(g, "proof", NULL);
+    const struct last_day   *proof = find_suit_row(g, LAST_DAY_PROOF, NULL);
     const int64_t            today = date_to_days(g->s->offer.loan->today);
     if (g->s->hearing != NULL) {
         compose_coming_hearing(g, g->s->hearing);
@@ -281,8 +271,8 @@ static void compose_hearing(struct stage *g)
         set_state(g, "info", "尚未排期", "");
     }
     if (proof == NULL) return;
-    add_fact(g, "举证期限", say_day(g, "至", board_date(proof, "last"), ""), NULL);
-    add_stage_act(g, deadline_motion_act(&g->s->offer, proof));
+    add_fact(g, "举证期限", say_day(g, "至", proof->last, ""), NULL);
+    json_array_append_new(g->acts, deadline_motion_act(&g->s->offer, proof));
 }
 
 static void compose_end(struct stage *g)
@@ -291,7 +281,8 @@ static void compose_end(struct stage *g)
     if (end == NULL) return;
     set_state(g, "bad", entered_form_of(event_shapes[end->kind].name)->title,
               day_text(end->on).text);
-    add_stage_act(g, deadline_motion_act(&g->s->offer, find_suit_row(g, "refusal", NULL)));
+    const struct last_day *refusal = find_suit_row(g, LAST_DAY_REFUSAL, NULL);
+    if (refusal != NULL) json_array_append_new(g->acts, deadline_motion_act(&g->s->offer, refusal));
 }
 
 /* --- all -------------------------------------------------------------------------------------- */
@@ -314,17 +305,20 @@ json_t *course_stages_json(const struct course_source *s)
     const struct loan_history *history = s->offer.loan->history;
     json_t                    *list = json_array();
     for (size_t i = 0; i < COUNT_OF(course_stages); i++) {
-        json_t *own = json_object_get(steps, course_stages[i].key);
+        json_t      *own = json_object_get(steps, course_stages[i].key);
+        struct stage g = {s, history, loan_history_suit(history, s->reference),
+                          .facts = json_array(), .acts = json_array()};
         DEFER(json_unref)
-        json_t      *shown = json_pack("{s:s, s:s, s:[], s:[], s:o}", "key", course_stages[i].key,
-                                       "name", course_stages[i].name, "facts", "acts", "steps",
-                                  own == NULL ? json_array() : json_incref(own));
-        struct stage g = {s, history, loan_history_suit(history, s->reference), shown};
+        json_t *shown = g.shown =
+            JSON_OBJECT_OF(PUT("key", course_stages[i].key), PUT("name", course_stages[i].name),
+                           PUT("facts", g.facts), PUT("acts", g.acts),
+                           PUT("steps", own == NULL ? json_array() : json_incref(own)));
+        if (shown == NULL) continue;
         if (course_stages[i].compose != NULL) course_stages[i].compose(&g);
         const json_t *newest = json_array_get(own, 0);
-        if (json_object_get(shown, "state") == NULL && newest != NULL)
+        if (!g.has_state && newest != NULL)
             set_state(&g, "wait", json_member_str(newest, "what"), json_member_str(newest, "on"));
-        if (json_object_get(shown, "state") != NULL) json_array_append(list, shown);
+        if (g.has_state) json_array_append(list, shown);
     }
     return list;
 }

@@ -13,39 +13,41 @@
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "litigation/suit_fact.h"
 
 /* letter: the kind of notice that saves the day. giving_up: NULL, it is not offered. */
 static const struct row_way {
-    const char *code, *events, *letter, *giving_up;
-} row_ways[] = {
-    {"accept", "accepted supplement_due", NULL, NULL},
-    {"supplement", "supplemented", NULL, "不补正"},
-    {"refusal", "appealed:bank", NULL, "不上诉"},
-    {"fee", "fee_paid", NULL, "不缴费"},
-    {"service", "served", NULL, NULL},
-    {"answer", "answered", NULL, NULL},
-    {"jurisdiction", "jurisdiction_objection", NULL, NULL},
-    {"jurisdiction_appeal", "appealed", NULL, "不上诉"},
-    {"proof", "proof_due", NULL, "不再举证"},
-    {"hearing", "hearing decided", NULL, "不出庭"},
-    {"trial", "decided effective", NULL, NULL},
-    {"judgment", "decision_served:bank", NULL, NULL},
-    {"appeal", "appealed", NULL, "不上诉"},
-    {"appeal_answer", "answered", NULL, "不答辩"},
-    {"appeal_trial", "final_served:bank", NULL, NULL},
-    {"perform", "enforcement_ended", NULL, NULL},
-    {"refund", "refunded", NULL, "放弃追索退费"},
-    {"retrial", "retrial_asked", NULL, "不申请再审"},
-    {"slow", "enforcement_ended", NULL, NULL},
-    {"claims", "claimed", NULL, "不申报"},
-    {"sue", "filed released", NULL, "不起诉"},
-    {"renew", "preserved released", NULL, "不续行"},
-    {"call", "filed", "call", "不宣布提前到期"},
-    {"limitation", "promised", "demand", "放弃"},
-    {"mortgage", "filed", "demand", "放弃"},
-    {"guarantee", "filed", "guarantor", "放弃"},
-    {"guarantor_limitation", "promised", "guarantor", "放弃"},
-    {"enforce", "enforcement promised", NULL, "不申请执行"},
+    const char *events, *letter, *giving_up;
+    bool        is_banks; /* the bank is the party of the event */
+} row_ways[LAST_DAY_CODES] = {
+    [LAST_DAY_ACCEPT] = {.events = "accepted supplement_due"},
+    [LAST_DAY_SUPPLEMENT] = {"supplemented", .giving_up = "不补正"},
+    [LAST_DAY_REFUSAL] = {"appealed", .giving_up = "不上诉", .is_banks = true},
+    [LAST_DAY_FEE] = {"fee_paid", .giving_up = "不缴费"},
+    [LAST_DAY_SERVICE] = {.events = "served"},
+    [LAST_DAY_ANSWER] = {.events = "answered"},
+    [LAST_DAY_JURISDICTION] = {.events = "jurisdiction_objection"},
+    [LAST_DAY_JURISDICTION_APPEAL] = {"appealed", .giving_up = "不上诉"},
+    [LAST_DAY_PROOF] = {"proof_due", .giving_up = "不再举证"},
+    [LAST_DAY_HEARING] = {"hearing decided", .giving_up = "不出庭"},
+    [LAST_DAY_TRIAL] = {.events = "decided effective"},
+    [LAST_DAY_JUDGMENT] = {"decision_served", .is_banks = true},
+    [LAST_DAY_APPEAL] = {"appealed", .giving_up = "不上诉"},
+    [LAST_DAY_APPEAL_ANSWER] = {"answered", .giving_up = "不答辩"},
+    [LAST_DAY_APPEAL_TRIAL] = {"final_served", .is_banks = true},
+    [LAST_DAY_PERFORM] = {.events = "enforcement_ended"},
+    [LAST_DAY_REFUND] = {"refunded", .giving_up = "放弃追索退费"},
+    [LAST_DAY_RETRIAL] = {"retrial_asked", .giving_up = "不申请再审"},
+    [LAST_DAY_SLOW] = {.events = "enforcement_ended"},
+    [LAST_DAY_CLAIMS] = {"claimed", .giving_up = "不申报"},
+    [LAST_DAY_SUE] = {"filed released", .giving_up = "不起诉"},
+    [LAST_DAY_RENEW] = {"preserved released", .giving_up = "不续行"},
+    [LAST_DAY_CALL] = {"filed", "call", .giving_up = "不宣布提前到期"},
+    [LAST_DAY_LIMITATION] = {"promised", "demand", .giving_up = "放弃"},
+    [LAST_DAY_MORTGAGE] = {"filed", "demand", .giving_up = "放弃"},
+    [LAST_DAY_GUARANTEE] = {"filed", "guarantor", .giving_up = "放弃"},
+    [LAST_DAY_GUARANTOR_LIMITATION] = {"promised", "guarantor", .giving_up = "放弃"},
+    [LAST_DAY_ENFORCE] = {"enforcement promised", .giving_up = "不申请执行"},
 };
 
 const char *deadline_suit_words(const struct loan_history *history, const char *reference)
@@ -74,10 +76,8 @@ static json_t *suit_choices(const struct deadline_offer *o, const char *event)
 static json_t *frozen_things(const struct loan_deadlines *loan)
 {
     json_t *list = json_array();
-    JSON_EACH(row, loan->rows)
-        if (strcmp(json_member_str(row, "code"), "renew") == 0)
-            json_array_append_new(list,
-                                  entered_words(loan->history, row, entered_member_of("thing")));
+    POOL_EACH(row, loan->rows)
+        if (row->code == LAST_DAY_RENEW) json_array_append_new(list, json_string(row->thing_name));
     return list;
 }
 
@@ -185,32 +185,31 @@ json_t *deadline_acts_named(const struct deadline_offer *o, const char *events, 
     char    word[64];
     for (int n = 0; account_may(o->who, ACT_SUIT_ENTER) && sscanf(events, "%63s%n", word, &n) == 1;
          events += n) {
-        DEFER(json_unref) json_t *own = json_deep_copy(known);
-        char                     *party = strchr(word, ':');
-        if (party != NULL) *party++ = 0;
-        if (party != NULL) json_object_set_new(own, "party", json_string(party));
-        if (strcmp(word, "filed") == 0) json_object_clear(own);
+        const json_t *own = strcmp(word, "filed") == 0 ? NULL : known;
         json_array_append_new(acts, entering_act(o, entered_form_of(word), own, NULL));
     }
     return acts;
 }
 
-json_t *deadline_acts_all(const struct deadline_offer *o)
+json_t *deadline_acts_all(const struct deadline_offer *o, struct bytes events, json_t *keys)
 {
     json_t *acts = json_array();
-    for (size_t i = 0; account_may(o->who, ACT_SUIT_ENTER) && i < entered_forms_n; i++)
-        json_array_append_new(acts, entering_act(o, &entered_forms[i], NULL, NULL));
+    for (size_t i = 0; account_may(o->who, ACT_SUIT_ENTER) && i < entered_forms_n; i++) {
+        const struct entered_form *form = &entered_forms[i];
+        if (json_array_append_new(acts, entering_act(o, form, NULL, NULL)) == 0 &&
+            fact_has_word(events, bytes_str(form->event)))
+            json_array_append_new(keys, json_string(form->event));
+    }
     return acts;
 }
 
 /* --- of a row --------------------------------------------------------------------------------- */
 
-static json_t *row_named(const struct loan_history *history, const json_t *row)
+static json_t *row_named(const struct loan_history *history, const struct last_day *row)
 {
-    json_t     *with = entered_row_members(row), *value;
-    const char *key;
-    json_object_foreach(with, key, value)
-        json_object_set_new(with, key, carried_member(history, row, entered_member_of(key)));
+    json_t *with = last_day_members(row);
+    if (row->party[0] != 0)
+        json_object_set_new(with, "party", entered_party_words(history, row->party));
     return with;
 }
 
@@ -227,20 +226,20 @@ static void add_letter(const struct deadline_offer *o, const struct row_way *way
     json_array_insert_new(acts, 0, page_act_json(&a));
 }
 
-json_t *deadline_motion_act(const struct deadline_offer *o, const json_t *row)
+json_t *deadline_motion_act(const struct deadline_offer *o, const struct last_day *row)
 {
     const struct row_motion *m = row_motion_of(o->loan->history, row);
     if (m == NULL || !account_may(o->who, ACT_SUIT_DRAFT)) return NULL;
     DEFER(json_unref)
-    json_t *to =
-        json_sprintf("/suits/%s?motion=%s", deadline_row_suit(row), motion_kind_code(m->kind));
+    json_t *to = json_sprintf("/suits/%s?motion=%s", last_day_suit(row), motion_kind_code(m->kind));
     return page_act_json(
         &(struct page_act){.key = "motion", .name = m->act, .to = json_string_value(to)});
 }
 
-static void add_hearing_link(const struct deadline_offer *o, const json_t *row, json_t *acts)
+static void add_hearing_link(const struct deadline_offer *o, const struct last_day *row,
+                             json_t *acts)
 {
-    const char                *reference = json_member_str(row, "suit");
+    const char                *reference = row->suit;
     const struct history_suit *suit = loan_history_suit(o->loan->history, reference);
     DEFER(json_unref)
     json_t               *to = suit->is_entered ? json_string("/hearings")
@@ -249,7 +248,7 @@ static void add_hearing_link(const struct deadline_offer *o, const json_t *row, 
     json_array_insert_new(acts, 0, page_act_json(&a));
 }
 
-static void add_asking(const struct deadline_offer *o, const json_t *row, json_t *acts)
+static void add_asking(const struct deadline_offer *o, const struct last_day *row, json_t *acts)
 {
     const struct page_act a = {.key = "asked",
                                .with = row_named(o->loan->history, row),
@@ -261,63 +260,70 @@ static void add_asking(const struct deadline_offer *o, const json_t *row, json_t
 
 static const struct form_field reason_fields[] = {{"reason", "理由", .type = TYPED_LONG}, {0}};
 
-static void add_waiving(const struct deadline_offer *o, const json_t *row, const char *name,
-                        json_t *acts)
+json_t *deadline_waiving_act(const struct deadline_offer *o, const struct last_day *row)
 {
+    const char *name = row_ways[row->code].giving_up;
+    /* What is not anybody's work yet offers nothing to give up. */
+    const bool  is_quiet = row->who == DEADLINE_OF_COURT
+                               ? row->state == DEADLINE_RUNNING
+                               : row->state == DEADLINE_HELD && row->level == DEADLINE_QUIET;
+    if (name == NULL || is_quiet || !account_may(o->who, ACT_SUIT_WAIVE) ||
+        waive_right_obstacle(o->loan->history, row, o->loan->today) != NULL)
+        return NULL;
     const struct page_act a = {.key = "waive",
                                .with = row_named(o->loan->history, row),
                                .name = name,
                                .says = "经另一人复核同意后，本项不再提醒；此前期限照常计算。",
                                .fields = reason_fields};
-    json_array_append_new(acts, page_act_json(&a));
+    return page_act_json(&a);
 }
 
 /* No letter to him keeps a general guarantee: only a suit against the borrower does. */
-static bool is_general_guarantee(const struct loan_history *history, const json_t *row)
+static bool is_general_guarantee(const struct loan_history *history, const struct last_day *row)
 {
-    return json_member_is(row, "code", "guarantee") &&
-           loan_history_party_at(history, json_member_str(row, "party"))->mode == MODE_GENERAL;
+    return row->code == LAST_DAY_GUARANTEE &&
+           loan_history_party_at(history, row->party)->mode == MODE_GENERAL;
 }
 
 /* A right that a suit holds is renewed by service, and one with a draft waits for its filing. */
-static const char *events_of_row(const struct deadline_offer *o, const struct row_way *way,
-                                 const json_t *row)
+static const char *events_of_row(const struct deadline_offer *o, const struct last_day *row)
 {
-    if (strcmp(json_member_str(row, "state"), "held") == 0)
-        return way->letter == NULL ? "enforcement_ended" : "served";
+    const struct row_way *way = &row_ways[row->code];
+    if (row->state == DEADLINE_HELD) return way->letter == NULL ? "enforcement_ended" : "served";
     return way->letter != NULL && o->unfiled != NULL ? "filed" : way->events;
 }
 
-json_t *deadline_acts_of_row(const struct deadline_offer *o, const json_t *row)
+static bool is_service_past(const struct deadline_offer *o, const struct last_day *row)
 {
-    const struct row_way *way = row_ways;
-    while (way < row_ways + COUNT_OF(row_ways) &&
-           strcmp(way->code, json_member_str(row, "code")) != 0)
-        way++;
-    if (way == row_ways + COUNT_OF(row_ways)) return json_array();
-    const bool                is_courts = strcmp(json_member_str(row, "who"), "court") == 0;
-    const bool                is_held = strcmp(json_member_str(row, "state"), "held") == 0;
-    const bool                is_late = strcmp(json_member_str(row, "state"), "running") != 0;
-    DEFER(json_unref) json_t *known = entered_row_members(row);
-    json_t                   *acts = deadline_acts_named(o, events_of_row(o, way, row), known);
+    return row->state == DEADLINE_HELD && row_ways[row->code].letter != NULL &&
+           !suit_stage_awaits_service(o->loan->history, row->suit);
+}
+
+const char *deadline_row_events(const struct deadline_offer *o, const struct last_day *row)
+{
+    return row_ways[row->code].events == NULL || is_service_past(o, row) ? ""
+                                                                         : events_of_row(o, row);
+}
+
+json_t *deadline_acts_of_row(const struct deadline_offer *o, const struct last_day *row)
+{
+    const struct row_way *way = &row_ways[row->code];
+    if (way->events == NULL) return json_array();
+    DEFER(json_unref) json_t *known = last_day_members(row);
+    if (way->is_banks) json_object_set_new(known, "party", json_string(EVENT_BANK));
+    json_t *acts = deadline_acts_named(o, events_of_row(o, row), known);
     /* Released callers expect this act also after the last service, so it is only marked. */
-    if (is_held && way->letter != NULL &&
-        !suit_stage_awaits_service(o->loan->history, json_member_str(row, "suit")))
+    if (is_service_past(o, row))
         json_object_set_new(json_array_get(acts, 0), "is_past", json_true());
     if (way->letter != NULL && account_may(o->who, ACT_SUIT_DRAFT) &&
         !is_general_guarantee(o->loan->history, row))
         add_letter(o, way, acts);
     json_array_insert_new(acts, 0, deadline_motion_act(o, row));
-    if (strcmp(way->code, "hearing") == 0) add_hearing_link(o, row, acts);
-    if (is_courts && is_late && json_object_get(row, "rests_until") == NULL &&
-        account_may(o->who, ACT_SUIT_ENTER))
+    if (row->code == LAST_DAY_HEARING) add_hearing_link(o, row, acts);
+    if (row->who == DEADLINE_OF_COURT && row->state != DEADLINE_RUNNING &&
+        row->rests_until.year == 0 && account_may(o->who, ACT_SUIT_ENTER))
         add_asking(o, row, acts);
-    /* What is not anybody's work yet offers nothing to give up. */
-    const bool is_quiet =
-        is_courts ? !is_late : is_held && !json_is_string(json_object_get(row, "level"));
-    if (way->giving_up != NULL && !is_quiet && account_may(o->who, ACT_SUIT_WAIVE) &&
-        waive_right_obstacle(o->loan->history, row, o->loan->today) == NULL)
-        add_waiving(o, row, way->giving_up, acts);
+    json_array_append_new(acts, deadline_waiving_act(o, row));
     return acts;
 }
 

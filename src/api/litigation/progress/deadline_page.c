@@ -4,7 +4,6 @@
 
 #include "api/list_output.h"
 #include "api/litigation/progress/deadline_view.h"
-#include "api/litigation/progress/next_decision.h"
 #include "api/litigation/record_acts.h"
 #include "api/litigation/suits_page.h"
 #include "app/litigation/deadline/enter_event.h"
@@ -53,12 +52,7 @@ static enum gz_err get_days(void *ctx, struct page_call *call, json_t **answer)
     TRY(open_days(ctx, call, &c));
     DEFER(json_unref) json_t   *unfiled = entered_unfiled_suit(c.l->db, &c.loan);
     const struct deadline_offer offer = {&c.loan, &call->who, unfiled};
-    DEFER(json_unref) json_t   *page = deadline_view_json(c.l->db, &offer);
-    if (page == NULL) return GZ_MEMORY;
-    TRY(possible_events_set(&offer, page));
-    if (c.suit.id != 0) TRY(next_decision_set(c.l, &c.loaded, &offer, page));
-    *answer = json_incref(page);
-    return GZ_OK;
+    return deadline_view_json(c.l, c.suit.id != 0 ? &c.loaded : NULL, &offer, answer);
 }
 
 static enum gz_err get_days_withdrawn(void *ctx, struct page_call *call, json_t **answer)

@@ -1,10 +1,13 @@
 #include "api/litigation/progress/deadline_suits.h"
 
+#include <string.h>
+
 #include "api/page_act.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_object_of.h"
+#include "base/wiped_buf.h"
 
 /* --- one suit after the other ----------------------------------------------------------------- */
 
@@ -35,12 +38,137 @@ json_t *deadline_suits_json(struct db *db, const struct loan_deadlines *loan)
     return json_incref(list);
 }
 
-/* --- a wrong address -------------------------------------------------------------------------- */
+/* --- what a suit leaves open ------------------------------------------------------------------ */
 
-static const char *name_of_defendant(const struct loan_history *history, const char *key)
+struct questioning {
+    const struct loan_deadlines *loan;
+    const struct history_suit   *suit;
+    struct pool                 *pool;
+    struct suit_questions        list;
+};
+
+static void ask(struct questioning *x, const char *title, const char *says, const char *events)
 {
-    const struct history_party *party = loan_history_party_at(history, key);
-    return party->key[0] == 0 ? "被告" : party->name;
+    const struct suit_question q = {x->suit->reference, title, says, .events = events};
+    POOL_APPEND(x->pool, x->list, &q);
+}
+
+/* The name of the defendant with this key stands between front and back. */
+static const char *say_of_defendant(const struct questioning *x, const char *front, const char *key,
+                                    const char *back)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    const struct history_party      *party = loan_history_party_at(x->loan->history, key);
+    x->pool->has_failed |=
+        buf_add_all(&says, front, party->key[0] == 0 ? "被告" : party->name, back) != GZ_OK;
+    return pool_text(x->pool, buf_bytes(&says));
+}
+
+/* What the court has left unsaid, or said so that it cannot be counted from. */
+static void ask_about_docket(struct questioning *x)
+{
+    const char              *reference = x->suit->reference;
+    const struct loan_event *asked =
+        suit_progress_last(x->loan->history, reference, ON(SUPPLEMENT_DUE));
+    if (deadline_rows_find(&x->loan->rows, LAST_DAY_SUPPLEMENT, reference) != NULL &&
+        asked != NULL && day_number(asked->until) == day_number(x->suit->course.assumed_until))
+        ask(x, "请确认补正期限", "法院未写明补正期限，暂按七日计算。请向法院确认后登记。",
+            "supplement_due");
+    if (x->suit->course.unread > 0 && suit_progress_end(x->loan->history, reference) == NULL)
+        ask(x, "请核对流程记录",
+            "法院推送的流程记录中有无法识别的节点，可能遗漏期限。请对照法院文书补录。",
+            "served proof_due hearing decision_served");
+}
+
+static void ask_about_addresses(struct questioning *x)
+{
+    const char *remedy =
+        x->suit->course.unserved_on.year != 0
+            ? "。已查明新地址的，请先更正，再以变更申请告知法院；无法查明的，请申请公告送达。"
+            : "。此后已提交变更申请；其中未载明新地址的，仍须告知法院。";
+    POOL_EACH(unserved, x->suit->course.unserved) {
+        const char *says = say_of_defendant(x, "法院文书未能送达", unserved->key, remedy);
+        const struct suit_question q = {x->suit->reference, "请核对被告的地址", says, "served",
+                                        .unserved = unserved->key};
+        POOL_APPEND(x->pool, x->list, &q);
+    }
+}
+
+/* Staff have entered a defendant as abroad, and the court as in the mainland. */
+static void ask_about_domiciles(struct questioning *x)
+{
+    const char *reference = x->suit->reference;
+    POOL_EACH(entry, x->loan->entries) {
+        if (entry->kind != EVENT_ABROAD || entry->state != ENTERED_COUNTS ||
+            strcmp(entry->suit, reference) != 0)
+            continue;
+        const char *key = json_member_str(entry->members, "party");
+        if (!loan_event_is(
+                suit_progress_domicile(x->loan->history, bytes_str(reference), bytes_str(key)),
+                ON(MAINLAND)))
+            continue;
+        const char *says =
+            say_of_defendant(x, "法院登记", key,
+                             "在内地有住所，与本行的登记不同，期限已按法院的登记计算。"
+                             "请撤销本行的登记，或请法院更正。");
+        const struct suit_question q = {reference, "请核对被告的住所", says, .entry = entry};
+        POOL_APPEND(x->pool, x->list, &q);
+    }
+}
+
+/* Without the day on which a judgment came into force no row tells when enforcement is too late. */
+static bool lacks_day_in_force(const struct loan_deadlines *loan, const char *suit)
+{
+    static const enum deadline_code signs[] = {LAST_DAY_JUDGMENT, LAST_DAY_APPEAL,
+                                               LAST_DAY_APPEAL_TRIAL, LAST_DAY_RETRIAL,
+                                               LAST_DAY_ENFORCE};
+    for (size_t i = 0; i < COUNT_OF(signs); i++)
+        if (deadline_rows_find(&loan->rows, signs[i], suit) != NULL) return false;
+    return deadline_rows_find(&loan->rows, LAST_DAY_LIMITATION, suit) != NULL &&
+           suit_progress_last(loan->history, suit, ON(DECIDED) | ON(DECISION_SERVED)) != NULL;
+}
+
+static void ask_about_end(struct questioning *x)
+{
+    if (x->suit->is_end_unknown)
+        ask(x, "请登记结案方式",
+            "法院告知本案已结案，但未说明结案方式。登记后方可计算上诉和执行的期限。",
+            "decided effective withdrawn dismissed");
+    else if (x->suit->effect_due_on.year != 0)
+        ask(x, "请确认调解书生效日",
+            "调解书自最后一方签收起生效。登记前无法判断对方是否逾期，也不能申请执行。",
+            "effective");
+    else if (lacks_day_in_force(x->loan, x->suit->reference))
+        ask(x, "请确认判决生效日",
+            "判决生效日尚不明确。登记生效日或各方收到判决书的日期后，方可计算申请执行的期限。",
+            "effective decision_served appeal_accepted");
+}
+
+static bool is_frozen_without_suit(const struct loan_deadlines *loan)
+{
+    POOL_EACH(suit, loan->history->suits)
+        if (suit_progress_last(loan->history, suit->reference, ON(FILED)) != NULL &&
+            suit_progress_end(loan->history, suit->reference) == NULL)
+            return false;
+    return deadline_rows_find(&loan->rows, LAST_DAY_RENEW, NULL) != NULL &&
+           deadline_rows_find(&loan->rows, LAST_DAY_SUE, NULL) == NULL;
+}
+
+struct suit_questions suit_questions_of(const struct loan_deadlines *loan, struct pool *pool)
+{
+    struct questioning x = {loan, .pool = pool};
+    bool               is_frozen = is_frozen_without_suit(loan);
+    POOL_EACH(suit, loan->history->suits) {
+        x.suit = suit;
+        ask_about_docket(&x);
+        ask_about_addresses(&x);
+        ask_about_domiciles(&x);
+        ask_about_end(&x);
+        if (!is_frozen || suit_progress_end(loan->history, suit->reference) == NULL) continue;
+        ask(&x, "请申请解除保全", "诉讼已结束，" LIFT_FREEZE, "released");
+        is_frozen = false;
+    }
+    return x.list;
 }
 
 static json_t *link_to_suit(const char *reference, const char *name, const char *query)
@@ -50,51 +178,16 @@ static json_t *link_to_suit(const char *reference, const char *name, const char 
         &(struct page_act){.key = query, .name = name, .to = json_string_value(to)});
 }
 
-void deadline_suits_ask_unserved(const struct deadline_offer *o, const char *reference,
-                                 json_t *asks)
+json_t *suit_question_json(const struct deadline_offer *o, const struct suit_question *q)
 {
-    const struct loan_history *history = o->loan->history;
-    const struct history_suit *suit = loan_history_suit(history, reference);
-    const char                *remedy =
-        suit->course.unserved_on.year != 0
-                           ? "已查明新地址的，请先更正，再以变更申请告知法院；无法查明的，请申请公告送达。"
-                           : "此后已提交变更申请；其中未载明新地址的，仍须告知法院。";
-    POOL_EACH(unserved, suit->course.unserved) {
-        const char               *key = unserved->key;
-        DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", reference);
-        if (key[0] != 0) json_object_set_new(known, "party", json_string(key));
-        json_t *acts = deadline_acts_named(o, "served", known);
-        if (account_may(o->who, ACT_SUIT_MEND)) {
-            json_array_insert_new(acts, 0, link_to_suit(reference, "更正地址", "view=parties"));
-            json_array_insert_new(acts, 1, link_to_suit(reference, "告知法院", "motion=amendment"));
-        }
-        json_t *says =
-            json_sprintf("法院文书未能送达%s。%s", name_of_defendant(history, key), remedy);
-        json_array_append_new(asks, json_pack("{s:s, s:s, s:o, s:o}", "suit", reference, "title",
-                                              "请核对被告的地址", "says", says, "acts", acts));
+    DEFER(json_unref)
+    json_t *known = JSON_OBJECT_OF(PUT("suit", q->suit), PUT_IF_ANY("party", q->unserved));
+    json_t *acts = q->entry != NULL ? deadline_acts_of_entry(o, q->entry)
+                                    : deadline_acts_named(o, q->events, known);
+    if (q->unserved != NULL && account_may(o->who, ACT_SUIT_MEND)) {
+        json_array_insert_new(acts, 0, link_to_suit(q->suit, "更正地址", "view=parties"));
+        json_array_insert_new(acts, 1, link_to_suit(q->suit, "告知法院", "motion=amendment"));
     }
-}
-
-/* --- a domicile on which staff and court differ ----------------------------------------------- */
-
-void deadline_suits_ask_overruled(const struct deadline_offer *o, const char *reference,
-                                  json_t *asks)
-{
-    const struct loan_history *history = o->loan->history;
-    POOL_EACH(entry, o->loan->entries) {
-        if (entry->kind != EVENT_ABROAD || entry->state != ENTERED_COUNTS ||
-            strcmp(entry->suit, reference) != 0)
-            continue;
-        const char *key = json_member_str(entry->members, "party");
-        if (!loan_event_is(suit_progress_domicile(history, bytes_str(reference), bytes_str(key)),
-                           ON(MAINLAND)))
-            continue;
-        json_t *says =
-            json_sprintf("法院登记%s在内地有住所，与本行的登记不同，期限已按法院的登记计算。"
-                         "请撤销本行的登记，或请法院更正。",
-                         name_of_defendant(history, key));
-        json_array_append_new(asks, json_pack("{s:s, s:s, s:o, s:o}", "suit", reference, "title",
-                                              "请核对被告的住所", "says", says, "acts",
-                                              deadline_acts_of_entry(o, entry)));
-    }
+    return JSON_OBJECT_OF(PUT("suit", q->suit), PUT("title", q->title), PUT("says", q->says),
+                          PUT("acts", acts));
 }

@@ -2,13 +2,25 @@
 #pragma once
 #include "api/litigation/progress/deadline_acts.h"
 
+/* LAW 保全规定#23 */
+#define LIFT_FREEZE "仍有财产被查封、冻结：请立即申请法院解除，否则须赔偿损失（保全规定第23条）。"
+
 /* Those that have a page and that a court has had, and the one in hand, the oldest first:
  * [{"reference", "name", "end"?}]. A new array; NULL: they cannot be read. */
 json_t *deadline_suits_json(struct db *db, const struct loan_deadlines *loan);
-/* Adds a question for each defendant of this suit whom the court's papers have not reached. */
-void    deadline_suits_ask_unserved(const struct deadline_offer *o, const char *reference,
-                                    json_t *asks);
-/* Adds one for each defendant whom staff have entered as abroad, and the court as in the mainland.
- */
-void    deadline_suits_ask_overruled(const struct deadline_offer *o, const char *reference,
-                                     json_t *asks);
+
+/* Something that a suit leaves open, and that staff must find out or do. */
+struct suit_question {
+    const char *suit, *title, *says;
+    const char *events;   /* those that answer it, separated by blanks */
+    const char *unserved; /* the key of a defendant whom papers have not reached; "": unnamed */
+    const struct entered_entry *entry; /* in the place of events: the entry that is in doubt */
+};
+struct suit_questions {
+    struct suit_question *all;
+    size_t                n;
+};
+/* The list is in the pool, whose failure the caller checks, and borrows from the loan. */
+struct suit_questions suit_questions_of(const struct loan_deadlines *loan, struct pool *pool);
+/* A new reference. */
+json_t *suit_question_json(const struct deadline_offer *o, const struct suit_question *q);

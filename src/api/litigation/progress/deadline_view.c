@@ -15,35 +15,44 @@
 #include "host/json_ref.h"
 #include "litigation/deadline/deadline_code.h"
 #include "store/litigation/motion_row.h"
-
-/* LAW 保全规定#23 */
-#define LIFT_FREEZE "仍有财产被查封、冻结：请立即申请法院解除，否则须赔偿损失（保全规定第23条）。"
+#include "api/litigation/progress/next_decision.h"
 
 /* --- rows ------------------------------------------------------------------------------------- */
 
-static json_t *row_json(const struct loan_history *history, const json_t *row)
+static json_t *row_json(const struct loan_history *history, const struct last_day *row)
 {
-    json_t     *shown = json_deep_copy(row), *value;
-    const char *name;
-    void       *next;
-    json_object_set_new(shown, "party", entered_words(history, row, entered_member_of("party")));
-    json_object_set_new(shown, "thing", entered_words(history, row, entered_member_of("thing")));
-    if (json_is_string(json_object_get(row, "suit")))
-        json_object_set_new(
-            shown, "suit_name",
-            json_string(deadline_suit_words(history, json_member_str(row, "suit"))));
-    json_object_foreach_safe(shown, next, name, value) if (json_is_null(value))
-        json_object_del(shown, name);
-    return shown;
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    const struct deadline_wording   *words = row->words;
+    const bool                       has_party = row->party[0] != 0, has_thing = row->thing[0] != 0,
+               has_suit = row->suit[0] != 0;
+    if (last_day_say(row, &says) != GZ_OK) return NULL;
+    return JSON_OBJECT_OF(
+        PUT("code", words->code), PUT("who", deadline_who_name(row->who)),
+        PUT_IF(row->note[0] != 0, "note", row->note),
+        PUT_IF(has_party, "party", entered_party_words(history, row->party)),
+        PUT_IF(has_suit, "suit", row->suit), PUT_IF(has_thing, "thing", row->thing_name),
+        PUT("from", row->from), PUT_IF(row->last.year != 0, "last", row->last),
+        PUT_IF(row->latest.year != 0, "latest", row->latest),
+        PUT("state", deadline_state_name(row->state)), PUT_IF(row->time[0] != 0, "time", row->time),
+        PUT("at_stake", row->at_stake), PUT_IF_ANY("level", deadline_level_name(row->level)),
+        PUT("provisional", row->is_provisional), PUT("kind", words->kind), PUT("todo", words->todo),
+        PUT("loss", words->loss), PUT("law", words->law),
+        PUT_IF(has_party, "party_name", row->party_name),
+        PUT_IF(has_thing, "thing_name", row->thing_name), PUT("says", buf_bytes(&says)),
+        PUT_IF(row->thing_suit[0] != 0, "thing_suit", row->thing_suit),
+        PUT_IF(row->rests_until.year != 0, "rests_until", row->rests_until),
+        PUT_IF(row->waits_for_review, "waits_for_review", json_true()),
+        PUT_IF(has_suit, "suit_name", deadline_suit_words(history, row->suit)));
 }
 
 /* "民事上诉状：待复核", where a motion is written for the row. NULL: none is. */
-static json_t *motion_words(struct db *db, const struct loan_history *history, const json_t *row)
+static json_t *motion_words(struct db *db, const struct loan_history *history,
+                            const struct last_day *row)
 {
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   heads = {0};
     const struct row_motion     *m = row_motion_of(history, row);
-    if (m == NULL || suit_get(db, bytes_str(deadline_row_suit(row)), &s) != GZ_OK ||
+    if (m == NULL || suit_get(db, bytes_str(last_day_suit(row)), &s) != GZ_OK ||
         motion_heads_of_suit(db, s.id, &heads) != GZ_OK)
         return NULL;
     const struct motion_progress p = motion_progress_of(&heads);
@@ -55,36 +64,24 @@ static json_t *motion_words(struct db *db, const struct loan_history *history, c
                                                 : NULL;
 }
 
-/* Takes words over. The link to the form leads to the motion instead. */
-static void set_written_motion(json_t *words, const json_t *row, json_t *shown)
-{
-    json_t *first = json_array_get(json_object_get(shown, "acts"), 0);
-    if (json_object_set_new(shown, "motion", words) != 0 || !json_member_is(first, "key", "motion"))
-        return;
-    json_object_set_new(first, "name", json_string("查看申请"));
-    json_object_set_new(first, "to", json_sprintf("/suits/%s?view=course", deadline_row_suit(row)));
-}
-
 static json_t *rows_json(struct db *db, const struct deadline_offer *o)
 {
     json_t *list = json_array();
-    JSON_EACH(row, o->loan->rows) {
-        json_t *shown = row_json(o->loan->history, row);
-        json_object_set_new(shown, "acts", deadline_acts_of_row(o, row));
-        set_written_motion(motion_words(db, o->loan->history, row), row, shown);
+    POOL_EACH(row, o->loan->rows) {
+        json_t *shown = row_json(o->loan->history, row), *acts = deadline_acts_of_row(o, row);
+        json_t *motion = motion_words(db, o->loan->history, row);
+        /* The first act links to the motion's form. Once that is written, it leads to the motion.
+         */
+        if (motion != NULL && account_may(o->who, ACT_SUIT_DRAFT))
+            json_object_update_new(json_array_get(acts, 0),
+                                   JSON_OBJECT_OF(PUT("name", "查看申请"),
+                                                  PUT("to", json_sprintf("/suits/%s?view=course",
+                                                                         last_day_suit(row)))));
+        json_object_set_new(shown, "acts", acts);
+        json_object_set_new(shown, "motion", motion);
         json_array_append_new(list, shown);
     }
     return list;
-}
-
-/* suit NULL: of any. */
-static bool has_row(const json_t *rows, const char *code, const char *suit)
-{
-    JSON_EACH(row, rows)
-        if (json_member_is(row, "code", code) &&
-            (suit == NULL || json_member_is(row, "suit", suit)))
-            return true;
-    return false;
 }
 
 /* --- what was entered ------------------------------------------------------------------------- */
@@ -96,11 +93,13 @@ static json_t *person_json(struct db *db, const char *account)
 }
 
 /* Borrowed; NULL: the row has gone, or has begun anew since. */
-static const json_t *find_row_of(const json_t *rows, const struct entered_entry *entry)
+static const struct last_day *find_row_of(const struct deadline_rows *rows,
+                                          const struct entered_entry *entry)
 {
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (entered_event_is_of_row(entry->members, json_array_get(rows, i)))
-            return json_array_get(rows, i);
+    DEFER(pool_fini) struct pool texts = {0};
+    const struct loan_event      waiver = entered_event_of(entry->members, &texts);
+    POOL_EACH(row, *rows)
+        if (pool_check(&texts) == GZ_OK && last_day_is_meant(row, &waiver)) return row;
     return NULL;
 }
 
@@ -158,7 +157,7 @@ json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o,
 {
     const struct loan_history *history = o->loan->history;
     const bool                 is_status = entry->status != NULL;
-    const json_t              *row = is_status ? NULL : find_row_of(o->loan->rows, entry);
+    const struct last_day     *row = is_status ? NULL : find_row_of(&o->loan->rows, entry);
     const struct known_sum     owed = debt_total(history, NULL, history->day);
     return json_pack("{s:s, s:s, s:o*, s:o, s:o*, s:b}", "loan", o->loan->facts.matter, "borrower",
                      history->borrower, "total", owed.is_known ? json_of_money(owed.sum) : NULL,
@@ -166,91 +165,9 @@ json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o,
                      row == NULL ? NULL : row_json(history, row), "is_status", is_status);
 }
 
-/* --- what a suit leaves open ------------------------------------------------------------------ */
+/* --- the page --------------------------------------------------------------------------------- */
 
-static void add_question(json_t *list, const char *suit, const char *title, const char *says,
-                         json_t *acts)
-{
-    json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:o}", "suit", suit, "title", title,
-                                          "says", says, "acts", acts));
-}
-
-static bool is_any_suit_going(const struct loan_history *history)
-{
-    POOL_EACH(suit, history->suits)
-        if (suit_progress_last(history, suit->reference, ON(FILED)) &&
-            suit_progress_end(history, suit->reference) == NULL)
-            return true;
-    return false;
-}
-
-/* Without the day on which a judgment came into force no row tells when enforcement is too late. */
-static bool lacks_day_in_force(const struct loan_deadlines *loan, const char *suit)
-{
-    static const char *const signs[] = {"judgment", "appeal", "appeal_trial", "retrial", "enforce"};
-    for (size_t i = 0; i < COUNT_OF(signs); i++)
-        if (has_row(loan->rows, signs[i], suit)) return false;
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(loan->rows, i, row)
-        if (json_member_is(row, "code", "limitation") && json_member_is(row, "suit", suit))
-            return suit_progress_last(loan->history, suit, ON(DECIDED) | ON(DECISION_SERVED)) !=
-                   NULL;
-    return false;
-}
-
-/* What the court has left unsaid, or said so that it cannot be counted from. */
-static void add_docket_doubts(const struct deadline_offer *o, const char *reference, json_t *known,
-                              json_t *list)
-{
-    const struct loan_history *history = o->loan->history;
-    const struct history_suit *suit = loan_history_suit(history, reference);
-    const struct loan_event   *asked = suit_progress_last(history, reference, ON(SUPPLEMENT_DUE));
-    if (has_row(o->loan->rows, "supplement", reference) && asked != NULL &&
-        day_number(asked->until) == day_number(suit->course.assumed_until))
-        add_question(list, reference, "请确认补正期限",
-                     "法院未写明补正期限，暂按七日计算。请向法院确认后登记。",
-                     deadline_acts_named(o, "supplement_due", known));
-    if (suit->course.unread > 0 && suit_progress_end(history, reference) == NULL)
-        add_question(list, reference, "请核对流程记录",
-                     "法院推送的流程记录中有无法识别的节点，可能遗漏期限。请对照法院文书补录。",
-                     deadline_acts_named(o, "served proof_due hearing decision_served", known));
-}
-
-static json_t *questions_json(const struct deadline_offer *o)
-{
-    const struct loan_history *history = o->loan->history;
-    json_t                    *list = json_array();
-    bool                       is_frozen = has_row(o->loan->rows, "renew", NULL) &&
-                     !has_row(o->loan->rows, "sue", NULL) && !is_any_suit_going(history);
-    POOL_EACH(suit, history->suits) {
-        const char               *reference = suit->reference;
-        DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", reference);
-        add_docket_doubts(o, reference, known, list);
-        deadline_suits_ask_unserved(o, reference, list);
-        deadline_suits_ask_overruled(o, reference, list);
-        if (suit->is_end_unknown)
-            add_question(list, reference, "请登记结案方式",
-                         "法院告知本案已结案，但未说明结案方式。登记后方可计算上诉和执行的期限。",
-                         deadline_acts_named(o, "decided effective withdrawn dismissed", known));
-        else if (suit->effect_due_on.year != 0)
-            add_question(list, reference, "请确认调解书生效日",
-                         "调解书自最后一方签收起生效。登记前无法判断对方是否逾期，也不能申请执行。",
-                         deadline_acts_named(o, "effective", known));
-        else if (lacks_day_in_force(o->loan, reference))
-            add_question(
-                list, reference, "请确认判决生效日",
-                "判决生效日尚不明确。登记生效日或各方收到判决书的日期后，方可计算申请执行的期限。",
-                deadline_acts_named(o, "effective decision_served appeal_accepted", known));
-        if (!is_frozen || suit_progress_end(history, reference) == NULL) continue;
-        add_question(list, reference, "请申请解除保全", "诉讼已结束，" LIFT_FREEZE,
-                     deadline_acts_named(o, "released", known));
-        is_frozen = false;
-    }
-    return list;
-}
-
-/* Those that ended without a judgment, and by what. */
+/* The suits that ended without a judgment, and by what. */
 static json_t *ends_json(const struct loan_history *history)
 {
     json_t *ends = json_object();
@@ -265,28 +182,39 @@ static json_t *ends_json(const struct loan_history *history)
     return ends;
 }
 
-json_t *deadline_view_json(struct db *db, const struct deadline_offer *o)
+enum gz_err deadline_view_json(const struct litigation *l, struct loaded_suit *s,
+                               const struct deadline_offer *o, json_t **out)
 {
-    json_t *entered = json_array();
-    POOL_EACH(entry, o->loan->entries) json_array_append_new(entered, entry_json(db, o, entry));
-    return json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "loan", o->loan->facts.matter, "rows",
-                     rows_json(db, o), "asks", questions_json(o), "ends",
-                     ends_json(o->loan->history), "suits", deadline_suits_json(db, o->loan),
-                     "entered", entered, "acts", deadline_acts_all(o));
+    DEFER(pool_fini) struct pool pool = {0};
+    DEFER(buf_fini) struct buf   events = {0};
+    const struct suit_questions  questions = suit_questions_of(o->loan, &pool);
+    json_t                      *next = NULL;
+    TRY(pool_check(&pool));
+    TRY(possible_events_add(o, &events));
+    if (s != NULL) TRY(next_decision_json(l, s, o, &questions, &next));
+    json_t *asks = json_array(), *entered = json_array(), *possible = json_array();
+    POOL_EACH(q, questions) json_array_append_new(asks, suit_question_json(o, q));
+    POOL_EACH(entry, o->loan->entries) json_array_append_new(entered, entry_json(l->db, o, entry));
+    *out = JSON_OBJECT_OF(
+        PUT("loan", o->loan->facts.matter), PUT("rows", rows_json(l->db, o)), PUT("asks", asks),
+        PUT("ends", ends_json(o->loan->history)), PUT("suits", deadline_suits_json(l->db, o->loan)),
+        PUT("entered", entered), PUT("acts", deadline_acts_all(o, buf_bytes(&events), possible)),
+        PUT("possible", possible), PUT_IF_ANY("next", next));
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 enum gz_err deadline_withdrawn_json(const struct loan_deadlines *loan, const char *suit,
                                     json_t **out)
 {
-    DEFER(json_unref) json_t *rows = NULL;
-    const struct loan_event   more = {EVENT_WITHDRAWN, loan->today, .suit = bytes_str(suit)};
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    const struct loan_event more = {EVENT_WITHDRAWN, loan->today, .suit = bytes_str(suit)};
     TRY(deadline_rows_of(loan->history, loan->today, &more, &rows));
     json_t *list = json_array();
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (json_member_is(json_array_get(rows, i), "who", "bank"))
-            json_array_append_new(list, row_json(loan->history, json_array_get(rows, i)));
+    POOL_EACH(row, rows)
+        if (row->who == DEADLINE_OF_BANK) json_array_append_new(list, row_json(loan->history, row));
+    const bool is_frozen = deadline_rows_find(&rows, LAST_DAY_RENEW, NULL) != NULL;
     *out = json_pack("{s:o, s:s*, s:s*}", "rows", list, "stop",
                      suit_progress_is_appealed(loan->history, suit) ? suit_progress_stop : NULL,
-                     "says", has_row(rows, "renew", NULL) ? "撤诉后，" LIFT_FREEZE : NULL);
+                     "says", is_frozen ? "撤诉后，" LIFT_FREEZE : NULL);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

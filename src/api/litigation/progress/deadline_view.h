@@ -3,9 +3,11 @@
 #pragma once
 #include "api/litigation/progress/deadline_acts.h"
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/suit/loaded_suit.h"
 
-/* The result is the schema LoanDays of the pages' description. */
-json_t     *deadline_view_json(struct db *db, const struct deadline_offer *o);
+/* *out is the schema LoanDays of the pages' description. s: the suit whose page asks, or NULL. */
+enum gz_err deadline_view_json(const struct litigation *l, struct loaded_suit *s,
+                               const struct deadline_offer *o, json_t **out);
 /* Waiver: one of the loan's entries that waits for a reviewer. */
 json_t     *deadline_waiver_json(struct db *db, const struct deadline_offer *o,
                                  const struct entered_entry *entry);

@@ -1,4 +1,6 @@
 /* The stages 上诉 and 申请执行: what the bank may do with a judgment, and until when. */
+#include <string.h>
+
 #include "api/litigation/progress/deadline_acts.h"
 #include "api/litigation/progress/judged_stages.h"
 #include "app/litigation/history/suit_progress.h"
@@ -6,11 +8,11 @@
 #include "host/json_value.h"
 
 /* The bank's own row of last days. NULL: there is none. */
-static const json_t *find_bank_row(const struct judged_offer *o, const char *code)
+static const struct last_day *find_bank_row(const struct judged_offer *o, enum deadline_code code)
 {
-    JSON_EACH(row, o->loan->rows)
-        if (json_member_is(row, "code", code) && json_member_is(row, "who", "bank") &&
-            json_member_is(row, "suit", o->suit.reference))
+    POOL_EACH(row, o->loan->rows)
+        if (row->code == code && row->who == DEADLINE_OF_BANK &&
+            strcmp(row->suit, o->suit.reference) == 0)
             return row;
     return NULL;
 }
@@ -38,26 +40,24 @@ static void offer_motion(const struct judged_offer *o, const char *kind, struct 
     if (account_may(o->who, ACT_SUIT_DRAFT)) judged_offer_act(o, stage->acts, act, NULL);
 }
 
-static void offer_waiver(const struct judged_offer *o, const json_t *row,
+static void offer_waiver(const struct judged_offer *o, const struct last_day *row,
                          struct judged_stage *stage)
 {
-    DEFER(json_unref)
-    json_t *acts = deadline_acts_of_row(&(struct deadline_offer){o->loan, o->who, NULL}, row);
-    JSON_EACH(act, acts)
-        if (json_member_is(act, "key", "waive")) json_array_append(stage->acts, act);
+    const struct deadline_offer offer = {o->loan, o->who, NULL};
+    json_array_append_new(stage->acts, deadline_waiving_act(&offer, row));
 }
 
 /* --- 上诉 ------------------------------------------------------------------------------------- */
 
-static void ask_about_appeal(const struct judged_offer *o, const json_t *row,
+static void ask_about_appeal(const struct judged_offer *o, const struct last_day *row,
                              struct judged_stage *stage)
 {
     const struct judged_debt *debt = o->suit.debt;
-    const bool                is_waiting = json_member_flag(row, "waits_for_review");
+    const bool                is_waiting = row->waits_for_review;
     const int64_t             less = debt->is_less ? judged_shortfall(debt) : 0;
     judged_stage_set(stage, is_waiting ? "info" : "warn",
                      is_waiting ? "不上诉，待复核" : "待本行决定", NULL);
-    json_object_set(stage->json, "until", json_object_get(row, "last"));
+    json_object_set_new(stage->json, "until", json_of_date_or_null(row->last));
     if (debt->is_less)
         judged_stage_say(stage, less > 0 ? judged_yuan_words("判决金额比请求少 ", less, "。")
                                          : json_string("判决未支持全部请求。"));
@@ -69,7 +69,7 @@ static void ask_about_appeal(const struct judged_offer *o, const json_t *row,
 void judged_stage_of_appeal(const struct judged_offer *o, struct judged_stage *stage)
 {
     const struct judged_debt *debt = o->suit.debt;
-    const json_t             *row = find_bank_row(o, "appeal");
+    const struct last_day    *row = find_bank_row(o, LAST_DAY_APPEAL);
     const struct loan_event  *own = find_suit_event(o, EVENT_APPEALED, EVENT_BANK);
     const struct loan_event  *waiver = find_suit_event(o, EVENT_WAIVED, "appeal");
     const bool is_appealed = suit_progress_is_appealed(o->suit.history, o->suit.reference);
@@ -106,7 +106,7 @@ static void add_lead_items(const struct judged_offer *o, struct judged_stage *st
     judged_offer_act(o, stage->acts, add, judged_form_json(judged_ask_lead, &o->suit));
 }
 
-static void add_enforcing_days(const struct judged_offer *o, const json_t *row,
+static void add_enforcing_days(const struct judged_offer *o, struct date last,
                                struct judged_stage *stage)
 {
     const struct judged_debt *debt = o->suit.debt;
@@ -116,8 +116,7 @@ static void add_enforcing_days(const struct judged_offer *o, const json_t *row,
     judged_stage_fact(stage, "最早申请日",
                       judged_day_words("", debt->enforce_from,
                                        is_sure ? "，即履行期届满次日" : "，以无人上诉为前提"));
-    judged_stage_fact(stage, "截止日期",
-                      judged_day_words("", json_member_date(row, "last"), "，逾期对方可提出异议"));
+    judged_stage_fact(stage, "截止日期", judged_day_words("", last, "，逾期对方可提出异议"));
 }
 
 /* step: the last that the court has told of it, or NULL. */
@@ -125,16 +124,16 @@ static void ask_about_enforcing(const struct judged_offer *o, const struct loan_
                                 struct judged_stage *stage)
 {
     const struct judged_debt *debt = o->suit.debt;
-    const json_t             *row = find_bank_row(o, "enforce");
+    const struct last_day    *row = find_bank_row(o, LAST_DAY_ENFORCE);
     const int32_t             from = day_number(debt->enforce_from);
     const bool is_due = debt->counted.is_in_force && from <= date_to_days(o->suit.today);
     const bool is_waived = row == NULL && find_suit_event(o, EVENT_WAIVED, "enforce") != NULL;
-    add_enforcing_days(o, row, stage);
+    add_enforcing_days(o, row == NULL ? (struct date){0} : row->last, stage);
     if (loan_event_has(step, HOW_NONE)) {
         judged_stage_set(stage, "wait", "终结本次执行", day_text(loan_event_on(step)).text);
         judged_stage_say(stage, json_string("法院未查到财产。发现财产后可随时申请恢复执行。"));
     } else if (is_waived) judged_stage_set(stage, "wait", "本行决定不申请", NULL);
-    else if (json_member_flag(row, "waits_for_review"))
+    else if (row != NULL && row->waits_for_review)
         judged_stage_set(stage, "info", "不申请，待复核", NULL);
     else if (is_due)
         judged_stage_set(stage, "warn", step == NULL ? "可申请执行" : "申请已撤回，可再次申请",

@@ -1,12 +1,13 @@
 #include "api/litigation/progress/next_decision.h"
 
+#include <string.h>
+
 #include "api/litigation/progress/judged_stages.h"
 #include "api/page_act.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 
 #define PENDING_EVENTS                                                                             \
     "joined dropped answered jurisdiction_objection jurisdiction_ruled proof_due hearing "         \
@@ -57,22 +58,26 @@ struct next_search {
     const struct litigation     *l;
     struct loaded_suit          *s;
     const struct deadline_offer *o;
-    const json_t                *page;
+    const struct suit_questions *questions;
 };
 
-/* The place of the first running row of the suit that is the bank's to decide and has one of these
- * values, separated by blanks, in this member. -1: there is none. */
-static int find_open_row(const struct next_search *x, const char *member, const char *values)
+/* The first of each kind among the suit's running rows that are the bank's to decide, or NULL. */
+struct open_rows {
+    const struct last_day *urgent, *near, *enforce;
+};
+
+static struct open_rows find_open_rows(const struct next_search *x)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(x->o->loan->rows, i, row)
-        if (strcmp(deadline_row_suit(row), x->s->row->reference) == 0 &&
-            json_member_is(row, "who", "bank") && json_member_is(row, "state", "running") &&
-            !json_member_flag(row, "waits_for_review") && json_member_bytes(row, member).n > 0 &&
-            fact_has_word(bytes_str(values), json_member_bytes(row, member)))
-            return (int)i;
-    return -1;
+    struct open_rows open = {0};
+    POOL_EACH(row, x->o->loan->rows) {
+        if (strcmp(last_day_suit(row), x->s->row->reference) != 0 || row->who != DEADLINE_OF_BANK ||
+            row->state != DEADLINE_RUNNING || row->waits_for_review)
+            continue;
+        if (open.urgent == NULL && row->level >= DEADLINE_ORANGE) open.urgent = row;
+        if (open.near == NULL && row->level == DEADLINE_YELLOW) open.near = row;
+        if (open.enforce == NULL && row->code == LAST_DAY_ENFORCE) open.enforce = row;
+    }
+    return open;
 }
 
 static json_t *title_of_appeal(const struct next_search *x)
@@ -87,14 +92,14 @@ static json_t *title_of_appeal(const struct next_search *x)
 }
 
 /* The page shows the row's day and acts on the card, and leaves the row out of the list. */
-static json_t *card_of_row(const struct next_search *x, int place)
+static json_t *card_of_row(const struct next_search *x, const struct last_day *row)
 {
-    const json_t *row = json_array_get(x->o->loan->rows, (size_t)place);
-    if (json_member_is(row, "code", "appeal"))
+    const int place = (int)(row - x->o->loan->rows.all);
+    if (row->code == LAST_DAY_APPEAL)
         return json_pack("{s:o, s:s, s:i}", "title", title_of_appeal(x), "says",
                          "决定不上诉的也请登记，以停止每日提醒。", "row", place);
-    return json_pack("{s:s, s:s, s:i}", "title", json_member_str(row, "kind"), "says",
-                     json_member_str(row, "todo"), "row", place);
+    return json_pack("{s:s, s:s, s:i}", "title", row->words->kind, "says", row->words->todo, "row",
+                     place);
 }
 
 static json_t *card_of_part(const struct next_search *x)
@@ -113,42 +118,42 @@ static json_t *card_of_part(const struct next_search *x)
 static json_t *card_of(const struct next_search *x, enum suit_stage stage)
 {
     const struct history_suit *suit = loan_history_suit(x->o->loan->history, x->s->row->reference);
-    const int                  urgent = find_open_row(x, "level", "red orange");
-    const int                  near = find_open_row(x, "level", "yellow");
-    const int                  enforce = find_open_row(x, "code", "enforce");
-    const json_t              *ask;
-    size_t                     i;
-    if (urgent >= 0) return card_of_row(x, urgent);
+    const struct open_rows     open = find_open_rows(x);
+    if (open.urgent != NULL) return card_of_row(x, open.urgent);
     if (suit->part_due_on.year != 0) return card_of_part(x);
-    if (stage == STAGE_ENFORCEABLE && suit->enforce_from.year != 0 && enforce >= 0)
+    if (stage == STAGE_ENFORCEABLE && suit->enforce_from.year != 0 && open.enforce != NULL)
         return json_pack("{s:s, s:s, s:i}", "title", "履行期已届满，是否申请执行", "says",
-                         "对方未付清。申请越晚，查找财产越困难。", "row", enforce);
-    if (near >= 0) return card_of_row(x, near);
-    json_array_foreach(json_object_get(x->page, "asks"), i, ask)
-        if (json_member_is(ask, "suit", x->s->row->reference))
-            return json_pack("{s:s, s:s, s:i}", "title", json_member_str(ask, "title"), "says",
-                             json_member_str(ask, "says"), "ask", (int)i);
+                         "对方未付清。申请越晚，查找财产越困难。", "row",
+                         (int)(open.enforce - x->o->loan->rows.all));
+    if (open.near != NULL) return card_of_row(x, open.near);
+    POOL_EACH(q, *x->questions)
+        if (strcmp(q->suit, x->s->row->reference) == 0)
+            return json_pack("{s:s, s:s, s:i}", "title", q->title, "says", q->says, "ask",
+                             (int)(q - x->questions->all));
     return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
                      outlooks[stage].says, "is_waiting", true);
 }
 
-enum gz_err next_decision_set(const struct litigation *l, struct loaded_suit *s,
-                              const struct deadline_offer *o, json_t *page)
+enum gz_err next_decision_json(const struct litigation *l, struct loaded_suit *s,
+                               const struct deadline_offer *o,
+                               const struct suit_questions *questions, json_t **out)
 {
     struct case_standing standing;
     TRY(suit_stage_read(s, s->row->reference, o->loan->history, o->loan->today, &standing));
     if (outlooks[standing.stage].title == NULL) return GZ_OK;
-    json_t *card = card_of(&(struct next_search){l, s, o, page}, standing.stage);
-    return json_object_set_new(page, "next", card) == 0 ? GZ_OK : GZ_MEMORY;
+    *out = card_of(&(struct next_search){l, s, o, questions}, standing.stage);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 /* --- possible events -------------------------------------------------------------------------- */
 
-/* Appends the names of events, each after a blank. Some concern the loan, whatever its suits do. */
-static enum gz_err add_events_of_stages(const struct loan_deadlines *loan, struct buf *names)
+/* Some events concern the loan, whatever its suits do. */
+enum gz_err possible_events_add(const struct deadline_offer *o, struct buf *names)
 {
-    bool is_sued = false;
+    const struct loan_deadlines *loan = o->loan;
+    bool                         is_sued = false;
     TRY(buf_add_str(names, "promised applied obstacle bankruptcy preserved"));
+    POOL_EACH(row, loan->rows) TRY(buf_add_all(names, " ", deadline_row_events(o, row)));
     POOL_EACH(suit, loan->history->suits) {
         struct case_bank_facts facts;
         TRY(suit_stage_facts(loan->history, suit->reference, loan->today, &facts));
@@ -158,19 +163,4 @@ static enum gz_err add_events_of_stages(const struct loan_deadlines *loan, struc
         is_sued |= facts.steps.is_received && stage != STAGE_WITHDRAWN && stage != STAGE_REJECTED;
     }
     return is_sued ? GZ_OK : buf_add_str(names, " filed");
-}
-
-enum gz_err possible_events_set(const struct deadline_offer *o, json_t *page)
-{
-    DEFER(buf_fini) struct buf names = {0};
-    DEFER(json_unref) json_t  *keys = json_array();
-    TRY(add_events_of_stages(o->loan, &names));
-    JSON_EACH(row, json_object_get(page, "rows"))
-        JSON_EACH(act, json_object_get(row, "acts"))
-            if (json_object_get(act, "is_past") == NULL)
-                TRY(buf_add_all(&names, " ", json_member_str(act, "key")));
-    JSON_EACH(act, json_object_get(page, "acts"))
-        if (fact_has_word(buf_bytes(&names), json_member_bytes(act, "key")))
-            json_array_append(keys, json_object_get(act, "key"));
-    return json_object_set(page, "possible", keys) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "app/litigation/board/suit_stage.h"
-#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/history_json.h"
 #include "app/loan/loan_claim.h"
@@ -13,7 +12,6 @@
 #include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
-#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "store/evidence/matter.h"
@@ -28,9 +26,8 @@ enum {
 };
 
 struct counted_day {
-    int64_t day;  /* since 1970 */
-    json_t *rows; /* those that are listed; NULL: not counted */
-    json_t *ahead;
+    int64_t              day;         /* since 1970; 0: not counted */
+    struct deadline_rows rows, ahead; /* as in struct listed_days */
 
     struct known_sum owed;
     json_t          *debts;   /* this loan's member of days_board_debts */
@@ -69,8 +66,8 @@ struct days_board {
 
 static void counted_day_fini(struct counted_day *d)
 {
-    json_decref(d->rows);
-    json_decref(d->ahead);
+    deadline_rows_fini(&d->rows);
+    deadline_rows_fini(&d->ahead);
     json_decref(d->debts);
     buf_fini(&d->suits);
     buf_fini(&d->figures);
@@ -162,53 +159,55 @@ static enum gz_err hold_loan(struct days_board *b, struct held_loan **loan)
 
 /* --- counting --------------------------------------------------------------------------------- */
 
-static bool is_listed_row(const json_t *row)
+static bool is_listed_row(const struct last_day *row)
 {
-    if (json_is_string(json_object_get(row, "level"))) return true;
-    return strcmp(json_member_str(row, "who"), "court") == 0 &&
-           json_object_get(row, "rests_until") == NULL &&
-           strcmp(json_member_str(row, "state"), "running") != 0;
+    return row->level != DEADLINE_QUIET ||
+           (row->who == DEADLINE_OF_COURT && row->rests_until.year == 0 &&
+            row->state != DEADLINE_RUNNING);
 }
 
-static bool is_calendar_row(const json_t *row)
+static bool is_calendar_row(const struct last_day *row)
 {
-    static const char *const codes[] = {"fee", "supplement", "hearing", "accept"};
-    for (size_t i = 0; i < COUNT_OF(codes); i++)
-        if (strcmp(json_member_str(row, "code"), codes[i]) == 0) return true;
-    return false;
+    return row->code == LAST_DAY_FEE || row->code == LAST_DAY_SUPPLEMENT ||
+           row->code == LAST_DAY_HEARING || row->code == LAST_DAY_ACCEPT;
 }
 
 /* Any day may be the last of a loan whose days cannot be counted. */
-static json_t *row_of_failure(struct date day)
+struct last_day days_board_uncounted_row(struct date today)
 {
-    return JSON_OBJECT_OF(
-        PUT("code", DAYS_UNKNOWN_CODE), PUT("who", "bank"), PUT("note", json_null()),
-        PUT("party", json_null()), PUT("suit", json_null()), PUT("thing", json_null()),
-        PUT("from", day), PUT("last", day), PUT("latest", json_null()), PUT("state", "doubtful"),
-        PUT("at_stake", json_integer(0)), PUT("level", "red"), PUT("time", json_null()),
-        PUT("provisional", json_false()), PUT("kind", "无法计算期限"),
-        PUT("todo", "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对"),
-        PUT("loss", "可能错过诉讼时效和保证期间"), PUT("law", ""), PUT("party_name", json_null()),
-        PUT("thing_name", json_null()), PUT("says", "该笔贷款的记录无法读取，期限计算不完整"));
+    static const struct deadline_wording words = {
+        "uncounted", "无法计算期限",
+        .todo = "请运维人员对账，定位无法读取的记录；该笔贷款的期限暂由人工核对",
+        .loss = "可能错过诉讼时效和保证期间"};
+    struct last_day row = last_day_blank;
+    row.words = &words;
+    row.from = row.last = today;
+    row.state = DEADLINE_DOUBTFUL;
+    row.level = DEADLINE_RED;
+    return row;
 }
 
-/* *all: a new reference to all deadlines, listed or not; NULL if they cannot be counted. */
+/* *all gets all deadlines, listed or not. It stays empty if they cannot be counted. */
 static enum gz_err list_rows(const struct held_loan *h, const struct loan_history *history,
-                             struct counted_day *to, json_t **all)
+                             struct counted_day *to, struct deadline_rows *all)
 {
-    const struct date day = date_of_days(to->day);
+    DEFER(pool_fini) struct pool pool = {0};
+    struct deadline_rows         listed = {0}, ahead = {0}; /* in the pool, with borrowed texts */
+    const struct date            day = date_of_days(to->day);
+    const struct last_day        uncounted = days_board_uncounted_row(day);
     const enum gz_err e = history == NULL ? GZ_CORRUPT : deadline_rows_of(history, day, NULL, all);
     if (e == GZ_MEMORY) return e;
     if (e != GZ_OK && !h->has_failed)
         log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
                  (long long)h->id);
-    if ((e != GZ_OK || h->has_failed) && json_array_append_new(to->rows, row_of_failure(day)) != 0)
-        return GZ_MEMORY;
-    JSON_EACH(row, *all) {
-        json_t *list = is_listed_row(row) ? to->rows : is_calendar_row(row) ? to->ahead : NULL;
-        if (list != NULL && json_array_append(list, row) != 0) return GZ_MEMORY;
+    if (e != GZ_OK || h->has_failed) POOL_APPEND(&pool, listed, &uncounted);
+    POOL_EACH(row, *all) {
+        if (is_listed_row(row)) POOL_APPEND(&pool, listed, row);
+        else if (is_calendar_row(row)) POOL_APPEND(&pool, ahead, row);
     }
-    return GZ_OK;
+    TRY(pool_check(&pool));
+    TRY(deadline_rows_copy(listed.all, listed.n, &to->rows));
+    return deadline_rows_copy(ahead.all, ahead.n, &to->ahead);
 }
 
 /* *out stays NULL if the history cannot be read. */
@@ -222,13 +221,7 @@ static enum gz_err load_history(const struct held_loan *h, struct loan_history *
 
 static bool is_counted(const struct held_loan *h, int64_t day)
 {
-    return h->days[day % DAYS_HELD].rows != NULL && h->days[day % DAYS_HELD].day == day;
-}
-
-/* On most days nothing changes, and then both days share their rows. */
-static json_t *share_rows(json_t *rows, json_t *other)
-{
-    return json_incref(json_equal(rows, other) ? other : rows);
+    return h->days[day % DAYS_HELD].day == day;
 }
 
 /* Text takes less memory than an object, and lists are joined from text. */
@@ -251,7 +244,7 @@ static enum gz_err count_debts(const struct loan_history *history, struct counte
 }
 
 static enum gz_err count_suits(int64_t loan_id, const struct loan_history *history,
-                               const json_t *deadlines, struct counted_day *to)
+                               const struct deadline_rows *deadlines, struct counted_day *to)
 {
     POOL_EACH(suit, history->suits) {
         struct counted_suit one = {.loan_id = loan_id};
@@ -267,23 +260,14 @@ static enum gz_err count_suits(int64_t loan_id, const struct loan_history *histo
 
 static enum gz_err count_day(struct held_loan *h, const struct loan_history *history, int64_t day)
 {
-    DEFER(counted_day_fini) struct counted_day made = {day, json_array(), .ahead = json_array()};
-    struct counted_day                        *own = &h->days[day % DAYS_HELD];
-    const struct counted_day                  *other = &h->days[(day + 1) % DAYS_HELD];
-    if (made.rows == NULL || made.ahead == NULL) return GZ_MEMORY;
-    DEFER(json_unref) json_t *deadlines = NULL;
+    DEFER(counted_day_fini) struct counted_day     made = {.day = day};
+    DEFER(deadline_rows_fini) struct deadline_rows deadlines = {0};
     TRY(list_rows(h, history, &made, &deadlines));
     if (history != NULL) TRY(count_debts(history, &made));
-    if (history != NULL) TRY(count_suits(h->id, history, deadlines, &made));
-    counted_day_fini(own);
-    *own = (struct counted_day){day,
-                                share_rows(made.rows, other->rows),
-                                share_rows(made.ahead, other->ahead),
-                                made.owed,
-                                json_incref(made.debts),
-                                made.suits,
-                                made.figures};
-    made.suits = made.figures = (struct buf){0};
+    if (history != NULL) TRY(count_suits(h->id, history, &deadlines, &made));
+    counted_day_fini(&h->days[day % DAYS_HELD]);
+    h->days[day % DAYS_HELD] = made;
+    made = (struct counted_day){0};
     return GZ_OK;
 }
 
@@ -467,8 +451,7 @@ enum gz_err days_board_each(struct days_board *b, const struct permit *who, stru
     for (size_t i = 0; i < b->n; i++) {
         const struct held_loan   *h = b->loans[i];
         const struct counted_day *d = &h->days[day % DAYS_HELD];
-        if (json_array_size(d->rows) + json_array_size(d->ahead) == 0 && !h->has_undated_task)
-            continue;
+        if (d->rows.n + d->ahead.n == 0 && !h->has_undated_task) continue;
         if (who == NULL || loan_is_reached(who, &h->lent_by))
             TRY(visit(ctx, &(struct listed_days){h->id, h->history, d->rows, &h->lent_by, d->ahead,
                                                  d->owed}));

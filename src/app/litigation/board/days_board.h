@@ -11,9 +11,11 @@
 #include "litigation/case/case_standing.h"
 #include "store/litigation/suit.h"
 #include "store/people/loan_branch.h"
+#include "app/litigation/deadline/deadline_rows.h"
 
-/* Of the one red row, due today, that a loan has whose days cannot be counted. */
-#define DAYS_UNKNOWN_CODE "uncounted"
+/* The red row, due today, of a loan whose days cannot be counted. It is the only row of the board
+ * with the code LAST_DAY_CODES. */
+struct last_day days_board_uncounted_row(struct date today);
 
 struct days_board;
 /* bank: the caller's, with a pool. */
@@ -32,12 +34,10 @@ enum gz_err days_board_version(struct days_board *b, struct date today, uint64_t
 struct listed_days {
     int64_t                    loan_id;
     const struct loan_history *history; /* its events may be left out */
-    const json_t
-        *rows; /* deadline_rows.h: those with a level, and the court's that are not running */
-    const struct loan_branch *lent_by;
-    const json_t
-        *ahead; /* its other rows of fee, supplement, hearing and accept: for the calendar */
-    struct known_sum owed; /* on the whole loan today (debt_json.h) */
+    struct deadline_rows       rows; /* those with a level, and the court's that are not running */
+    const struct loan_branch  *lent_by;
+    struct deadline_rows       ahead; /* the other rows that the calendar shows */
+    struct known_sum           owed;  /* on the whole loan today (debt_json.h) */
 };
 typedef enum gz_err (*listed_days_visitor)(void *ctx, const struct listed_days *loan);
 /* From any thread; others wait while visit runs. Each loan that he reaches, and that has such rows

@@ -2,61 +2,55 @@
 
 #include "base/beijing.h"
 #include "host/alarm.h"
-#include "host/json_ref.h"
-#include "host/json_value.h"
 #include "host/metric.h"
 
 struct nearest_days {
-    json_t *kinds; /* {code: [the end of its first last day, its highest level]} */
+    struct nearest_day {
+        struct date         last;  /* the earliest */
+        enum deadline_level level; /* the highest */
+    } of_code[LAST_DAY_CODES + 1]; /* the last is that of the loans that cannot be counted */
     int64_t unanswered;
 };
-
-static int64_t part_of_kind(const json_t *kind, size_t i)
-{
-    return json_integer_value(json_array_get(kind, i));
-}
-
-static enum gz_err take_day_row(struct nearest_days *n, const json_t *row)
-{
-    const char      *code = json_member_str(row, "code");
-    const json_t    *kind = json_object_get(n->kinds, code);
-    enum alarm_level level;
-    struct date      last;
-    n->unanswered += strcmp(code, "accept") == 0 && json_member_is(row, "state", "over");
-    if (alarm_level_decode(json_member_bytes(row, "level"), &level) != GZ_OK ||
-        date_decode(json_member_bytes(row, "last"), &last) != GZ_OK)
-        return GZ_OK;
-    int64_t end_s = beijing_midnight(date_of_days(date_to_days(last) + 1)).s;
-    if (kind != NULL && part_of_kind(kind, 0) < end_s) end_s = part_of_kind(kind, 0);
-    if (part_of_kind(kind, 1) > level) level = (enum alarm_level)part_of_kind(kind, 1);
-    json_t *both = json_pack("[I, i]", (json_int_t)end_s, (int)level);
-    return json_object_set_new(n->kinds, code, both) == 0 ? GZ_OK : GZ_MEMORY;
-}
+static_assert(LAST_DAY_CODES < 64, "each code has a bit");
 
 static enum gz_err take_loan_days(void *ctx, const struct listed_days *loan)
 {
-    JSON_EACH(row, loan->rows) TRY(take_day_row(ctx, row));
+    struct nearest_days *n = ctx;
+    POOL_EACH(row, loan->rows) {
+        struct nearest_day *kind = &n->of_code[row->code];
+        n->unanswered += row->code == LAST_DAY_ACCEPT && row->state == DEADLINE_OVER;
+        if (row->level == DEADLINE_QUIET || row->last.year == 0) continue;
+        if (kind->last.year == 0 || day_number(row->last) < day_number(kind->last))
+            kind->last = row->last;
+        if (row->level > kind->level) kind->level = row->level;
+    }
     return GZ_OK;
 }
 
-enum gz_err days_indicators_measure(struct days_board *b, struct time now, json_t **kinds)
+enum gz_err days_indicators_measure(struct days_board *b, struct time now, uint64_t *codes)
 {
-    DEFER(json_unref) json_t *found = json_object();
-    struct nearest_days       n = {.kinds = found};
-    const char               *code;
-    json_t                   *kind;
-    TRY(days_board_each(b, NULL, date_in_beijing(now), take_loan_days, &n));
+    static const enum alarm_level levels[] = {[DEADLINE_YELLOW] = ALARM_YELLOW,
+                                              [DEADLINE_ORANGE] = ALARM_ORANGE,
+                                              [DEADLINE_RED] = ALARM_RED};
+    const struct date             today = date_in_beijing(now);
+    const char                   *uncounted = days_board_uncounted_row(today).words->code;
+    const uint64_t                before = *codes;
+    struct nearest_days           n = {0};
+    TRY(days_board_each(b, NULL, today, take_loan_days, &n));
     metric_set(METRIC_FILINGS_UNANSWERED, "", n.unanswered);
-    json_object_foreach(found, code, kind) {
-        metric_set(METRIC_DEADLINE, code, part_of_kind(kind, 0) - now.s);
-        alarm_set(ALARM_RIGHT_NEAR, code, (enum alarm_level)part_of_kind(kind, 1));
+    *codes = 0;
+    for (enum deadline_code code = 0; code <= LAST_DAY_CODES; code++) {
+        const struct nearest_day *kind = &n.of_code[code];
+        const char *name = code < LAST_DAY_CODES ? deadline_wording(code)->code : uncounted;
+        if (kind->level != DEADLINE_QUIET) {
+            const struct time end = beijing_midnight(date_of_days(date_to_days(kind->last) + 1));
+            metric_set(METRIC_DEADLINE, name, end.s - now.s);
+            alarm_set(ALARM_RIGHT_NEAR, name, levels[kind->level]);
+            *codes |= UINT64_C(1) << code;
+        } else if ((before >> code & 1) != 0) {
+            metric_unset(METRIC_DEADLINE, name);
+            alarm_clear(ALARM_RIGHT_NEAR, name);
+        }
     }
-    json_object_foreach(*kinds, code, kind) {
-        if (json_object_get(found, code) != NULL) continue;
-        metric_unset(METRIC_DEADLINE, code);
-        alarm_clear(ALARM_RIGHT_NEAR, code);
-    }
-    json_decref(*kinds);
-    *kinds = json_incref(found);
     return GZ_OK;
 }

@@ -4,5 +4,5 @@
 #include "app/litigation/board/days_board.h"
 #include "base/time.h"
 
-/* *kinds: the codes of the last call, NULL at first; the caller frees it in the end. */
-enum gz_err days_indicators_measure(struct days_board *b, struct time now, json_t **kinds);
+/* *codes has a bit for each code that the last call has reported, and is 0 at first. */
+enum gz_err days_indicators_measure(struct days_board *b, struct time now, uint64_t *codes);

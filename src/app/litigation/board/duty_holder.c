@@ -5,7 +5,6 @@
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "store/litigation/suit.h"
 
 /* Going to court, asking it, and entering what it has said is open to reviewers too. */
@@ -26,13 +25,12 @@ bool duty_suits_account(const char *code, const struct loan_branch *lent_by,
     return !a->is_disabled && account_may(a, permit.act) && loan_is_reached(&permit, lent_by);
 }
 
-enum duty_urgency duty_urgency_of(const json_t *row)
+enum duty_urgency duty_urgency_of(const struct last_day *row)
 {
-    const char *level = json_member_str(row, "level");
-    if (strcmp(level, "red") == 0) return DUTY_RED;
-    if (strcmp(level, "orange") == 0) return DUTY_ORANGE;
-    if (strcmp(level, "yellow") != 0) return DUTY_CALM;
-    return strcmp(json_member_str(row, "state"), "over") == 0 ? DUTY_OVER : DUTY_YELLOW;
+    if (row->level == DEADLINE_RED) return DUTY_RED;
+    if (row->level == DEADLINE_ORANGE) return DUTY_ORANGE;
+    if (row->level == DEADLINE_QUIET) return DUTY_CALM;
+    return row->state == DEADLINE_OVER ? DUTY_OVER : DUTY_YELLOW;
 }
 
 /* Of the duty's own suit, else of the loan's newest. */

@@ -2,13 +2,12 @@
  * has it if that person is disabled, may not do it, or no longer reaches the loan. While the person
  * is absent, a deputy who may do it has it. */
 #pragma once
-#include <jansson.h>
-
 #include "app/bank.h"
 #include "store/litigation/duty.h"
 #include "store/people/account.h"
 #include "store/people/loan_branch.h"
 #include "store/people/stand_in.h"
+#include "app/litigation/deadline/deadline_rows.h"
 
 /* house: the bank's name as its pages have it, for loans whose contract names no lender. */
 struct duty_place {
@@ -35,4 +34,4 @@ enum gz_err duty_absences_read(struct db *db, struct stand_ins *out);
 bool              duty_suits_account(const char *code, const struct loan_branch *lent_by,
                                      const struct account *a, struct bytes house);
 /* Its level; a row that is over needs a new look although it is yellow once more. */
-enum duty_urgency duty_urgency_of(const json_t *row);
+enum duty_urgency duty_urgency_of(const struct last_day *row);

@@ -4,15 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/duty_way_choice.h"
 #include "app/litigation/board/procedure_duties.h"
 #include "app/litigation/board/settlement_duties.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
 #include "base/wiped_buf.h"
-#include "host/json_object_of.h"
-#include "host/json_ref.h"
 
 enum { WEEK_DAYS = 7, INSTALMENT_NOTICE_DAYS = 30 };
 
@@ -135,7 +132,7 @@ static int by_loan_and_newest(const void *a, const void *b)
 
 static void find_work(const struct duty_list *l, struct day_row *r)
 {
-    const struct bytes reference = bytes_str(deadline_row_suit(r->row));
+    const struct bytes reference = bytes_str(last_day_suit(r->row));
     struct duty_work  *all;
     const size_t       n = duty_list_works(l, &all);
     size_t             at = 0;
@@ -156,21 +153,20 @@ static void find_work(const struct duty_list *l, struct day_row *r)
 
 static struct duty dated_duty(const struct duty_list *l, const struct day_row *r)
 {
-    const char   *state = json_member_str(r->row, "state");
     struct duty   d = {.loan_id = r->loan->loan_id,
                        .urgency = duty_urgency_of(r->row),
-                       .is_doubtful = strcmp(state, "doubtful") == 0,
-                       .is_held = strcmp(state, "held") == 0,
-                       .on = board_date(r->row, "last"),
-                       .latest = board_date(r->row, "latest"),
-                       .at_stake = (size_t)json_member_int(r->row, "at_stake")};
+                       .is_doubtful = r->row->state == DEADLINE_DOUBTFUL,
+                       .is_held = r->row->state == DEADLINE_HELD,
+                       .on = r->row->last,
+                       .latest = r->row->latest,
+                       .at_stake = r->row->at_stake};
     const int64_t left = date_to_days(d.on) - date_to_days(l->today);
-    d.group = strcmp(json_member_str(r->row, "who"), "court") == 0 ? DUTIES_COURT
-              : d.urgency == DUTY_OVER                             ? DUTIES_OPEN
-              : left <= 0                                          ? DUTIES_DUE
-              : left <= WEEK_DAYS                                  ? DUTIES_WEEK
-                                                                   : DUTIES_MONTH;
-    (void)snprintf(d.code, sizeof d.code, "%s", json_member_str(r->row, "code"));
+    d.group = r->row->who == DEADLINE_OF_COURT ? DUTIES_COURT
+              : d.urgency == DUTY_OVER         ? DUTIES_OPEN
+              : left <= 0                      ? DUTIES_DUE
+              : left <= WEEK_DAYS              ? DUTIES_WEEK
+                                               : DUTIES_MONTH;
+    (void)snprintf(d.code, sizeof d.code, "%s", r->row->words->code);
     d.amount = r->loan->owed.sum;
     return d;
 }
@@ -195,9 +191,10 @@ static enum gz_err keep_who(struct duty_list *l, const struct day_row *r, const 
 {
     DEFER(wiped_buf_fini) struct buf who = {0};
     const char                      *borrower = r->loan->history->borrower;
-    const char                      *party = json_member_str(r->row, "party_name");
-    const char                      *thing = json_member_str(r->row, "thing_name");
-    const bool  is_guarantor = day_row_is(r, "guarantee") || day_row_is(r, "guarantor_limitation");
+    const char                      *party = r->row->party_name;
+    const char                      *thing = r->row->thing_name;
+    const bool                       is_guarantor =
+        r->row->code == LAST_DAY_GUARANTEE || r->row->code == LAST_DAY_GUARANTOR_LIMITATION;
     const char *named = is_guarantor ? party : thing;
     if (others != NULL && (named[0] == 0 || is_among_named(others, named))) return GZ_OK;
     if (borrower[0] == 0) borrower = r->loan->history->contract_no;
@@ -229,21 +226,21 @@ static enum gz_err say_hearing(struct duty_list *l, const struct day_row *r)
 static enum gz_err keep_words(struct duty_list *l, struct day_row *r)
 {
     const struct loan_history *history = r->loan->history;
-    const struct history_suit *suit = loan_history_suit(history, json_member_str(r->row, "suit"));
+    const struct history_suit *suit = loan_history_suit(history, r->row->suit);
     struct duty_texts         *t = &r->duty.text;
     TRY(keep_who(l, r, NULL, &t->who));
-    TRY(duty_list_keep_text(l, json_member_str(r->row, "kind"), &t->kind));
-    TRY(duty_list_keep_text(l, json_member_str(r->row, "todo"), &t->todo));
-    TRY(duty_list_keep_text(l, json_member_str(r->row, "loss"), &t->loss));
-    TRY(duty_list_keep_text(l, json_member_str(r->row, "time"), &t->hour));
+    TRY(duty_list_keep_text(l, r->row->words->kind, &t->kind));
+    TRY(duty_list_keep_text(l, r->row->words->todo, &t->todo));
+    TRY(duty_list_keep_text(l, r->row->words->loss, &t->loss));
+    TRY(duty_list_keep_text(l, r->row->time, &t->hour));
     TRY(duty_list_keep_text(l, history->id, &t->loan));
     TRY(duty_list_keep_text(l, history->contract_no, &t->contract_no));
     TRY(duty_list_keep_text(l, page_of(r), &t->suit));
-    if (r->duty.group != DUTIES_COURT && !day_row_is(r, "hearing")) return GZ_OK;
+    if (r->duty.group != DUTIES_COURT && r->row->code != LAST_DAY_HEARING) return GZ_OK;
     t->where = l->texts.n;
     const char *court = suit->court;
     TRY(buf_add_all(&l->texts, court[0] == 0 && r->hearing != NULL ? "法院" : court,
-                    day_row_is(r, "hearing") ? suit->course.room : ""));
+                    r->row->code == LAST_DAY_HEARING ? suit->course.room : ""));
     if (r->hearing != NULL) TRY(say_hearing(l, r));
     return buf_add_byte(&l->texts, 0);
 }
@@ -285,7 +282,7 @@ static enum gz_err add_far_hearing(struct duty_list *l, struct day_row *r)
     d->is_waiting = true;
     d->task = DAY_TASK_KINDS;
     d->on = (struct date){0};
-    d->since = board_date(r->row, "from");
+    d->since = r->row->from;
     return keep_day_row(l, r);
 }
 
@@ -296,20 +293,21 @@ static enum gz_err add_day_ahead(struct duty_list *l, struct day_row *r)
     find_work(l, r);
     if (r->has_page) {
         struct day_case *c = &r->work->state;
-        if (day_row_is(r, "fee")) c->fee_due = r->duty.on;
-        if (day_row_is(r, "supplement")) c->supplement_due = r->duty.on;
+        if (r->row->code == LAST_DAY_FEE) c->fee_due = r->duty.on;
+        if (r->row->code == LAST_DAY_SUPPLEMENT) c->supplement_due = r->duty.on;
         if (c->papers_due.year == 0) c->papers_due = c->supplement_due;
     }
     TRY(buf_add(&l->ahead, (struct bytes){(const uint8_t *)&r->duty, sizeof r->duty}));
-    return day_row_is(r, "hearing") ? add_far_hearing(l, r) : GZ_OK;
+    return r->row->code == LAST_DAY_HEARING ? add_far_hearing(l, r) : GZ_OK;
 }
 
 /* What a docket leaves to the bank without giving a day to count from. */
 static enum gz_err add_docket_task(struct duty_list *l, const struct listed_days *loan,
                                    const char *reference, struct day_task t)
 {
-    DEFER(json_unref) json_t *row = json_pack("{s:s}", "suit", reference);
-    struct day_row            r = {.loan = loan, .row = row, .duty = waiting_duty(&t)};
+    struct last_day row = last_day_blank;
+    struct day_row  r = {.loan = loan, .row = &row, .duty = waiting_duty(&t)};
+    row.suit = reference;
     r.duty.loan_id = loan->loan_id;
     find_work(l, &r);
     r.duty.way = duty_way_of_docket_task(&r);
@@ -321,19 +319,11 @@ static enum gz_err add_status_review(struct duty_list *l, const struct listed_da
 {
     const struct day_task t = {DAY_STATUS_REVIEW, .since = loan->history->unreviewed_on};
     if (t.since.year == 0 || !account_may(l->who, ACT_SUIT_CONFIRM)) return GZ_OK;
-    struct day_row r = {.loan = loan, .duty = waiting_duty(&t)};
+    struct day_row r = {.loan = loan, .row = &last_day_blank, .duty = waiting_duty(&t)};
     r.duty.loan_id = loan->loan_id;
     r.duty.is_shared = r.duty.is_mine = true;
     TRY(keep_words(l, &r));
     return duty_list_add(l, &r.duty);
-}
-
-static bool has_listed_row(const struct listed_days *loan, const char *code, const char *reference)
-{
-    JSON_EACH(row, loan->rows)
-        if (json_member_is(row, "code", code) && json_member_is(row, "suit", reference))
-            return true;
-    return false;
 }
 
 /* A suit that went to the counter is not among the works, and has its page all the same. */
@@ -355,7 +345,7 @@ static enum gz_err add_judgment_tasks(struct duty_list *l, const struct listed_d
     const struct day_task unpaid = {DAY_ENFORCEABLE, .since = suit->enforce_from};
     const bool            is_unpaid = unpaid.since.year != 0 &&
                            date_to_days(unpaid.since) <= date_to_days(l->today) &&
-                           !has_listed_row(loan, "enforce", reference);
+                           deadline_rows_find(&loan->rows, LAST_DAY_ENFORCE, reference) == NULL;
     TRY(add_judged_task(l, loan, reference, effect));
     return add_judged_task(l, loan, reference, is_unpaid ? unpaid : part);
 }
@@ -369,15 +359,15 @@ static enum gz_err add_instalment(struct duty_list *l, const struct listed_days 
     const int64_t                left =
         owed_instalment_left(&part->terms, place, part->recoveries.all, part->recoveries.n);
     if (days < 0 || days > INSTALMENT_NOTICE_DAYS || left == 0) return GZ_OK;
-    DEFER(json_unref)
-    json_t *row = JSON_OBJECT_OF(
-        PUT("code", "instalment"), PUT("suit", suit->reference), PUT("last", date_of_days(due)),
-        PUT("latest", date_of_days(due)), PUT("level", "yellow"), PUT("kind", "调解书分期付款"),
-        PUT("todo", "提醒对方按期付款，并核对到账"),
-        PUT("loss",
-            part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行"));
-    if (row == NULL) return GZ_MEMORY;
-    struct day_row r = {.loan = loan, .row = row};
+    const struct deadline_wording words = {
+        "instalment", "调解书分期付款", .todo = "提醒对方按期付款，并核对到账",
+        .loss = part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行"};
+    struct last_day row = last_day_blank;
+    struct day_row  r = {.loan = loan, .row = &row};
+    row.words = &words;
+    row.suit = suit->reference;
+    row.last = row.latest = date_of_days(due);
+    row.level = DEADLINE_YELLOW;
     r.duty = dated_duty(l, &r);
     r.duty.amount = money_of_fen(left);
     r.duty.way = duty_way_named(WAY_INSTALMENT);
@@ -409,12 +399,9 @@ enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
     const size_t      first = duty_list_size(l), n = duty_list_works(l, &works);
     if (!l->has_days && n > 0) qsort(works, n, sizeof *works, by_loan_and_newest);
     l->has_days = true;
-    for (size_t i = 0; i < json_array_size(loan->rows); i++)
-        TRY(add_day_row(l, &(struct day_row){.loan = loan, .row = json_array_get(loan->rows, i)},
-                        first));
-    for (size_t i = 0; i < json_array_size(loan->ahead); i++)
-        TRY(add_day_ahead(l,
-                          &(struct day_row){.loan = loan, .row = json_array_get(loan->ahead, i)}));
+    POOL_EACH(row, loan->rows)
+        TRY(add_day_row(l, &(struct day_row){.loan = loan, .row = row}, first));
+    POOL_EACH(row, loan->ahead) TRY(add_day_ahead(l, &(struct day_row){.loan = loan, .row = row}));
     POOL_EACH(suit, loan->history->suits) {
         const char           *reference = suit->reference;
         const struct day_task end = {DAY_END_UNKNOWN, .since = suit->course.concluded_on};

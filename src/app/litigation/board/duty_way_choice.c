@@ -2,8 +2,6 @@
 
 #include <stdlib.h>
 
-#include "host/json_value.h"
-
 /* The tasks that keep papers from the court: at the bank, and on their way. */
 #define OF_PAPERS                                                                                  \
     (DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) | DAY_BIT(DAY_REDRAFT) | DAY_BIT(DAY_REVISE) |    \
@@ -62,10 +60,8 @@ static const struct duty_way *way_of_suing(struct duty_list *l, struct day_row *
  * nothing against a general one. */
 static const struct duty_way *way_of_guarantee(struct duty_list *l, struct day_row *r)
 {
-    const struct history_party *party =
-        loan_history_party_at(r->loan->history, json_member_str(r->row, "party"));
-    const bool is_unproved =
-        strcmp(day_text(party->unproved_on).text, json_member_str(r->row, "from")) >= 0;
+    const struct history_party *party = loan_history_party_at(r->loan->history, r->row->party);
+    const bool is_unproved = day_number(party->unproved_on) >= day_number(r->row->from);
     const bool is_joint = party->mode == MODE_JOINT;
     if (r->duty.is_held) return duty_way_named(is_joint ? WAY_HELD_GUARANTOR : WAY_HELD);
     if (r->duty.urgency == DUTY_OVER || party->mode == MODE_GENERAL) return way_of_suing(l, r);
@@ -88,7 +84,7 @@ static const struct duty_way *way_of_supplement(struct day_row *r)
 
 static const struct duty_way *way_of_fee(struct day_row *r)
 {
-    r->duty.amount = loan_history_suit(r->loan->history, json_member_str(r->row, "suit"))->fee.sum;
+    r->duty.amount = loan_history_suit(r->loan->history, r->row->suit)->fee.sum;
     if (!r->has_page || money_fen(r->work->state.fee) == 0) return duty_way_named(WAY_OF_SUIT);
     (void)take_tasks(r, DAY_BIT(DAY_FEE));
     r->work->state.fee_due = r->duty.on;
@@ -98,8 +94,8 @@ static const struct duty_way *way_of_fee(struct day_row *r)
 
 static const struct duty_way *way_of_hearing(const struct duty_list *l, struct day_row *r)
 {
-    const struct hearing *h = r->hearing = hearing_list_find(
-        &l->hearings, r->duty.loan_id, json_member_str(r->row, "suit"), r->duty.on);
+    const struct hearing *h = r->hearing =
+        hearing_list_find(&l->hearings, r->duty.loan_id, r->row->suit, r->duty.on);
     if (h == NULL || h->goer.person[0] == 0) return duty_way_named(WAY_HEARING);
     r->duty.is_mine = duty_list_is_his(l, h->goer.account);
     r->clash = hearing_list_clash(&l->hearings, h, &h->goer);
@@ -150,36 +146,37 @@ static const struct duty_way *way_of_motion(struct day_row *r)
 /* Of what is still in time, and is no right that a suit saves. */
 static const struct duty_way *way_of_duty(const struct duty_list *l, struct day_row *r)
 {
-    if (day_row_is(r, "call")) return duty_way_named(WAY_CALL);
-    if (day_row_is(r, "supplement")) return way_of_supplement(r);
-    if (day_row_is(r, "fee")) return way_of_fee(r);
-    if (day_row_is(r, "hearing")) return way_of_hearing(l, r);
-    if (day_row_is(r, "refusal")) (void)take_tasks(r, DAY_BIT(DAY_STOPPED));
+    if (r->row->code == LAST_DAY_CALL) return duty_way_named(WAY_CALL);
+    if (r->row->code == LAST_DAY_SUPPLEMENT) return way_of_supplement(r);
+    if (r->row->code == LAST_DAY_FEE) return way_of_fee(r);
+    if (r->row->code == LAST_DAY_HEARING) return way_of_hearing(l, r);
+    if (r->row->code == LAST_DAY_REFUSAL) (void)take_tasks(r, DAY_BIT(DAY_STOPPED));
     r->duty.motion = r->has_page ? row_motion_of(r->loan->history, r->row) : NULL;
     if (r->duty.motion != NULL) return way_of_motion(r);
-    if (day_row_is(r, "refusal") || day_row_is(r, "appeal") || day_row_is(r, "jurisdiction_appeal"))
+    if (r->row->code == LAST_DAY_REFUSAL || r->row->code == LAST_DAY_APPEAL ||
+        r->row->code == LAST_DAY_JURISDICTION_APPEAL)
         return duty_way_named(WAY_APPEAL);
-    return duty_way_named(json_is_string(json_object_get(r->row, "suit")) ? WAY_OF_SUIT
-                                                                          : WAY_OF_LOAN);
+    return duty_way_named(r->row->suit[0] != 0 ? WAY_OF_SUIT : WAY_OF_LOAN);
 }
 
 const struct duty_way *duty_way_choose(struct duty_list *l, struct day_row *r)
 {
-    const bool is_debt = day_row_is(r, "limitation"),
-               is_surety = day_row_is(r, "guarantor_limitation");
-    const bool has_suit = json_is_string(json_object_get(r->row, "suit"));
+    const bool is_debt = r->row->code == LAST_DAY_LIMITATION,
+               is_surety = r->row->code == LAST_DAY_GUARANTOR_LIMITATION;
+    const bool has_suit = r->row->suit[0] != 0;
     if (r->duty.group == DUTIES_COURT) return duty_way_named(WAY_ASK_COURT);
-    if (day_row_is(r, DAYS_UNKNOWN_CODE)) return duty_way_named(WAY_UNCOUNTED);
-    if (json_member_flag(r->row, "waits_for_review")) {
+    if (r->row->code == LAST_DAY_CODES) return duty_way_named(WAY_UNCOUNTED);
+    if (r->row->waits_for_review) {
         r->duty.is_mine = account_may(l->who, ACT_SUIT_REVIEW);
         return duty_way_named(r->duty.is_mine ? WAY_CONFIRM_WAIVER : WAY_WAIVED);
     }
-    if (day_row_is(r, "guarantee")) return way_of_guarantee(l, r);
+    if (r->row->code == LAST_DAY_GUARANTEE) return way_of_guarantee(l, r);
     if (r->duty.is_held)
         return duty_way_named(is_debt     ? WAY_HELD_DEBTOR
                               : is_surety ? WAY_HELD_GUARANTOR
                                           : WAY_HELD);
-    if (!has_suit && (is_debt || is_surety || day_row_is(r, "mortgage") || day_row_is(r, "sue")))
+    if (!has_suit &&
+        (is_debt || is_surety || r->row->code == LAST_DAY_MORTGAGE || r->row->code == LAST_DAY_SUE))
         return way_of_suing(l, r);
     if (r->duty.urgency == DUTY_OVER) return duty_way_named(WAY_DECIDE);
     return way_of_duty(l, r);

@@ -1,23 +1,16 @@
 /* Which way (duty_way.h) a row of the last days has, by how far our own work is. */
 #pragma once
-#include <string.h>
-
 #include "app/litigation/board/duty_list.h"
 
 /* A row of the last days while its way is chosen. */
 struct day_row {
     const struct listed_days *loan;
-    const json_t             *row;
+    const struct last_day    *row;
     struct duty_work         *work; /* of the row's suit, else of the loan's newest; NULL: none */
     bool                      has_page; /* work is that of the row's suit, or the row names none */
     const struct hearing     *hearing, *clash; /* of a hearing's row; and what stands in its way */
     struct duty               duty;
 };
-
-static inline bool day_row_is(const struct day_row *r, const char *code)
-{
-    return strcmp(r->duty.code, code) == 0;
-}
 
 /* Notes in the list which tasks the row tells from now on, and which day they have to keep. Sets
  * the duty's is_mine where it is this reviewer's turn, and its amount where it is a fee. */

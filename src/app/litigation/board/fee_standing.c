@@ -1,17 +1,8 @@
 #include "app/litigation/board/fee_standing.h"
 
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_value.h"
 #include "litigation/court_fee.h"
-
-static const json_t *find_suit_deadline(const json_t *deadlines, const char *suit, const char *code)
-{
-    JSON_EACH(row, deadlines)
-        if (json_member_is(row, "code", code) && json_member_is(row, "suit", suit)) return row;
-    return NULL;
-}
 
 static enum refund_cause find_refund_cause(const struct loan_history *h,
                                            const struct history_suit *suit)
@@ -27,11 +18,11 @@ static enum refund_cause find_refund_cause(const struct loan_history *h,
 }
 
 struct fee_standing fee_standing_of(const struct loan_history *h, const struct history_suit *suit,
-                                    const json_t *deadlines)
+                                    const struct deadline_rows *deadlines)
 {
     const char              *reference = suit->reference;
-    const json_t            *payment = find_suit_deadline(deadlines, reference, "fee");
-    const json_t            *refund = find_suit_deadline(deadlines, reference, "refund");
+    const struct last_day   *payment = deadline_rows_find(deadlines, LAST_DAY_FEE, reference);
+    const struct last_day   *refund = deadline_rows_find(deadlines, LAST_DAY_REFUND, reference);
     const struct loan_event *paid = suit_progress_last(h, reference, ON(FEE_PAID));
     const int64_t asked = money_fen(suit->fee.sum), credited = money_fen(suit->fee_credited.sum);
     const bool    is_pending =
@@ -40,14 +31,19 @@ struct fee_standing fee_standing_of(const struct loan_history *h, const struct h
     const bool          is_lacking = asked > credited && (is_pending || paid == NULL);
     struct fee_standing fee = {.paid = paid != NULL && asked > credited ? asked : credited,
                                .open = is_lacking ? asked - credited : 0,
-                               .asked_on = board_date(payment, "from"),
-                               .pay_by = board_date(payment, "last"),
-                               .refund_from = board_date(refund, "from"),
-                               .refund_by = board_date(refund, "last"),
                                .cause = find_refund_cause(h, suit),
                                .awarded =
                                    suit->part == NULL ? -1 : suit->part->terms.given[OWED_FEE]};
-    if (payment == NULL && is_lacking) fee.sent_on = loan_event_on(paid);
+    if (payment != NULL) {
+        fee.asked_on = payment->from;
+        fee.pay_by = payment->last;
+    } else if (is_lacking) {
+        fee.sent_on = loan_event_on(paid);
+    }
+    if (refund != NULL) {
+        fee.refund_from = refund->from;
+        fee.refund_by = refund->last;
+    }
     return fee;
 }
 

@@ -1,6 +1,6 @@
 /* Where a suit's court fee stands: to be paid, on its way to the court, or to be refunded. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/deadline/deadline_rows.h"
 
 enum refund_cause { REFUND_JUDGMENT, REFUND_SETTLEMENT, REFUND_WITHDRAWAL, REFUND_DISMISSAL };
 
@@ -15,9 +15,8 @@ struct fee_standing {
     enum refund_cause cause;
     int64_t           awarded; /* what the defendants must pay of it to the bank; -1: not entered */
 };
-/* deadlines: the loan's rows (deadline_rows.h), or NULL. */
 struct fee_standing fee_standing_of(const struct loan_history *h, const struct history_suit *suit,
-                                    const json_t *deadlines);
+                                    const struct deadline_rows *deadlines);
 /* The refund that the bank can expect; the court's ruling decides. A negative claim is unknown, and
  * so is a result of -1. */
 int64_t             fee_expected_refund(const struct fee_standing *fee, int64_t claimed);

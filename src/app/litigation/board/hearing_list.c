@@ -3,11 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "app/loan/loan_reach.h"
 #include "base/time.h"
 #include "base/wiped_buf.h"
-#include "host/json_value.h"
 
 /* --- one -------------------------------------------------------------------------------------- */
 
@@ -32,20 +30,20 @@ static enum gz_err copy_texts(struct hearing *h)
 }
 
 enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_history *history,
-                         const json_t *row, struct hearing *out)
+                         const struct last_day *row, struct hearing *out)
 {
-    const char                *reference = json_member_str(row, "suit");
+    const char                *reference = row->suit;
     const struct history_suit *suit = loan_history_suit(history, reference);
 
     DEFER(hearing_fini)
     struct hearing h = {.loan_id = loan_id,
-                        .at.on = board_date(row, "last"),
+                        .at.on = row->last,
                         .is_reached = true,
                         .is_entered = suit->is_entered,
                         .loan = history->id,
                         .suit = reference,
                         .borrower = history->borrower,
-                        .hour = json_member_str(row, "time"),
+                        .hour = row->time,
                         .court = suit->court,
                         .room = suit->course.room,
                         .judge = suit->course.judge,
@@ -70,10 +68,10 @@ void hearing_list_fini(struct hearing_list *l)
 }
 
 static enum gz_err add_hearing_rows(struct hearing_list *l, const struct listed_days *loan,
-                                    const json_t *rows)
+                                    const struct deadline_rows *rows)
 {
-    JSON_EACH(row, rows) {
-        if (!json_member_is(row, "code", "hearing")) continue;
+    POOL_EACH(row, *rows) {
+        if (row->code != LAST_DAY_HEARING) continue;
         DEFER(hearing_fini) struct hearing h = {0};
         TRY(hearing_read(l->db, loan->loan_id, loan->history, row, &h));
         h.is_reached = l->who == NULL || loan_is_reached(l->who, loan->lent_by);
@@ -85,8 +83,8 @@ static enum gz_err add_hearing_rows(struct hearing_list *l, const struct listed_
 
 enum gz_err hearing_list_add_days(void *list, const struct listed_days *loan)
 {
-    TRY(add_hearing_rows(list, loan, loan->rows));
-    return add_hearing_rows(list, loan, loan->ahead);
+    TRY(add_hearing_rows(list, loan, &loan->rows));
+    return add_hearing_rows(list, loan, &loan->ahead);
 }
 
 static int compare_hearings(const void *x, const void *y)

@@ -21,7 +21,7 @@ struct hearing {
 void        hearing_fini(struct hearing *h); /* for DEFER */
 /* row: the one of the last days with the code hearing. */
 enum gz_err hearing_read(struct db *db, int64_t loan_id, const struct loan_history *history,
-                         const json_t *row, struct hearing *out);
+                         const struct last_day *row, struct hearing *out);
 
 struct hearing_list {
     struct db           *db;

@@ -1,27 +1,26 @@
 #include "app/litigation/board/row_motion.h"
 
 #include "app/litigation/board/board_value.h"
-#include "app/litigation/deadline/deadline_rows.h"
-#include "host/json_member.h"
 #include "store/litigation/motion_row.h"
 
 static const struct row_motion row_motions[] = {
-    {"appeal", MOTION_APPEAL, "起草上诉状"},
-    {"refusal", MOTION_APPEAL, "起草上诉状"},
-    {"jurisdiction_appeal", MOTION_APPEAL, "起草上诉状"},
-    {"enforce", MOTION_ENFORCEMENT, "起草执行申请书"},
-    {"renew", MOTION_PRESERVATION, "申请续行保全"},
-    {"proof", MOTION_EVIDENCE, "起草补充证据清单"},
+    {LAST_DAY_APPEAL, MOTION_APPEAL, "起草上诉状"},
+    {LAST_DAY_REFUSAL, MOTION_APPEAL, "起草上诉状"},
+    {LAST_DAY_JURISDICTION_APPEAL, MOTION_APPEAL, "起草上诉状"},
+    {LAST_DAY_ENFORCE, MOTION_ENFORCEMENT, "起草执行申请书"},
+    {LAST_DAY_RENEW, MOTION_PRESERVATION, "申请续行保全"},
+    {LAST_DAY_PROOF, MOTION_EVIDENCE, "起草补充证据清单"},
 };
 
-const struct row_motion *row_motion_of(const struct loan_history *history, const json_t *row)
+const struct row_motion *row_motion_of(const struct loan_history *history,
+                                       const struct last_day     *row)
 {
-    const struct history_suit *suit = loan_history_suit(history, deadline_row_suit(row));
-    if (suit->reference[0] == 0 || suit->is_entered || !json_member_is(row, "who", "bank") ||
-        json_member_is(row, "state", "held"))
+    const struct history_suit *suit = loan_history_suit(history, last_day_suit(row));
+    if (suit->reference[0] == 0 || suit->is_entered || row->who != DEADLINE_OF_BANK ||
+        row->state == DEADLINE_HELD)
         return NULL;
     for (size_t i = 0; i < COUNT_OF(row_motions); i++)
-        if (json_member_is(row, "code", row_motions[i].code)) return &row_motions[i];
+        if (row->code == row_motions[i].code) return &row_motions[i];
     return NULL;
 }
 
@@ -44,9 +43,8 @@ enum motion_state motion_progress_in_hand(const struct motion_progress *p, enum 
     return motion_state_is_in_hand(p->state[kind]) ? p->state[kind] : 0;
 }
 
-bool motion_progress_has_renewal(const struct motion_progress *p, const json_t *row)
+bool motion_progress_has_renewal(const struct motion_progress *p, const struct last_day *row)
 {
-    return json_member_is(row, "code", "renew") &&
-           motion_state_is_at_court(p->state[MOTION_PRESERVATION]) &&
-           date_to_days(p->changed_on[MOTION_PRESERVATION]) > date_to_days(board_date(row, "from"));
+    return row->code == LAST_DAY_RENEW && motion_state_is_at_court(p->state[MOTION_PRESERVATION]) &&
+           date_to_days(p->changed_on[MOTION_PRESERVATION]) > date_to_days(row->from);
 }

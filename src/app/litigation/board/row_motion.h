@@ -1,19 +1,18 @@
 /* The last days that a motion keeps, and how far a suit's motions are. */
 #pragma once
-#include <jansson.h>
-
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/motion/motion_kind.h"
 #include "litigation/motion_state.h"
 
 struct row_motion {
-    const char      *code; /* of the row */
-    enum motion_kind kind;
-    const char      *act; /* on the button that leads there */
+    enum deadline_code code; /* of the row */
+    enum motion_kind   kind;
+    const char        *act; /* on the button that leads there */
 };
-/* row: of deadline_rows.h. NULL: no motion keeps it; it is not the bank's to act now; or its suit
+/* NULL: no motion keeps the row; it is not the bank's to act now; or its suit
  * is one that only entries know, and so has no page. */
-const struct row_motion *row_motion_of(const struct loan_history *history, const json_t *row);
+const struct row_motion *row_motion_of(const struct loan_history *history,
+                                       const struct last_day     *row);
 
 /* Of each kind the newest motion of a suit that was not given up. */
 struct motion_progress {
@@ -26,4 +25,4 @@ struct motion_progress motion_progress_of(const struct buf *heads);
 enum motion_state motion_progress_in_hand(const struct motion_progress *p, enum motion_kind kind);
 /* A renewal's row goes on until the court tells the new end. Has the court a request since the
  * freeze began? */
-bool              motion_progress_has_renewal(const struct motion_progress *p, const json_t *row);
+bool motion_progress_has_renewal(const struct motion_progress *p, const struct last_day *row);

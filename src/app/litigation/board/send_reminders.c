@@ -2,14 +2,12 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "app/litigation/board/duty_holder.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/json_member.h"
 #include "host/json_value.h"
 #include "litigation/reminder_text.h"
 #include "store/litigation/reminder_mark.h"
@@ -22,9 +20,9 @@ enum {
 /* Rows of a loan that a message would say in the same words have one name. */
 struct due_duty {
     int64_t              loan_id;
-    char                *loan, *suit, *code, *kind; /* owned; none of them is personal */
+    const char          *suit;
     enum duty_urgency    urgency;
-    bool                 is_at_suit; /* it is done on the suit's page */
+    struct reminder_line line; /* without its reason */
     char                 name[REMINDER_DUTY_SIZE];
     struct loan_branch   lent_by;
     struct reminder_duty duty;
@@ -35,9 +33,11 @@ struct reminder_round {
     struct reminding     *r;
     struct db            *db;
     struct reminder_clock clock;
-    struct buf            due; /* holds the duties */
-    struct due_duty      *duties;
-    size_t                duties_n;
+    struct pool           pool; /* holds the duties and their texts */
+    struct {
+        struct due_duty *all;
+        size_t           n;
+    } duties;
     struct reminder_line *lines;        /* room for as many */
     struct account       *staff;        /* of each mailbox; id 0: he gets no mail */
     bool                  is_mail_away; /* the server has not answered in this round */
@@ -45,58 +45,51 @@ struct reminder_round {
 
 static void reminder_round_fini(struct reminder_round *x)
 {
-    for (size_t i = 0; i < x->duties_n; i++) {
-        free(x->duties[i].loan);
-        free(x->duties[i].suit);
-        free(x->duties[i].code);
-        free(x->duties[i].kind);
-    }
-    buf_fini(&x->due);
+    pool_fini(&x->pool);
     free(x->lines);
     free(x->staff);
 }
 
 /* --- what is due ------------------------------------------------------------------------------ */
 
-/* Adds the row if its day calls for a reminder, as if nobody had the duty or had looked at it. */
-static enum gz_err add_due_duty(struct reminder_round *x, const struct listed_days *loan,
-                                const json_t *row)
+/* As if nobody had it, or had looked. */
+static struct reminder_duty duty_of_row(const struct last_day *row)
 {
-    const char     *level = json_member_str(row, "level"), *last = json_member_str(row, "last");
-    struct due_duty d = {.loan_id = loan->loan_id,
-                         .urgency = duty_urgency_of(row),
-                         .lent_by = *loan->lent_by,
-                         .duty.is_held = json_member_is(row, "state", "held")};
-    d.duty.level = d.urgency == DUTY_RED      ? REMINDER_RED
-                   : d.urgency == DUTY_ORANGE ? REMINDER_ORANGE
-                                              : REMINDER_YELLOW;
-    if (time_minute_decode(json_member_bytes(row, "time"), &d.duty.minute) != GZ_OK)
-        d.duty.minute = 0;
-    if (level[0] == 0 || date_decode(bytes_str(last), &d.duty.last) != GZ_OK ||
-        reminder_reason_of(&d.duty, x->clock) == REMINDER_NONE)
-        return GZ_OK;
-    TRY(buf_add(&x->due, (struct bytes){(const uint8_t *)&d, sizeof d}));
-    x->duties = (void *)x->due.p;
-    struct due_duty *kept = &x->duties[x->duties_n++];
-    kept->loan = strdup(loan->history->id);
-    kept->suit = strdup(json_member_str(row, "suit"));
-    kept->code = strdup(json_member_str(row, "code"));
-    kept->kind = strdup(json_member_str(row, "kind"));
-    if (kept->loan == NULL || kept->suit == NULL || kept->code == NULL || kept->kind == NULL)
-        return GZ_MEMORY;
-    (void)snprintf(kept->name, sizeof kept->name, "%lld %s %s %s %s", (long long)d.loan_id,
-                   kept->code, last, level, kept->suit);
-    /* A held right names the suit that holds it, but is saved on the loan's page. A suit that staff
-     * have entered, such as one from the counter, stands there too. */
-    const struct history_suit *suit = loan_history_suit(loan->history, kept->suit);
-    kept->is_at_suit = !d.duty.is_held && suit->reference[0] != 0 && !suit->is_entered;
-    return GZ_OK;
+    struct reminder_duty d = {.level = row->level == DEADLINE_RED      ? REMINDER_RED
+                                       : row->level == DEADLINE_ORANGE ? REMINDER_ORANGE
+                                                                       : REMINDER_YELLOW,
+                              .is_held = row->state == DEADLINE_HELD,
+                              .last = row->last};
+    if (time_minute_decode(bytes_str(row->time), &d.minute) != GZ_OK) d.minute = 0;
+    return d;
 }
 
-static enum gz_err add_due_duties(void *round, const struct listed_days *loan)
+/* A held right names the suit that holds it, but is saved on the loan's page. So is a day of a suit
+ * that staff have entered, such as one from the counter. No personal text leaves the board. */
+static enum gz_err copy_due_rows(void *ctx, const struct listed_days *loan)
 {
-    JSON_EACH(row, loan->rows) TRY(add_due_duty(round, loan, row));
-    return GZ_OK;
+    struct reminder_round *x = ctx;
+    POOL_EACH(row, loan->rows) {
+        const struct history_suit *suit = loan_history_suit(loan->history, row->suit);
+        struct due_duty d = {loan->loan_id, .lent_by = *loan->lent_by, .duty = duty_of_row(row)};
+        if (row->level == DEADLINE_QUIET || row->last.year == 0 ||
+            reminder_reason_of(&d.duty, x->clock) == REMINDER_NONE)
+            continue;
+        const bool is_at_suit = !d.duty.is_held && suit->reference[0] != 0 && !suit->is_entered;
+        d.suit = pool_text(&x->pool, bytes_str(row->suit));
+        d.urgency = duty_urgency_of(row);
+        d.line = (struct reminder_line){.loan = pool_text(&x->pool, bytes_str(loan->history->id)),
+                                        .suit = is_at_suit ? d.suit : "",
+                                        .code = row->words->code,
+                                        .kind = row->words->kind,
+                                        .last = row->last,
+                                        .is_uncounted = row->code == LAST_DAY_CODES};
+        (void)snprintf(d.name, sizeof d.name, "%lld %s %s %s %s", (long long)d.loan_id,
+                       row->words->code, day_text(row->last).text, deadline_level_name(row->level),
+                       row->suit);
+        POOL_APPEND(&x->pool, x->duties, &d);
+    }
+    return pool_check(&x->pool);
 }
 
 static bool has_mailbox(const struct reminder_round *x, int64_t account)
@@ -107,15 +100,18 @@ static bool has_mailbox(const struct reminder_round *x, int64_t account)
 }
 
 /* A loan too damaged to tell who has it is nobody's: it is told, and keeps no other from it. */
-static enum gz_err read_holder(const struct reminder_round *x, struct due_duty *d)
+static enum gz_err read_holders(struct reminder_round *x)
 {
     const struct duty_place at = {x->r->bank, x->db, x->r->house(x->r->ctx, BYTES_LIT(""))};
-    const struct duty_look  look = {d->loan_id, d->code, d->duty.last, d->urgency, 0};
-    struct duty_holder      holder;
-    const enum gz_err       e = duty_holder_get(&at, look, d->suit, &holder);
-    if (e != GZ_OK) return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
-    d->duty.has_looked = holder.has_looked;
-    d->duty.owner = has_mailbox(x, holder.account) ? holder.account : 0;
+    POOL_EACH(d, x->duties) {
+        const struct duty_look look = {d->loan_id, d->line.code, d->duty.last, d->urgency, 0};
+        struct duty_holder     holder;
+        const enum gz_err      e = duty_holder_get(&at, look, d->suit, &holder);
+        if (e == GZ_MISSING || e == GZ_CORRUPT) continue;
+        TRY(e);
+        d->duty.has_looked = holder.has_looked;
+        d->duty.owner = has_mailbox(x, holder.account) ? holder.account : 0;
+    }
     return GZ_OK;
 }
 
@@ -168,14 +164,14 @@ static enum gz_err mark_unseen(struct reminder_round *x)
     DEFER(reader_marks_fini) struct reader_marks marks = {0};
     bool                                         has_changed = false;
     TRY(read_marks(x->db, REMINDER_UNSEEN_MARK, &marks));
-    for (struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++) {
+    POOL_EACH(d, x->duties) {
         d->duty.unseen_s = mark_of(&marks, d);
         d->duty.unseen_s = reminder_unseen_since(&d->duty, x->clock);
         has_changed = has_changed || d->duty.unseen_s != mark_of(&marks, d);
     }
     if (!has_changed) return GZ_OK;
     DB_BEGIN(x->db);
-    for (const struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++) {
+    POOL_EACH(d, x->duties) {
         const struct reminder_mark m = {REMINDER_UNSEEN_MARK, d->name, d->duty.unseen_s};
         if (m.at_s != mark_of(&marks, d)) TRY(reminder_mark_put(x->db, &m));
     }
@@ -188,24 +184,13 @@ static enum gz_err mark_told(const struct reminder_round *x, const char *reader)
     const struct time now = {x->clock.now_s, 0};
     DB_BEGIN(x->db);
     TRY(reminder_marks_forget(x->db, reader, beijing_midnight(date_in_beijing(now)).s));
-    for (const struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++)
+    POOL_EACH(d, x->duties)
         if (d->is_in_digest)
             TRY(reminder_mark_put(x->db, &(struct reminder_mark){reader, d->name, now.s}));
     return db_commit(x->db);
 }
 
 /* --- one reader ------------------------------------------------------------------------------- */
-
-static struct reminder_line line_of_duty(const struct due_duty *d, struct reminder_clock clock)
-{
-    return (struct reminder_line){.loan = d->loan,
-                                  .suit = d->is_at_suit ? d->suit : "",
-                                  .code = d->code,
-                                  .kind = d->kind,
-                                  .last = d->duty.last,
-                                  .reason = reminder_reason_of(&d->duty, clock),
-                                  .is_uncounted = strcmp(d->code, DAYS_UNKNOWN_CODE) == 0};
-}
 
 /* who NULL: the chat. Returns how many lines his digest has; 0: it is not his turn. The rows of a
  * loan come by their days and codes, so those of one name mostly follow one another. */
@@ -224,7 +209,7 @@ static size_t choose_lines(struct reminder_round *x, const struct account *who,
         reader.drafts = account_may(who, ACT_SUIT_DRAFT);
         reader.reviews = account_may(who, ACT_SUIT_REVIEW);
     }
-    for (struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++) {
+    POOL_EACH(d, x->duties) {
         reader.told_s = mark_of(marks, d);
         const enum reminder_turn turn = who == NULL || loan_is_reached(&permit, &d->lent_by)
                                             ? reminder_turn_of(&d->duty, &reader, x->clock)
@@ -233,7 +218,8 @@ static size_t choose_lines(struct reminder_round *x, const struct account *who,
         d->is_in_digest = turn != REMINDER_SILENT && strcmp(d->name, before) != 0;
         if (!d->is_in_digest) continue;
         before = d->name;
-        x->lines[n++] = line_of_duty(d, x->clock);
+        x->lines[n] = d->line;
+        x->lines[n++].reason = reminder_reason_of(&d->duty, x->clock);
     }
     return is_turn ? n : 0;
 }
@@ -298,14 +284,13 @@ enum gz_err reminders_send(struct reminding *r, struct time now)
     const struct reminder_ways *w = r->ways;
     DB_SESSION(db, r->bank->pool);
     DEFER(reminder_round_fini)
-    struct reminder_round x = {
-        .r = r, .db = db, .clock = {now.s, w->first_minute, w->last_call_minute}};
-    TRY(days_board_each(r->board, NULL, date_in_beijing(now), add_due_duties, &x));
-    if (x.duties_n == 0) return GZ_OK;
-    x.lines = calloc(x.duties_n, sizeof *x.lines);
+    struct reminder_round x = {r, db, .clock = {now.s, w->first_minute, w->last_call_minute}};
+    TRY(days_board_each(r->board, NULL, date_in_beijing(now), copy_due_rows, &x));
+    if (x.duties.n == 0) return GZ_OK;
+    x.lines = calloc(x.duties.n, sizeof *x.lines);
     if (x.lines == NULL) return GZ_MEMORY;
     TRY(read_staff(&x));
-    for (size_t i = 0; i < x.duties_n; i++) TRY(read_holder(&x, &x.duties[i]));
+    TRY(read_holders(&x));
     /* Where the disk takes nothing, last days are told all the same. */
     const enum gz_err marked = mark_unseen(&x);
     if (w->chat.link.url[0] != 0) TRY(remind_reader(&x, w->mailboxes_n));

@@ -98,29 +98,20 @@ static void set_branch(json_t *row, const struct loan_facts *f)
     json_object_set_new(row, "sub_branch", json_of_bytes(loan_lent_by(f, "sub_branch")));
 }
 
-static bool is_expiring_right(const json_t *day)
-{
-    static const char *const codes[] = {"limitation", "guarantee", "guarantor_limitation"};
-    if (!json_is_string(json_object_get(day, "last")) ||
-        strcmp(json_member_str(day, "state"), "held") == 0)
-        return false;
-    for (size_t i = 0; i < COUNT_OF(codes); i++)
-        if (strcmp(json_member_str(day, "code"), codes[i]) == 0) return true;
-    return false;
-}
-
 /* The list is in the order of its last days. Where it cannot be counted, the board of days says so.
  */
 static enum gz_err set_expiry(json_t *row, const struct loan_history *history, struct date today)
 {
-    DEFER(json_unref) json_t *days = NULL;
+    DEFER(deadline_rows_fini) struct deadline_rows days = {0};
     if (history != NULL && deadline_rows_of(history, today, NULL, &days) == GZ_MEMORY)
         return GZ_MEMORY;
-    JSON_EACH(day, days) {
-        if (!is_expiring_right(day)) continue;
-        const bool is_period = strcmp(json_member_str(day, "code"), "guarantee") == 0;
-        json_t *expiry = json_pack("{s:O, s:O*}", "on", json_object_get(day, "last"), "guarantor",
-                                   is_period ? json_object_get(day, "party_name") : NULL);
+    POOL_EACH(day, days) {
+        const bool is_period = day->code == LAST_DAY_GUARANTEE;
+        const bool expires = is_period || day->code == LAST_DAY_LIMITATION ||
+                             day->code == LAST_DAY_GUARANTOR_LIMITATION;
+        if (!expires || day->last.year == 0 || day->state == DEADLINE_HELD) continue;
+        json_t *expiry =
+            JSON_OBJECT_OF(PUT("on", day->last), PUT_IF(is_period, "guarantor", day->party_name));
         return json_object_set_new(row, "expiry", expiry) == 0 ? GZ_OK : GZ_MEMORY;
     }
     return GZ_OK;

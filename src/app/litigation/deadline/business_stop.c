@@ -2,18 +2,16 @@
 
 #include "app/litigation/deadline/deadline_rows.h"
 #include "base/beijing.h"
-#include "host/json_member.h"
-#include "host/json_ref.h"
 #include "store/litigation/suit.h"
 
 enum gz_err business_stop_holds(const struct litigation *l, int64_t loan_id, struct time now,
                                 bool *is_held)
 {
-    DEFER(suit_fini) struct suit                  suit = {0};
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    DEFER(json_unref) json_t                     *rows = NULL;
-    const struct date                             today = date_in_beijing(now);
-    int64_t                                       since_s;
+    DEFER(suit_fini) struct suit                   suit = {0};
+    DEFER(loan_history_free) struct loan_history  *history = NULL;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    const struct date                              today = date_in_beijing(now);
+    int64_t                                        since_s;
     *is_held = false;
     TRY(new_business_stopped_since(l->db, &since_s));
     if (since_s == 0) return GZ_OK;
@@ -23,12 +21,10 @@ enum gz_err business_stop_holds(const struct litigation *l, int64_t loan_id, str
     if (loan_history_read(l, loan_id, today, &history) != GZ_OK ||
         deadline_rows_of(history, today, NULL, &rows) != GZ_OK)
         return GZ_OK;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *row = json_array_get(rows, i);
-        if (json_is_string(json_object_get(row, "level")) &&
-            (json_member_is(row, "code", "limitation") || json_member_is(row, "code", "guarantee")))
+    POOL_EACH(row, rows)
+        if (row->level != DEADLINE_QUIET &&
+            (row->code == LAST_DAY_LIMITATION || row->code == LAST_DAY_GUARANTEE))
             return GZ_OK;
-    }
     *is_held = true;
     return GZ_OK;
 }

@@ -1,60 +1,37 @@
 #include "app/litigation/deadline/deadline_rows.h"
 
-#include "app/litigation/history/entered_events.h"
+#include <stdlib.h>
+#include <string.h>
+
 #include "app/litigation/history/loan_debt.h"
 #include "base/wiped_buf.h"
-#include "host/json_member.h"
-#include "host/json_ref.h"
-#include "litigation/deadline/deadline.h"
+#include "host/json_object_of.h"
 #include "litigation/input_value.h"
 
+const struct last_day last_day_blank = {.code = LAST_DAY_CODES,
+                                        .words = &(const struct deadline_wording){0},
+                                        .note = "",
+                                        .party = "",
+                                        .suit = "",
+                                        .thing = "",
+                                        .time = "",
+                                        .party_name = "",
+                                        .thing_name = "",
+                                        .thing_suit = ""};
+
 /* --- words ------------------------------------------------------------------------------------ */
-
-/* A party or thing without a name is called by its key. */
-static struct bytes name_or_key(const char *name, struct bytes key)
-{
-    return key.p != NULL && name[0] != 0 ? bytes_str(name) : key;
-}
-
-struct worded_row {
-    const struct deadline_row *row;
-    struct bytes               party, thing; /* their names */
-};
-
-static enum gz_err say_between(const char *before, struct bytes name, const char *after,
-                               struct buf *out)
-{
-    if (name.p == NULL) return GZ_OK;
-    TRY(buf_add_str(out, before));
-    TRY(buf_add(out, name));
-    return buf_add_str(out, after);
-}
-
-static enum gz_err say_subject(const struct worded_row *w, struct buf *out)
-{
-    const struct deadline_row *row = w->row;
-    const char *const          kind = deadline_wording(row->code)->kind;
-    if (row->note.p != NULL) {
-        TRY(say_between("保证人", w->party, "对", out));
-        TRY(say_between("借据", row->note, w->thing.p != NULL ? "项下" : "的", out));
-    } else {
-        TRY(say_between("", w->party, "的", out));
-    }
-    TRY(say_between("", w->thing, "的", out));
-    return buf_add_all(out, kind, "：");
-}
 
 static enum gz_err say_date(const char *before, struct date d, const char *after, struct buf *out)
 {
     return buf_addf(out, "%s%d年%d月%d日%s", before, d.year, d.month, d.day, after);
 }
 
-static enum gz_err say_days(const struct deadline_row *row, struct buf *out)
+static enum gz_err say_days(const struct last_day *row, struct buf *out)
 {
     if (row->last.year == 0) return buf_add_str(out, "不再受期限限制");
     if (row->code == LAST_DAY_HEARING) {
-        TRY(say_date("", row->last, "", out));
-        return say_between(" ", row->time, "", out);
+        TRY(say_date("", row->last, row->time[0] == 0 ? "" : " ", out));
+        return buf_add_str(out, row->time);
     }
     if (row->state == DEADLINE_HELD)
         return say_date("现由诉讼或执行程序维持；如撤诉或被驳回，按", row->last, "办理", out);
@@ -67,75 +44,98 @@ static enum gz_err say_days(const struct deadline_row *row, struct buf *out)
     return say_date("（另有观点认为至", row->latest, "）", out);
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
-
-static json_t *text_or_null(struct bytes text)
+enum gz_err last_day_say(const struct last_day *row, struct buf *out)
 {
-    return text.p == NULL ? json_null() : json_stringn_nocheck((const char *)text.p, text.n);
+    const bool has_party = row->party[0] != 0, has_thing = row->thing[0] != 0;
+    if (row->note[0] != 0) {
+        if (has_party) TRY(buf_add_all(out, "保证人", row->party_name, "对"));
+        TRY(buf_add_all(out, "借据", row->note, has_thing ? "项下" : "的"));
+    } else if (has_party) {
+        TRY(buf_add_all(out, row->party_name, "的"));
+    }
+    TRY(buf_add_all(out, row->thing_name, has_thing ? "的" : "", row->words->kind, "："));
+    return say_days(row, out);
 }
 
-static json_t *word_or_null(const char *word)
+/* --- naming a row ----------------------------------------------------------------------------- */
+
+const char *last_day_suit(const struct last_day *row)
 {
-    return word == NULL ? json_null() : json_string_nocheck(word);
+    return row->suit[0] != 0 ? row->suit : row->thing_suit;
 }
 
-static json_t *date_or_null(struct date d)
+json_t *last_day_members(const struct last_day *row)
 {
-    char text[DATE_TEXT_SIZE];
-    return word_or_null(d.year == 0 ? NULL : date_encode(d, text));
+    return JSON_OBJECT_OF(PUT("code", row->words->code),
+                          PUT_IF(row->note[0] != 0, "note", row->note),
+                          PUT_IF(row->party[0] != 0, "party", row->party),
+                          PUT_IF(row->suit[0] != 0, "suit", row->suit),
+                          PUT_IF(row->thing[0] != 0, "thing", row->thing));
 }
 
-static enum gz_err append_row(const struct worded_row *w, struct bytes says, json_t *rows)
+bool last_day_is_named(const struct last_day *row, const struct loan_event *e)
 {
-    const struct deadline_row     *row = w->row;
-    const struct deadline_wording *words = deadline_wording(row->code);
-    const struct {
-        const char *name;
-        json_t     *value;
-    } members[] = {
-        {"code", word_or_null(words->code)},
-        {"who", word_or_null(deadline_who_name(row->who))},
-        {"note", text_or_null(row->note)},
-        {"party", text_or_null(row->party)},
-        {"suit", text_or_null(row->suit)},
-        {"thing", text_or_null(row->thing)},
-        {"from", date_or_null(row->from)},
-        {"last", date_or_null(row->last)},
-        {"latest", date_or_null(row->latest)},
-        {"state", word_or_null(deadline_state_name(row->state))},
-        {"time", text_or_null(row->time)},
-        {"at_stake", json_integer((json_int_t)row->at_stake)},
-        {"level", word_or_null(deadline_level_name(row->level))},
-        {"provisional", json_boolean(row->is_provisional)},
-        {"kind", word_or_null(words->kind)},
-        {"todo", word_or_null(words->todo)},
-        {"loss", word_or_null(words->loss)},
-        {"law", word_or_null(words->law)},
-        {"party_name", text_or_null(w->party)},
-        {"thing_name", text_or_null(w->thing)},
-        {"says", text_or_null(says)},
-    };
-    json_t *object = json_object();
-    int     failed = 0;
-    for (size_t i = 0; i < COUNT_OF(members); i++) /* each call takes its value over */
-        failed |= json_object_set_new_nocheck(object, members[i].name, members[i].value);
-    failed |= json_array_append_new(rows, object);
-    return failed ? GZ_MEMORY : GZ_OK;
+    const struct bytes named[] = {e->code, e->note, e->party, e->suit, e->thing};
+    const char *const  own[] = {row->words->code, row->note, row->party, row->suit, row->thing};
+    for (size_t i = 0; i < COUNT_OF(own); i++)
+        if (named[i].n > 0 && !event_name_is(named[i], own[i])) return false;
+    return true;
 }
 
-/* A freeze outlasts its suit, so its row names no suit. That suit's court renews it, though. */
-static void set_suit_of_thing(const struct loan_history *history, struct bytes thing, json_t *row)
+bool last_day_is_meant(const struct last_day *row, const struct loan_event *e)
 {
-    POOL_EACH(e, history->events)
-        if (e->kind == EVENT_PRESERVED && bytes_eq(e->thing, thing))
-            json_member_set(row, "thing_suit", e->suit);
+    return last_day_is_named(row, e) && loan_event_day(e) >= day_number(row->from);
 }
 
-const char *deadline_row_suit(const json_t *row)
+/* --- lists ------------------------------------------------------------------------------------ */
+
+void deadline_rows_fini(struct deadline_rows *rows)
 {
-    return json_member_str(row,
-                           json_is_string(json_object_get(row, "suit")) ? "suit" : "thing_suit");
+    if (rows->all != NULL) explicit_bzero(rows->all, rows->size);
+    free(rows->all);
+    *rows = (struct deadline_rows){0};
 }
+
+/* Returns the bytes that the row's texts take. Unless `to` is NULL, it moves them there. */
+static size_t move_texts(struct last_day *row, char *to)
+{
+    const char **const texts[] = {&row->note, &row->party,      &row->suit,       &row->thing,
+                                  &row->time, &row->party_name, &row->thing_name, &row->thing_suit};
+    size_t             size = 0;
+    for (size_t i = 0; i < COUNT_OF(texts); i++) {
+        const size_t n = strlen(*texts[i]) + 1;
+        if (to != NULL) *texts[i] = memcpy(to + size, *texts[i], n);
+        size += n;
+    }
+    return size;
+}
+
+enum gz_err deadline_rows_copy(const struct last_day *all, size_t n, struct deadline_rows *out)
+{
+    size_t size = n * sizeof *all;
+    for (size_t i = 0; i < n; i++) {
+        struct last_day row = all[i];
+        size += move_texts(&row, NULL);
+    }
+    struct last_day *copy = n == 0 ? NULL : malloc(size);
+    if (n > 0 && copy == NULL) return GZ_MEMORY;
+    for (size_t i = 0, at = n * sizeof *all; i < n; i++) {
+        copy[i] = all[i];
+        at += move_texts(&copy[i], (char *)copy + at);
+    }
+    *out = (struct deadline_rows){copy, n, size};
+    return GZ_OK;
+}
+
+const struct last_day *deadline_rows_find(const struct deadline_rows *rows, enum deadline_code code,
+                                          const char *suit)
+{
+    POOL_EACH(row, *rows)
+        if (row->code == code && (suit == NULL || strcmp(row->suit, suit) == 0)) return row;
+    return NULL;
+}
+
+/* --- counting --------------------------------------------------------------------------------- */
 
 /* LAW 民事诉讼法#250
  * The two years for enforcing run from a settlement's last instalment, or from the first missed one
@@ -176,31 +176,62 @@ static enum gz_err copy_events_as_judged(const struct loan_history *history, str
     return pool_check(&out->pool);
 }
 
-enum gz_err deadline_rows_of(const struct loan_history *history, struct date day,
-                             const struct loan_event *more, json_t **out)
+/* A party or thing without a name is called by its key. A freeze outlasts its suit, so its row
+ * names no suit. That suit's court renews it, though. */
+static void add_names(const struct loan_history *history, struct last_day *row)
 {
-    DEFER(wiped_buf_fini) struct buf         memory = {0}, says = {0};
-    DEFER(json_unref) json_t                *rows = json_array();
-    struct deadline_list                     list;
+    const char *party = loan_history_party_at(history, row->party)->name;
+    const char *thing = loan_history_thing_name(history, row->thing);
+    row->party_name = row->party[0] != 0 && party[0] != 0 ? party : row->party;
+    row->thing_name = row->thing[0] != 0 && thing[0] != 0 ? thing : row->thing;
+    if (strcmp(row->party, EVENT_BANK) == 0) row->party_name = "本行";
+    if (row->code != LAST_DAY_RENEW) return;
+    POOL_EACH(e, history->events)
+        if (e->kind == EVENT_PRESERVED && event_name_is(e->thing, row->thing) && e->suit.n > 0)
+            row->thing_suit = event_name_text(e->suit);
+}
+
+static void add_remarks(const struct loan_history *history, struct date day, struct last_day *row)
+{
+    POOL_EACH(remark, history->remarks) {
+        if (!last_day_is_meant(row, remark)) continue;
+        if (remark->kind == EVENT_WAIVED) row->waits_for_review = true;
+        else if (day_number(day) < day_number(remark->until)) row->rests_until = remark->until;
+    }
+}
+
+enum gz_err deadline_rows_of(const struct loan_history *history, struct date day,
+                             const struct loan_event *more, struct deadline_rows *out)
+{
+    DEFER(wiped_buf_fini) struct buf         memory = {0};
     DEFER(event_list_fini) struct event_list events = {0};
-    if (rows == NULL) return GZ_MEMORY;
+    struct pool                             *pool = &events.pool;
+    struct deadline_list                     list;
     TRY(copy_events_as_judged(history, day, &events));
     TRY(deadline_list_of(&(struct deadline_question){day, &events, more, NULL}, &memory, &list));
-    for (const struct deadline_row *row = list.rows; row < list.rows + list.n; row++) {
-        struct worded_row w = {
-            row,
-            name_or_key(loan_history_party_at(history, event_name_text(row->party))->name,
-                        row->party),
-            name_or_key(loan_history_thing_name(history, event_name_text(row->thing)), row->thing)};
-        if (event_name_is(row->party, EVENT_BANK)) w.party = BYTES_LIT("本行");
-        says.n = 0;
-        TRY(say_subject(&w, &says));
-        TRY(say_days(row, &says));
-        TRY(append_row(&w, buf_bytes(&says), rows));
-        if (row->code == LAST_DAY_RENEW)
-            set_suit_of_thing(history, row->thing, json_array_get(rows, json_array_size(rows) - 1));
+    struct last_day *rows = pool_alloc(pool, list.n * sizeof *rows);
+    if (rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < list.n; i++) {
+        const struct deadline_row *r = &list.rows[i];
+        rows[i] = (struct last_day){r->code,
+                                    r->who,
+                                    r->state,
+                                    r->level,
+                                    deadline_wording(r->code),
+                                    .note = pool_text(pool, r->note),
+                                    .party = pool_text(pool, r->party),
+                                    .suit = pool_text(pool, r->suit),
+                                    .thing = pool_text(pool, r->thing),
+                                    .time = pool_text(pool, r->time),
+                                    .thing_suit = "",
+                                    .at_stake = r->at_stake,
+                                    .from = r->from,
+                                    .last = r->last,
+                                    .latest = r->latest,
+                                    .is_provisional = r->is_provisional};
+        add_names(history, &rows[i]);
+        add_remarks(history, day, &rows[i]);
     }
-    entered_events_remark(history, day, rows);
-    *out = json_incref(rows);
-    return GZ_OK;
+    TRY(pool_check(pool));
+    return deadline_rows_copy(rows, list.n, out);
 }

@@ -186,8 +186,8 @@ static enum gz_err check_new(const struct event_entering *x, const struct loan_h
 static enum gz_err check_counted(const struct event_entering *x, const struct loan_history *history,
                                  const struct loan_event *event)
 {
-    DEFER(json_unref) json_t *rows = NULL;
-    const enum gz_err         e = deadline_rows_of(history, x->loan->today, event, &rows);
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    const enum gz_err e = deadline_rows_of(history, x->loan->today, event, &rows);
     if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
     return refuse(x->why, e, "登记该条后将无法计算期限：请核对各项内容");
 }
@@ -343,7 +343,8 @@ enum gz_err ask_for_status(struct event_entering *x)
 /* --- about a row ------------------------------------------------------------------------------ */
 
 /* The entry then names all that its row has, so that it is of no other one, now or later. */
-static enum gz_err read_about_row(struct event_entering *x, const char *event, const json_t **row)
+static enum gz_err read_about_row(struct event_entering *x, const char *event,
+                                  const struct last_day **row)
 {
     DEFER(json_unref) json_t *typed = json_deep_copy(x->said);
     const struct date         again = date_of_days(date_to_days(x->loan->today) + ASKED_REST_DAYS);
@@ -352,47 +353,45 @@ static enum gz_err read_about_row(struct event_entering *x, const char *event, c
                            json_pack("{s:s, s:o, s:o}", "event", event, "on",
                                      json_of_date(x->loan->today), "until", json_of_date(again)));
     TRY(entered_read(x->loan->history, typed, &x->entry, x->why));
-    for (size_t i = 0; i < json_array_size(x->loan->rows); i++) {
-        if (!entered_event_names_row(x->entry, json_array_get(x->loan->rows, i))) continue;
-        *row = json_array_get(x->loan->rows, i);
+    DEFER(pool_fini) struct pool texts = {0};
+    const struct loan_event      names = entered_event_of(x->entry, &texts);
+    TRY(pool_check(&texts));
+    POOL_EACH(one, x->loan->rows) {
+        if (!last_day_is_named(one, &names)) continue;
+        *row = one;
         n++;
     }
     if (n == 0) return refuse(x->why, GZ_CONFLICT, "该笔贷款当前无此期限：请刷新页面");
     if (n > 1) return refuse(x->why, GZ_MALFORMED, "存在多项同类期限：请指定借据、当事人或财产");
-    return json_object_update_new(x->entry, entered_row_members(*row)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_object_update_new(x->entry, last_day_members(*row)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 enum gz_err note_court_asked(struct event_entering *x)
 {
-    const json_t *row = NULL;
+    const struct last_day *row = NULL;
     TRY(read_about_row(x, "asked", &row));
-    if (strcmp(json_member_str(row, "who"), "court") != 0)
+    if (row->who != DEADLINE_OF_COURT)
         return refuse(x->why, GZ_CONFLICT, "该期限不是法院的期限，询问不会使其中止：请办理或放弃");
     return record_step(x, (struct recorded_step){.action = "suit_court_asked",
                                                  .title = entered_form_of("asked")->title});
 }
 
-const char *waive_right_obstacle(const struct loan_history *history, const json_t *row,
+const char *waive_right_obstacle(const struct loan_history *history, const struct last_day *row,
                                  struct date today)
 {
-    char day[DATE_TEXT_SIZE];
-    if (strcmp(json_member_str(row, "who"), "party") == 0 ||
-        strcmp(json_member_str(row, "code"), "keep") == 0)
+    if (row->who == DEADLINE_OF_PARTY || row->code == LAST_DAY_KEEP)
         return "该项不属于本行可放弃的权利";
-    if (json_member_flag(row, "waits_for_review")) return "本项已有人申请放弃：请等待复核";
+    if (row->waits_for_review) return "本项已有人申请放弃：请等待复核";
     /* A missed instalment can be enforced before the two years begin with the last one. */
-    const struct date due = loan_history_suit(history, json_member_str(row, "suit"))->enforce_from;
-    if (json_member_is(row, "code", "enforce") && due.year != 0 &&
-        day_number(due) <= day_number(today))
+    const struct date due = loan_history_suit(history, row->suit)->enforce_from;
+    if (row->code == LAST_DAY_ENFORCE && due.year != 0 && day_number(due) <= day_number(today))
         return NULL;
-    return strcmp(json_member_str(row, "from"), date_encode(today, day)) > 0
-               ? "该期限尚未起算，起算后方可放弃"
-               : NULL;
+    return day_number(row->from) > day_number(today) ? "该期限尚未起算，起算后方可放弃" : NULL;
 }
 
 enum gz_err waive_right(struct event_entering *x)
 {
-    const json_t *row = NULL;
+    const struct last_day *row = NULL;
     TRY(read_about_row(x, "waived", &row));
     const char *obstacle = waive_right_obstacle(x->loan->history, row, x->loan->today);
     if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);

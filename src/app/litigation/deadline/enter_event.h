@@ -40,7 +40,7 @@ enum gz_err confirm_waiver(struct event_entering *x);
 enum gz_err send_back_waiver(struct event_entering *x);
 
 /* Why this row of last days cannot be given up; NULL: it can. */
-const char *waive_right_obstacle(const struct loan_history *history, const json_t *row,
+const char *waive_right_obstacle(const struct loan_history *history, const struct last_day *row,
                                  struct date today);
 /* The reference of the suit that was drafted here and that no court has yet. A new reference;
  * NULL: there is none. */

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "app/litigation/deadline/deadline_rows.h"
 #include "app/loan/loan_reach.h"
 #include "store/evidence/matter.h"
 
@@ -11,7 +10,7 @@ void loan_deadlines_fini(struct loan_deadlines *d)
     loan_facts_fini(&d->facts);
     loan_history_free(&d->history);
     entered_entries_fini(&d->entries);
-    json_decref(d->rows);
+    deadline_rows_fini(&d->rows);
     *d = (struct loan_deadlines){0};
 }
 

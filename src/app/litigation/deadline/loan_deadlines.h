@@ -5,13 +5,14 @@
 #include "app/litigation/litigation.h"
 #include "app/loan/loan_facts.h"
 #include "compliance/permission.h"
+#include "app/litigation/deadline/deadline_rows.h"
 
 struct loan_deadlines {
     struct loan_facts      facts;
     struct date            today;
     struct loan_history   *history;
     struct entered_entries entries;
-    json_t                *rows; /* deadline_rows.h */
+    struct deadline_rows   rows;
 };
 void        loan_deadlines_fini(struct loan_deadlines *d); /* for DEFER */
 /* Outside of a transaction and of the key gate. GZ_MISSING: there is none, or he does not reach it.

@@ -14,16 +14,18 @@
 #include "litigation/input_value.h"
 
 static const struct right_rule {
-    const char  *code, *state; /* of a row */
-    enum finding finding;
+    enum deadline_code  code;
+    enum deadline_state state;
+    enum finding        finding;
 } rules[] = {
-    {"limitation", "over", FINDING_SCREEN_LIMITATION_OVER},
-    {"limitation", "doubtful", FINDING_SCREEN_LIMITATION},
-    {"guarantor_limitation", "over", FINDING_SCREEN_LIMITATION_OVER},
-    {"guarantor_limitation", "doubtful", FINDING_SCREEN_LIMITATION},
-    {"guarantee", "over", FINDING_SCREEN_GUARANTEE_OVER},
-    {"guarantee", "doubtful", FINDING_SCREEN_GUARANTEE_DOUBTFUL},
-    {"guarantee", "running", FINDING_SCREEN_GUARANTEE_SOON}, /* once the row has a level */
+    {LAST_DAY_LIMITATION, DEADLINE_OVER, FINDING_SCREEN_LIMITATION_OVER},
+    {LAST_DAY_LIMITATION, DEADLINE_DOUBTFUL, FINDING_SCREEN_LIMITATION},
+    {LAST_DAY_GUARANTOR_LIMITATION, DEADLINE_OVER, FINDING_SCREEN_LIMITATION_OVER},
+    {LAST_DAY_GUARANTOR_LIMITATION, DEADLINE_DOUBTFUL, FINDING_SCREEN_LIMITATION},
+    {LAST_DAY_GUARANTEE, DEADLINE_OVER, FINDING_SCREEN_GUARANTEE_OVER},
+    {LAST_DAY_GUARANTEE, DEADLINE_DOUBTFUL, FINDING_SCREEN_GUARANTEE_DOUBTFUL},
+    {LAST_DAY_GUARANTEE, DEADLINE_RUNNING,
+     FINDING_SCREEN_GUARANTEE_SOON}, /* once the row has a level */
 };
 
 bool right_findings_replace(enum finding rule)
@@ -60,7 +62,7 @@ static void add_drafted_guarantee(const json_t *terms, const char *key, struct d
 /* Counts the deadlines without waivers, because a waived right still ends on its day. guarantors
  * gets the name of each guarantor who is sued, by his key. */
 static enum gz_err ask_last_days(const struct loan_history *history, const json_t *suit,
-                                 struct date day, json_t *guarantors, json_t **rows)
+                                 struct date day, json_t *guarantors, struct deadline_rows *rows)
 {
     DEFER(loan_history_free) struct loan_history *asked = loan_history_new();
     if (asked == NULL) return GZ_MEMORY;
@@ -80,41 +82,32 @@ static enum gz_err ask_last_days(const struct loan_history *history, const json_
 
 /* --- from rows to findings -------------------------------------------------------------------- */
 
-static bool is_note_claimed(const json_t *suit, const json_t *note)
+static bool is_note_claimed(const json_t *suit, const char *note)
 {
     JSON_EACH(claimed, json_object_get(suit, "notes"))
-        if (json_is_string(note) && strcmp(loan_history_key(json_member_bytes(claimed, "no")).text,
-                                           json_string_value(note)) == 0)
+        if (note[0] != 0 &&
+            strcmp(loan_history_key(json_member_bytes(claimed, "no")).text, note) == 0)
             return true;
     return false;
 }
 
-static bool row_meets_rule(const json_t *row, const struct right_rule *rule)
-{
-    return json_member_is(row, "code", rule->code) && json_member_is(row, "state", rule->state) &&
-           json_is_string(json_object_get(row, "level"));
-}
+/* The rows of one right against the same people: there is one for each note. */
+struct right_rows {
+    const struct last_day *first;
+    size_t                 others;
+};
 
-static enum gz_err say_day_of_row(const json_t *row, const char *member, struct buf *out)
-{
-    struct date d;
-    TRY(date_decode(json_member_bytes(row, member), &d));
-    return buf_addf(out, "%d年%d月%d日", d.year, d.month, d.day);
-}
-
-/* rows: of one right against the same people, a row for each note, the earliest first. */
-static enum gz_err add_right_finding(const struct right_rule *rule, const json_t *rows,
+static enum gz_err add_right_finding(const struct right_rule *rule, struct right_rows rows,
                                      json_t *guarantor, struct suit_findings *f)
 {
     DEFER(wiped_buf_fini) struct buf day = {0}, notes = {0}, other = {0};
-    const json_t *const              first = json_array_get(rows, 0);
-    TRY(say_day_of_row(first, json_member_is(first, "state", "over") ? "latest" : "last", &day));
-    TRY(buf_add_all(&notes, "借据", json_member_str(first, "note")));
-    if (json_array_size(rows) > 1)
-        TRY(buf_addf(&notes, "，另有%zu笔借据", json_array_size(rows) - 1));
-    const bool has_latest = json_is_string(json_object_get(first, "latest"));
-    TRY(buf_add_str(&other, has_latest ? "至" : "尚未届满"));
-    if (has_latest) TRY(say_day_of_row(first, "latest", &other));
+    const struct date                latest = rows.first->latest;
+    const struct date                end = rule->state == DEADLINE_OVER ? latest : rows.first->last;
+    TRY(buf_addf(&day, "%d年%d月%d日", end.year, end.month, end.day));
+    TRY(buf_add_all(&notes, "借据", rows.first->note));
+    if (rows.others > 0) TRY(buf_addf(&notes, "，另有%zu笔借据", rows.others));
+    if (latest.year == 0) TRY(buf_add_str(&other, "尚未届满"));
+    else TRY(buf_addf(&other, "至%d年%d月%d日", latest.year, latest.month, latest.day));
     const struct bytes fill[] = {
         bytes_str(guarantor != NULL ? json_string_value(guarantor) : "借款人"), buf_bytes(&day),
         buf_bytes(&notes), buf_bytes(&other)};
@@ -124,37 +117,43 @@ static enum gz_err add_right_finding(const struct right_rule *rule, const json_t
     return pool_check(&f->pool);
 }
 
-static enum gz_err apply_rule(const struct right_rule *rule, const json_t *rows, const json_t *suit,
-                              const json_t *guarantors, struct suit_findings *f)
+static enum gz_err apply_rule(const struct right_rule *rule, const struct deadline_rows *rows,
+                              const json_t *suit, const json_t *guarantors, struct suit_findings *f)
 {
-    DEFER(json_unref) json_t *by_party = json_object();
-    json_t                   *his;
-    const char               *party;
-    JSON_EACH(row, rows) {
-        party = json_member_str(row, "party");
-        if (!row_meets_rule(row, rule) || !is_note_claimed(suit, json_object_get(row, "note")) ||
-            (party[0] != 0 && json_object_get(guarantors, party) == NULL))
+    DEFER(pool_fini) struct pool pool = {0};
+    struct {
+        struct right_rows *all;
+        size_t             n;
+    } parties = {0};
+    POOL_EACH(row, *rows) {
+        if (row->code != rule->code || row->state != rule->state || row->level == DEADLINE_QUIET ||
+            !is_note_claimed(suit, row->note))
             continue;
-        if (json_object_get(by_party, party) == NULL)
-            json_object_set_new(by_party, party, json_array());
-        if (json_array_append(json_object_get(by_party, party), row) != 0) return GZ_MEMORY;
+        size_t i = 0;
+        while (i < parties.n && strcmp(parties.all[i].first->party, row->party) != 0) i++;
+        if (i < parties.n) parties.all[i].others++;
+        else POOL_APPEND(&pool, parties, &(struct right_rows){.first = row});
     }
-    json_object_foreach(by_party, party, his)
-        TRY(add_right_finding(rule, his, json_object_get(guarantors, party), f));
-    return GZ_OK;
+    POOL_EACH(his, parties) {
+        json_t *guarantor = json_object_get(guarantors, his->first->party);
+        if (guarantor != NULL || his->first->party[0] == 0)
+            TRY(add_right_finding(rule, *his, guarantor, f));
+    }
+    return pool_check(&pool);
 }
 
 enum gz_err right_findings_add(const struct loan_history *history, const json_t *suit,
                                struct date day, struct suit_findings *f)
 {
-    DEFER(json_unref) json_t *guarantors = json_object(), *rows = NULL;
-    const enum gz_err         e = ask_last_days(history, suit, day, guarantors, &rows);
+    DEFER(json_unref) json_t                      *guarantors = json_object();
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    const enum gz_err e = ask_last_days(history, suit, day, guarantors, &rows);
     if (e == GZ_MALFORMED) /* That must not keep the bank from suing. */
         return suit_findings_add_said(f, FINDING_SCREEN_LIMITATION,
                                       bytes_str("无法计算诉讼时效和保证期间"), "请人工核对");
     TRY(e);
     for (size_t i = 0; i < COUNT_OF(rules); i++)
-        TRY(apply_rule(&rules[i], rows, suit, guarantors, f));
+        TRY(apply_rule(&rules[i], &rows, suit, guarantors, f));
     return GZ_OK;
 }
 

@@ -6,16 +6,9 @@
 #include "app/litigation/history/docket_events.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
+#include "host/json_object_of.h"
 
 #define HIS_KEY "his/"
-
-static bool has_code(const json_t *days, const char *code)
-{
-    JSON_EACH(day, days)
-        if (strcmp(json_member_str(day, "code"), code) == 0) return true;
-    return false;
-}
 
 /* His places are those of the last roll; a number is his in the earlier ones too. */
 static bool is_his_number(const struct held_suit *held, uint64_t his, const char *number)
@@ -41,40 +34,39 @@ static enum gz_err give_keys(struct held_suit *held, uint64_t his)
 }
 
 /* Once something is decided there is no complaint to answer any more, whatever days are left. */
-static bool is_for_him(const json_t *row, enum party_stage stage)
+static bool is_for_him(const struct last_day *row, enum party_stage stage)
 {
-    const char *code = json_member_str(row, "code");
-    if (strcmp(code, "perform") == 0) return stage != PARTY_DROPPED;
-    if (!bytes_starts(json_member_bytes(row, "party"), BYTES_LIT(HIS_KEY))) return false;
-    return stage <= PARTY_HEARD || bytes_starts(bytes_str(code), BYTES_LIT("appeal"));
+    if (row->code == LAST_DAY_PERFORM) return stage != PARTY_DROPPED;
+    if (!bytes_starts(bytes_str(row->party), BYTES_LIT(HIS_KEY))) return false;
+    return stage <= PARTY_HEARD || row->code == LAST_DAY_APPEAL ||
+           row->code == LAST_DAY_APPEAL_ANSWER;
 }
 
 /* LAW 民事诉讼法#130: an answer waives the challenge. Both periods run together, so he has answered
  * if only the one for the challenge is left. */
-static bool is_waived(const json_t *rows, const json_t *row)
+static bool is_waived(const struct deadline_rows *rows, const struct last_day *row)
 {
-    JSON_EACH(other, rows)
-        if (json_member_is(other, "code", "answer") &&
-            json_member_is(other, "party", json_member_str(row, "party")))
-            return false;
-    return json_member_is(row, "code", "jurisdiction");
+    POOL_EACH(other, *rows)
+        if (other->code == LAST_DAY_ANSWER && strcmp(other->party, row->party) == 0) return false;
+    return row->code == LAST_DAY_JURISDICTION;
 }
 
 enum gz_err party_days_of(struct held_suit *held, uint64_t his, enum party_stage stage,
                           struct date today, json_t **out)
 {
-    DEFER(loan_history_free) struct loan_history *course = loan_history_new();
-    DEFER(json_unref) json_t                     *rows = NULL, *days = json_array();
+    DEFER(loan_history_free) struct loan_history  *course = loan_history_new();
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    DEFER(json_unref) json_t                      *days = json_array();
+    bool                                           is_told[LAST_DAY_CODES] = {0};
     TRY(give_keys(held, his));
     TRY(course == NULL ? GZ_MEMORY : docket_events_add_held(held, COURSE_FOR_PARTY, course));
     TRY(deadline_rows_of(course, today, NULL, &rows));
-    JSON_EACH(row, rows) {
-        if (!is_for_him(row, stage) || is_waived(rows, row) ||
-            has_code(days, json_member_str(row, "code")))
-            continue;
-        json_t *day = json_pack("{s:O, s:O, s:O}", "code", json_object_get(row, "code"), "last",
-                                json_object_get(row, "last"), "is_provisional",
-                                json_object_get(row, "provisional"));
+    POOL_EACH(row, rows) {
+        if (!is_for_him(row, stage) || is_waived(&rows, row) || is_told[row->code]) continue;
+        is_told[row->code] = true;
+        json_t *day = JSON_OBJECT_OF(PUT("code", row->words->code),
+                                     PUT("last", json_of_date_or_null(row->last)),
+                                     PUT("is_provisional", row->is_provisional));
         TRY(json_append(days, day));
     }
     *out = json_incref(days);

@@ -42,14 +42,3 @@ enum gz_err entered_events_read(struct db *db, const struct loan_facts *f,
  * entry that no longer fits the loan, such as one about a party who has left it, adds nothing. */
 enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
                                struct loan_history *history);
-
-/* What tells a row of last days from others, or names one: code, and note, party, suit and thing
- * where it has them. A new object. */
-json_t *entered_row_members(const json_t *row);
-/* Has the row all of them that the entry has? */
-bool    entered_event_names_row(const json_t *entry, const json_t *row);
-/* Does this waiver or question name the row, and was it made since the row began? */
-bool    entered_event_is_of_row(const json_t *entry, const json_t *row);
-/* Rows of last days get `rests_until` while a court that was asked about one is left in peace, and
- * `waits_for_review` while a waiver of it does. */
-void    entered_events_remark(const struct loan_history *history, struct date day, json_t *rows);

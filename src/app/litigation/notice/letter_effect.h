@@ -3,17 +3,17 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/deadline/deadline_rows.h"
 #include "base/buf.h"
 #include "base/date.h"
 #include "litigation/notice_paper.h"
 
 /* Which kind of letter saves the right of this row, if it arrives by the row's `last`. False: none
  * does, since the period has not begun or is over, or only a suit will do. */
-bool letter_saves_row(const struct loan_history *history, const json_t *row, struct date today,
-                      enum notice_kind *out);
+bool letter_saves_row(const struct loan_history *history, const struct last_day *row,
+                      struct date today, enum notice_kind *out);
 /* Is the row about the addressee, and about what a letter of this kind is written for? */
-bool letter_is_about_row(const json_t *letter, const json_t *row);
+bool letter_is_about_row(const json_t *letter, const struct last_day *row);
 
 /* Both append sentences. *due: by when it must arrive; the year 0: no day depends on it. */
 enum gz_err letter_effect_to_come(const struct loan_history *history, const json_t *letter,

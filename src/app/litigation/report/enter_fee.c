@@ -11,7 +11,7 @@ static enum gz_err check_fee_entry(const struct loan_deadlines *loan, const stru
                                    struct buf *why)
 {
     const struct fee_standing fee =
-        fee_standing_of(loan->history, loan_history_suit(loan->history, entry->suit), loan->rows);
+        fee_standing_of(loan->history, loan_history_suit(loan->history, entry->suit), &loan->rows);
     const struct date from = entry->is_refund ? fee.refund_from : fee.asked_on;
     if (from.year == 0) TRY(buf_add_str(why, "本笔已登记，或已无需办理：请刷新页面"));
     else if (!entry->is_refund && entry->seen != fee.open)

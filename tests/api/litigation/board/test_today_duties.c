@@ -6,7 +6,6 @@
 #include "api/litigation/board/today_calendar.h"
 #include "app/bank_fixture.h"
 #include "app/litigation/board/choose_goer.h"
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/hand_duties.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
@@ -101,43 +100,38 @@ static struct kept_case *give_suit(int n, enum suit_state state)
     return &s->now;
 }
 
-static json_t *listed_rows(int n)
+static bool is_listed(const struct last_day *row)
 {
-    DEFER(json_unref) json_t *all = NULL;
-    json_t                   *rows = json_array(), *row;
-    size_t                    i;
-    assert_ok(deadline_rows_of(w.lives[n], w.today, NULL, &all));
-    json_array_foreach(all, i, row)
-        if (json_is_string(json_object_get(row, "level")) ||
-            (strcmp(json_member_str(row, "who"), "court") == 0 &&
-             strcmp(json_member_str(row, "state"), "running") != 0))
-            json_array_append(rows, row);
-    return rows;
+    return row->level != DEADLINE_QUIET ||
+           (row->who == DEADLINE_OF_COURT && row->state != DEADLINE_RUNNING);
 }
 
-static json_t *rows_ahead(int n)
+static bool is_ahead(const struct last_day *row)
 {
-    DEFER(json_unref) json_t *all = NULL;
-    json_t                   *rows = json_array(), *row;
-    size_t                    i;
-    assert_ok(deadline_rows_of(w.lives[n], w.today, NULL, &all));
-    json_array_foreach(all, i, row)
-        if (json_is_null(json_object_get(row, "level")) &&
-            strcmp(json_member_str(row, "state"), "running") == 0 &&
-            strstr("fee supplement hearing accept", json_member_str(row, "code")) != NULL)
-            json_array_append(rows, row);
+    return row->level == DEADLINE_QUIET && row->state == DEADLINE_RUNNING &&
+           strstr("fee supplement hearing accept", row->words->code) != NULL;
+}
+
+static struct deadline_rows rows_of_loan(int n, bool (*is_wanted)(const struct last_day *row))
+{
+    struct deadline_rows rows;
+    size_t               kept = 0;
+    assert_ok(deadline_rows_of(w.lives[n], w.today, NULL, &rows));
+    POOL_EACH(row, rows)
+        if (is_wanted(row)) rows.all[kept++] = *row;
+    rows.n = kept;
     return rows;
 }
 
 static void visit_loans(listed_days_visitor visit, void *ctx)
 {
     for (int n = 1; n <= LOANS; n++) {
-        DEFER(json_unref) json_t *rows = w.lives[n] == NULL ? NULL : listed_rows(n);
-        DEFER(json_unref) json_t *ahead = w.lives[n] == NULL ? NULL : rows_ahead(n);
-        if (w.lives[n] != NULL)
-            assert_ok(visit(
-                ctx, &(struct listed_days){
-                         n, w.lives[n], rows, &lent_by, ahead, {true, money_of_fen(100000)}}));
+        if (w.lives[n] == NULL) continue;
+        DEFER(deadline_rows_fini)
+        struct deadline_rows rows = rows_of_loan(n, is_listed), ahead = rows_of_loan(n, is_ahead);
+        assert_ok(
+            visit(ctx, &(struct listed_days){
+                           n, w.lives[n], rows, &lent_by, ahead, {true, money_of_fen(100000)}}));
     }
 }
 
@@ -403,16 +397,17 @@ static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
     struct duty_list l = {.who = &w.yu, .today = w.today, .roster.at = {&w.f.bank, w.f.db, {0}}};
     DEFER(json_unref) json_t                     *page = json_object();
     DEFER(loan_history_free) struct loan_history *history = history_of_quoted("{'id':'L1'}");
-    DEFER(json_unref)
-    json_t *rows = json_pack("[{s:s, s:s, s:s, s:s, s:s}]", "code", DAYS_UNKNOWN_CODE, "last",
-                             "2026-12-22", "level", "red", "todo", "请核对", "loss", "可能错过");
+    struct last_day                               uncounted = days_board_uncounted_row(w.today);
+    const struct deadline_rows                    rows = {&uncounted, .n = 1};
     (void)state;
     assert_ok(duty_list_begin(&l));
-    assert_ok(duty_list_add_days(&l, &(struct listed_days){1, history, rows, &lent_by, NULL, {0}}));
+    assert_ok(duty_list_add_days(&l, &(struct listed_days){1, history, rows, .lent_by = &lent_by}));
     assert_ok(today_set_duties(&l, &VIEW(SHOW_MINE), page));
     const json_t *row = json_array_get(json_object_get(page, "duties"), 0);
     assert_member_text(row, "group", "'due'");
-    assert_member_text(row, "says", "'记录无法读取，届满日不明。请核对，否则可能错过。'");
+    assert_member_text(row, "says",
+                       "'记录无法读取，届满日不明。请运维人员对账，定位无法读取的记录；"
+                       "该笔贷款的期限暂由人工核对，否则可能错过诉讼时效和保证期间。'");
 }
 
 /* --- who has it ------------------------------------------------------------------------------- */
@@ -472,13 +467,11 @@ static void look_as(const struct account *who)
 
 static bool was_looked_at(const struct account *owner)
 {
-    DEFER(json_unref) json_t *rows = listed_rows(2);
-    struct duty_holder        h;
-    const json_t             *row = json_array_get(rows, 0);
-    const struct duty_look    look = {2, json_member_str(row, "code"), board_date(row, "last"),
-                                      duty_urgency_of(row), 0};
-    assert_ok(duty_holder_get(&(struct duty_place){&w.f.bank, w.f.db, {0}}, look,
-                              json_member_str(row, "suit"), &h));
+    DEFER(deadline_rows_fini) struct deadline_rows rows = rows_of_loan(2, is_listed);
+    struct duty_holder                             h;
+    const struct last_day                         *row = &rows.all[0];
+    const struct duty_look look = {2, row->words->code, row->last, duty_urgency_of(row), 0};
+    assert_ok(duty_holder_get(&(struct duty_place){&w.f.bank, w.f.db, {0}}, look, row->suit, &h));
     assert_int_equal(h.account, owner == NULL ? 0 : owner->id);
     return h.has_looked;
 }

@@ -3,10 +3,19 @@
 #include "app/litigation/entering_fixture.h"
 #include "app/litigation/history/suit_progress.h"
 
+static json_t *page_of_days(const struct desk *d, const struct loan_deadlines *days,
+                            const struct account *who)
+{
+    json_t *page;
+    assert_ok(deadline_view_json(&(struct litigation){.db = d->loan.b->f.db}, NULL,
+                                 &(struct deadline_offer){days, who, NULL}, &page));
+    return page;
+}
+
 static json_t *page_of(const struct desk *d, const struct account *who)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
-    return deadline_view_json(d->loan.b->f.db, &(struct deadline_offer){&days, who, NULL});
+    return page_of_days(d, &days, who);
 }
 
 static const json_t *find_with(const json_t *list, const char *member, const char *text)
@@ -161,8 +170,7 @@ static void a_suit_whose_end_is_unknown_asks_for_it(void **state)
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
     loan_history_add_suit(days.history, d.suit)->is_end_unknown = true;
     DEFER(json_unref)
-    json_t *page =
-        deadline_view_json(d.loan.b->f.db, &(struct deadline_offer){&days, &d.officer, NULL});
+    json_t       *page = page_of_days(&d, &days, &d.officer);
     const json_t *acts = json_object_get(json_array_get(json_object_get(page, "asks"), 0), "acts");
     send_form(&d, find_with(acts, "key", "effective"));
     DEFER(json_unref) json_t *row = desk_row(&d, "enforce");

@@ -37,11 +37,11 @@ static const char *suit_fact(struct judged_desk *d, const char *member)
 
 static bool has_row(struct judged_desk *d, const char *code)
 {
-    DEFER(json_unref) json_t *rows = NULL;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     read_debt(d);
     assert_ok(deadline_rows_of(d->history, day_of_text(d->today), NULL, &rows));
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (json_member_is(json_array_get(rows, i), "code", code)) return true;
+    POOL_EACH(row, rows)
+        if (strcmp(row->words->code, code) == 0) return true;
     return false;
 }
 
@@ -240,14 +240,13 @@ static void a_settlement_falls_due_by_instalments(void **state)
 
 static void assert_enforceable_until(struct judged_desk *d, const char *day)
 {
-    DEFER(json_unref) json_t *rows = NULL;
-    const char               *latest = "";
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    struct date                                    latest = {0};
     read_debt(d);
     assert_ok(deadline_rows_of(d->history, day_of_text(d->today), NULL, &rows));
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (json_member_is(json_array_get(rows, i), "code", "enforce"))
-            latest = json_member_str(json_array_get(rows, i), "latest");
-    assert_string_equal(latest, day);
+    POOL_EACH(row, rows)
+        if (row->code == LAST_DAY_ENFORCE) latest = row->latest;
+    assert_string_equal(day_text(latest).text, day);
 }
 
 static void the_time_to_enforce_follows_the_days_of_the_operative_part(void **state)

@@ -15,10 +15,9 @@ static json_t *page_of(struct judged_desk *d)
     const struct deadline_offer offer = {&loan, &d->officer, NULL};
     assert_ok(
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
-    json_t *page = deadline_view_json(l.db, &offer);
-    assert_ok(possible_events_set(&offer, page));
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l.bank, l.db, &d->sued.suit);
-    assert_ok(next_decision_set(&l, &loaded, &offer, page));
+    json_t                                    *page;
+    assert_ok(deadline_view_json(&l, &loaded, &offer, &page));
     return page;
 }
 

@@ -64,14 +64,12 @@ static void run_sql(const struct desk *d, const char *sql)
 
 static enum gz_err tell_loan(void *said, const struct listed_days *loan)
 {
-    const json_t *row;
-    size_t        i;
-    json_array_foreach(loan->rows, i, row)
-        TRY(buf_addf(said, "%s %s %s %s;", loan->history->contract_no, json_member_str(row, "code"),
-                     json_member_str(row, "last"), json_member_str(row, "level")));
-    json_array_foreach(loan->ahead, i, row)
-        TRY(buf_addf(said, "ahead %s %s;", json_member_str(row, "code"),
-                     json_member_str(row, "last")));
+    POOL_EACH(row, loan->rows)
+        TRY(buf_addf(said, "%s %s %s %s;", loan->history->contract_no, row->words->code,
+                     day_text(row->last).text,
+                     row->level == DEADLINE_QUIET ? "" : deadline_level_name(row->level)));
+    POOL_EACH(row, loan->ahead)
+        TRY(buf_addf(said, "ahead %s %s;", row->words->code, day_text(row->last).text));
     return GZ_OK;
 }
 
@@ -188,7 +186,7 @@ static void a_loan_that_cannot_be_read_stays_and_says_so(void **state)
     assert_board(&d, NULL, "2024-11-10", " uncounted 2024-11-10 red;");
 }
 
-static void measure_days(const struct desk *d, const char *day, json_t **kinds)
+static void measure_days(const struct desk *d, const char *day, uint64_t *kinds)
 {
     assert_ok(days_indicators_measure(d->board, beijing_midnight(day_of_text(day)), kinds));
 }
@@ -196,7 +194,7 @@ static void measure_days(const struct desk *d, const char *day, json_t **kinds)
 static void an_alarm_follows_the_nearest_day_of_its_kind(void **state)
 {
     DEFER(desk_fini) struct desk d = open_desk(state);
-    DEFER(json_unref) json_t    *kinds = NULL;
+    uint64_t                     kinds = 0;
     set_today("2024-11-02");
     const struct test_loan x = lend_guaranteed(&d, "HT-1", "一支行");
     look_at_all(&d);
@@ -230,7 +228,7 @@ static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
     assert_board(&d, NULL, "2024-11-02", "ahead accept 2024-11-08;ahead hearing 2025-01-06;");
     assert_board(&d, "二支行", "2024-11-02", "");
     assert_board(&d, NULL, "2024-12-07", "HT-1 accept 2024-11-08 ;HT-1 hearing 2025-01-06 yellow;");
-    DEFER(json_unref) json_t *kinds = NULL;
+    uint64_t kinds = 0;
     measure_days(&d, "2024-11-08", &kinds);
     assert_true(metrics_have("filings_unanswered 0\n"));
     measure_days(&d, "2024-12-07", &kinds);

@@ -13,51 +13,52 @@ static const char life_text[] =
     "{'event':'filed','on':'2026-11-20','suit':'S','parties':['B']},"
     "{'event':'hearing','on':'2026-12-01','suit':'S','until':'2027-01-12','time':'09:00'}]}";
 
-static void assert_said(const struct loan_event *more, const char *code, const char *expected)
+static void assert_said(const struct loan_event *more, enum deadline_code code,
+                        const char *expected)
 {
-    DEFER(loan_history_free) struct loan_history *history = history_of_quoted(life_text);
-    DEFER(json_unref) json_t                     *rows = NULL;
-    const char                                   *says = "";
+    DEFER(loan_history_free) struct loan_history  *history = history_of_quoted(life_text);
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    DEFER(buf_fini) struct buf                     says = {0};
     assert_ok(deadline_rows_of(history, day_of_text("2026-12-22"), more, &rows));
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (strcmp(json_member_str(json_array_get(rows, i), "code"), code) == 0)
-            says = json_member_str(json_array_get(rows, i), "says");
-    assert_string_equal(says, expected);
+    const struct last_day *row = deadline_rows_find(&rows, code, NULL);
+    if (row != NULL) assert_ok(last_day_say(row, &says));
+    assert_ok(buf_add_byte(&says, 0));
+    assert_string_equal((const char *)says.p, expected);
 }
 
 static void a_row_names_whom_and_what_it_is_about(void **state)
 {
     (void)state;
-    assert_said(NULL, "guarantee",
+    assert_said(NULL, LAST_DAY_GUARANTEE,
                 "保证人周建对借据JJ-1的保证期间：按2024年6月1日办理（另有观点认为此后仍未届满）");
-    assert_said(NULL, "mortgage",
+    assert_said(NULL, LAST_DAY_MORTGAGE,
                 "借据JJ-1项下望海街1号房产的抵押权行使期间："
                 "现由诉讼或执行程序维持；如撤诉或被驳回，按2026年12月1日办理");
-    assert_said(NULL, "hearing", "开庭：2027年1月12日 09:00");
-    assert_said(NULL, "accept", "立案期限：至2026年11月27日为止");
+    assert_said(NULL, LAST_DAY_HEARING, "开庭：2027年1月12日 09:00");
+    assert_said(NULL, LAST_DAY_ACCEPT, "立案期限：至2026年11月27日为止");
 }
 
 static void further_events_count_as_if_they_had_happened(void **state)
 {
     const struct loan_event withdrawn = {EVENT_WITHDRAWN, {2026, 12, 10}, .suit = BYTES_LIT("S")};
     (void)state;
-    assert_said(&withdrawn, "limitation",
+    assert_said(&withdrawn, LAST_DAY_LIMITATION,
                 "借据JJ-1的诉讼时效：按2026年12月1日办理（另有观点认为至2029年12月10日）");
-    assert_said(&withdrawn, "hearing", "");
+    assert_said(&withdrawn, LAST_DAY_HEARING, "");
 }
 
 static void a_long_life_with_long_names_is_counted(void **state)
 {
-    DEFER(loan_history_free) struct loan_history *history = history_of_quoted(life_text);
-    DEFER(json_unref) json_t                     *rows = NULL;
-    char                                          name[101];
+    DEFER(loan_history_free) struct loan_history  *history = history_of_quoted(life_text);
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    char                                           name[101];
     (void)state;
     (void)snprintf(name, sizeof name, "%0100d", 7);
     for (int i = 0; i < 11000; i++)
         event_list_add(&history->events,
                        (struct loan_event){EVENT_PAID, {2024, 1, 1}, .party = bytes_str(name)});
     assert_ok(deadline_rows_of(history, day_of_text("2026-12-22"), NULL, &rows));
-    assert_int_equal(json_array_size(rows), 5);
+    assert_int_equal(rows.n, 5);
 }
 
 int main(void)

@@ -175,13 +175,12 @@ static const char *effect_reached(struct office *o)
 /* "code last;" of each row. */
 static const char *days_in(struct office *o)
 {
-    DEFER(loan_history_free) struct loan_history *history = life_in(o);
-    DEFER(json_unref) json_t                     *rows = NULL;
-    DEFER(buf_fini) struct buf                    all = {0};
+    DEFER(loan_history_free) struct loan_history  *history = life_in(o);
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    DEFER(buf_fini) struct buf                     all = {0};
     assert_ok(deadline_rows_of(history, date_in_beijing(o->desk.now), NULL, &rows));
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        assert_ok(buf_add_all(&all, json_member_str(json_array_get(rows, i), "code"), " ",
-                              json_member_str(json_array_get(rows, i), "last"), ";"));
+    POOL_EACH(row, rows)
+        assert_ok(buf_add_all(&all, row->words->code, " ", day_text(row->last).text, ";"));
     return keep_said(o, buf_bytes(&all));
 }
 

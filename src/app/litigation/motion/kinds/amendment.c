@@ -248,11 +248,11 @@ static void add_figures(struct motion_writing *d, const json_t *line)
 /* Nothing has kept a right against somebody whom the suit did not name. */
 static enum gz_err tell_joined_rights(struct motion_writing *d, const json_t *joined)
 {
-    DEFER(json_unref) json_t *rows = NULL;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     TRY(deadline_rows_of(d->m->history, d->m->today, NULL, &rows));
-    JSON_EACH(row, rows)
+    POOL_EACH(row, rows)
         JSON_EACH(party, joined)
-            if (json_equal(json_object_get(row, "party_name"), json_object_get(party, "name")))
+            if (row->party[0] != 0 && json_member_is(party, "name", row->party_name))
                 motion_add_notice(d, motion_say_right("追加前，", row));
     return GZ_OK;
 }

@@ -5,21 +5,20 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
 #include "base/refusal.h"
-#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/court_fee.h"
 
 /* What can be appealed against. */
 static const struct appealable {
-    uint64_t    events;  /* the kinds that tell of it */
-    uint64_t    service; /* the kinds from which the bank's days run */
-    const char *row;     /* of last days */
-    const char *name, *paper;
+    uint64_t           events;  /* the kinds that tell of it */
+    uint64_t           service; /* the kinds from which the bank's days run */
+    enum deadline_code row;
+    const char        *name, *paper;
 } appealables[] = {
-    {ON(DECIDED), ON(DECISION_SERVED), "appeal", "判决", "民事判决"},
-    {ON(REFUSED), ON(REFUSED), "refusal", "不予受理的裁定", "民事裁定"},
-    {ON(DISMISSED), ON(DISMISSED), "refusal", "驳回起诉的裁定", "民事裁定"},
-    {ON(JURISDICTION_RULED), ON(JURISDICTION_RULED), "jurisdiction_appeal", "管辖权的裁定",
+    {ON(DECIDED), ON(DECISION_SERVED), LAST_DAY_APPEAL, "判决", "民事判决"},
+    {ON(REFUSED), ON(REFUSED), LAST_DAY_REFUSAL, "不予受理的裁定", "民事裁定"},
+    {ON(DISMISSED), ON(DISMISSED), LAST_DAY_REFUSAL, "驳回起诉的裁定", "民事裁定"},
+    {ON(JURISDICTION_RULED), ON(JURISDICTION_RULED), LAST_DAY_JURISDICTION_APPEAL, "管辖权的裁定",
      "民事裁定"},
 };
 
@@ -84,30 +83,29 @@ static enum gz_err check_appealable(struct motion_writing *d, const struct appea
     return GZ_OK;
 }
 
-/* As it stood on the day of service, since the list forgets a day that is over. *last: a new
- * reference; NULL while the bank has not been served. */
+/* As it stood on the day of service, since the list forgets a day that is over. *last is left as it
+ * is while the bank has not been served. */
 static enum gz_err find_last_day(const struct motion_writing *d, const struct appealable *a,
-                                 json_t **last)
+                                 struct date *last)
 {
-    DEFER(json_unref) json_t *rows = NULL;
-    const struct date         served = loan_event_on(last_own_event(d, a->service));
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    const struct date served = loan_event_on(last_own_event(d, a->service));
     if (served.year == 0) return GZ_OK;
     TRY(deadline_rows_of(d->m->history, served, NULL, &rows));
-    JSON_EACH(row, rows)
-        if (*last == NULL && json_member_is(row, "code", a->row) &&
-            json_member_is(row, "who", "bank") &&
-            json_member_is(row, "suit", d->m->suit->reference))
-            *last = json_incref(json_object_get(row, "last"));
+    POOL_EACH(row, rows)
+        if (last->year == 0 && row->code == a->row && row->who == DEADLINE_OF_BANK &&
+            strcmp(row->suit, d->m->suit->reference) == 0)
+            *last = row->last;
     return GZ_OK;
 }
 
-static json_t *say_time(const struct motion_writing *d, const json_t *last)
+static json_t *say_time(const struct motion_writing *d, struct date last)
 {
-    if (!json_is_string(last))
+    if (last.year == 0)
         return json_string(
             "上诉期尚无法计算：上诉期自本行收到裁判的次日起算，请在“期限”中核对收到日期。");
-    const struct spoken day = spoken_day(json_string_value(last));
-    if (!motion_day_is_past(d, json_string_value(last)))
+    const struct spoken day = spoken_day(day_text(last).text);
+    if (!motion_day_is_past(d, day_text(last).text))
         return json_sprintf("上诉状最迟须于%s提交法院。", day.text);
     return json_sprintf("上诉期已于%s届满，法院可以不予受理："
                         "因不可抗拒的事由或者其他正当理由耽误的，"
@@ -118,7 +116,7 @@ static json_t *say_time(const struct motion_writing *d, const json_t *last)
 static enum gz_err ask_appeal(struct motion_writing *d)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
-    DEFER(json_unref) json_t                *last = NULL;
+    struct date                              last = {0};
     const struct appealable                 *a = find_appealable(d);
     char                                     above[COURT_NAME_MAX + 1];
     TRY(check_appealable(d, a));
@@ -126,9 +124,9 @@ static enum gz_err ask_appeal(struct motion_writing *d)
     TRY(court_feed_get(d->m->l->db, &feed));
     court_name_above(&feed, json_member_bytes(d->file.parties, "court"), above);
     motion_rest_on(d, "法院的裁判", json_string(a->name));
-    motion_rest_on(d, "上诉期是否届满",
-                   json_boolean(motion_day_is_past(d, json_string_value(last))));
-    d->found = json_pack("{s:O*, s:o}", "last", last, "time", say_time(d, last));
+    motion_rest_on(d, "上诉期是否届满", json_boolean(motion_day_is_past(d, day_text(last).text)));
+    d->found =
+        json_pack("{s:o*, s:o}", "last", json_of_date_if_any(last), "time", say_time(d, last));
     json_object_set_new(
         d->form, "says",
         json_sprintf("对%s提起上诉。%s", a->name, json_member_str(d->found, "time")));

@@ -1,4 +1,6 @@
 /* 申请执行, and its resumption. LAW 民事诉讼法#247 #250 民诉解释#517 */
+#include <string.h>
+
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/history_json.h"
 #include "app/litigation/motion/kinds/motion_writing.h"
@@ -68,11 +70,10 @@ static enum gz_err check_respondents(struct motion_writing *d)
 /* A court takes a late application too, unless the debtor objects (民诉解释481). */
 static enum gz_err tell_last_day(struct motion_writing *d)
 {
-    DEFER(json_unref) json_t *rows = NULL;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     TRY(deadline_rows_of(d->m->history, d->m->today, NULL, &rows));
-    JSON_EACH(row, rows)
-        if (json_member_is(row, "code", "enforce") &&
-            json_member_is(row, "suit", d->m->suit->reference))
+    POOL_EACH(row, rows)
+        if (row->code == LAST_DAY_ENFORCE && strcmp(row->suit, d->m->suit->reference) == 0)
             motion_add_notice(d, motion_say_right("", row));
     return GZ_OK;
 }

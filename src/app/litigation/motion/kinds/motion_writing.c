@@ -188,14 +188,14 @@ struct spoken spoken_day(const char *day)
     return s;
 }
 
-json_t *motion_say_right(const char *front, const json_t *row)
+json_t *motion_say_right(const char *front, const struct last_day *row)
 {
-    const char *says = json_member_str(row, "says"), *loss = json_member_str(row, "loss");
-    if (json_member_is(row, "state", "over"))
-        return json_sprintf("%s%s，已届满：%s。", front, says, loss);
-    if (json_member_is(row, "state", "doubtful"))
-        return json_sprintf("%s%s，可能已届满：%s。", front, says, loss);
-    return json_sprintf("%s%s。", front, says);
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    if (last_day_say(row, &says) != GZ_OK || buf_add_byte(&says, 0) != GZ_OK) return NULL;
+    if (row->state != DEADLINE_OVER && row->state != DEADLINE_DOUBTFUL)
+        return json_sprintf("%s%s。", front, (const char *)says.p);
+    return json_sprintf("%s%s，%s：%s。", front, (const char *)says.p,
+                        row->state == DEADLINE_OVER ? "已届满" : "可能已届满", row->words->loss);
 }
 
 json_t *motion_join(const json_t *list, const char *member, const char *between)

@@ -11,6 +11,7 @@
 #include "app/litigation/motion/kinds/court_file.h"
 #include "app/form/form.h"
 #include "base/money.h"
+#include "app/litigation/deadline/deadline_rows.h"
 
 /* The limits of a field of lines that may fill several pages. */
 #define MOTION_PAGES .max = 10000, .lines_max = 100
@@ -82,7 +83,7 @@ struct spoken {
 struct spoken spoken_yuan(struct money m);
 struct spoken spoken_day(const char *day);
 /* A row of last days (deadline_rows.h) in a sentence that begins so. A new reference. */
-json_t       *motion_say_right(const char *front, const json_t *row);
+json_t       *motion_say_right(const char *front, const struct last_day *row);
 /* The member of each object of the list, or with NULL each text, joined. A new reference. */
 json_t       *motion_join(const json_t *list, const char *member, const char *between);
 /* An answer as one clause of a sentence; "": there is none. A new reference. */

@@ -9,6 +9,7 @@
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
+#include "host/json_object_of.h"
 
 enum {
     THING_CHARACTERS_MAX = 500, /* as courts take them */
@@ -52,30 +53,30 @@ static json_int_t number_of_key(const struct motion_writing *d, const char *key)
     return number > 0 && number <= 9999 ? number : 0;
 }
 
-static json_t *preserved_thing(const struct motion_writing *d, const json_t *row,
+static json_t *preserved_thing(const struct motion_writing *d, const struct last_day *row,
                                const struct loan_event *measure)
 {
-    const json_int_t number = number_of_key(d, json_member_str(row, "thing"));
+    const json_int_t number = number_of_key(d, row->thing);
     char             key[24];
     (void)snprintf(key, sizeof key, "%lld", (long long)number);
     json_t *name = json_object_get(json_object_get(d->file.things, key), "name");
-    return json_pack("{s:I, s:b, s:O, s:s, s:O, s:O}", "number", number, "has_ended",
-                     motion_day_is_past(d, json_member_str(row, "latest")), "name",
-                     name != NULL ? name : json_object_get(row, "thing_name"), "kind",
-                     event_choices[measure->choice].name, "ask_by", json_object_get(row, "last"),
-                     "until", json_object_get(row, "latest"));
+    return JSON_OBJECT_OF(
+        PUT("number", number), PUT("has_ended", motion_day_is_past(d, day_text(row->latest).text)),
+        PUT("name", name != NULL ? json_incref(name) : json_string(row->thing_name)),
+        PUT("kind", event_choices[measure->choice].name),
+        PUT("ask_by", json_of_date_or_null(row->last)),
+        PUT("until", json_of_date_or_null(row->latest)));
 }
 
 /* [{"number", "has_ended", "name", "kind", "ask_by", "until"}], a new array. */
 static enum gz_err find_preserved(const struct motion_writing *d, json_t **out)
 {
-    DEFER(json_unref) json_t *rows = NULL;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     TRY(deadline_rows_of(d->m->history, d->m->today, NULL, &rows));
     *out = json_array();
-    JSON_EACH(row, rows) {
-        const struct loan_event *measure = json_member_is(row, "code", "renew")
-                                               ? last_measure(d, json_member_str(row, "thing"))
-                                               : NULL;
+    POOL_EACH(row, rows) {
+        const struct loan_event *measure =
+            row->code == LAST_DAY_RENEW ? last_measure(d, row->thing) : NULL;
         if (measure != NULL) json_array_append_new(*out, preserved_thing(d, row, measure));
     }
     return GZ_OK;

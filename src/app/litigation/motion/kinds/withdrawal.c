@@ -48,20 +48,17 @@ static json_t *say_fee(const struct motion_writing *d)
 /* The last days as they would be with a withdrawal of today. A new array of sentences. */
 static enum gz_err say_rights(const struct motion_writing *d, json_t **out)
 {
-    static const struct bytes rights =
-        BYTES_LIT("limitation mortgage guarantee guarantor_limitation");
-    const struct loan_event   more = {EVENT_WITHDRAWN, d->m->today,
-                                      .suit = bytes_str(d->m->suit->reference)};
-    DEFER(json_unref) json_t *rows = NULL;
-    bool                      has_frozen = false;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+
+    const struct loan_event more = {EVENT_WITHDRAWN, d->m->today,
+                                    .suit = bytes_str(d->m->suit->reference)};
     TRY(deadline_rows_of(d->m->history, d->m->today, &more, &rows));
     *out = json_array();
-    JSON_EACH(row, rows) {
-        if (fact_has_word(rights, json_member_bytes(row, "code")))
+    POOL_EACH(row, rows)
+        if (row->code == LAST_DAY_LIMITATION || row->code == LAST_DAY_MORTGAGE ||
+            row->code == LAST_DAY_GUARANTEE || row->code == LAST_DAY_GUARANTOR_LIMITATION)
             json_array_append_new(*out, motion_say_right("撤诉后，", row));
-        has_frozen |= json_member_is(row, "code", "renew");
-    }
-    if (has_frozen)
+    if (deadline_rows_find(&rows, LAST_DAY_RENEW, NULL) != NULL)
         json_array_append_new(*out, json_string("撤诉后须及时申请解除保全（保全规定第23条）。"));
     return json_append(*out, say_fee(d));
 }
