@@ -234,8 +234,8 @@ static void add_figures(struct motion_writing *d, const json_t *line)
             add_sum_figure(d, sums[i].name, before, after);
     }
     motion_add_figure(d, "计算截止日",
-                      json_string(spoken_day(json_member_str(a, "interest_until")).text),
-                      json_string(spoken_day(json_member_str(b, "interest_until")).text));
+                      json_string(spoken_day(json_member_date(a, "interest_until")).text),
+                      json_string(spoken_day(json_member_date(b, "interest_until")).text));
     for (size_t i = 0; i < COUNT_OF(words); i++) {
         const char *before = json_member_str(a, words[i][0]),
                    *after = json_member_str(b, words[i][0]);
@@ -292,7 +292,7 @@ static void add_notices(struct motion_writing *d, const struct recounted_suit *r
             d, json_string(is_all_paid(r)
                                ? "欠款已还清，仅余诉讼费负担问题：也可以撤诉，诉讼费减半。"
                                : "本息已还清，仅请求费用：被告已另行支付该费用的，请改为撤诉。"));
-    if (hearing != NULL && motion_day_is_past(d, day_text(hearing->until).text))
+    if (hearing != NULL && motion_day_is_past(d, hearing->until))
         motion_add_notice(
             d, json_string("本案已开庭：增加请求须在法庭辩论结束前提出（民诉解释第232条）。"));
     if (order != 0 && motion_last_event(d, ON(FEE_PAID)) != NULL)

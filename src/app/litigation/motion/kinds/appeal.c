@@ -77,7 +77,7 @@ static enum gz_err check_appealable(struct motion_writing *d, const struct appea
     if (judgment_of(d->m->history, d->m->suit->reference).is_second ||
         has_happened_since(motion_last_event(d, ON(FINAL_SERVED) | ON(EFFECTIVE)), made))
         return refuse(d->why, GZ_CONFLICT, "裁判已生效，不能上诉：认为有错误的，可以申请再审");
-    if (strcmp(d->file.asked_on[MOTION_APPEAL], day_text(loan_event_on(made)).text) > 0 ||
+    if (day_number(d->file.asked_on[MOTION_APPEAL]) > loan_event_day(made) ||
         has_happened_since(last_own_event(d, ON(APPEALED)), made))
         return refuse(d->why, GZ_CONFLICT, "本行已上诉：请等待二审法院办理");
     return GZ_OK;
@@ -104,9 +104,8 @@ static json_t *say_time(const struct motion_writing *d, struct date last)
     if (last.year == 0)
         return json_string(
             "上诉期尚无法计算：上诉期自本行收到裁判的次日起算，请在“期限”中核对收到日期。");
-    const struct spoken day = spoken_day(day_text(last).text);
-    if (!motion_day_is_past(d, day_text(last).text))
-        return json_sprintf("上诉状最迟须于%s提交法院。", day.text);
+    const struct spoken day = spoken_day(last);
+    if (!motion_day_is_past(d, last)) return json_sprintf("上诉状最迟须于%s提交法院。", day.text);
     return json_sprintf("上诉期已于%s届满，法院可以不予受理："
                         "因不可抗拒的事由或者其他正当理由耽误的，"
                         "须在障碍消除后十日内申请顺延（民诉法第86条）。",
@@ -124,7 +123,7 @@ static enum gz_err ask_appeal(struct motion_writing *d)
     TRY(court_feed_get(d->m->l->db, &feed));
     court_name_above(&feed, json_member_bytes(d->file.parties, "court"), above);
     motion_rest_on(d, "法院的裁判", json_string(a->name));
-    motion_rest_on(d, "上诉期是否届满", json_boolean(motion_day_is_past(d, day_text(last).text)));
+    motion_rest_on(d, "上诉期是否届满", json_boolean(motion_day_is_past(d, last)));
     d->found =
         json_pack("{s:o*, s:o}", "last", json_of_date_if_any(last), "time", say_time(d, last));
     json_object_set_new(
@@ -152,7 +151,7 @@ static enum gz_err write_appeal(struct motion_writing *d)
 {
     const struct appealable *a = find_appealable(d);
     const struct money       amount = json_member_money(d->values, "amount");
-    const char              *last = json_member_str(d->found, "last");
+    const struct date        last = json_member_date(d->found, "last");
     json_t                  *above = json_object_get(d->values, "above");
     if (json_equal(above, json_object_get(d->file.parties, "court")))
         return refuse(d->why, GZ_MALFORMED, "“二审法院”与原审法院相同：请填写其上一级法院");
@@ -160,7 +159,7 @@ static enum gz_err write_appeal(struct motion_writing *d)
                         json_sprintf("不服%s，向%s上诉", a->name, json_string_value(above)));
     motion_add_figure(d, "上诉请求", NULL,
                       motion_join(json_object_get(d->values, "request"), NULL, "\n"));
-    if (last[0] != 0) motion_add_figure(d, "上诉期至", NULL, json_string(spoken_day(last).text));
+    if (last.year != 0) motion_add_figure(d, "上诉期至", NULL, json_string(spoken_day(last).text));
     motion_add_notice(d, json_incref(json_object_get(d->found, "time")));
     if (money_fen(amount) > 0) add_contested(d, amount);
     return motion_add_letter(d, "appeal_petition", "forms/motion-appeal",

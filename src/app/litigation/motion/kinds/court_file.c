@@ -140,7 +140,7 @@ static void note_asked(struct court_file *file, enum motion_kind kind, struct da
                        enum line_standing standing)
 {
     file->waits[kind] |= standing == LINE_WAITS;
-    if (received_on.year != 0) (void)date_encode(received_on, file->asked_on[kind]);
+    if (received_on.year != 0) file->asked_on[kind] = received_on;
 }
 
 static enum gz_err take_filing(struct file_reading *x, const struct loaded_filing *loaded)
@@ -176,8 +176,7 @@ static enum gz_err take_counter_motion(void *ctx, const struct motion *m)
     if (m->state == MOTION_RECEIVED || m->state == MOTION_ACCEPTED)
         TRY(note_items(x->file, json_object_get(line, "evidence")));
     if (!is_carried) return GZ_OK;
-    if (m->kind == MOTION_WITHDRAWAL)
-        (void)date_encode(m->handed_in_on, x->file->asked_on[m->kind]);
+    if (m->kind == MOTION_WITHDRAWAL) x->file->asked_on[m->kind] = m->handed_in_on;
     note_numbers(x->file, line);
     return note_items(x->file, json_object_get(line, "evidence"));
 }

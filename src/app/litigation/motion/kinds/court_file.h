@@ -15,8 +15,8 @@ struct court_file {
     json_t  *evidence; /* its SM3, or "" */
     json_t  *things;   /* {"name", "kind"?} */
 
-    bool waits[MOTION_KINDS];                    /* the court has one, and has not answered */
-    char asked_on[MOTION_KINDS][DATE_TEXT_SIZE]; /* of the last that it has not refused, or "" */
+    bool        waits[MOTION_KINDS];    /* the court has one, and has not answered */
+    struct date asked_on[MOTION_KINDS]; /* of the last that it has not refused, or the year 0 */
 };
 void        court_file_fini(struct court_file *f); /* for DEFER */
 enum gz_err court_file_of_suit(const struct motion_suit *m, struct court_file *out);

@@ -23,7 +23,7 @@ static enum gz_err check_enforceable(struct motion_writing *d, const struct judg
     if (debt->counted.is_sold)
         return refuse(d->why, GZ_CONFLICT,
                       "本案债权已转让：应由受让人申请执行；已转回的，请先补录贷款状态");
-    if (d->file.asked_on[MOTION_ENFORCEMENT][0] != 0 && last == NULL)
+    if (d->file.asked_on[MOTION_ENFORCEMENT].year != 0 && last == NULL)
         return refuse(d->why, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
     if (loan_event_is(last, ON(ENFORCEMENT)))
         return refuse(d->why, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
@@ -31,7 +31,7 @@ static enum gz_err check_enforceable(struct motion_writing *d, const struct judg
         return refuse(d->why, GZ_CONFLICT, "裁判尚未生效：生效且付款期限届满后，方可申请执行");
     if (day_number(d->m->today) < day_number(debt->enforce_from))
         return refuse_all(d->why, GZ_CONFLICT, "付款期限尚未届满：",
-                          spoken_day(day_text(debt->enforce_from).text).text, "起可以申请执行");
+                          spoken_day(debt->enforce_from).text, "起可以申请执行");
     if (debt->part == NULL)
         return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先在“判决”中对照裁判文书登记");
     if (debt->counted.sums.is_penalty_open && debt->owed.due == 0)

@@ -18,12 +18,11 @@ static json_t *say_proof_time(const struct motion_writing *d)
     if (motion_suit_is_decided(d))
         return json_string("一审已裁判：这些证据只能在二审中提出，并须说明一审未提交的原因。");
     if (set == NULL) return NULL;
-    const struct day_text until = day_text(set->until);
-    if (!motion_day_is_past(d, until.text))
-        return json_sprintf("举证期限至%s。", spoken_day(until.text).text);
+    if (!motion_day_is_past(d, set->until))
+        return json_sprintf("举证期限至%s。", spoken_day(set->until).text);
     return json_sprintf(
         "举证期限已于%s届满：须说明理由，理由不成立的，法院可以不予采纳（民诉法第68条）。",
-        spoken_day(until.text).text);
+        spoken_day(set->until).text);
 }
 
 static enum gz_err ask_evidence(struct motion_writing *d)

@@ -37,10 +37,9 @@ bool motion_suit_is_decided(const struct motion_writing *d)
            strcmp(state, court_state_name(COURT_CONCLUDED)) == 0;
 }
 
-bool motion_day_is_past(const struct motion_writing *d, const char *day)
+bool motion_day_is_past(const struct motion_writing *d, struct date day)
 {
-    char today[DATE_TEXT_SIZE];
-    return day != NULL && day[0] != 0 && strcmp(day, date_encode(d->m->today, today)) < 0;
+    return day.year != 0 && date_to_days(day) < date_to_days(d->m->today);
 }
 
 enum gz_err motion_check_alive(struct motion_writing *d)
@@ -179,11 +178,10 @@ struct spoken spoken_yuan(struct money m)
     return s;
 }
 
-struct spoken spoken_day(const char *day)
+struct spoken spoken_day(struct date d)
 {
     struct spoken s = {"不详"};
-    struct date   d;
-    if (date_decode(bytes_str(day), &d) == GZ_OK)
+    if (d.year != 0)
         (void)snprintf(s.text, sizeof s.text, "%s", date_in_chinese(d).text);
     return s;
 }

@@ -46,7 +46,7 @@ const struct loan_event *motion_last_event(const struct motion_writing *d, uint6
 /* Has the court judged, settled or otherwise concluded it? */
 bool                     motion_suit_is_decided(const struct motion_writing *d);
 /* Is it before today? Not where it is NULL or empty. */
-bool                     motion_day_is_past(const struct motion_writing *d, const char *day);
+bool                     motion_day_is_past(const struct motion_writing *d, struct date day);
 /* GZ_CONFLICT: it was returned, refused, withdrawn or dismissed. */
 enum gz_err              motion_check_alive(struct motion_writing *d);
 /* One more field of the form. Where there are answers, its value goes to d->values, and what is
@@ -81,7 +81,7 @@ struct spoken {
     char text[48];
 };
 struct spoken spoken_yuan(struct money m);
-struct spoken spoken_day(const char *day);
+struct spoken spoken_day(struct date d);
 /* A row of last days (deadline_rows.h) in a sentence that begins so. A new reference. */
 json_t       *motion_say_right(const char *front, const struct last_day *row);
 /* The member of each object of the list, or with NULL each text, joined. A new reference. */

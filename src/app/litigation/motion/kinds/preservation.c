@@ -61,7 +61,7 @@ static json_t *preserved_thing(const struct motion_writing *d, const struct last
     (void)snprintf(key, sizeof key, "%lld", (long long)number);
     json_t *name = json_object_get(json_object_get(d->file.things, key), "name");
     return JSON_OBJECT_OF(
-        PUT("number", number), PUT("has_ended", motion_day_is_past(d, day_text(row->latest).text)),
+        PUT("number", number), PUT("has_ended", motion_day_is_past(d, row->latest)),
         PUT("name", name != NULL ? json_incref(name) : json_string(row->thing_name)),
         PUT("kind", event_choices[measure->choice].name),
         PUT("ask_by", json_of_date_or_null(row->last)),
@@ -84,24 +84,18 @@ static enum gz_err find_preserved(const struct motion_writing *d, json_t **out)
 
 /* --- asking ----------------------------------------------------------------------------------- */
 
-static int64_t days_until(const struct motion_writing *d, const json_t *thing, const char *member)
-{
-    struct date day = d->m->today;
-    (void)(date_decode(json_member_bytes(thing, member), &day) == GZ_OK);
-    return date_to_days(day) - date_to_days(d->m->today);
-}
-
 static json_t *say_renewal_time(const struct motion_writing *d, const json_t *thing)
 {
-    const struct spoken until = spoken_day(json_member_str(thing, "until"));
-    const struct spoken ask_by = spoken_day(json_member_str(thing, "ask_by"));
-    if (days_until(d, thing, "until") < 0)
-        return json_sprintf("已于%s到期，不能续行：请作为新的财产另行申请。", until.text);
-    if (days_until(d, thing, "ask_by") < 0)
+    const struct date   until = json_member_date(thing, "until");
+    const struct date   ask_by = json_member_date(thing, "ask_by");
+    const struct spoken end = spoken_day(until), last = spoken_day(ask_by);
+    if (motion_day_is_past(d, until))
+        return json_sprintf("已于%s到期，不能续行：请作为新的财产另行申请。", end.text);
+    if (motion_day_is_past(d, ask_by))
         return json_sprintf(
-            "%s到期，本应在%s前申请：请立即联系法院，未能及时续行的后果由本行承担。", until.text,
-            ask_by.text);
-    return json_sprintf("%s到期，最迟%s申请续行（到期七日前）。", until.text, ask_by.text);
+            "%s到期，本应在%s前申请：请立即联系法院，未能及时续行的后果由本行承担。", end.text,
+            last.text);
+    return json_sprintf("%s到期，最迟%s申请续行（到期七日前）。", end.text, last.text);
 }
 
 /* One without a number is told from the others by its place. */
@@ -115,10 +109,11 @@ static json_t *renewal_key(const json_t *thing, size_t place)
 static enum gz_err ask_renewal(struct motion_writing *d, const json_t *thing, size_t place)
 {
     DEFER(json_unref) json_t *key = renewal_key(thing, place), *hint = say_renewal_time(d, thing);
-    const int64_t             left = days_until(d, thing, "until");
-    const struct form_field   field = {json_string_value(key), json_member_str(thing, "name"),
-                                       TYPED_CHOICE,           .is_optional = true,
-                                       .choices = renewals,    .hint = json_string_value(hint)};
+    const struct date         until = json_member_date(thing, "until");
+    const int64_t left = until.year == 0 ? 0 : day_number(until) - day_number(d->m->today);
+    const struct form_field field = {json_string_value(key), json_member_str(thing, "name"),
+                                     TYPED_CHOICE,           .is_optional = true,
+                                     .choices = renewals,    .hint = json_string_value(hint)};
     return motion_ask(d, &field, renewals[left < 0 || left > RENEWAL_OFFER_DAYS].word);
 }
 
@@ -181,7 +176,7 @@ static enum gz_err take_renewals(struct motion_writing *d, struct asked_things *
         DEFER(json_unref) json_t *key = renewal_key(thing, i), *time = say_renewal_time(d, thing);
         const char               *name = json_member_str(thing, "name");
         if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
-        if (days_until(d, thing, "until") < 0)
+        if (motion_day_is_past(d, json_member_date(thing, "until")))
             return refuse_all(d->why, GZ_MALFORMED, name, json_string_value(time));
         json_t *text =
             add_thing(t, json_member_int(thing, "number"), name, json_member_str(thing, "kind"));

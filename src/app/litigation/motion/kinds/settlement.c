@@ -10,8 +10,7 @@ static json_t *agreement_facts(const struct loan_settlement *s)
     const struct settlement_offer *o = &s->agreed;
     json_t                        *lines = json_array();
     for (size_t i = 0; i < o->plan_n; i++)
-        json_array_append_new(lines, json_sprintf("于%s前归还%s",
-                                                  spoken_day(day_text(o->plan[i].on).text).text,
+        json_array_append_new(lines, json_sprintf("于%s前归还%s", spoken_day(o->plan[i].on).text,
                                                   spoken_yuan(o->plan[i].amount).text));
     return json_pack("{s:o, s:s, s:o, s:o}", "effective_on", json_of_date(s->agreed_on), "debtors",
                      s->borrower, "words",

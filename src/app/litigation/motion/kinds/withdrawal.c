@@ -77,13 +77,14 @@ static json_t *served_parties(const struct motion_writing *d)
  * the suit, or a later payment gives a new ground. */
 static bool is_asked_already(const struct motion_writing *d)
 {
-    const char       *asked_on = d->file.asked_on[MOTION_WITHDRAWAL];
+    const struct date asked_on = d->file.asked_on[MOTION_WITHDRAWAL];
     const struct date went_on =
         loan_event_on(motion_last_event(d, ON(ACCEPTED) | ON(PROOF_DUE) | ON(HEARING)));
     if (d->file.waits[MOTION_WITHDRAWAL]) return true;
     JSON_EACH(payment, d->payments)
-        if (strcmp(json_string_value(json_array_get(payment, 0)), asked_on) > 0) return false;
-    return asked_on[0] != 0 && strcmp(day_text(went_on).text, asked_on) <= 0;
+        if (strcmp(json_string_value(json_array_get(payment, 0)), day_text(asked_on).text) > 0)
+            return false;
+    return asked_on.year != 0 && day_number(went_on) <= day_number(asked_on);
 }
 
 static enum gz_err ask_withdrawal(struct motion_writing *d)
@@ -121,7 +122,7 @@ static enum gz_err write_withdrawal(struct motion_writing *d)
     if (strcmp(reason, "settled") == 0 && !is_all_paid(d->m->history))
         motion_add_notice(
             d, json_string("和解协议不能申请强制执行：尚未履行的，建议申请法院出具调解书。"));
-    if (d->file.asked_on[MOTION_WITHDRAWAL][0] != 0)
+    if (d->file.asked_on[MOTION_WITHDRAWAL].year != 0)
         motion_add_notice(d, json_sprintf("%s已提交过撤诉申请：请先向法院确认是否未获准许。",
                                           spoken_day(d->file.asked_on[MOTION_WITHDRAWAL]).text));
     json_array_extend(json_object_get(d->text, "notices"), d->found);
