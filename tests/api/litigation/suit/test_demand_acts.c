@@ -35,9 +35,9 @@ static void each_finding_that_asks_something_has_an_act(void **state)
 
 static void a_link_leads_to_the_record_and_back(void **state)
 {
-    DEFER(json_unref) json_t *finding = json_pack("{s:[s]}", "records", "r7");
+    DEFER(json_unref) json_t *records = json_pack("[s]", "r7");
     DEFER(json_unref) json_t *acts = json_array();
-    const struct demand_place p = {.facts = &facts, .reference = "", .finding = finding};
+    const struct demand_place p = {.facts = &facts, .reference = "", .records = records};
     (void)state;
     assert_true(demand_acts_add(&p, "record", acts));
     assert_string_equal(json_member_str(json_array_get(acts, 0), "to"),
