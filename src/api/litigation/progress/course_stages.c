@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "api/page_act.h"
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/entered_form.h"
@@ -156,7 +155,7 @@ static void add_defendant_fact(struct stage *g, const json_t *sued, const char *
     DEFER(json_unref) json_t  *name = entered_party_words(g->history, party);
     const char                *on = json_member_str(sued, party);
     const struct docket_entry *failure = on[0] == 0 ? find_failure(g, party) : NULL;
-    struct date                day = board_date(sued, party);
+    struct date                day = json_member_date(sued, party);
     if (failure != NULL && failure->on.year != 0) {
         count->failed++;
         const bool is_named = failure->party != 0;

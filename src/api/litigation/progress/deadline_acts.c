@@ -278,13 +278,6 @@ json_t *deadline_waiving_act(const struct deadline_offer *o, const struct last_d
     return page_act_json(&a);
 }
 
-/* No letter to him keeps a general guarantee: only a suit against the borrower does. */
-static bool is_general_guarantee(const struct loan_history *history, const struct last_day *row)
-{
-    return row->code == LAST_DAY_GUARANTEE &&
-           loan_history_party_at(history, row->party)->mode == MODE_GENERAL;
-}
-
 /* A right that a suit holds is renewed by service, and one with a draft waits for its filing. */
 static const char *events_of_row(const struct deadline_offer *o, const struct last_day *row)
 {
@@ -315,8 +308,11 @@ json_t *deadline_acts_of_row(const struct deadline_offer *o, const struct last_d
     /* Released callers expect this act also after the last service, so it is only marked. */
     if (is_service_past(o, row))
         json_object_set_new(json_array_get(acts, 0), "is_past", json_true());
-    if (way->letter != NULL && account_may(o->who, ACT_SUIT_DRAFT) &&
-        !is_general_guarantee(o->loan->history, row))
+    /* No letter to him keeps a general guarantee: only a suit against the borrower does. */
+    const bool is_general =
+        row->code == LAST_DAY_GUARANTEE &&
+        loan_history_party_at(o->loan->history, row->party)->mode == MODE_GENERAL;
+    if (way->letter != NULL && account_may(o->who, ACT_SUIT_DRAFT) && !is_general)
         add_letter(o, way, acts);
     json_array_insert_new(acts, 0, deadline_motion_act(o, row));
     if (row->code == LAST_DAY_HEARING) add_hearing_link(o, row, acts);

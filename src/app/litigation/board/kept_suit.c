@@ -67,7 +67,7 @@ enum gz_err kept_suit_set_brief(struct kept_suit *s, json_t *overview)
     const json_t *review = json_object_get(overview, "review");
     s->review = (struct kept_review){(uint64_t)json_member_int(review, "version"),
                                      (unsigned)json_member_int(review, "marks"),
-                                     board_date(json_object_get(overview, "expiry"), "on")};
+                                     json_member_date(json_object_get(overview, "expiry"), "on")};
     json_object_del(overview, "lacks_facts");
     json_object_del(overview, "review");
     json_decref(s->court);

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/loan/loan_reach.h"
@@ -14,6 +13,7 @@
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
 #include "store/litigation/loan_change.h"
+#include "host/json_value.h"
 
 enum loan_result { RESULT_NONE, RESULT_READY, RESULT_ATTENTION, RESULT_STOP, RESULTS };
 static const char *const result_names[RESULTS] = {"", "ready", "attention", "stop"};
@@ -130,7 +130,7 @@ static enum gz_err add_loan(struct suit_board *b, const struct overview *o, cons
         b->loans_cap = cap;
     }
     b->is_unsorted = b->has_stale = true;
-    const struct date  ends = board_date(json_object_get(row, "expiry"), "on");
+    const struct date  ends = json_member_date(json_object_get(row, "expiry"), "on");
     struct listed_loan l = {.matter_id = o->matter_id,
                             .place = o->place,
                             .ends = ends.year == 0 ? INT64_MAX : date_to_days(ends),
