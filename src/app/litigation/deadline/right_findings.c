@@ -7,6 +7,7 @@
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/taken_suit.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -103,11 +104,11 @@ static enum gz_err add_right_finding(const struct right_rule *rule, struct right
     DEFER(wiped_buf_fini) struct buf day = {0}, notes = {0}, other = {0};
     const struct date                latest = rows.first->latest;
     const struct date                end = rule->state == DEADLINE_OVER ? latest : rows.first->last;
-    TRY(buf_addf(&day, "%d年%d月%d日", end.year, end.month, end.day));
+    TRY(buf_add_str(&day, date_in_chinese(end).text));
     TRY(buf_add_all(&notes, "借据", rows.first->note));
     if (rows.others > 0) TRY(buf_addf(&notes, "，另有%zu笔借据", rows.others));
     if (latest.year == 0) TRY(buf_add_str(&other, "尚未届满"));
-    else TRY(buf_addf(&other, "至%d年%d月%d日", latest.year, latest.month, latest.day));
+    else TRY(buf_add_all(&other, "至", date_in_chinese(latest).text));
     const struct bytes fill[] = {
         bytes_str(guarantor != NULL ? json_string_value(guarantor) : "借款人"), buf_bytes(&day),
         buf_bytes(&notes), buf_bytes(&other)};

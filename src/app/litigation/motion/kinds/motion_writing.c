@@ -181,8 +181,7 @@ struct spoken spoken_yuan(struct money m)
 struct spoken spoken_day(struct date d)
 {
     struct spoken s = {"不详"};
-    if (d.year != 0)
-        (void)snprintf(s.text, sizeof s.text, "%s", date_in_chinese(d).text);
+    if (d.year != 0) (void)snprintf(s.text, sizeof s.text, "%s", date_in_chinese(d).text);
     return s;
 }
 
