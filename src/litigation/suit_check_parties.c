@@ -1,4 +1,5 @@
 /* Rules on people: their numbers, and how long they answer. */
+#include "base/date_text.h"
 #include "base/identity_document.h"
 #include "litigation/suit_check.h"
 #include "litigation/suit_claim.h"
@@ -113,7 +114,7 @@ static enum gz_err check_guarantor(const struct suit_facts *s, const struct suit
     const int64_t              left = date_to_days(end) - date_to_days(s->date);
     DEFER(buf_fini) struct buf day = {0};
     if (left > SOON_DAYS || was_asked_in_time(p->guarantee, end)) return GZ_OK;
-    TRY(fact_add_date(end, &day));
+    TRY(date_add_chinese(end, &day));
     const struct bytes fill[] = {p->name, buf_bytes(&day)};
     return suit_defect_add(d,
                            left < 0 ? FINDING_PAPER_GUARANTEE_OVER : FINDING_PAPER_GUARANTEE_SOON,

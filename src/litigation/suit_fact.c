@@ -121,11 +121,6 @@ bool fact_holds(const struct fact *f, const void *field)
 
 /* --- how it is printed ------------------------------------------------------------------------ */
 
-enum gz_err fact_add_date(struct date d, struct buf *out)
-{
-    return buf_add_str(out, date_in_chinese(d).text);
-}
-
 /* 三, 十二, 二十四, 一百二十; figures above 999. */
 static enum gz_err add_numeral(uint64_t n, struct buf *out)
 {
@@ -144,7 +139,7 @@ enum gz_err fact_print(const struct fact *f, const void *field, struct buf *out)
     case FACT_DATE:
     case FACT_BIRTH:
     case FACT_DAY_BEFORE:
-        return fact_holds(f, field) ? fact_add_date(date_at(f, field), out) : GZ_OK;
+        return fact_holds(f, field) ? date_add_chinese(date_at(f, field), out) : GZ_OK;
     case FACT_MONEY:
     case FACT_TAKEN: return money_add_grouped(*(const struct money *)field, out);
     case FACT_CAPITALS: return money_add_capitals(*(const struct money *)field, out);

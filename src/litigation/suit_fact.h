@@ -74,5 +74,3 @@ bool               fact_holds(const struct fact *f, const void *field);
 enum gz_err        fact_print(const struct fact *f, const void *field, struct buf *out);
 /* Of which document the identity number is: "居民身份证". Empty: none. */
 struct bytes       fact_document(struct bytes id);
-/* "2026年9月1日". */
-enum gz_err        fact_add_date(struct date d, struct buf *out);

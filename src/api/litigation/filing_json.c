@@ -168,8 +168,7 @@ enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *a
     json_t       *list = json_array();
     json_object_set_new(answer, "papers", list);
     JSON_EACH(suit, suits) {
-        const json_t *filings = json_object_get(suit, "filings");
-        JSON_EACH(f, filings)
+        JSON_EACH(f, json_object_get(suit, "filings"))
             TRY(add_papers_of(bank, db, json_string_value(json_object_get(f, "reference")), list));
     }
     return GZ_OK;
@@ -195,8 +194,8 @@ static enum gz_err add_changes(const struct litigation *l, const json_t *filing)
 
 enum gz_err filings_add_changes(const struct litigation *l, json_t *answer)
 {
-    const json_t *suits = json_object_get(answer, "suits");
-    JSON_EACH(suit, suits) TRY(add_changes(l, json_array_get(json_object_get(suit, "filings"), 0)));
+    JSON_EACH(suit, json_object_get(answer, "suits"))
+        TRY(add_changes(l, json_array_get(json_object_get(suit, "filings"), 0)));
     return GZ_OK;
 }
 

@@ -8,8 +8,9 @@
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
-#include "host/json_ref.h"
+#include "base/date_text.h"
 #include "host/json_object_of.h"
+#include "host/json_ref.h"
 
 /* While one stage is composed. It is shown once it has a state or a step. */
 struct stage {
@@ -79,7 +80,7 @@ static json_t *say_day(const struct stage *g, const char *front, struct date d, 
     if (d.year == 0) return json_string("");
     if (d.year == g->s->offer.loan->today.year)
         return json_sprintf("%s%d月%d日%s", front, d.month, d.day, back);
-    return json_sprintf("%s%d年%d月%d日%s", front, d.year, d.month, d.day, back);
+    return json_sprintf("%s%s%s", front, date_in_chinese(d).text, back);
 }
 
 static bool is_past_trial(const struct stage *g)

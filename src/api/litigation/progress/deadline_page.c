@@ -10,7 +10,7 @@
 #include "app/litigation/history/entered_form.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
 #include "store/litigation/suit.h"
@@ -115,7 +115,7 @@ static enum gz_err add_waiver(const struct litigation *l, const struct page_call
     if (entry == NULL) return GZ_OK;
     json_t *shown =
         deadline_waiver_json(l->db, &(struct deadline_offer){&loan, &call->who, NULL}, entry);
-    return json_array_append_new(list, shown) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_append(list, shown);
 }
 
 static enum gz_err get_waivers(void *ctx, struct page_call *call, json_t **answer)
@@ -133,8 +133,7 @@ static enum gz_err get_waivers(void *ctx, struct page_call *call, json_t **answe
         memcpy(&w, waiting.p + at, sizeof w);
         TRY(add_waiver(l, call, &w, list));
     }
-    *answer = json_pack("{s:O, s:b}", "waivers", list, "has_more", at < waiting.n);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(answer, json_pack("{s:O, s:b}", "waivers", list, "has_more", at < waiting.n));
 }
 
 const struct page_route deadline_page_routes[] = {

@@ -5,6 +5,7 @@
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/motion/motion.h"
 #include "app/response.h"
+#include "base/date_text.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -52,7 +53,7 @@ static enum gz_err add_answer_statements(const json_t *answer, json_t *list)
                       d.notice.text[0] != 0 ? d.notice.text : "未说明理由");
     for (size_t i = 0; i < d.paid_n; i++) {
         DEFER(wiped_buf_fini) struct buf says = {0};
-        TRY(fact_add_date(d.paid[i].on, &says));
+        TRY(date_add_chinese(d.paid[i].on, &says));
         TRY(buf_add_str(&says, "还款 "));
         TRY(money_add_grouped(d.paid[i].amount, &says));
         TRY(buf_add_str(&says, " 元"));

@@ -8,6 +8,7 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "host/json_ref.h"
+#include "host/json_value.h"
 
 #define PENDING_EVENTS                                                                             \
     "joined dropped answered jurisdiction_objection jurisdiction_ruled proof_due hearing "         \
@@ -141,8 +142,7 @@ enum gz_err next_decision_json(const struct litigation *l, struct loaded_suit *s
     struct case_standing standing;
     TRY(suit_stage_read(s, s->row->reference, o->loan->history, o->loan->today, &standing));
     if (outlooks[standing.stage].title == NULL) return GZ_OK;
-    *out = card_of(&(struct next_search){l, s, o, questions}, standing.stage);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    return json_keep(out, card_of(&(struct next_search){l, s, o, questions}, standing.stage));
 }
 
 /* --- possible events -------------------------------------------------------------------------- */

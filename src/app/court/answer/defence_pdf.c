@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "app/court/answer/filed_complaint.h"
+#include "base/date_text.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
 #include "host/json_object_of.h"
@@ -27,7 +28,7 @@ static enum gz_err add_minute(struct time at, struct buf *out)
     struct date day;
     time_encode(at, CHINA_MINUTES, text);
     TRY(date_decode((struct bytes){(const uint8_t *)text, DATE_TEXT_SIZE - 1}, &day));
-    TRY(fact_add_date(day, out));
+    TRY(date_add_chinese(day, out));
     return buf_addf(out, " %.5s", text + DATE_TEXT_SIZE);
 }
 
@@ -99,7 +100,7 @@ static enum gz_err put_reply(const struct defence *d, const char *key,
     char                             name[16];
     TRY(buf_add_all(&text, boxes[reply->stance], " 事实和理由："));
     for (size_t i = 0; i < d->paid_n && strcmp(key, DEFENCE_PAID_ROW) == 0; i++) {
-        TRY(fact_add_date(d->paid[i].on, &text));
+        TRY(date_add_chinese(d->paid[i].on, &text));
         TRY(buf_add_str(&text, "还款"));
         TRY(money_add_grouped(d->paid[i].amount, &text));
         TRY(buf_add_str(&text, "元没有计入。"));
@@ -157,7 +158,7 @@ static enum gz_err put_contact(const struct defence_contact *c, json_t *words)
 static enum gz_err put_appointment(const struct defence_agent *a, json_t *words)
 {
     DEFER(buf_fini) struct buf until = {0};
-    if (a->name != NULL) TRY(fact_add_date(a->until, &until));
+    if (a->name != NULL) TRY(date_add_chinese(a->until, &until));
     TRY(move_word(words, "appointed_until", &until));
     const char *powers = a->has_special_powers ? "special" : "general";
     json_t *more = json_pack("{s:s?, s:s?, s:s?, s:s?}", "appointed", a->name, "appointed_number",

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/court/filed_line.h"
+#include "base/date_text.h"
 #include "base/text.h"
 #include "document/printed_text.h"
 #include "host/host.h"
@@ -109,7 +110,7 @@ static enum gz_err write_value(struct bytes type, struct bytes text, struct buf 
     if (bytes_eq(type, BYTES_LIT("money")) && money_decode(text, &m) == GZ_OK)
         return money_add_grouped(m, out);
     if (bytes_eq(type, BYTES_LIT("date")) && date_decode(text, &d) == GZ_OK)
-        return fact_add_date(d, out);
+        return date_add_chinese(d, out);
     return printed_text_add(NULL, text, PRINTED_LINES, out);
 }
 

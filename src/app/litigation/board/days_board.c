@@ -14,6 +14,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_value.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/kept_life.h"
 #include "store/litigation/loan_change.h"
@@ -214,7 +215,7 @@ static enum gz_err list_rows(const struct held_loan *h, const struct loan_histor
 static enum gz_err load_history(const struct held_loan *h, struct loan_history **out)
 {
     DEFER(json_unref)
-    json_t *json = h->text.n == 0 ? NULL : json_loadb((const char *)h->text.p, h->text.n, 0, NULL);
+    json_t           *json = json_parse(buf_bytes(&h->text));
     const enum gz_err e = loan_history_decode(json, out);
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
@@ -232,7 +233,7 @@ static enum gz_err keep_debt(const struct loan_history *history, const char *sui
     DEFER(buf_fini) struct buf text = {0};
     TRY(debt == NULL ? GZ_MEMORY : json_add_text(debt, &text));
     json_t *kept = json_stringn((const char *)text.p, text.n);
-    return json_object_set_new(to->debts, suit == NULL ? "" : suit, kept) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(to->debts, suit == NULL ? "" : suit, kept);
 }
 
 static enum gz_err count_debts(const struct loan_history *history, struct counted_day *to)

@@ -9,6 +9,7 @@
 #include "app/litigation/board/settlement_duties.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/judgment.h"
+#include "base/date_text.h"
 #include "base/wiped_buf.h"
 
 enum { WEEK_DAYS = 7, INSTALMENT_NOTICE_DAYS = 30 };
@@ -215,8 +216,7 @@ static const char *page_of(const struct day_row *r)
 static enum gz_err say_hearing(struct duty_list *l, const struct day_row *r)
 {
     const struct hearing *h = r->hearing;
-    if (r->duty.is_waiting)
-        TRY(buf_addf(&l->texts, "，%d年%d月%d日开庭", h->at.on.year, h->at.on.month, h->at.on.day));
+    if (r->duty.is_waiting) TRY(buf_addf(&l->texts, "，%s开庭", date_in_chinese(h->at.on).text));
     if (h->goer.person[0] != 0) TRY(buf_add_all(&l->texts, "，", h->goer.person, "出庭"));
     if (r->clash == NULL) return GZ_OK;
     TRY(buf_add_str(&l->texts, "，但其"));

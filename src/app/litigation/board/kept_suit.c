@@ -83,7 +83,7 @@ json_t *kept_suit_brief(const struct kept_suit *s)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     if (s->brief == NULL || buf_add_all(&text, "{", s->brief, "}") != GZ_OK) return NULL;
-    return json_loadb((const char *)text.p, text.n, 0, NULL);
+    return json_parse(buf_bytes(&text));
 }
 
 /* --- what follows from them ------------------------------------------------------------------- */

@@ -144,8 +144,7 @@ static enum gz_err keep_mark(void *ctx, const struct reminder_mark *m)
 {
     struct reader_marks *marks = ctx;
     if (m->at_s > marks->newest_s) marks->newest_s = m->at_s;
-    return json_object_set_new(marks->by_duty, m->duty, json_integer(m->at_s)) == 0 ? GZ_OK
-                                                                                    : GZ_MEMORY;
+    return json_put(marks->by_duty, m->duty, json_integer(m->at_s));
 }
 
 static enum gz_err read_marks(struct db *db, const char *reader, struct reader_marks *out)

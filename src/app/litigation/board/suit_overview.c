@@ -112,7 +112,7 @@ static enum gz_err set_expiry(json_t *row, const struct loan_history *history, s
         if (!expires || day->last.year == 0 || day->state == DEADLINE_HELD) continue;
         json_t *expiry =
             JSON_OBJECT_OF(PUT("on", day->last), PUT_IF(is_period, "guarantor", day->party_name));
-        return json_object_set_new(row, "expiry", expiry) == 0 ? GZ_OK : GZ_MEMORY;
+        return json_put(row, "expiry", expiry);
     }
     return GZ_OK;
 }
@@ -169,8 +169,7 @@ enum gz_err overview_of_screening(const struct litigation *l, struct date today,
     screened_loan_name(s, row);
     set_branch(row, &s->facts);
     set_result(row, &s->findings);
-    if (json_object_set_new(detail, "findings", suit_findings_json(&s->findings)) != 0)
-        return GZ_MEMORY;
+    TRY(json_put(detail, "findings", suit_findings_json(&s->findings)));
     TRY(screened_rules_set(s, is_whole ? SCREENED_WHOLE : SCREENED_IN_PART, detail));
     json_object_set_new(
         row, "rules_unchecked",
@@ -226,9 +225,7 @@ static enum gz_err set_facts(const struct litigation *l, const struct matter *m,
     struct loan_branch                       kept;
     TRY(loan_branch_of(l->bank, l->db, m->id, &kept));
     if (strlen(kept.sub_branch) < LOAN_BRANCH_MAX)
-        return json_object_set_new(row, "sub_branch", json_string(kept.sub_branch)) == 0
-                   ? GZ_OK
-                   : GZ_MEMORY;
+        return json_put(row, "sub_branch", json_string(kept.sub_branch));
     TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(m->handle), &f));
     set_branch(row, &f);
     return GZ_OK;
@@ -258,7 +255,7 @@ static enum gz_err set_judged(const struct litigation *l, struct loaded_suit *s,
     if (json_object_get(suit, "supplement") != NULL) marks |= REVIEW_OWN_TEXT;
     json_t *review =
         json_pack("{s:I, s:i}", "version", (json_int_t)s->row->version, "marks", marks);
-    return json_object_set_new(row, "review", review) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_put(row, "review", review);
 }
 
 static enum gz_err open_suit(struct loaded_suit *s, json_t **out)

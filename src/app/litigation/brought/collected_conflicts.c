@@ -193,8 +193,7 @@ static enum gz_err find_newer_address(const struct comparing *x, const struct vo
 /* A defendant who answers for this party has taken its place already. */
 static bool is_replaced(const struct comparing *x, struct bytes name)
 {
-    const json_t *defendants = json_object_get(x->suit, "defendants");
-    JSON_EACH(defendant, defendants) {
+    JSON_EACH(defendant, json_object_get(x->suit, "defendants")) {
         const char *of =
             json_string_value(json_object_get(json_object_get(defendant, "stands_for"), "name"));
         if (of != NULL && texts_compare(name, bytes_str(of)) == TEXTS_SAME) return true;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/history/loan_debt.h"
+#include "base/date_text.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_of.h"
 #include "litigation/input_value.h"
@@ -23,7 +24,7 @@ const struct last_day last_day_blank = {.code = LAST_DAY_CODES,
 
 static enum gz_err say_date(const char *before, struct date d, const char *after, struct buf *out)
 {
-    return buf_addf(out, "%s%d年%d月%d日%s", before, d.year, d.month, d.day, after);
+    return buf_addf(out, "%s%s%s", before, date_in_chinese(d).text, after);
 }
 
 static enum gz_err say_days(const struct last_day *row, struct buf *out)

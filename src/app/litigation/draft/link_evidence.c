@@ -275,8 +275,7 @@ static const json_t *person_of(const json_t *defendant)
 
 static enum gz_err link_identities(struct linking *x)
 {
-    const json_t *defendants = json_object_get(x->suit, "defendants");
-    JSON_EACH(defendant, defendants) {
+    JSON_EACH(defendant, json_object_get(x->suit, "defendants")) {
         const json_t                *d = defendant, *person = person_of(d);
         const struct voucher_record *r =
             person != NULL

@@ -1,5 +1,6 @@
 #include "app/litigation/notice/delivered_call.h"
 
+#include "base/date_text.h"
 #include "base/wiped_buf.h"
 #include "litigation/suit_fact.h"
 
@@ -22,7 +23,7 @@ enum gz_err delivered_call_find(const struct loan_facts *f, const json_t *terms,
     *out = (struct delivered_call){0};
     if (delivered == 0 || (others.n == 0 && !is_waiting)) return GZ_OK;
     TRY(buf_add_str(&says, "提前到期通知已于"));
-    TRY(fact_add_date(date_of_days(delivered), &says));
+    TRY(date_add_chinese(date_of_days(delivered), &says));
     TRY(buf_add_str(&says, "送达"));
     TRY(buf_add(&says, buf_bytes(&others)));
     TRY(buf_add_str(&says, is_waiting ? "，明天可以起草。" : "：请另行通知，送达后再起草。"));

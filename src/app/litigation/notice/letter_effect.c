@@ -1,6 +1,7 @@
 #include "app/litigation/notice/letter_effect.h"
 
 #include "app/litigation/notice/letter_text.h"
+#include "base/date_text.h"
 #include "host/json_value.h"
 #include "litigation/suit_fact.h"
 
@@ -62,7 +63,7 @@ static enum gz_err say_with_day(const char *before, struct date day, const char 
                                 struct buf *out)
 {
     TRY(buf_add_str(out, before));
-    TRY(fact_add_date(day, out));
+    TRY(date_add_chinese(day, out));
     return buf_add_str(out, after);
 }
 

@@ -7,6 +7,7 @@
 #include "app/litigation/notice/letter_text.h"
 #include "base/beijing.h"
 #include "base/content_type.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -104,7 +105,7 @@ static enum gz_err check_letter_day(const struct letter_desk *d, struct date day
         return refuse(why, GZ_MALFORMED, "日期晚于今日：请填写今日或此前的日期");
     if (date_to_days(day) >= date_to_days(first)) return GZ_OK;
     TRY(buf_add_str(why, "本通知于"));
-    TRY(fact_add_date(first, why));
+    TRY(date_add_chinese(first, why));
     return refuse_all(why, GZ_MALFORMED, what, "，所填日期不能早于该日：请核对日期");
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/loan/loan_claim.h"
+#include "base/date_text.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_value.h"
@@ -122,7 +123,7 @@ static enum gz_err say_plan_sum(const char *front, struct money sum, struct buf 
 enum gz_err settlement_plan_say(const struct settlement_offer *o, struct buf *out)
 {
     const size_t n = o->plan_n;
-    TRY(fact_add_date(o->plan[0].on, out));
+    TRY(date_add_chinese(o->plan[0].on, out));
     TRY(n == 1 ? buf_add_str(out, "一次") : buf_addf(out, "起分 %zu 期", n));
     TRY(say_plan_sum("归还", o->sum, out));
     if (n > 1) {
