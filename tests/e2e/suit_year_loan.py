@@ -163,9 +163,7 @@ class SuedLoan(PlayedLoan):
     lacks_facts = False
 
     def __init__(self, number, matures_on, seed):
-        months = [6, 12][number % 2]
-        guarantee = [None, {"mode": "joint", "months": 36}, {"mode": "joint", "months": 6},
-                     None][(number + number // len(DETOURS)) % 4]
+        months, guarantee = [6, 12][number % 2], self.choose_guarantee(number)
         super().__init__(number, add_months(matures_on, -months), months, guarantee, seed)
         self.detours = {DETOURS[(number - 1) % len(DETOURS)]}
         if number > len(DETOURS) and self.rng.random() < 0.5:
@@ -184,6 +182,10 @@ class SuedLoan(PlayedLoan):
         self.note_down("lent", self.loan.start, note="note", until=self.note.maturity)
         if guarantee:
             self.note_down("guarantee", self.loan.start, party=GUARANTOR, **guarantee)
+
+    def choose_guarantee(self, number):
+        return [None, {"mode": "joint", "months": 36}, {"mode": "joint", "months": 6},
+                None][(number + number // len(DETOURS)) % 4]
 
     @property
     def parties(self):

@@ -19,13 +19,11 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from support.consortium import Checks, Consortium, free_ports
-from support.message_sinks import write_secret
+from support.consortium import Checks, Consortium
 from support.played_loan import Staff
 from support.year_borrower import days
-from support.year_world import SETTLED_S, YEAR, World, add_lines, set_clock
+from support.year_world import SETTLED_S, YEAR, set_clock
 
-from oldsystems.seal import TOKEN, Authority
 from suit_year_checks import (Phones, compare_money, compare_second_suit, compare_statement,
                               compare_suit)
 from suit_year_clicks import ClickHands
@@ -34,27 +32,13 @@ from suit_year_hands import RouteHands
 from suit_year_loan import DETOURS, SuedLoan
 from suit_year_reports import compare_fees, compare_reports
 from suit_year_staff import Office, task_of
+from suit_year_world import SuitWorld
 from year_days import DaysWatch, count_rows
 
 STEP = 14  # days; no period that the bank has to keep begins between two of them
 FIRST = date(YEAR, 1, 6)
 AFTERMATH = 30  # days that are played after the last default, at most
 PHONE_EVERY = 4  # of the loans beyond one of each detour
-
-
-class SuitWorld(World):
-    """With the courts' pages and the electronic seal."""
-
-    def __init__(self, chain, loans, layout):
-        super().__init__(chain, loans, layout)
-        self.court_port = free_ports(1)
-        self.organisation = (self.bank.parent / "http.vkey").read_text().split("+")[0]
-        authority = Authority(self.cases / "state/seal")
-        authority.certificate(SuedLoan.lender)  # now, so that it is valid from the first day on
-        write_secret(self.bank.parent / "seal.token", TOKEN)
-        add_lines(self.high / "platform.yaml", f"pages_port: {self.court_port}")
-        add_lines(self.bank, f"seal_url: http://127.0.0.1:{self.case_port}/qz/seal",
-                  f"seal_roots: {authority.root()[0]}", "seal_token_file: seal.token")
 
 
 @dataclass

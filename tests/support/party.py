@@ -31,6 +31,8 @@ class Visitor(PageClient):
 class PartyPage:
     """Opens the page in the platform's configuration. Create it before the court starts."""
 
+    ahead_s = 0  # how far the platform's clock is ahead of this machine's
+
     def __init__(self, chain):
         self.port, self.filing_port = free_ports(1), chain.base_port + 5
         self.url = f"http://127.0.0.1:{self.port}/party"
@@ -42,13 +44,15 @@ class PartyPage:
 
     def ask_ticket(self, case_number, number, firms=(), *, key=None, checked_s_ago=0):
         """(status, body) of POST /v1/tickets."""
-        checked_at = datetime.now().astimezone() - timedelta(seconds=checked_s_ago)
+        now = datetime.now().astimezone() + timedelta(seconds=self.ahead_s)
+        checked_at = now - timedelta(seconds=checked_s_ago)
         body = json.dumps({"number": number, "firms": list(firms), "about": case_number,
                            "checked_at": checked_at.isoformat(timespec="seconds")}).encode()
         until(lambda: is_listening(self.port))
         connection = Filer(self.filing_port, None).connection
         connection.request("POST", "/v1/tickets", body,
-                           signed(key or self.key, "POST", "/v1/tickets", body, "application/json"))
+                           signed(key or self.key, "POST", "/v1/tickets", body, "application/json",
+                                  created=int(now.timestamp())))
         answer = connection.getresponse()
         return answer.status, json.load(answer)
 

@@ -35,9 +35,8 @@ class PlayedLoan:
             guarantor = make_guarantor(rng, unique)
         self.loan = Loan(
             f"LS{signed:%Y%m%d}{PART}{number:06d}", party, guarantor, *PRODUCTS[party.kind],
-            amount_fen=rng.randint(5, 60) * 1_000_000, rate=43_500, surcharge=50, base=360,
-            compounds=True, method=rng.choice([BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL]),
-            months=months, signed=signed)
+            rate=43_500, surcharge=50, base=360, compounds=True, months=months, signed=signed,
+            **self.choose_terms(rng))
         self.diary, self.written = Diary(PART, number, self.loan.number, datetime.max), 0
         sign(rng, self.loan, self.diary)
         self.note_number, self.note = draw(rng, self.loan, self.diary, 1, self.loan.amount_fen,
@@ -46,6 +45,10 @@ class PlayedLoan:
             if event.values.get("role") == "保证人":
                 event.values["guarantee.mode"] = MODES.get(guarantee.get("mode"), "")
                 event.values["guarantee.months"] = str(guarantee.get("months", ""))
+
+    def choose_terms(self, rng):
+        return {"amount_fen": rng.randint(5, 60) * 1_000_000,
+                "method": rng.choice([BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL])}
 
     def pay(self, day, fen):
         pay(self.rng, self.loan, self.diary, self.note_number, self.note,

@@ -1,0 +1,196 @@
+"""How each step of a life in test_disorder.py reaches bank or court. A step that takes time yields
+conditions, and has arrived when the last of them holds. So all lives wait together."""
+from types import SimpleNamespace
+
+from support.evidence_client import Api
+from support.year_borrower import BORROWER, GUARANTOR
+from support.year_court import ENDS, SAYS, WORDS
+
+from suit_year_court import PAYING_DAYS, Trial
+from suit_year_hands import offered
+from suit_year_loan import yuan
+from suit_year_staff import REASON
+
+TITLES = {"enter_served": "送达", "enter_effective": "生效"}  # in the list of staff's entries
+
+
+class LateTrial(Trial):
+    """Its news is of the day of a step."""
+
+    today = None
+
+    def __init__(self, courts, life, day):
+        super().__init__(courts, life, None)
+        self.today = day
+
+
+class Hands:
+    def __init__(self, world, office, courts, phones, staff):
+        self.world, self.office, self.courts, self.phones = world, office, courts, phones
+        self.staff = SimpleNamespace(**staff)
+        self.officer = self.staff.officer
+
+    def take(self, life, step):
+        """Yields what it waits for."""
+        yield from getattr(self, step.act)(life, step) or ()
+        life.told.append(step)
+
+    # --- the core system --------------------------------------------------------------------------
+
+    def push(self, life, kind, name, day, fields):
+        def count():
+            records = self.officer.ask(f"loans/{life.handle}/records")["records"]
+            return sum(record["kind"] == kind for record in records)
+
+        number, before, api = life.loan.number, count(), Api(self.world.chain)
+        status, _, said = api.post({
+            "event_number": f"{number}-{name}", "source": "core", "kind": kind, "matter": number,
+            "fields": {"contract_no": number, "note_no": life.note_number,
+                       "occurred_at": f"{day} 09:00:00", **fields}})
+        api.connection.close()
+        assert status < 300, said
+        return lambda: count() > before
+
+    def booking(self, life, name):
+        """The core system knows every earlier payment, whether it has reported it or not."""
+        day = next(one.on for one in life.steps if (one.act, one.about) == ("pay", name))
+        own = (day, life.amount_of(name))
+        books = life.books([one for one in life.payments_in(life.steps) if one < own])
+        before, parts = books.principal, books.pay(*own)
+        fields = dict(zip(("interest", "penalty", "compound", "principal"), map(yuan, parts),
+                          strict=True))
+        return {**fields, "channel": "手机银行", "balance": yuan(books.principal),
+                "transaction_no": f"HX{life.loan.number[2:]}{name.upper()}"}, yuan(before)
+
+    def pay(self, life, step):
+        fields, _ = self.booking(life, step.about)
+        has_arrived = self.push(life, "loan.repayment", step.about, step.on, fields)
+        if not life.news("pay", step.about):
+            yield has_arrived
+
+    def reverse(self, life, step):
+        fields, balance = self.booking(life, step.about)
+        number = fields["transaction_no"]
+        yield self.push(life, "loan.repayment", f"{step.about}-back", step.on, {
+            **fields, "balance": balance, "transaction_no": f"{number}C", "reverses": number})
+
+    def notice_by_name(self, life, step):
+        yield self.push(life, "loan.notice", "notice", step.on, {
+            "notice_no": f"CS{life.loan.number}", "notice_kind": "催收函", "channel": "信函",
+            "party.name": life.people[GUARANTOR].name, "delivery": "已签收",
+            "delivered_on": str(step.on)})
+
+    # --- the bank's staff -------------------------------------------------------------------------
+
+    def agree_plan(self, life, _step):
+        path, is_less = f"settlements/{life.handle}", "discount" in life.disorders
+        terms = {"parts": str(len(life.plan.instalments)), "from": str(life.plan.instalments[0][0]),
+                 **({"total": yuan(life.plan.total)} if is_less else {})}
+        self.officer.ask(f"{path}/events", {"act": "propose", "number": 0, **terms})
+        for person in (self.staff.chief if is_less else self.staff.reviewer,
+                       self.phones.phone(life.people[BORROWER].id_number)):
+            status, said = person.call("POST", f"{path}/events", {"act": "agree", "number": 1})
+            assert status == 200, said
+
+    def file(self, life, step):
+        self.office.sue(life)
+        self.office.approve(life)
+        self.office.hand_in(life)
+        for wait in LateTrial(self.courts, life, step.on).register():
+            yield wait.is_true
+        yield lambda: self.is_at_bank(life)
+
+    def voucher(self, life, step):
+        reference = life.suit.reference
+        yield lambda: reference in str(self.staff.treasurer.ask("fees")["due"])
+        said = self.staff.treasurer.ask("fees/payments", {
+            "on": str(step.on), "voucher": f"记-{life.number}",
+            "items": [{"loan": life.handle, "reference": reference,
+                       "amount": yuan(life.suit.fee)}]})
+        assert said["entered"] == 1, said
+
+    def accept_judgment(self, life, _step):
+        yield lambda: "in_full" in str(self.office.judged(life)["stages"])
+        self.office.press_judged(life, "in_full")
+
+    def transfer(self, life, step):
+        self.office.press_judged(life, "transfer", on=str(step.on), way="法院执行款",
+                                 amount=yuan(life.judged_debt(step.on)))
+
+    def enter(self, life, step, event, **members):
+        self.officer.ask(f"suits/{life.handle}/days", {
+            "act": "enter", "event": event, "on": str(step.on), "suit": life.suit.reference,
+            "reason": REASON, **members}, "proof/1")
+
+    def enter_served(self, life, step):
+        self.enter(life, step, "served", party=life.parties[step.about])
+
+    def enter_effective(self, life, step):
+        self.enter(life, step, "effective", until=str(step.until))
+
+    def enter_ended(self, life, step):
+        self.enter(life, step, "enforcement_ended", how=ENDS["paid"])
+
+    def take_back(self, life, step):
+        route = f"suits/{life.handle}/days"
+        [entry] = [one for one in self.officer.ask(route)["entered"]
+                   if TITLES[step.about] in one["title"]]
+        self.office.act(route, offered(entry, "take_back"), {"reason": "以法院为准"})
+
+    def hand_letter(self, life, step):
+        said = self.officer.ask("notices/write", {"loans": [life.handle], "kind": "guarantor"})
+        [number] = [one["number"] for one in said["letters"] if life.people[step.about].address
+                    == self.officer.ask(f"notices/{one['number']}")["address"]]
+        self.officer.ask(f"notices/{number}/events", {"act": "hand", "on": str(step.on)},
+                         "receipt/1")
+
+    # --- the court --------------------------------------------------------------------------------
+
+    def docket(self, life):
+        return self.courts.filing(life, life.suit.reference)["docket"]
+
+    def is_at_bank(self, life):
+        status, case = self.officer.send(f"filings/{life.suit.reference}")
+        return status == 200 and len(case["docket"]) == len(self.docket(life))
+
+    def tell(self, life, step, event, **says):
+        """By the case system. The platform may pass over what it has already."""
+        before = len(self.docket(life))
+        if step.about:
+            says["who"] = life.parties.get(step.about, life.lender)
+        LateTrial(self.courts, life, step.on).tell(WORDS.get(event, "生效"),
+                                                   **SAYS.get(event, {}), **says)
+        if not life.news(step.act, step.about):
+            yield lambda: len(self.docket(life)) > before
+        yield lambda: self.is_at_bank(life)
+
+    def fee_paid(self, life, step):
+        return self.tell(life, step, "fee_paid")
+
+    def served(self, life, step):
+        return self.tell(life, step, "served")
+
+    def decided(self, life, step):
+        return self.tell(life, step, "decided", days=PAYING_DAYS)
+
+    def decision_served(self, life, step):
+        return self.tell(life, step, "decision_served")
+
+    def effective(self, life, step):
+        return self.tell(life, step, "effective", until=step.until)
+
+    def enforcement(self, life, step):
+        return self.tell(life, step, "enforcement")
+
+    def ended(self, life, step):
+        return self.tell(life, step, "enforcement_ended", result=ENDS["paid"])
+
+    def serve_wrongly(self, life, step):
+        LateTrial(self.courts, life, step.on).enter("served", step.about)
+        yield lambda: self.is_at_bank(life)
+
+    def strike(self, life, step):
+        trial = LateTrial(self.courts, life, step.on)
+        place = max(n for n, entry in enumerate(self.docket(life), 1) if entry["code"] == "served")
+        trial.enter("struck", by=trial.judge, entry=place, text="登记有误")
+        yield lambda: self.is_at_bank(life)

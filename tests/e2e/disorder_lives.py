@@ -1,0 +1,386 @@
+"""The lives of test_disorder.py: what happens to a loan, when each piece of news arrives, and the
+script's own account of what follows from the news so far. Nothing in the account is read from the
+bank but references, numbers and the court's fee."""
+import copy
+import random
+from dataclasses import dataclass, field, replace
+from datetime import date
+
+from support.year_borrower import BANK, BORROWER, GUARANTOR, days
+
+from loans import add_months
+from parties import make_guarantor
+from signing import name_party
+from suit_year_court import PAYING_DAYS
+from suit_year_loan import JudgedDebt, SuedLoan, working_day_from
+
+MATURITY = date(2025, 12, 22)
+# All lives share these days, because each day costs a restart.
+DAYS = [date(2026, month, day) for month, day in
+        [(1, 12), (1, 20), (1, 22), (2, 24), (2, 26), (3, 20), (4, 20), (4, 22)]]
+START, SERVED, _, DECIDED, _, EFFECTIVE, ENFORCED, END = DAYS
+PARTS, FIRST_INSTALMENT = 3, DAYS[1]
+INSTALMENT_DAYS = [working_day_from(add_months(FIRST_INSTALMENT, n)) for n in range(PARTS)]
+PAY_BY = EFFECTIVE + days(PAYING_DAYS)
+ANSWER_DAYS = APPEAL_DAYS = 15
+NAMESAKE = "namesake"  # a second guarantor, who has the name of the first
+UNDOING = {"reverse", "strike", "take_back"}
+TWINS_FROM = 10_000  # even, so that a twin has the same term
+
+
+@dataclass(frozen=True)
+class Step:
+    """A fact of the day `on`, which somebody reports on the day `arrives`."""
+    act: str  # a method of disorder_hands.Hands
+    on: date
+    arrives: date
+    about: object = None  # a party, or the number of an instalment
+    until: date | None = None
+    is_noise: bool = False  # the life that is told in order does not have it
+
+    def __str__(self):
+        words = [self.act, self.about, self.on != self.arrives and f"of {self.on}",
+                 self.until and f"until {self.until}"]
+        return f"{self.arrives} " + " ".join(str(word) for word in words if word)
+
+
+def step(act, on, about=None, **more):
+    return Step(act, on, on, about, **more)
+
+
+def noise(act, arrives, about=None, on=None, **more):
+    return Step(act, on or arrives, arrives, about, is_noise=True, **more)
+
+
+def day_after(day, n=1):
+    return DAYS[min(DAYS.index(day) + n, len(DAYS) - 1)]
+
+
+# --- what happens ---------------------------------------------------------------------------------
+
+# The first lives are these, so that a short run has every kind of disorder. Later ones draw theirs.
+COVERING = [
+    ("plan", {"reported late", "twice", "guarantor"}),
+    ("plan", {"discount", "overtaken", "bounced early", "guarantor"}),
+    ("plan", {"paid late"}),
+    ("plan", {"bounced"}),
+    ("plan in a suit", {"discount", "reported late", "fee confirmed late", "struck"}),
+    ("judgment", {"voucher", "other days by hand", "money late", "twice", "guarantor"}),
+    ("judgment", {"ended by hand", "money late", "service late", "other service by hand"}),
+    ("judgment", {"effect late", "same days by hand", "decision overtaken", "guarantor"}),
+    ("namesakes", {"notice by name"}),
+]
+OF_PLANS = ["guarantor", "discount", "reported late", "twice", "overtaken", "bounced early",
+            ("paid late", "bounced")]
+OF_SUITS = [("voucher", "fee confirmed late"), "service late", ("struck", "other service by hand")]
+OF_JUDGMENTS = ["guarantor", "twice", "decision overtaken", "effect late", "money late",
+                "ended by hand", ("other days by hand", "same days by hand")]
+# Of a tuple, a life has one at most.
+DISORDERS = {"plan": OF_PLANS, "plan in a suit": OF_PLANS + OF_SUITS,
+             "judgment": OF_SUITS + OF_JUDGMENTS, "namesakes": ["notice by name"]}
+WEIGHTS = {"plan": 9, "plan in a suit": 3, "judgment": 7, "namesakes": 1}
+
+
+def draw_kind(number, rng):
+    if number <= len(COVERING):
+        return COVERING[number - 1]
+    [story] = rng.choices(list(WEIGHTS), list(WEIGHTS.values()))
+    return story, {rng.choice(one) if isinstance(one, tuple) else one
+                   for one in DISORDERS[story] if rng.random() < 0.45}
+
+
+def plan_steps(disorders, rng):
+    """A payment is named by its instalment; "3b" is a payment of the third that bounces."""
+    paid = [step("pay", day, str(n)) for n, day in enumerate(INSTALMENT_DAYS, 1)]
+    more = []
+    if "paid late" in disorders:
+        n = rng.randrange(PARTS - 1)
+        paid[n] = step("pay", day_after(paid[n].on), paid[n].about)
+    if "reported late" in disorders:
+        n = rng.randrange(PARTS)
+        paid[n] = replace(paid[n], arrives=day_after(paid[n].on))
+    if "overtaken" in disorders:  # by the record of the second payment
+        paid[0] = replace(paid[0], arrives=day_after(paid[1].arrives))
+    if "twice" in disorders:
+        one = rng.choice(paid)
+        more.append(replace(one, arrives=day_after(one.arrives, rng.randrange(2)), is_noise=True))
+    if "bounced early" in disorders:
+        pair = [noise("pay", DAYS[4], "3a"), noise("reverse", DAYS[4], "3a")]
+        more += rng.sample(pair, 2)  # the reversal may overtake its payment
+    if "bounced" in disorders:
+        last = paid.pop()
+        more = [one for one in more if one.about != last.about]
+        more += [replace(last, about="3b", is_noise=True), noise("reverse", ENFORCED, "3b")]
+    return [step("agree_plan", START), *paid, *more]
+
+
+def suit_steps(parties, disorders):
+    steps = [step("file", START)]
+    if disorders & {"voucher", "fee confirmed late"}:
+        steps.append(step("voucher", START))
+    steps.append(Step("fee_paid", START, SERVED if "fee confirmed late" in disorders else START))
+    if "struck" in disorders:
+        steps += [noise("serve_wrongly", START, BORROWER), noise("strike", START, BORROWER)]
+    if "other service by hand" in disorders:
+        steps += [noise("enter_served", SERVED, BORROWER, on=SERVED - days(5))]
+    arrives = day_after(SERVED) if "service late" in disorders else SERVED
+    steps += [Step("served", SERVED, arrives, party) for party in parties]
+    if "other service by hand" in disorders:
+        steps.append(noise("take_back", day_after(SERVED), "enter_served"))
+    return steps
+
+
+def judgment_steps(parties, disorders, rng):
+    served = [step("decision_served", DECIDED, party) for party in [BANK, *parties]]
+    if "decision overtaken" in disorders:  # by the news of its service on the last party
+        steps = [served.pop(), step("decided", DECIDED), *served]
+    else:
+        steps = [step("decided", DECIDED), *served]
+    steps.append(step("accept_judgment", DECIDED))
+    effective = Step("effective", EFFECTIVE, ENFORCED if "effect late" in disorders else EFFECTIVE,
+                     until=PAY_BY)
+    if "other days by hand" in disorders:
+        steps.append(noise("enter_effective", EFFECTIVE, on=EFFECTIVE - days(8),
+                           until=EFFECTIVE - days(4)))
+    if "same days by hand" in disorders:
+        steps.append(noise("enter_effective", EFFECTIVE, until=PAY_BY))
+    steps.append(effective)
+    if "twice" in disorders:
+        steps.append(replace(rng.choice([effective, served[-1]]), arrives=ENFORCED, is_noise=True))
+    if "other days by hand" in disorders:
+        steps.append(noise("take_back", ENFORCED, "enter_effective"))
+    return [*steps, step("enforcement", ENFORCED),
+            Step("transfer", ENFORCED, END if "money late" in disorders else ENFORCED),
+            step("enter_ended" if "ended by hand" in disorders else "ended", ENFORCED)]
+
+
+def namesake_steps(disorders):
+    by_name = [step("notice_by_name", START)] * ("notice by name" in disorders)
+    return [*by_name, step("hand_letter", SERVED, NAMESAKE)]
+
+
+def tell_life(story, parties, disorders, rng):
+    if story == "namesakes":
+        return namesake_steps(disorders)
+    steps = [] if story == "plan" else suit_steps(parties, disorders)
+    return steps + (judgment_steps(parties, disorders, rng) if story == "judgment"
+                    else plan_steps(disorders, rng))
+
+
+def in_order(steps):
+    """The same facts, each reported once and on its day, and a decision before its service."""
+    facts = [replace(one, arrives=one.on) for one in steps if not one.is_noise]
+    return sorted(facts, key=lambda one: (one.on, one.act != "decided"))
+
+
+# --- a life and its account -----------------------------------------------------------------------
+
+@dataclass
+class Plan:
+    """Terms, and what follows from them. A 调解书 has terms of the same kind."""
+    instalments: list  # (day, fen)
+
+    @property
+    def total(self):
+        return sum(fen for _, fen in self.instalments)
+
+    def state(self, payments, today):
+        """The script's clock is past the hour by which the night's files are in."""
+        due = 0
+        for day, fen in self.instalments:
+            due += fen
+            if day < today and sum(paid for on, paid in payments if on <= day) < due:
+                return "broken"
+        return "kept" if sum(paid for _, paid in payments) >= self.total else "running"
+
+    def next_payment(self, payments):
+        left = -sum(paid for _, paid in payments)
+        for day, fen in self.instalments:
+            left += fen
+            if left > 0:
+                return day, left
+        return None
+
+
+@dataclass
+class Memory:
+    """What the rules keep from one reading of a life's pages to the next."""
+    tasks: set = field(default_factory=set)
+    raised: dict = field(default_factory=dict)  # {reason: the tasks that came with it}
+    reported: set = field(default_factory=set)  # kinds of faults
+
+
+class Life(SuedLoan):
+    """A loan that is overdue on the first day. A twin lives the same life in order."""
+
+    def __init__(self, number, seed, *, is_twin=False):
+        self.number, self.seed, self.is_twin = number, seed, is_twin
+        rng = random.Random(f"disorder/{seed}/{number}")
+        self.story, self.disorders = draw_kind(number, rng)
+        super().__init__(number + TWINS_FROM * is_twin, MATURITY, seed)
+        self.detours = set()
+        self.people = {BORROWER: self.loan.party.person}
+        if self.loan.guarantor:
+            self.people[GUARANTOR] = self.loan.guarantor
+        if self.story == "namesakes":
+            self.add_namesake()
+        self.live_until(START)
+        steps = tell_life(self.story, list(self.parties), self.disorders, rng)
+        self.steps = in_order(steps) if is_twin else sorted(steps, key=lambda one: one.arrives)
+        self.told, self.today, self.memory = [], START, Memory()
+        self.plan = self.agree_plan() if "plan" in self.story else None
+        self.twin = None if is_twin else Life(number, seed, is_twin=True)
+
+    def choose_terms(self, _rng):
+        return super().choose_terms(random.Random(f"terms/{self.seed}/{self.number}"))
+
+    def choose_guarantee(self, _number):
+        if self.story == "namesakes":
+            return {"mode": "joint", "months": 6}
+        return {"mode": "joint", "months": 36} if "guarantor" in self.disorders else None
+
+    def add_namesake(self):
+        """His period is longer, which tells the two apart in the list of deadlines."""
+        first = self.loan.guarantor
+        other = make_guarantor(self.rng, 5 * TWINS_FROM + self.number + TWINS_FROM * self.is_twin)
+        other = replace(other, name=first.name, address=first.address + "乙")
+        self.people[NAMESAKE] = other
+        name_party(self.diary, self.loan.signed, "保证人", other.name, other)
+        self.diary.events[-1].values.update({"guarantee.mode": "连带责任保证",
+                                             "guarantee.months": "9"})
+
+    def agree_plan(self):
+        total = self.contract_debt(START, [])
+        if "discount" in self.disorders:
+            total = total * 4 // 5
+        share, odd = divmod(total, PARTS)
+        return Plan(list(zip(INSTALMENT_DAYS, [*[share] * (PARTS - 1), share + odd], strict=True)))
+
+    def __str__(self):
+        told = "in order" if self.is_twin else ", ".join(sorted(self.disorders))
+        return f"life {self.number} ({self.story}; {told})"
+
+    # --- the news so far --------------------------------------------------------------------------
+
+    def news(self, act, about=None):
+        """The step that has reported this and was not undone; else None."""
+        undone = {one.about for one in self.told if one.act == "take_back"}
+        if any(one.act == "strike" for one in self.told):
+            undone.add("serve_wrongly")
+        return next((one for one in self.told if one.act == act and act not in undone
+                     and about in (None, one.about)), None)
+
+    def by_court(self, act, about=None):
+        """What the docket has, rightly or not."""
+        return self.news(act, about) or (act == "served" and self.news("serve_wrongly", about))
+
+    def governing(self, act, about=None):
+        """Staff's entry counts while the court has reported nothing."""
+        return self.by_court(act, about) or self.news(f"enter_{act}", about)
+
+    def differs(self, act, about=None):
+        court, staff = self.by_court(act, about), self.news(f"enter_{act}", about)
+        return court and staff and (court.on, court.until) != (staff.on, staff.until)
+
+    @property
+    def has_all_news(self):
+        """Of what has happened until today. Nothing wrong is waiting to be undone."""
+        ahead = self.steps[len(self.told):]
+        return not any((one.act in UNDOING and self.is_wrong_so_far(one))
+                       or (one.on <= self.today and not one.is_noise) for one in ahead)
+
+    def is_wrong_so_far(self, undoing):
+        return (self.news("pay", undoing.about) if undoing.act == "reverse"
+                else self.news("serve_wrongly" if undoing.act == "strike" else undoing.about))
+
+    # --- money ------------------------------------------------------------------------------------
+
+    def amount_of(self, payment):
+        return self.plan.instalments[int(payment[0]) - 1][1]
+
+    def payments_in(self, steps):
+        """[(day, fen)] by the day of payment. A reversed payment never happened."""
+        undone = {one.about for one in steps if one.act == "reverse"}
+        paid = {one.about: one.on for one in steps if one.act == "pay" and one.about not in undone}
+        return sorted((day, self.amount_of(name)) for name, day in paid.items())
+
+    @property
+    def payments(self):
+        return self.payments_in(self.told)
+
+    def books(self, payments):
+        """The core system's account after these payments."""
+        note = copy.deepcopy(self.note)
+        for day, fen in payments:
+            note.pay(day, fen)
+        return note
+
+    def contract_debt(self, day, payments):
+        return sum(self.books(payments).due(day))
+
+    def judged_debt(self, day):
+        effective = self.governing("effective")
+        suit = replace(self.suit, pay_by=effective.until if effective else None)
+        return JudgedDebt(self.note, suit).total(day)
+
+    @property
+    def cash(self):
+        transferred = self.judged_debt(ENFORCED) if self.news("transfer") else 0
+        return transferred + sum(fen for _, fen in self.payments)
+
+    @property
+    def state(self):
+        """overdue; running, kept or broken under a plan; decided, judged, awaiting or paid."""
+        if self.news("transfer"):
+            return "paid"
+        if self.governing("ended"):
+            return "awaiting"
+        if self.news("accept_judgment"):
+            return "judged"
+        if self.news("decided") or self.news("decision_served"):
+            return "decided"
+        return self.plan.state(self.payments, self.today) if self.news("agree_plan") else "overdue"
+
+    @property
+    def debts(self):
+        """The sums in fen that a page may give as today's debt. None: the news does not say."""
+        state, paid = self.state, self.payments
+        if state in ("paid", "kept"):
+            return {0}
+        if state == "awaiting":  # interest may end with the enforcement
+            return {self.judged_debt(ENFORCED), self.judged_debt(self.today)}
+        if state == "judged":  # once nobody can appeal, a page may count from its own day of effect
+            is_known = self.governing("effective") or self.today < EFFECTIVE
+            return {self.judged_debt(self.today)} if is_known else None
+        lacking = set(self.payments_in(self.steps)) - set(paid)
+        if state == "decided" or any(day < later for day, _ in lacking for later, _ in paid):
+            return None  # the core system has split the later payment by books that the bank lacks
+        rest = {self.plan.total - self.cash} if state == "running" else set()
+        return {self.contract_debt(self.today, paid)} | rest
+
+    # --- days and tasks ---------------------------------------------------------------------------
+
+    def last_days(self, party, source):
+        """{code: day} of a defendant. source: `governing` for the bank, or `by_court`."""
+        found = {}
+        if (served := source("served", party)) and self.state in ("overdue", "running", "broken"):
+            found["answer"] = working_day_from(served.on + days(ANSWER_DAYS))
+        if effective := source("effective"):
+            found["perform"] = effective.until
+        elif (served := source("decision_served", party)) and self.news("decided"):
+            found["appeal"] = working_day_from(served.on + days(APPEAL_DAYS))
+        return found
+
+    @property
+    def reasons(self):
+        """All that needs a person now."""
+        state = self.state
+        return {reason for reason, holds in {
+            "a broken plan": state == "broken",
+            "a remainder to waive": state == "kept",
+            "money that has not arrived": state == "awaiting",
+            "a debt settled by hand": state == "paid",
+            "two days of service": self.differs("served", BORROWER),
+            "two days of effect": self.differs("effective"),
+            "a name that fits two parties": self.news("notice_by_name"),
+        }.items() if holds}

@@ -1,0 +1,234 @@
+"""The eight rules of test_disorder.py. Each compares the facts that the pages state with the
+account of a life, and yields (page, what is wrong, seen, right). The first two of these are the
+kind of a fault, so they hold no sums or days."""
+from typing import Any, NamedTuple
+
+from support.year_borrower import BORROWER, GUARANTOR
+
+from disorder_lives import MATURITY, NAMESAKE
+from disorder_pages import ABSENT
+from loans import add_months
+from suit_year_loan import yuan
+
+NOTHING_TO_ASK = {"running", "kept", "awaiting", "paid"}
+
+
+class Fault(NamedTuple):
+    rule: int  # 0: a step was refused, or its news did not arrive
+    page: str
+    what: str
+    seen: Any
+    right: Any
+
+    @property
+    def kind(self):
+        return self[:3]
+
+
+# --- 1. Pages state the same debt, next payment and last day --------------------------------------
+
+def same_debt(life, facts):
+    right, what = life.debts, f"the debt ({life.state})"
+    if right is None:
+        if len(set(facts.debts.values())) > 1 and life.state != "running":
+            yield "all", what, {page: yuan(fen) for page, fen in facts.debts.items()}, "one sum"
+        return
+    for page, fen in facts.debts.items():
+        if fen not in right:
+            yield page, what, yuan(fen), sorted(map(yuan, right))
+    if life.state in ("judged", "awaiting"):
+        for page in {"list", "loan", "report"} - facts.debts.keys():
+            yield page, what, None, sorted(map(yuan, right))
+        if len(right & set(facts.debts.values())) > 1:
+            yield "all", what, {page: yuan(fen) for page, fen in facts.debts.items()}, "one sum"
+
+
+def same_plan(life, facts):
+    for page, state in facts.plan_states.items():
+        if state != life.state:
+            yield page, f"the plan is not {life.state}", state, life.state
+    if life.state == "running":
+        day, fen = life.plan.next_payment(life.payments)
+        for page, seen in facts.next_payments.items():
+            if seen != (str(day), fen):
+                yield page, "the next payment", seen, (str(day), fen)
+
+
+def same_days(life, facts):
+    """The court does not know what the bank's staff have entered."""
+    for stated, source in (facts.bank_days, life.governing), (facts.court_days, life.by_court):
+        for (code, party), pages in stated.items():
+            right = life.last_days(party or BORROWER, source).get(code)
+            for page, day in pages.items():
+                if right and day != str(right):
+                    yield page, f"the last day to {code}", day, str(right)
+            if not right and len(set(pages.values())) > 1:
+                yield "all", f"the last day to {code}", pages, "one day"
+
+
+def right_lines(life, party):
+    """The kinds that a phone's line may have (None: no line), and its sums and day if known."""
+    state = life.state
+    if state == "running" and party == BORROWER:
+        day, fen = life.plan.next_payment(life.payments)
+        return {"instalment"}, {fen}, day
+    if state in NOTHING_TO_ASK:
+        return {None}, None, None
+    if state == "judged" and life.news("decision_served", party):
+        effective = life.governing("effective")
+        return ({"judged"}, life.debts, effective.until) if effective else (
+            {"judged", "unknown", None}, life.debts, None)
+    if state in ("decided", "judged"):
+        return {"overdue", "whole", "judged", "unknown", None}, None, None
+    if party != BORROWER:
+        return {"overdue", "whole", None}, life.debts, None
+    return {"whole"} if state == "broken" else {"overdue", "whole"}, life.debts, None
+
+
+def one_line(life, facts):
+    for party, own in facts.parties.items():
+        page, (kinds, sums, day) = f"phone of the {party}", right_lines(life, party)
+        if own.pay == ABSENT:
+            yield "phone", "no line says what to pay", ABSENT, kinds
+        elif (own.pay and own.pay["kind"]) not in kinds:
+            yield page, f"the kind of line ({life.state})", own.pay, kinds
+        elif own.pay and own.pay["kind"] != "unknown":
+            if sums and own.pay.get("amount") not in map(yuan, sums):
+                yield page, f"the sum to pay ({life.state})", own.pay, sorted(map(yuan, sums))
+            if day and own.pay.get("by") != str(day):
+                yield page, f"the day to pay ({life.state})", own.pay, str(day)
+
+
+def same_guarantee_periods(life, facts):
+    """Only a letter that names the first guarantor by his number could end his period."""
+    last = str(add_months(MATURITY, 6))
+    periods = [day for code, day in facts.deadlines if code.startswith("guarantee")]
+    if life.story == "namesakes" and last not in periods:
+        yield "deadlines", "the period of a guarantor who got no letter", periods, last
+
+
+# --- 2. Green only if money and approved waivers cover the debt -----------------------------------
+
+def green_is_paid(life, facts):
+    if life.state not in ("paid", "kept"):
+        for page in facts.green:
+            yield page, f"green without the money ({life.state})", "paid", "not paid"
+    right = {"awaiting": ("enforcing", "awaiting_money"), "paid": ("paid", None)}.get(life.state)
+    for page, seen in facts.progress.items():
+        if right and seen != right and (life.state == "paid" or page not in facts.green):
+            yield page, f"the stage ({life.state})", seen, right
+
+
+# --- 3. Once all news has arrived, a life equals the same life told in order ----------------------
+
+def comparable(facts):
+    found = {f"{name}: {key}": value
+             for name in ("debts", "next_payments", "plan_states", "progress", "cash", "demands",
+                          "bank_days", "court_days")
+             for key, value in getattr(facts, name).items()}
+    for party, own in facts.parties.items():
+        line = {**own.pay, "account": None} if isinstance(own.pay, dict) else own.pay
+        found[f"phone of the {party}"] = (line, own.overdue_days, dict(own.sees), own.letters)
+    return found | {"fees": facts.fee_list, "deadlines": sorted(facts.deadlines, key=str),
+                    "待办事项": sorted({task[:2] for task in facts.tasks})}
+
+
+def same_as_in_order(facts, twin_facts):
+    own, right = comparable(facts), comparable(twin_facts)
+    return [Fault(3, page, "differs from the life in order", own.get(page), right.get(page))
+            for page in sorted(own.keys() | right.keys()) if own.get(page) != right.get(page)]
+
+
+# --- 4. Nobody is asked to pay what is paid, or what a plan defers --------------------------------
+
+def no_demand(life, facts):
+    if life.state in NOTHING_TO_ASK:
+        for page, demand in facts.demands.items():
+            yield page, f"a demand ({life.state})", demand, None
+    for party, own in facts.parties.items():
+        if life.state in ("kept", "paid") and own.overdue_days:
+            yield f"phone of the {party}", f"overdue ({life.state})", own.overdue_days, 0
+
+
+def fee_asked_once(life, facts):
+    if not life.suits:
+        return
+    right = None if life.news("fee_paid") else "sent" if life.news("voucher") else "due"
+    if facts.fee_list != right:
+        yield "fees", "the list that has the fee", facts.fee_list, right
+    for page, is_said in facts.fee_sent.items():
+        if is_said != (right == "sent"):
+            yield page, "says 已付待到账", is_said, right == "sent"
+    if ("fee" in dict(facts.deadlines)) != bool(right):
+        yield "deadlines", "only the court ends the fee's deadline", facts.deadlines, right
+
+
+# --- 5. Every running deadline of a defendant is on his first page --------------------------------
+
+def deadlines_shown(life, facts):
+    for party, own in facts.parties.items() if life.suits else ():
+        for code, day in life.last_days(party, life.by_court).items():
+            for page, shown in own.first_page_days.items():
+                if day >= life.today and not shown.get(code) and life.by_court("served", party):
+                    yield f"{page} of the {party}", f"lacks the day to {code}", shown, str(day)
+
+
+# --- 6. What needs a person is a task, and the task ends with its reason --------------------------
+
+def tasks_follow_reasons(life, facts):
+    """A reason's tasks are the rows that came with it, whatever their codes."""
+    memory, reasons = life.memory, life.reasons
+    for reason in reasons:
+        if not memory.raised.get(reason, facts.tasks - memory.tasks) & facts.tasks:
+            yield "待办事项", f"no task for {reason}", sorted(facts.tasks), "a new row"
+    for reason, tasks in memory.raised.items():
+        if reason not in reasons and tasks and tasks <= facts.tasks:
+            yield "待办事项", f"the task outlasts {reason}", sorted(tasks), None
+
+
+def remember_tasks(life, facts):
+    memory = life.memory
+    memory.raised = {reason: memory.raised.get(reason, facts.tasks - memory.tasks)
+                     for reason in life.reasons}
+    memory.tasks = facts.tasks
+
+
+# --- 7. No paper before its service, and no letter of another party -------------------------------
+
+def papers_kept_back(life, facts):
+    for party, own in facts.parties.items():
+        has_decision = life.governing("decision_served", party) or life.governing("effective")
+        may_see = {"decision": has_decision,
+                   "complaint": has_decision or life.governing("served", party)}
+        for paper, pages in own.sees.items():
+            for page in () if may_see[paper] else pages:
+                yield f"{page} of the {party}", f"shows the {paper} before service", True, False
+    for party in (GUARANTOR, NAMESAKE) if life.story == "namesakes" else ():
+        seen, right = facts.parties[party].letters, int(bool(life.news("hand_letter", party)))
+        if seen != right:
+            yield f"phone of the {party}", "the number of his letters", seen, right
+
+
+# --- 8. The report's cash equals the sum of the payments ------------------------------------------
+
+def cash_is_payments(life, facts):
+    for page in {"report", *facts.cash} if life.suits else ():
+        if facts.cash.get(page) != life.cash:
+            yield page, "the money recovered", facts.cash.get(page), life.cash
+
+
+def total_cash(lives, lists):
+    right = sum(life.cash for life in lives if life.suits)
+    wrong = Fault(8, "report", "the total recovered", yuan(lists.cash), yuan(right))
+    return [wrong] * (lists.cash != right)
+
+
+RULES = {1: [same_debt, same_plan, same_days, one_line, same_guarantee_periods],
+         2: [green_is_paid], 4: [no_demand, fee_asked_once], 5: [deadlines_shown],
+         6: [tasks_follow_reasons], 7: [papers_kept_back], 8: [cash_is_payments]}
+
+
+def faults_of(life, facts):
+    """Against the rules that need no other life."""
+    return [Fault(number, *found) for number, rules in RULES.items() for rule in rules
+            for found in rule(life, facts)]

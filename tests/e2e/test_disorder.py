@@ -1,0 +1,218 @@
+#!/usr/bin/python3
+"""Bank, court and customer give one account of a loan, in whatever order its news arrives.
+
+Lives of loans (disorder_lives.py) run through the HTTP interfaces of bank and court
+(disorder_hands.py). After each step the script reads every page that speaks of the loan
+(disorder_pages.py) and checks eight rules (disorder_rules.py). Each life has a twin that is told in
+order. A failure prints its rule, its seed and the steps so far, and the run goes on.
+
+To add a kind of news, give it a step in a life, a method of Hands, and its effect on the account.
+"""
+import argparse
+import contextlib
+import os
+import signal
+import sys
+import time
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from math import inf
+
+from support import schemas
+from support.consortium import Checks, Consortium
+from support.party import PartyPage
+from support.played_loan import Staff
+from support.waiting import until
+from support.year_borrower import days
+from support.year_world import SETTLED_S, set_clock
+
+from disorder_hands import Hands
+from disorder_lives import COVERING, DAYS, END, START, Life
+from disorder_pages import Lists, Reader
+from disorder_rules import (NOTHING_TO_ASK, Fault, faults_of, remember_tasks, same_as_in_order,
+                            total_cash)
+from suit_year_checks import Phones
+from suit_year_court import Courts
+from suit_year_hands import RouteHands
+from suit_year_staff import Office
+from suit_year_world import SuitWorld
+from year_days import DaysWatch
+
+ROLES = ["officer", "reviewer", "chief", "treasurer"]
+AT_ONCE = 8  # lives that take a step, since each draft waits for the courts to sign its exhibits
+KNOWN_KIND_S = 1  # of patience with a kind of fault that has failed the run already
+
+
+class Play:
+    def __init__(self, world, party_page, lives, patience_s):
+        self.world, self.patience_s, self.check = world, patience_s, Checks()
+        self.everybody = [one for life in lives for one in (life, life.twin)]
+        self.lives = list(self.everybody)  # without those that could not go on
+        self.staff = {role: Staff(world.port, world.bank, role, role) for role in ROLES}
+        hands = RouteHands()
+        self.courts, self.phones = Courts(world, hands), Phones(world)
+        self.office = Office(self.staff["officer"], self.staff["reviewer"], hands, lambda _: None)
+        self.hands = Hands(world, self.office, self.courts, self.phones, self.staff)
+        self.reader = Reader(self.staff, self.courts, self.phones, party_page)
+        self.kinds, self.readings = defaultdict(list), 0  # {kind of fault: lives}
+
+    # --- failures ---------------------------------------------------------------------------------
+
+    def report(self, life, faults):
+        """Each kind once for a life."""
+        faults = {fault.kind: fault for fault in faults if fault.kind not in life.memory.reported}
+        for kind, fault in faults.items():
+            self.check(f"rule {fault.rule}, {life} on {life.today}, {fault.page}: {fault.what}",
+                       False, f"seen {fault.seen}, right {fault.right}")
+            life.memory.reported.add(kind)
+            self.kinds[kind].append(life.number)
+        if faults:
+            print(f"     replay: --seed {life.seed} --life {life.number}; steps:",
+                  "; ".join(map(str, life.told)), flush=True)
+
+    @contextlib.contextmanager
+    def working_on(self, life, what):
+        try:
+            yield
+        except (AssertionError, LookupError, ValueError) as refusal:
+            self.report(life, [Fault(0, what, "cannot be done", f"{refusal!r:.1500}", None)])
+            self.lives.remove(life)
+
+    # --- steps ------------------------------------------------------------------------------------
+
+    def take_steps(self, lives):
+        """The next step of each. All act first, and then all wait."""
+        steps = {life: life.steps[len(life.told)] for life in lives}
+        courses = {life: self.hands.take(life, step) for life, step in steps.items()}
+        waits = dict.fromkeys(lives, bool)
+
+        def go_on(life):
+            wait = waits.pop(life)
+            with self.working_on(life, steps[life].act):
+                if wait is not bool:
+                    until(wait, seconds=SETTLED_S)
+                if wait := next(courses[life], None):
+                    waits[life] = wait
+
+        with ThreadPoolExecutor(AT_ONCE) as pool:
+            while waits:
+                list(pool.map(go_on, list(waits)))
+
+    # --- reading ----------------------------------------------------------------------------------
+
+    def look(self, lives, *, is_evening):
+        """{life: (facts, faults)}. Only the last evening writes letters that may be written."""
+        lists, found = Lists(self.staff), {}
+        for life in (one for one in lives if one in self.lives):
+            with self.working_on(life, "reading"):
+                facts = self.reader.read(life, lists, with_letters=life.state in NOTHING_TO_ASK
+                                         or (is_evening and life.today == END))
+                found[life] = facts, faults_of(life, facts)
+                self.readings += 1
+        for life, (facts, faults) in found.items():
+            if is_evening and life.twin in found:
+                faults.extend(same_as_in_order(facts, found[life.twin][0]))
+        if found and len(self.lives) == len(self.everybody):
+            next(iter(found.values()))[1].extend(total_cash(self.lives, lists))
+        return found
+
+    def inspect(self, lives, *, is_evening=False):
+        """The news has arrived, but lists follow a moment later. So a life with a new fault is read
+        again, and a fault counts when it lasts."""
+        began, results, open_ones = time.monotonic(), {}, list(lives)
+
+        def may_pass(life, fault):
+            patience_s = min(self.patience_s, KNOWN_KIND_S if fault.kind in self.kinds else inf)
+            return fault.kind not in life.memory.reported and time.monotonic() < began + patience_s
+
+        def look_again():
+            found = self.look(open_ones, is_evening=is_evening)
+            results.update(found)
+            numbers = {life.number for life, (_, faults) in found.items()
+                       if any(may_pass(life, fault) for fault in faults)}
+            open_ones[:] = [life for life in found if life.number in numbers]
+            return not open_ones
+
+        for pause_s in (0.2 * 2 ** n for n in range(12)) if lives else ():
+            if look_again():
+                break
+            time.sleep(min(pause_s, 3))  # longer than `until` pauses, since a reading is costly
+        for life, (facts, faults) in results.items():
+            self.report(life, faults)
+            remember_tasks(life, facts)
+
+    # --- a day ------------------------------------------------------------------------------------
+
+    def begin_day(self, today):
+        self.world.begin_day(today)
+        until(lambda: self.world.chain.status()["clock_is_trusted"])
+        self.office.today = today
+        self.courts.begin_day(today, 1)
+        self.phones.signed_in.clear()
+        self.reader.visitors.clear()
+        self.reader.party_page.ahead_s = int(os.environ["FAKETIME"])
+        for person in self.staff.values():
+            person.sign_in()
+        if today == START:
+            self.world.load_night(self.lives, today)
+            DaysWatch(self.staff["officer"]).find_handles(self.lives)
+        for life in self.lives:
+            for role in ("clerk", "judge") if life.steps[0].act == "file" else ():
+                self.courts.person(life, role)  # here, because threads take the steps
+
+    def play(self, today):
+        self.begin_day(today)
+        touched = set()
+        for life in self.lives:
+            before, life.today = life.state, today
+            if life.state != before or today == START:
+                touched.add(life)
+        self.inspect([life for life in self.lives if life in touched and not life.is_twin])
+        while ready := [life for life in self.lives if any(
+                step.arrives == today for step in life.steps[len(life.told):][:1])]:
+            self.take_steps(ready)
+            touched.update(ready)
+            self.inspect([life for life in ready if not life.is_twin])
+        self.inspect([one for life in self.lives if not life.is_twin and life.has_all_news
+                      and (life in touched or today == END) for one in (life, life.twin)],
+                     is_evening=True)
+        print(f"{today}: {len(touched)} loans, {self.readings} readings so far", flush=True)
+
+    def finish(self):
+        for (rule, page, what), numbers in sorted(self.kinds.items()):
+            print(f"rule {rule}, {page}: {what}; lives {sorted(set(numbers))[:8]}")
+        self.check(f"{len(self.everybody) // 2} lives and their twins keep the rules",
+                   not self.kinds, f"{len(self.kinds)} kinds of faults")
+        self.check.finish()
+
+
+def read_options():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--lives", type=int, default=len(COVERING))
+    parser.add_argument("--life", type=int, action="append", help="only this one, counted from 1")
+    parser.add_argument("--seed", type=int, default=int(os.environ.get("GUZHENG_SEED", "1")))
+    parser.add_argument("--patience", type=float, default=30,
+                        help="seconds that a new kind of fault must last; 3 lists many faults fast")
+    return parser.parse_args()
+
+
+def main():
+    options = read_options()
+    lives = [Life(n, options.seed) for n in options.life or range(1, options.lives + 1)]
+    # The validator would take most of a long run's time, and the short run has the same routes.
+    schemas.Api.is_checking = len(lives) <= len(COVERING)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    set_clock(START - days(1))
+    with Consortium() as chain:
+        world = SuitWorld(chain, [one for life in lives for one in (life, life.twin)],
+                          1 + options.seed % 2)
+        party_page = PartyPage(chain)
+        world.begin_day(START - days(1))
+        play = Play(world, party_page, lives, options.patience)
+        for today in DAYS:
+            play.play(today)
+        play.finish()
+
+
+if __name__ == "__main__":
+    main()
