@@ -54,9 +54,9 @@ class Hands:
     def booking(self, life, name):
         """The core system knows every earlier payment, whether it has reported it or not."""
         day = next(one.on for one in life.steps if (one.act, one.about) == ("pay", name))
-        own = (day, life.amount_of(name))
-        books = life.books([one for one in life.payments_in(life.steps) if one < own])
-        before, parts = books.principal, books.pay(*own)
+        others = life.payments_in([one for one in life.steps if one.about != name])
+        books = life.books([(on, fen) for on, fen in others if on <= day])
+        before, parts = books.principal, books.pay(day, life.amount_of(name))
         fields = dict(zip(("interest", "penalty", "compound", "principal"), map(yuan, parts),
                           strict=True))
         return {**fields, "channel": "手机银行", "balance": yuan(books.principal),

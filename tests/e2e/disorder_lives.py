@@ -308,6 +308,13 @@ class Life(SuedLoan):
     def payments(self):
         return self.payments_in(self.told)
 
+    @property
+    def has_gap(self):
+        """A record has overtaken an earlier one, so it rests on books that the bank lacks."""
+        newest = max((one.on for one in self.told if one.act in ("pay", "reverse")), default=START)
+        return any(one.act == "pay" and one.on <= newest and not self.news("pay", one.about)
+                   for one in self.steps)
+
     def books(self, payments):
         """The core system's account after these payments."""
         note = copy.deepcopy(self.note)
@@ -352,9 +359,8 @@ class Life(SuedLoan):
         if state == "judged":  # once nobody can appeal, a page may count from its own day of effect
             is_known = self.governing("effective") or self.today < EFFECTIVE
             return {self.judged_debt(self.today)} if is_known else None
-        lacking = set(self.payments_in(self.steps)) - set(paid)
-        if state == "decided" or any(day < later for day, _ in lacking for later, _ in paid):
-            return None  # the core system has split the later payment by books that the bank lacks
+        if state == "decided" or self.has_gap:
+            return None
         rest = {self.plan.total - self.cash} if state == "running" else set()
         return {self.contract_debt(self.today, paid)} | rest
 

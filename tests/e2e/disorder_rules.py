@@ -146,7 +146,7 @@ def no_demand(life, facts):
         for page, demand in facts.demands.items():
             yield page, f"a demand ({life.state})", demand, None
     for party, own in facts.parties.items():
-        if life.state in ("kept", "paid") and own.overdue_days:
+        if life.state == "kept" and own.overdue_days:
             yield f"phone of the {party}", f"overdue ({life.state})", own.overdue_days, 0
 
 
