@@ -158,10 +158,12 @@ void case_course_fini(struct case_course *c)
     *c = (struct case_course){0};
 }
 
-json_t *suit_stage_json(enum suit_stage stage)
+json_t *suit_stage_json(enum suit_stage stage, enum stage_detail detail)
 {
-    const struct suit_stage_words w = suit_stage_words(stage);
-    return json_pack("{s:s, s:s, s:s}", "code", w.code, "label", w.label, "tone", w.tone);
+    const struct suit_stage_words w = suit_stage_words(stage), more = stage_detail_words(detail);
+    return json_pack(
+        "{s:s, s:s, s:s, s:o*}", "code", w.code, "label", w.label, "tone", w.tone, "detail",
+        more.code == NULL ? NULL : json_pack("{s:s, s:s}", "code", more.code, "label", more.label));
 }
 
 /* --- the stored form -------------------------------------------------------------------------- */

@@ -22,7 +22,7 @@ enum case_role case_role_decode(const json_t *participant);
 enum gz_err case_course_decode(const json_t *status, const json_t *roll, struct case_course *out);
 void        case_course_fini(struct case_course *c); /* for DEFER */
 /* The member `progress` of a page: {"code", "label", "tone"}. A new reference. */
-json_t     *suit_stage_json(enum suit_stage stage);
+json_t     *suit_stage_json(enum suit_stage stage, enum stage_detail detail);
 
 /* The members with which a strike names this stored entry. A new reference; NULL: no memory. */
 json_t     *docket_strike_members(const json_t *stored);

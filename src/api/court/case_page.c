@@ -147,7 +147,7 @@ static enum gz_err write_page(const struct open_case *c, json_t **out)
         PUT("heading", heading_json(c, next.all)), PUT("requests", json_incref(requests)),
         PUT("parties", parties_json(c)), PUT_IF_ANY("decision", decision_json(c)),
         PUT("forms", docket_forms_json(&entered, barred)),
-        PUT("progress", suit_stage_json(c->standing.stage)));
+        PUT("progress", suit_stage_json(c->standing.stage, DETAIL_NONE)));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     *out = json_incref(page);
     return GZ_OK;

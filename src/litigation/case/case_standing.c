@@ -7,6 +7,14 @@ struct suit_stage_words suit_stage_words(enum suit_stage stage)
     return table[stage];
 }
 
+struct suit_stage_words stage_detail_words(enum stage_detail detail)
+{
+    static const struct suit_stage_words table[STAGE_DETAILS_N] = {
+        [DETAIL_AWAITING_MONEY] = {.code = "awaiting_money", .label = DETAIL_AWAITING_MONEY_WORDS},
+        [DETAIL_FEE_SENT] = {.code = "fee_sent", .label = DETAIL_FEE_SENT_WORDS}};
+    return table[detail];
+}
+
 /* A service that names nobody is taken to be that of one more defendant. */
 static bool is_served_on_all(const struct case_course *c)
 {
@@ -99,6 +107,14 @@ static enum suit_stage stage_of_steps(const struct case_steps      *s,
     return s->is_decided ? stage_after_decision(s, bank, day) : stage_before_decision(s, day);
 }
 
+static enum stage_detail detail_of(const struct case_bank_facts *bank, enum suit_stage stage)
+{
+    if (stage == STAGE_ENFORCING && bank->steps.enforcement == ENFORCEMENT_PAID)
+        return DETAIL_AWAITING_MONEY;
+    const bool is_before_decision = stage >= STAGE_RECEIVED && stage <= STAGE_HEARD;
+    return bank->is_fee_sent && is_before_decision ? DETAIL_FEE_SENT : DETAIL_NONE;
+}
+
 enum gz_err case_standing_on(const struct case_facts *f, struct date day, struct case_standing *out)
 {
     struct case_standing s = {0};
@@ -108,6 +124,7 @@ enum gz_err case_standing_on(const struct case_facts *f, struct date day, struct
     const struct case_steps steps =
         f->bank != NULL ? f->bank->steps : steps_at_court(f->course, s.force, day);
     s.stage = stage_of_steps(&steps, f->bank, day);
+    if (f->bank != NULL) s.detail = detail_of(f->bank, s.stage);
     *out = s;
     return GZ_OK;
 }

@@ -42,6 +42,13 @@ struct suit_stage_words {
 };
 struct suit_stage_words suit_stage_words(enum suit_stage stage);
 
+/* What the bank's pages say in place of the stage's label while money is on its way. */
+#define DETAIL_AWAITING_MONEY_WORDS "执行完毕，款项待到账"
+#define DETAIL_FEE_SENT_WORDS       "已付待到账"
+enum stage_detail { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, STAGE_DETAILS_N };
+/* A detail has no tone of its own. The code of DETAIL_NONE is NULL. */
+struct suit_stage_words stage_detail_words(enum stage_detail detail);
+
 enum case_enforcement {
     ENFORCEMENT_NONE, /* also after the application was withdrawn */
     ENFORCEMENT_RUNNING,
@@ -71,8 +78,9 @@ struct case_bank_facts {
     enum suit_state   draft; /* decides the stage until a court has received the suit */
     struct case_steps steps;
     enum case_debt    debt;
-    bool              is_sold; /* the whole decided claim belongs to a buyer */
-    struct date       pay_by;  /* of the first unpaid instalment; year 0: not known */
+    bool        is_fee_sent; /* accounting has paid a fee, and the court has not confirmed it */
+    bool        is_sold;     /* the whole decided claim belongs to a buyer */
+    struct date pay_by;      /* of the first unpaid instalment; year 0: not known */
 };
 
 struct case_facts {
@@ -82,8 +90,9 @@ struct case_facts {
 };
 struct case_standing {
     enum suit_stage       stage;
-    struct case_force     force; /* by the docket; needs `course` */
-    struct party_standing party; /* needs `defendant`, who must be shown nothing else */
+    enum stage_detail     detail; /* needs `bank` */
+    struct case_force     force;  /* by the docket; needs `course` */
+    struct party_standing party;  /* needs `defendant`, who must be shown nothing else */
 };
 /* Only a defendant's view can fail, with the errors of party_standing_on. */
 enum gz_err case_standing_on(const struct case_facts *f, struct date day,

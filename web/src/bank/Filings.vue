@@ -41,7 +41,7 @@ const batch = computed(() => text('batch'))
 const stage = computed(() => text('stage') ?? null)
 
 const STAGES = Object.keys(CASE_STATES).flatMap((s) =>
-  s === 'filed' ? [s, ...STAGES_AT_COURT] : s,
+  s === 'filed' ? ['fee_sent', s, ...STAGES_AT_COURT, 'awaiting_money'] : s,
 )
 const keyOf = (c: Case) => boardStateOf(c).key
 const cases = computed(() => board.data.value?.cases ?? [])

@@ -6,6 +6,7 @@ import Mark from '../common/Mark.vue'
 import { taken } from '../common/client'
 import { longDate, yuan } from '../common/format'
 import { useLoad } from '../common/load'
+import { labelOfStage } from '../common/states'
 import { bank } from './client'
 import Days from './days/Days.vue'
 import OwedToday from './loan/OwedToday.vue'
@@ -96,7 +97,7 @@ const add = async (act: Act, values: Values, files: Files) => {
         ><Mark v-for="status in data.awaits_review" :key="status" tone="warn"
           >{{ status }}待复核</Mark
         ><Mark v-if="data.loan.progress" :tone="data.loan.progress.tone"
-          >案件{{ data.loan.progress.label }}</Mark
+          >案件{{ labelOfStage(data.loan.progress) }}</Mark
         ></template
       >
       <template v-if="booked">尚欠本金 {{ yuan(booked) }} 元&emsp;</template

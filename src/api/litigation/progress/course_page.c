@@ -164,8 +164,9 @@ static enum gz_err get_course(void *ctx, struct page_call *call, json_t **answer
                                          .goer = &goer};
     json_t                    *answered = NULL;
     TRY(defendant_papers_json(c.l, &c.suit, &source, &answered));
-    *answer = json_pack("{s:o, s:o, s:o*}", "stages", course_stages_json(&source), "progress",
-                        suit_stage_json(standing.stage), "defendant_papers", answered);
+    *answer =
+        json_pack("{s:o, s:o, s:o*}", "stages", course_stages_json(&source), "progress",
+                  suit_stage_json(standing.stage, standing.detail), "defendant_papers", answered);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

@@ -158,7 +158,7 @@ enum gz_err possible_events_add(const struct deadline_offer *o, struct buf *name
         struct case_bank_facts facts;
         TRY(suit_stage_facts(loan->history, suit->reference, loan->today, &facts));
         const enum suit_stage stage =
-            suit_stage_of(facts, SUIT_APPROVED, (struct stage_filing){0}, loan->today);
+            suit_stage_of(facts, SUIT_APPROVED, (struct stage_filing){0}, loan->today).stage;
         if (outlooks[stage].events != NULL) TRY(buf_add_all(names, " ", outlooks[stage].events));
         is_sued |= facts.steps.is_received && stage != STAGE_WITHDRAWN && stage != STAGE_REJECTED;
     }

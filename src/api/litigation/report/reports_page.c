@@ -159,7 +159,7 @@ static enum gz_err get_report_suits(void *ctx, struct page_call *call, json_t **
         json_t *row =
             json_pack("{s:o, s:s, s:o, s:o, s:o}", "suit", reported_suit_json(s), "officer",
                       s->groups[REPORT_OFFICER].name, "filed_on", json_of_date(s->figures.filed_on),
-                      "progress", suit_stage_json(s->figures.stage), "figures",
+                      "progress", suit_stage_json(s->figures.stage, s->figures.detail), "figures",
                       report_figures_json(s->figures.values));
         TRY(json_append(rows, row));
     }

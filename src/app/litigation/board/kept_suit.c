@@ -194,12 +194,17 @@ enum gz_err kept_suit_renew(struct kept_suit *s, struct db *db, const json_t *ru
 bool kept_suit_set_progress(struct kept_suit *s, const struct case_bank_facts *facts,
                             struct date day)
 {
-#define PROGRESS_MEMBER(constant, code, words, tone)                                               \
-    ",\"progress\":{\"code\":\"" code "\",\"label\":\"" words "\",\"tone\":\"" tone "\"}",
-    static const char *const members[] = {SUIT_STAGES(PROGRESS_MEMBER)};
-    const char *const        before = s->progress;
-    const enum suit_stage    stage = suit_stage_of(
-           facts == NULL ? (struct case_bank_facts){0} : *facts, s->head.state, s->now.filing, day);
-    s->progress = facts == NULL && s->now.is_at_court ? "" : members[stage];
+#define PROGRESS(code, words, tone, detail)                                                        \
+    ",\"progress\":{\"code\":\"" code "\",\"label\":\"" words "\",\"tone\":\"" tone "\"" detail "}"
+#define DETAIL(code, words) ",\"detail\":{\"code\":\"" code "\",\"label\":\"" words "\"}"
+#define PROGRESS_MEMBERS(constant, code, words, tone)                                              \
+    {PROGRESS(code, words, tone, ""),                                                              \
+     PROGRESS(code, words, tone, DETAIL("awaiting_money", DETAIL_AWAITING_MONEY_WORDS)),           \
+     PROGRESS(code, words, tone, DETAIL("fee_sent", DETAIL_FEE_SENT_WORDS))},
+    static const char *const   members[][STAGE_DETAILS_N] = {SUIT_STAGES(PROGRESS_MEMBERS)};
+    const char *const          before = s->progress;
+    const struct case_standing at = suit_stage_of(
+        facts == NULL ? (struct case_bank_facts){0} : *facts, s->head.state, s->now.filing, day);
+    s->progress = facts == NULL && s->now.is_at_court ? "" : members[at.stage][at.detail];
     return before == NULL || strcmp(before, s->progress) != 0;
 }

@@ -53,7 +53,10 @@ enum gz_err suit_figures_count(const struct loan_history *h, const struct histor
     const struct date accepted_on = loan_event_on(suit_progress_last(h, reference, ON(ACCEPTED)));
     int64_t          *values = out->values;
     out->filed_on = loan_event_on(suit_progress_last(h, reference, ON(FILED)));
-    out->stage = suit_stage_of(*facts, SUIT_APPROVED, (struct stage_filing){0}, day);
+    const struct case_standing at =
+        suit_stage_of(*facts, SUIT_APPROVED, (struct stage_filing){0}, day);
+    out->stage = at.stage;
+    out->detail = at.detail;
     for (size_t i = 0; i < SUIT_FIGURES_N; i++) values[i] = FIGURE_ABSENT;
     values[SUIT_FIGURE_SUITS] = values[SUIT_FIGURE_UNPRICED] = 1;
     if (suit_progress_last(h, reference, ON(SUPPLEMENT_DUE)) != NULL)

@@ -41,6 +41,7 @@ enum { FIGURE_ABSENT = -1 }; /* the suit is not among those behind this figure *
 struct suit_figures {
     struct date         filed_on; /* year 0: no court has received the suit */
     enum suit_stage     stage;
+    enum stage_detail   detail;
     int64_t             values[SUIT_FIGURES_N];
     struct fee_standing fee;
 };

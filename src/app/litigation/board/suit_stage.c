@@ -115,19 +115,20 @@ struct stage_filing suit_stage_filing(const struct suit_standing *at)
                                      at->status->course.state == COURT_SUPPLEMENT_DUE};
 }
 
-enum suit_stage suit_stage_of(struct case_bank_facts facts, enum suit_state draft,
-                              struct stage_filing filing, struct date day)
+struct case_standing suit_stage_of(struct case_bank_facts facts, enum suit_state draft,
+                                   struct stage_filing filing, struct date day)
 {
     struct case_standing standing;
     facts.draft = filing.is_given_up ? SUIT_DROPPED : draft;
     facts.steps.is_supplement_due &= !filing.is_supplement_sent;
     const enum gz_err e = case_standing_on(&(struct case_facts){.bank = &facts}, day, &standing);
     assert(e == GZ_OK); /* only a defendant's view can fail */
-    return standing.stage;
+    return standing;
 }
 
-static enum gz_err find_stage(struct loaded_suit *s, const char *reference,
-                              const struct loan_history *h, struct date day, enum suit_stage *out)
+enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
+                            const struct loan_history *h, struct date day,
+                            struct case_standing *out)
 {
     struct suit_standing   at = {.status = &no_filing.status};
     struct case_bank_facts facts;
@@ -137,18 +138,10 @@ static enum gz_err find_stage(struct loaded_suit *s, const char *reference,
     return GZ_OK;
 }
 
-enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
-                            const struct loan_history *h, struct date day,
-                            struct case_standing *out)
-{
-    *out = (struct case_standing){0};
-    return find_stage(s, reference, h, day, &out->stage);
-}
-
 enum gz_err suit_stage_set(struct loaded_suit *s, const struct loan_history *h, struct date day,
                            json_t *page)
 {
-    enum suit_stage stage;
-    TRY(find_stage(s, s->row->reference, h, day, &stage));
-    return json_put(page, "progress", suit_stage_json(stage));
+    struct case_standing standing;
+    TRY(suit_stage_read(s, s->row->reference, h, day, &standing));
+    return json_put(page, "progress", suit_stage_json(standing.stage, standing.detail));
 }

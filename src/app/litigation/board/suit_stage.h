@@ -6,7 +6,8 @@
 #include "store/litigation/suit.h"
 
 /* Gathers the bank's facts for case_standing_on. The history is as of that day. s is the stored
- * suit, or has the id 0 if only entered events know the reference. Only out->stage is filled. */
+ * suit, or has the id 0 if only entered events know the reference. Only the stage and its detail
+ * are set. */
 enum gz_err suit_stage_read(struct loaded_suit *s, const char *reference,
                             const struct loan_history *h, struct date day,
                             struct case_standing *out);
@@ -22,9 +23,9 @@ enum gz_err suit_stage_facts(const struct loan_history *h, const char *reference
 struct stage_filing {
     bool is_given_up, is_supplement_sent;
 };
-struct stage_filing suit_stage_filing(const struct suit_standing *at);
-enum suit_stage     suit_stage_of(struct case_bank_facts facts, enum suit_state draft,
-                                  struct stage_filing filing, struct date day);
+struct stage_filing  suit_stage_filing(const struct suit_standing *at);
+struct case_standing suit_stage_of(struct case_bank_facts facts, enum suit_state draft,
+                                   struct stage_filing filing, struct date day);
 
 /* {party's key: the day of service, or ""} for the present defendants. A new reference. */
 json_t *suit_stage_services(const struct loan_history *h, const char *reference);

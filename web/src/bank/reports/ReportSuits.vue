@@ -7,6 +7,7 @@ import Mark from '../../common/Mark.vue'
 import { taken } from '../../common/client'
 import { describeFilter, type Column } from '../../common/list-output'
 import { useLoad } from '../../common/load'
+import { labelOfStage } from '../../common/states'
 import { bank } from '../client'
 import Head from '../parts/Head.vue'
 import type { Values } from '../parts/types'
@@ -37,7 +38,7 @@ const COLUMNS: Column<Row>[] = [
   ['支行', (row) => row.suit.sub_branch],
   ['经办人', (row) => row.officer],
   ['起诉日期', (row) => row.filed_on, 'date'],
-  ['阶段', (row) => row.progress.label],
+  ['阶段', (row) => labelOfStage(row.progress)],
   ...shown.map(columnOf),
 ]
 </script>
@@ -91,7 +92,7 @@ const COLUMNS: Column<Row>[] = [
           </td>
           <td class="num">{{ row.filed_on }}</td>
           <td class="nowrap">
-            <Mark :tone="row.progress.tone" plain>{{ row.progress.label }}</Mark>
+            <Mark :tone="row.progress.tone" plain>{{ labelOfStage(row.progress) }}</Mark>
           </td>
           <td v-for="measure in shown" :key="measure.name" class="right num">
             {{ textOf(row.figures, measure) }}
