@@ -23,7 +23,7 @@ units = []
 foreach name : fuzz_targets
   units += 'UNIT(@0@)'.format(name)
   objects += static_library('fuzz_' + name, 'fuzz_' + name + '.c', 'replay.c',
-    include_directories: inc, dependencies: fuzz_libraries, build_by_default: false,
+    include_directories: test_inc, dependencies: fuzz_libraries, build_by_default: false,
     c_args: ['-Dmain=main_' + name, '-DLLVMFuzzerTestOneInput=fuzz_target_' + name,
       '-Wno-missing-prototypes']).extract_all_objects(recursive: false)
 endforeach
@@ -42,7 +42,7 @@ endforeach
 if get_option('c_args').contains('-fsanitize=fuzzer-no-link')
   foreach name : fuzz_targets + ['received']
     executable('fuzz-' + name, name == 'received' ? received_sources : 'fuzz_' + name + '.c',
-      include_directories: inc, dependencies: name == 'received' ? ledger : fuzz_libraries,
+      include_directories: test_inc, dependencies: name == 'received' ? ledger : fuzz_libraries,
       link_args: ['-fsanitize=fuzzer', '-Wl,--gc-sections'])
   endforeach
 endif
