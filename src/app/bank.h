@@ -21,6 +21,7 @@ struct bank {
     struct log_service         *log;
     struct signer              *submission_signer, *receipt_signer;
     int64_t                     publish_within_s; /* what a receipt promises */
+    int files_in_minute; /* of the day: by then the night's files have come */
     const char                 *submitted_path;   /* H(body) of each submission, a line each */
     const char                 *folder;           /* where comeback.h asks; NULL: nobody is asked */
     struct witness_clock_check *clock;

@@ -130,7 +130,6 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
                                  .terms = out->flows == NULL ? NULL : flow_shelf_terms(out->flows),
                                  .sealing = &out->sealing,
                                  .has_court = config_text(config, "court_url")[0] != 0,
-                                 .files_in_minute = out->files_in_minute,
                                  .ctx = ctx,
                                  .recorded = recorded};
     const enum gz_err       e = litigation_pool_new(&l, &out->site.pool, why);

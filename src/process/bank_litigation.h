@@ -20,7 +20,6 @@ struct bank_litigation {
     struct job            *reminders; /* NULL: there is no way */
     struct settings_shelf *shelf;
     struct flow_shelf     *flows; /* for its tables; NULL: it has defects, as robots are told */
-    int                    files_in_minute; /* set before it is opened */
 };
 
 /* Without either the site only says so. *why: what is wrong with the settings, or that a font is

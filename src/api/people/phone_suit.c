@@ -4,7 +4,7 @@
 #include "api/people/phone_operations.h"
 #include "app/litigation/filing/party_debt.h"
 #include "app/litigation/filing/served_papers.h"
-#include "app/litigation/settlement/loan_settlement.h"
+#include "app/litigation/history/loan_settlement.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"

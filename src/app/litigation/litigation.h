@@ -22,8 +22,7 @@ struct litigation {
     const struct suit_terms *terms;     /* of what stands on papers; NULL: it fills no suit */
     struct sealing          *sealing;   /* filing/seal_service.h; NULL: no seal is asked for */
     bool                     has_court; /* suits are filed on line */
-    int                      files_in_minute; /* of the day: by then the night's files have come */
-    pthread_mutex_t         *turn; /* held by a caller who goes one at a time; else NULL */
+    pthread_mutex_t         *turn;      /* held by a caller who goes one at a time; else NULL */
     void                    *ctx;
     void (*recorded)(void *ctx); /* there are new records to publish */
 };

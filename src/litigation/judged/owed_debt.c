@@ -35,20 +35,15 @@ static int64_t take_from_pots(int64_t pots[OWED_POTS], int64_t amount)
 
 /* --- what is due when ------------------------------------------------------------------------- */
 
-/* The day of the first instalment that the money until `day` does not cover, else of the last.
- * With OWED_NEVER for the day, each has to be covered on its own. */
+/* The day of the first instalment that the payments do not cover, else of the last. If one missed
+ * instalment has consequences, each has to be covered by its own day. */
+enum covering { COVERED_AT_ALL, COVERED_IN_TIME };
 static int32_t first_unpaid_day(const struct owed_terms *t, const struct dated_sum *payments,
-                                size_t n, int32_t day)
+                                size_t n, enum covering how)
 {
-    int64_t lacking = 0;
-    size_t  next = 0;
-    for (size_t i = 0; i + 1 < t->instalments_n; i++) {
-        const int32_t until = day == OWED_NEVER ? t->instalments[i].day : day;
-        lacking += t->instalments[i].amount;
-        for (; next < n && payments[next].day <= until; next++) lacking -= payments[next].amount;
-        if (lacking > 0) return t->instalments[i].day;
-    }
-    return t->instalments[t->instalments_n - 1].day;
+    const struct terms_standing s = terms_standing_on(t, payments, n, 0, NULL);
+    const int32_t               day = how == COVERED_IN_TIME ? s.first_short_day : s.next.day;
+    return day != 0 ? day : t->instalments[t->instalments_n - 1].day;
 }
 
 /* Of the instalments before this day. */
@@ -179,7 +174,8 @@ static struct owed_debt walk_payments(const struct owed_terms *t, const struct d
     w.debt.left[OWED_LATE] += t->late.sum;
     while (n > 0 && payments[n - 1].day > day) n--;
     if (t->instalments_n > 0) {
-        w.debt.pay_by = first_unpaid_day(t, payments, n, t->is_accelerated ? OWED_NEVER : day);
+        w.debt.pay_by =
+            first_unpaid_day(t, payments, n, t->is_accelerated ? COVERED_IN_TIME : COVERED_AT_ALL);
         w.all_due_on = t->is_accelerated ? w.debt.pay_by : t->instalments[t->instalments_n - 1].day;
     }
     for (size_t i = 0; i < n; i++) take_payment(&w, payments[i]);
@@ -197,7 +193,7 @@ static bool was_ever_late(const struct owed_terms *t, const struct dated_sum *pa
                           int32_t day)
 {
     const int32_t first =
-        t->instalments_n > 0 ? first_unpaid_day(t, payments, n, OWED_NEVER) : t->pay_by;
+        t->instalments_n > 0 ? first_unpaid_day(t, payments, n, COVERED_IN_TIME) : t->pay_by;
     return first < day && walk_payments(t, payments, n, first).total > 0;
 }
 
@@ -213,14 +209,4 @@ struct owed_debt owed_debt_on(const struct owed_terms *terms, const struct dated
     debt.is_penalty_open = t.late.is_uncounted;
     if (debt.is_penalty_open) debt.paid_on = OWED_NEVER;
     return debt;
-}
-
-int64_t owed_instalment_left(const struct owed_terms *t, size_t place,
-                             const struct dated_sum *payments, size_t n)
-{
-    int64_t left = 0;
-    for (size_t i = 0; i <= place; i++) left += t->instalments[i].amount;
-    for (size_t i = 0; i < n; i++)
-        if (payments[i].day > t->deducted_until) left -= payments[i].amount;
-    return left < 0 ? 0 : left < t->instalments[place].amount ? left : t->instalments[place].amount;
 }

@@ -11,8 +11,9 @@
  * - Each interest is rounded half up when money comes, and on the day that is asked. */
 #pragma once
 #include "litigation/judged/judged_rate.h"
+#include "litigation/judged/terms_standing.h"
 
-enum { OWED_NEVER = INT32_MAX, OWED_INSTALMENTS_MAX = 120, OWED_BASES_MAX = 60 };
+enum { OWED_BASES_MAX = 60 };
 
 /* In the order in which they are paid. OWED_PENALTY is all interest that bears none. */
 enum owed_pot {
@@ -25,10 +26,6 @@ enum owed_pot {
     OWED_LATE, /* a settlement's penalty for lateness */
     OWED_DELAY,
     OWED_POTS
-};
-struct dated_sum {
-    int32_t day;
-    int64_t amount;
 };
 
 /* What a settlement makes the debtor pay if he is late. All 0: it has no such clause. */
@@ -72,6 +69,3 @@ struct owed_debt {
 /* payments: by day; those after the day are not looked at. */
 struct owed_debt owed_debt_on(const struct owed_terms *t, const struct dated_sum *payments,
                               size_t n, int32_t day);
-/* What all these payments leave of the instalment at this place. They go to the earliest first. */
-int64_t          owed_instalment_left(const struct owed_terms *t, size_t place,
-                                      const struct dated_sum *payments, size_t n);

@@ -351,14 +351,11 @@ static enum gz_err add_judgment_tasks(struct duty_list *l, const struct listed_d
 }
 
 static enum gz_err add_instalment(struct duty_list *l, const struct listed_days *loan,
-                                  const struct history_suit *suit, size_t place)
+                                  const struct history_suit *suit, struct dated_sum open)
 {
     const struct operative_part *part = suit->part;
-    const int32_t                due = part->terms.instalments[place].day;
-    const int64_t                days = due - date_to_days(l->today);
-    const int64_t                left =
-        owed_instalment_left(&part->terms, place, part->recoveries.all, part->recoveries.n);
-    if (days < 0 || days > INSTALMENT_NOTICE_DAYS || left == 0) return GZ_OK;
+    const int64_t                days = open.day - date_to_days(l->today);
+    if (days < 0 || days > INSTALMENT_NOTICE_DAYS || open.amount == 0) return GZ_OK;
     const struct deadline_wording words = {
         "instalment", "调解书分期付款", .todo = "提醒对方按期付款，并核对到账",
         .loss = part->terms.is_accelerated ? "其余各期一并到期，可申请执行" : "可就该期申请执行"};
@@ -366,10 +363,10 @@ static enum gz_err add_instalment(struct duty_list *l, const struct listed_days 
     struct day_row  r = {.loan = loan, .row = &row};
     row.words = &words;
     row.suit = suit->reference;
-    row.last = row.latest = date_of_days(due);
+    row.last = row.latest = date_of_days(open.day);
     row.level = DEADLINE_YELLOW;
     r.duty = dated_duty(l, &r);
-    r.duty.amount = money_of_fen(left);
+    r.duty.amount = money_of_fen(open.amount);
     r.duty.way = duty_way_named(WAY_INSTALMENT);
     find_work(l, &r);
     TRY(keep_day_row(l, &r));
@@ -387,8 +384,12 @@ static enum gz_err add_instalments(struct duty_list *l, const struct listed_days
     if (is_in_force && suit->part->terms.is_accelerated &&
         date_to_days(suit->enforce_from) <= date_to_days(l->today))
         return GZ_OK;
-    for (size_t i = 0; i < suit->part->terms.instalments_n; i++)
-        TRY(add_instalment(l, loan, suit, i));
+    const struct owed_terms   *terms = &suit->part->terms;
+    struct instalment_standing each[OWED_INSTALMENTS_MAX];
+    (void)agreed_plan_of_part(loan->history, suit->part, each);
+    for (size_t i = 0; i < terms->instalments_n; i++)
+        TRY(add_instalment(l, loan, suit,
+                           (struct dated_sum){terms->instalments[i].day, each[i].left}));
     return GZ_OK;
 }
 

@@ -123,7 +123,7 @@ static int64_t next_look_on(const struct litigation *l, struct date now, struct 
     const int64_t today = date_to_days(now), day = date_to_days(again);
     const int64_t days = day <= today ? 1 : day - today;
     return midnight_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) +
-           l->files_in_minute * INT64_C(60000);
+           l->bank->files_in_minute * INT64_C(60000);
 }
 
 static int64_t next_look_in_order(const struct litigation *l, const struct loan_answer *a)

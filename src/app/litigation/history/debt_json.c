@@ -114,8 +114,12 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
     if (d->basis == DEBT_UNKNOWN && suit != NULL &&
         (judgment_is_known(h, suit) || loan_history_suit(h, suit)->is_end_unknown))
         return buf_add_str(out, "裁判结果或判项尚未登记，欠款以裁判文书为准。");
+    if (d->is_plan_kept && d->sums.total == 0)
+        return buf_add_str(out, "和解方案已履行完毕，借款人和保证人均无欠款。");
     TRY(buf_add_str(out, debt_bases[d->basis].says));
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
+    if (h->plan.standing.state == TERMS_RUNNING)
+        TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced)
         TRY(buf_add_str(out, "判决尚未生效。"));
     if (d->is_doubtful) TRY(buf_add_all(out, "金额待核对：", h->doubt, "。"));

@@ -4,8 +4,8 @@
 #include "host/json_ref.h"
 #include "host/json_value.h"
 
-/* The C types: const char *, struct bytes, name_list, date, bool, int64_t, known_sum, and
- * enum event_choice, whose value also tells the member's name. */
+/* The C types: const char *, struct bytes, name_list, date, bool, int64_t, int32_t,
+ * known_sum, and enum event_choice, whose value also tells the member's name. */
 enum kept_type {
     KEPT_TEXT,
     KEPT_NAME,
@@ -13,6 +13,7 @@ enum kept_type {
     KEPT_DATE,
     KEPT_FLAG,
     KEPT_NUMBER,
+    KEPT_SMALL,
     KEPT_SUM,
     KEPT_CHOICE
 };
@@ -39,7 +40,10 @@ static const struct kept_member loan_members[] = {
     OWN(loan_history, id, TEXT), OWN(loan_history, contract_no, TEXT),
     OWN(loan_history, borrower, TEXT), OWN(loan_history, day, DATE),
     OWN(loan_history, is_counted, FLAG), OWN(loan_history, doubt, TEXT),
-    OWN(loan_history, look_again, DATE), OWN(loan_history, unreviewed_on, DATE), {0}};
+    OWN(loan_history, look_again, DATE), OWN(loan_history, unreviewed_on, DATE),
+    OWN(loan_history, open_day, SMALL), OWN(loan_history, plan.standing.state, SMALL),
+    OWN(loan_history, plan.standing.since, SMALL), OWN(loan_history, plan.notes, NAMES),
+    {0}};
 static const struct kept_member party_members[] = {
     OWN(history_party, key, TEXT), OWN(history_party, name, TEXT),
     OWN(history_party, is_guarantor, FLAG), OWN(history_party, mode, CHOICE),
@@ -88,6 +92,7 @@ static int encode_member(const struct kept_member *m, const void *at, json_t *to
     const struct known_sum  *sum = at;
     const char *const       *text = at;
     const int64_t           *number = at;
+    const int32_t           *small = at;
     const enum event_choice *choice = at;
 #define SET_IF(is_present, value) ((is_present) ? json_object_set_new(to, m->name, value) : 0)
     switch (m->type) {
@@ -97,6 +102,7 @@ static int encode_member(const struct kept_member *m, const void *at, json_t *to
     case KEPT_DATE: return SET_IF(day->year != 0, json_of_date(*day));
     case KEPT_FLAG: return SET_IF(*(const bool *)at, json_true());
     case KEPT_NUMBER: return SET_IF(*number != 0, json_integer(*number));
+    case KEPT_SMALL: return SET_IF(*small != 0, json_integer(*small));
     case KEPT_SUM: return SET_IF(sum->is_known, json_of_money(sum->sum));
     default:
         return *choice == CHOICE_NONE
@@ -186,6 +192,7 @@ static void decode_members(const struct kept_member *table, const json_t *from, 
         case KEPT_DATE: (void)(date_decode(json_string_bytes(value), at) == GZ_OK); break;
         case KEPT_FLAG: *(bool *)at = json_is_true(value); break;
         case KEPT_NUMBER: *(int64_t *)at = json_integer_value(value); break;
+        case KEPT_SMALL: *(int32_t *)at = (int32_t)json_integer_value(value); break;
         case KEPT_SUM:
             sum->is_known = money_decode(json_string_bytes(value), &sum->sum) == GZ_OK;
             break;

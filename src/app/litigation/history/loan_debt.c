@@ -293,7 +293,8 @@ static void add_undecided_notes(const struct loan_history *h, struct debt_scope 
         if ((scope.suit != NULL && !suit_claims_note(h, scope.suit, note->key)) ||
             is_note_decided(h, note->key, NULL))
             continue;
-        overdue = loan_sums_add(overdue, note->overdue);
+        if (agreed_plan_has_settled(&h->plan, note->key, day)) d->is_plan_kept = true;
+        else overdue = loan_sums_add(overdue, note->overdue);
         has_note = true;
     }
     struct owed_debt sums = sums_of_contract(overdue);
@@ -305,9 +306,29 @@ static void add_undecided_notes(const struct loan_history *h, struct debt_scope 
     sums.total = sums.due = sums.total + sums.left[OWED_COSTS];
     add_debt_part(d, h->is_counted ? DEBT_CONTRACT : DEBT_UNKNOWN, sums, parts);
     d->contract = overdue;
+    if (d->is_plan_kept && sums.total == 0) return;
     d->is_doubtful = h->doubt[0] != 0;
     d->is_estimate |= day_number(day) != day_number(h->day) ||
                       (scope.party != NULL && loan_history_party_at(h, scope.party)->is_guarantor);
+}
+
+/* A kept plan ends the debt under a decision, unless the court has decided after it was kept. */
+static void apply_kept_plan(const struct loan_history *h, const char *suit, struct date day,
+                            struct loan_debt *d)
+{
+    const struct terms_standing *plan = &h->plan.standing;
+    if (plan->state != TERMS_KEPT || plan->since > day_number(day) ||
+        day_number(judgment_of(h, suit).on) > plan->since || d->sums.paid_on <= plan->since)
+        return;
+    bool is_covered = false;
+    POOL_EACH(note, h->notes)
+        is_covered |= suit_claims_note(h, suit, note->key) &&
+                      agreed_plan_has_settled(&h->plan, note->key, day);
+    if (!is_covered) return;
+    if (d->basis == DEBT_UNKNOWN) d->basis = DEBT_JUDGMENT;
+    d->sums = (struct owed_debt){.pay_by = d->sums.pay_by, .paid_on = plan->since};
+    d->is_estimate = false;
+    d->is_plan_kept = true;
 }
 
 enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, struct date day,
@@ -319,6 +340,7 @@ enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, 
         if (!is_decision_in_scope(h, suit, scope.suit)) continue;
         const struct loan_debt before = debt;
         TRY(count_decided_suit(h, (struct debt_scope){suit->reference, scope.party}, day, &debt));
+        apply_kept_plan(h, suit->reference, day, &debt);
         if (parts == 0) parts++;
         else add_debt_part(&debt, before.basis, before.sums, &parts);
         debt.is_estimate |= before.is_estimate;

@@ -33,6 +33,7 @@ struct loan_debt {
     bool is_all_sold;             /* so that nothing of the sums is owed to the bank */
     struct loan_sums contract;    /* the share of the sums that is counted by the contract */
     bool             is_doubtful; /* that share rests on records in doubt (the history's `doubt`) */
+    bool             is_plan_kept; /* a kept plan has ended the debt on notes in the scope */
 
     /* The rest describes a decided suit; of several, the one counted last. */
     struct date effective_on, pay_by; /* may lie ahead while nobody has appealed; year 0: unknown */

@@ -272,6 +272,7 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     loan_history_mark_unproved(h);
     TRY(judgments_add(l->settings, f, a, h));
     judgments_count_recoveries(f, a, h);
+    TRY(agreed_plan_add(l, f, a, h));
     TRY(loan_history_check(h));
     *out = h;
     h = NULL;
@@ -292,10 +293,23 @@ static enum gz_err count_history(const struct litigation *l, const struct loan_f
     return make_history(l, f, open, &q, &claim, out);
 }
 
+static bool lacks_unsigned_records(const struct loan_facts *f)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (f->rows.records[i].is_unpublished) return false;
+    return f->rows.unpublished > 0;
+}
+
+/* A payment that waits for the courts' cosignatures must not make a plan look broken. */
 enum gz_err loan_history_count(const struct litigation *l, const struct loan_facts *f,
                                struct date today, struct loan_history **out)
 {
-    return count_history(l, f, NULL, today, out);
+    DEFER(loan_facts_fini) struct loan_facts all = {0};
+    TRY(count_history(l, f, NULL, today, out));
+    if ((*out)->plan.number == 0 || !lacks_unsigned_records(f)) return GZ_OK;
+    loan_history_free(out);
+    TRY(loan_history_read_facts(l, f->matter_id, &all));
+    return count_history(l, &all, NULL, today, out);
 }
 
 enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
@@ -321,13 +335,6 @@ enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit 
     DEFER(loan_facts_fini) struct loan_facts read = {0};
     if (f == NULL) TRY(loan_history_read_facts(l, s->row->matter_id, &read));
     return count_history(l, f == NULL ? &read : f, s, today, out);
-}
-
-static bool lacks_unsigned_records(const struct loan_facts *f)
-{
-    for (size_t i = 0; i < f->rows.records_n; i++)
-        if (f->rows.records[i].is_unpublished) return false;
-    return f->rows.unpublished > 0;
 }
 
 enum gz_err loan_history_of(const struct litigation *l, const struct loan_facts *f,

@@ -2,9 +2,9 @@
  * dockets of its suits. Deadlines (deadline_rows.h) and the debt (loan_debt.h) are counted from it.
  * Texts are "" when unknown, never NULL. A date in the year 0 is absent. */
 #pragma once
+#include "app/litigation/history/agreed_plan.h"
 #include "app/litigation/litigation.h"
 #include "app/litigation/suit/loaded_suit.h"
-#include "app/loan/loan_claim.h"
 #include "litigation/suit_course.h"
 
 struct history_party {
@@ -54,15 +54,17 @@ struct history_suit {
 };
 
 struct loan_history {
-    const char       *id, *contract_no, *borrower; /* id is the loan's handle */
-    struct date       day;                         /* on which the contract's sums were counted */
-    bool              is_counted;                  /* false: the records do not tell these sums */
-    const char       *doubt;         /* the title of a finding that makes these sums unreliable */
-    struct date       look_again;    /* the next day on which the same records give other events */
-    struct date       unreviewed_on; /* the day of a sale or write-off that awaits a reviewer */
-    struct event_list events;
-    struct event_list remarks; /* questions to a court, and waivers that await review */
-    struct thing_list things;
+    const char        *id, *contract_no, *borrower; /* id is the loan's handle */
+    struct date        day;                         /* on which the contract's sums were counted */
+    bool               is_counted;                  /* false: the records do not tell these sums */
+    const char        *doubt;         /* the title of a finding that makes these sums unreliable */
+    struct date        look_again;    /* the next day on which the same records give other events */
+    struct date        unreviewed_on; /* the day of a sale or write-off that awaits a reviewer */
+    int32_t            open_day;      /* instalments before it have passed (terms_standing.h) */
+    struct agreed_plan plan;
+    struct event_list  events;
+    struct event_list  remarks; /* questions to a court, and waivers that await review */
+    struct thing_list  things;
     struct {
         struct history_party *all;
         size_t                n;
@@ -77,8 +79,7 @@ struct loan_history {
     } suits;
     struct pool pool; /* holds all but the events */
 };
-/* An empty history; NULL if there is no memory. */
-struct loan_history *loan_history_new(void);
+struct loan_history *loan_history_new(void); /* empty; NULL if there is no memory */
 void                 loan_history_free(struct loan_history **h); /* for DEFER; wipes */
 /* GZ_MEMORY: something that was added to the history is missing from it. */
 enum gz_err          loan_history_check(const struct loan_history *h);
@@ -104,7 +105,6 @@ enum gz_err loan_history_of(const struct litigation *l, const struct loan_facts 
 /* These never return NULL. What the history lacks is returned empty, with "" as its key, too. */
 const struct history_suit  *loan_history_suit(const struct loan_history *h, const char *reference);
 const struct history_party *loan_history_party_at(const struct loan_history *h, const char *key);
-/* "" if the history has no thing with this key. */
 const char                 *loan_history_thing_name(const struct loan_history *h, const char *key);
 /* Finds the suit, or adds an empty one. NULL if there is no memory. */
 struct history_suit        *loan_history_add_suit(struct loan_history *h, const char *reference);

@@ -1,4 +1,5 @@
 app_sources += files(
+  'agreed_plan.c',
   'debt_json.c',
   'docket_events.c',
   'entered_events.c',
@@ -10,6 +11,7 @@ app_sources += files(
   'loan_debt.c',
   'loan_history.c',
   'loan_history_people.c',
+  'loan_settlement.c',
   'operative_part.c',
   'suit_progress.c',
 )

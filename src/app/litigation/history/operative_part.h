@@ -42,10 +42,6 @@ struct liable_party {
     int64_t        limit;    /* 0: none */
     bool is_principal_limit; /* the limit is on principal alone, and interest comes on top */
 };
-struct dated_sums {
-    struct dated_sum *all;
-    size_t            n;
-};
 
 struct operative_part {
     enum decided_by     paper;

@@ -6,7 +6,7 @@
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/settlement/loan_settlement.h"
+#include "app/litigation/history/loan_settlement.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"

@@ -109,7 +109,7 @@ static enum gz_err propose_settlement(struct settling *x)
     const struct settlement_event e = {SETTLEMENT_PROPOSE, .plan = o.plan, .plan_n = o.plan_n,
                                        .owed = o.owed};
     TRY(make_move(x, e, buf_bytes(&says)));
-    c->s.newest_paid_before = c->paid_today;
+    c->s.newest_basis = c->basis;
     if (!x->is_customer) c->s.officer = x->request->who->id;
     return settlement_store(c, audited_name(x));
 }

@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/litigation/history/judgment_money.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
 #include "host/host.h"
@@ -18,38 +17,12 @@ void checked_settlement_fini(struct checked_settlement *c)
     loan_settlement_fini(&c->s);
 }
 
-/* Yesterday's repayments arrive in the night's files, so a day begins only once those are due. */
 static int64_t reported_day(const struct litigation *l, struct time now)
 {
-    now.s -= (int64_t)l->files_in_minute * 60;
-    return date_to_days(date_in_beijing(now));
+    return date_to_days(settlement_open_day(l->bank, now));
 }
 
 /* --- what the loan says ----------------------------------------------------------------------- */
-
-static int64_t sum_repaid_since(const struct loan_facts *f, const struct loan_claim *claim,
-                                struct date day)
-{
-    const struct judged_loan loan = {f, &claim->counted, .since = day_number(day)};
-    int64_t                  sum = 0;
-    for (size_t i = 0; i < claim->counted.entries_n; i++)
-        sum += judgment_money_repaid(&loan, &claim->counted.entries[i]);
-    return sum;
-}
-
-/* A plan divides the debt at the time of its offer, so every later repayment counts towards it. */
-static enum gz_err count_plan_payments(struct checked_settlement *c, const struct loan_facts *f)
-{
-    DEFER(loan_claim_fini) struct loan_claim claim = {0};
-    int64_t                                  today = 0, paid = -money_fen(c->s.agreed_paid_before);
-    if (c->s.agreed.number == 0 && c->debt.sums.total == 0) return GZ_OK;
-    TRY(loan_claim_sort(f, &claim));
-    today += sum_repaid_since(f, &claim, c->today);
-    if (c->s.agreed.number != 0) paid += sum_repaid_since(f, &claim, c->s.agreed.made_on);
-    c->paid_today = money_of_fen(today);
-    c->s.paid = money_of_fen(paid > 0 ? paid : 0);
-    return GZ_OK;
-}
 
 static enum gz_err find_missing_request(struct checked_settlement *c, const struct suit *suit)
 {
@@ -97,7 +70,7 @@ static void begin_agreed_plan(struct checked_settlement *c)
     struct loan_settlement *s = &c->s;
     s->agreed = s->machine.holding;
     s->agreed_on = c->today;
-    s->agreed_paid_before = s->newest_paid_before;
+    s->agreed_basis = s->newest_basis;
     s->paid = money_of_fen(0);
     s->was_mediated = c->debt.basis == DEBT_SETTLEMENT;
     s->has_news = false;
@@ -167,7 +140,10 @@ enum gz_err settlement_check(const struct litigation *l, int64_t loan_id,
     if (facts.matter_id != loan_id) return GZ_MISSING; /* It was joined to another matter. */
     TRY(loan_history_count(l, &facts, out->today, &history));
     TRY(loan_debt_on(history, (struct debt_scope){0}, out->today, &out->debt));
-    TRY(count_plan_payments(out, &facts));
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    TRY(loan_claim_sort(&facts, &claim));
+    out->basis = agreed_plan_basis(&facts, &claim.counted, history, &s->pool);
+    s->paid = money_of_fen(history->plan.standing.paid);
     out->stored_moves = s->moves.n;
     s->handle = pool_text(&s->pool, bytes_str(facts.matter));
     s->borrower = pool_text(&s->pool, bytes_str(history->borrower));

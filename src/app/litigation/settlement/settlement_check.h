@@ -2,7 +2,7 @@
  * broken. Call these functions outside of a transaction and of the key gate, except where noted. */
 #pragma once
 #include "app/litigation/history/loan_debt.h"
-#include "app/litigation/settlement/loan_settlement.h"
+#include "app/litigation/history/loan_settlement.h"
 
 /* Whoever stores a settlement holds this from before reading it, so that no event is lost. */
 extern pthread_mutex_t settlement_turn;
@@ -13,7 +13,7 @@ struct checked_settlement {
     struct date              today;
     struct loan_settlement   s;
     struct loan_debt         debt;
-    struct money             paid_today;
+    struct offer_basis       basis; /* of an offer that is made now */
     enum settled_suit        suit;
     int64_t                  version;      /* of the loan before it was read */
     size_t                   stored_moves; /* Later moves are not in the audit log yet. */

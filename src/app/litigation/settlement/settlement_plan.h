@@ -1,7 +1,7 @@
 /* Monthly repayment plans: the form that proposes one, its progress, and how pages show it. */
 #pragma once
 #include "app/form/form.h"
-#include "app/litigation/settlement/loan_settlement.h"
+#include "app/litigation/history/loan_settlement.h"
 
 enum { SETTLEMENT_PARTS_MAX = 60, SETTLEMENT_START_DAYS_MAX = 366 };
 

@@ -1,6 +1,6 @@
 /* 调解申请: the bank asks the court to confirm an agreed plan in a 调解书. LAW 民事诉讼法#100 */
 #include "app/litigation/motion/kinds/motion_writing.h"
-#include "app/litigation/settlement/loan_settlement.h"
+#include "app/litigation/history/loan_settlement.h"
 #include "base/refusal.h"
 #include "host/json_value.h"
 

@@ -2,7 +2,8 @@
  * what the last check found in the loan, so that lists need not read any records. */
 #pragma once
 #include "app/bank.h"
-#include "litigation/pool.h"
+#include "litigation/judged/terms_standing.h"
+#include "litigation/loan_event.h"
 #include "store/litigation/settlement_row.h"
 #include "store/people/account.h"
 #include "store/people/loan_branch.h"
@@ -16,14 +17,22 @@ struct settlement_move {
     const char                *by, *says; /* a person's name; the plan or a reason; "": none */
 };
 
+/* What the debt of an offer was counted from. */
+struct offer_basis {
+    struct name_list notes; /* the keys of the notes that it is about; none in earlier versions */
+    /* The fen that were known to be paid on these notes: in all, and on the offer's day. Earlier
+     * versions stored only the second. */
+    int64_t          paid, paid_that_day;
+    bool             has_paid;
+};
+
 /* Texts are never NULL. */
 struct loan_settlement {
     int64_t                 loan_id;
     struct settlement       machine;
     struct settlement_offer agreed; /* the last agreed plan, also after it was kept or broken */
     struct date             agreed_on;
-    /* What had already been repaid on the day of each offer when it was made. */
-    struct money            newest_paid_before, agreed_paid_before;
+    struct offer_basis      newest_basis, agreed_basis;
     int64_t                 officer, approver; /* accounts; 0: none */
     const char             *customer;          /* who last agreed for the borrower */
     bool                    was_mediated;      /* a 调解书 existed before the plan was agreed */
@@ -56,6 +65,12 @@ typedef enum gz_err (*loan_settlement_visitor)(void *ctx, const struct loan_sett
 /* Visits the settlements within this person's reach that had not ended before the day. */
 enum gz_err loan_settlements_each(const struct bank *bank, struct db *db, const struct permit *who,
                                   int64_t day, loan_settlement_visitor visit, void *ctx);
+
+/* The offer as terms of the kind that a 调解书 has. They borrow `days`. */
+struct owed_terms settlement_offer_terms(const struct settlement_offer *o,
+                                         struct dated_sum               days[OWED_INSTALMENTS_MAX]);
+/* Yesterday's repayments arrive in the night's files, so yesterday is open until those are due. */
+struct date       settlement_open_day(const struct bank *bank, struct time now);
 
 bool              settlement_has_offer(const struct loan_settlement *s);
 /* Whether the bank watches the instalments of an agreed plan. */

@@ -1,4 +1,4 @@
-#include "app/litigation/settlement/loan_settlement.h"
+#include "app/litigation/history/loan_settlement.h"
 
 #include "app/loan/loan_reach.h"
 #include "app/record/loan_text.h"
@@ -8,6 +8,8 @@
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "litigation/judged/owed_debt.h"
+#include "litigation/working_day.h"
 
 enum { MOVES_KEPT = 200 }; /* The audit log has the older ones. */
 static const char sealed_as[] = "settlement";
@@ -16,6 +18,24 @@ void loan_settlement_fini(struct loan_settlement *s)
 {
     pool_fini(&s->pool);
     *s = (struct loan_settlement){0};
+}
+
+/* LAW 民法典#203 */
+struct owed_terms settlement_offer_terms(const struct settlement_offer *o,
+                                         struct dated_sum               days[OWED_INSTALMENTS_MAX])
+{
+    struct owed_terms t = {.instalments = days};
+    for (size_t i = 0; i < o->plan_n && i < OWED_INSTALMENTS_MAX; i++)
+        days[t.instalments_n++] =
+            (struct dated_sum){(int32_t)date_to_days(working_day_from(o->plan[i].on).date),
+                               money_fen(o->plan[i].amount)};
+    return t;
+}
+
+struct date settlement_open_day(const struct bank *bank, struct time now)
+{
+    now.s -= (int64_t)bank->files_in_minute * 60;
+    return date_in_beijing(now);
 }
 
 bool settlement_has_offer(const struct loan_settlement *s)
@@ -51,7 +71,8 @@ static const char *stored_text(const json_t *object, const char *name, struct po
     return pool_text(pool, bytes_str(json_member_str(object, name)));
 }
 
-static json_t *encode_offer(const struct settlement_offer *o, struct money paid_before)
+/* The previous release reads `paid_before`, which only has the payments of the offer's day. */
+static json_t *encode_offer(const struct settlement_offer *o, const struct offer_basis *basis)
 {
     if (o->number == 0) return json_null();
     DEFER(json_unref) json_t *plan = json_array();
@@ -60,16 +81,19 @@ static json_t *encode_offer(const struct settlement_offer *o, struct money paid_
                                 "amount", (json_int_t)money_fen(o->plan[i].amount));
         if (json_array_append_new(plan, one) != 0) return NULL;
     }
+    json_t *notes = json_array();
+    POOL_EACH(note, basis->notes) json_array_append_new(notes, json_of_bytes(*note));
     return JSON_OBJECT_OF(PUT("number", o->number), PUT("plan", json_incref(plan)),
                           PUT("sum", (json_int_t)money_fen(o->sum)),
                           PUT("owed", (json_int_t)money_fen(o->owed)),
-                          PUT("paid_before", (json_int_t)money_fen(paid_before)),
+                          PUT("paid_before", (json_int_t)basis->paid_that_day), PUT("notes", notes),
+                          PUT_IF(basis->has_paid, "paid_known", (json_int_t)basis->paid),
                           PUT("made_on", (json_int_t)date_to_days(o->made_on)),
                           PUT("customer", o->has_customer_agreed), PUT("bank", o->has_bank_agreed));
 }
 
 static struct settlement_offer decode_offer(const json_t *stored, struct pool *pool,
-                                            struct money *paid_before)
+                                            struct offer_basis *basis)
 {
     const json_t                 *list = json_object_get(stored, "plan");
     const size_t                  n = json_array_size(list);
@@ -79,7 +103,14 @@ static struct settlement_offer decode_offer(const json_t *stored, struct pool *p
         plan[i].on = date_of_days(json_member_int(json_array_get(list, i), "on"));
         plan[i].amount = money_of_fen(json_member_int(json_array_get(list, i), "amount"));
     }
-    *paid_before = money_of_fen(json_member_int(stored, "paid_before"));
+    const json_t *known = json_object_get(stored, "paid_known");
+    *basis = (struct offer_basis){.paid = json_integer_value(known),
+                                  .paid_that_day = json_member_int(stored, "paid_before"),
+                                  .has_paid = known != NULL};
+    JSON_EACH(note, json_object_get(stored, "notes")) {
+        const struct bytes key = bytes_str(pool_text(pool, json_string_bytes(note)));
+        POOL_APPEND(pool, basis->notes, &key);
+    }
     return (struct settlement_offer){.number = json_member_int(stored, "number"),
                                      .plan = plan,
                                      .plan_n = n,
@@ -122,8 +153,8 @@ static json_t *encode_settlement(const struct loan_settlement *s)
 {
     return JSON_OBJECT_OF(
         PUT("state", json_integer((int)s->machine.state)),
-        PUT("newest", encode_offer(&s->machine.newest, s->newest_paid_before)),
-        PUT("agreed", encode_offer(&s->agreed, s->agreed_paid_before)),
+        PUT("newest", encode_offer(&s->machine.newest, &s->newest_basis)),
+        PUT("agreed", encode_offer(&s->agreed, &s->agreed_basis)),
         PUT("agreed_on", (json_int_t)date_to_days(s->agreed_on)), PUT("officer", s->officer),
         PUT("approver", s->approver), PUT("customer", s->customer),
         PUT("was_mediated", s->was_mediated), PUT("has_news", s->has_news),
@@ -137,9 +168,8 @@ static enum gz_err decode_settlement(const json_t *stored, struct loan_settlemen
 {
     struct pool *pool = &s->pool;
     s->machine.state = (enum settlement_state)json_member_int(stored, "state");
-    s->machine.newest =
-        decode_offer(json_object_get(stored, "newest"), pool, &s->newest_paid_before);
-    s->agreed = decode_offer(json_object_get(stored, "agreed"), pool, &s->agreed_paid_before);
+    s->machine.newest = decode_offer(json_object_get(stored, "newest"), pool, &s->newest_basis);
+    s->agreed = decode_offer(json_object_get(stored, "agreed"), pool, &s->agreed_basis);
     if (settlement_holds(s->machine.state)) s->machine.holding = s->agreed;
     s->agreed_on = date_of_days(json_member_int(stored, "agreed_on"));
     s->officer = json_member_int(stored, "officer");
@@ -163,11 +193,11 @@ static enum gz_err decode_settlement(const json_t *stored, struct loan_settlemen
 enum gz_err loan_settlement_read(const struct bank *bank, struct db *db, int64_t loan_id,
                                  struct loan_settlement *out)
 {
-    DEFER(wiped_buf_fini) struct buf       sealed = {0}, text = {0};
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    const enum gz_err                      e = settlement_row_sealed(db, loan_id, &sealed);
+    DEFER(wiped_buf_fini) struct buf sealed = {0}, text = {0};
+    const enum gz_err                e = settlement_row_sealed(db, loan_id, &sealed);
     out->loan_id = loan_id;
     if (e != GZ_OK) return e == GZ_MISSING ? decode_settlement(NULL, out) : e;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     TRY(loan_text_open(bank, db, loan_id, bytes_str(sealed_as), buf_bytes(&sealed), &text));
     DEFER(json_unref) json_t *stored = json_parse(buf_bytes(&text));
     return stored == NULL ? GZ_CORRUPT : decode_settlement(stored, out);

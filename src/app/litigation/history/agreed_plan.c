@@ -1,0 +1,273 @@
+#include "app/litigation/history/agreed_plan.h"
+
+#include "app/litigation/history/judgment_money.h"
+#include "app/litigation/history/loan_debt.h"
+#include "host/host.h"
+
+struct planned_loan {
+    const struct loan_facts   *facts;
+    const struct loan_answer  *counted;
+    const struct loan_history *history;
+    struct name_list           notes;
+    struct pool               *pool;
+};
+
+/* --- money ------------------------------------------------------------------------------------ */
+
+/* Keeps the list sorted, with one sum for each day. */
+static void add_on_day(struct dated_sums *list, struct dated_sum sum, struct pool *pool)
+{
+    POOL_EACH(same, *list) {
+        if (same->day != sum.day) continue;
+        same->amount += sum.amount;
+        return;
+    }
+    POOL_APPEND(pool, *list, &sum);
+    if (pool->has_failed) return;
+    size_t at = list->n - 1;
+    for (; at > 0 && list->all[at - 1].day > sum.day; at--) list->all[at] = list->all[at - 1];
+    list->all[at] = sum;
+}
+
+/* Money that staff have entered and the core system has booked too counts once, on the earlier day.
+ */
+static void add_entered_money(const struct received_money *m, struct dated_sums *paid,
+                              struct pool *pool)
+{
+    const int32_t day = day_number(m->on);
+    add_on_day(paid, (struct dated_sum){day, m->amount}, pool);
+    POOL_EACH(share, m->booked) {
+        const int32_t later = day_number(share->on) > day ? day_number(share->on) : day;
+        add_on_day(paid, (struct dated_sum){later, -share->amount}, pool);
+    }
+}
+
+/* All that was paid on the notes up to the history's day. A waiver (减免) is no payment. */
+static struct dated_sums collect_payments(const struct planned_loan *x)
+{
+    const struct judged_loan loan = {x->facts, x->counted, x->notes, .since = 0};
+    struct dated_sums        paid = {0};
+    for (size_t i = 0; i < x->counted->entries_n; i++) {
+        const struct loan_entry *e = &x->counted->entries[i];
+        const int64_t            amount = judgment_money_repaid(&loan, e);
+        if (amount > 0) add_on_day(&paid, (struct dated_sum){e->day, amount}, x->pool);
+    }
+    POOL_EACH(suit, x->history->suits)
+        POOL_EACH(m, suit->came_in)
+            if (m->is_transfer) add_entered_money(m, &paid, x->pool);
+    while (paid.n > 0 && paid.all[paid.n - 1].day > day_number(x->history->day)) paid.n--;
+    return paid;
+}
+
+static int64_t paid_through(struct dated_sums paid, int32_t day)
+{
+    int64_t sum = 0;
+    POOL_EACH(one, paid) sum += one->day <= day ? one->amount : 0;
+    return sum;
+}
+
+/* A plan divides the debt as it was known at the offer. Every payment that this debt did not allow
+ * for counts towards the plan, also an earlier one whose record came late. */
+static struct dated_sums payments_of_plan(const struct planned_loan    *x,
+                                          const struct loan_settlement *s)
+{
+    const struct dated_sums   all = collect_payments(x);
+    const int32_t             made_on = day_number(s->agreed.made_on);
+    struct dated_sums         paid = {0};
+    const struct offer_basis *basis = &s->agreed_basis;
+    const int64_t             known =
+        basis->has_paid ? basis->paid : paid_through(all, made_on - 1) + basis->paid_that_day;
+    const int64_t early = paid_through(all, made_on) - known;
+    if (early > 0) add_on_day(&paid, (struct dated_sum){made_on, early}, x->pool);
+    POOL_EACH(one, all)
+        if (one->day > made_on) POOL_APPEND(x->pool, paid, one);
+    return paid;
+}
+
+/* --- notes ------------------------------------------------------------------------------------ */
+
+static struct name_list notes_with_event(const struct loan_history *h, enum event_kind kind,
+                                         struct date until, struct pool *pool)
+{
+    struct name_list notes = {0};
+    POOL_EACH(e, h->events)
+        if (e->kind == kind && loan_event_day(e) <= day_number(until) && e->note.n > 0)
+            POOL_APPEND(pool, notes, &e->note);
+    return notes;
+}
+
+/* An earlier version did not store the notes of an offer. */
+static struct name_list notes_of_plan(const struct loan_history *h, const struct loan_settlement *s,
+                                      struct pool *pool)
+{
+    struct name_list named = s->agreed_basis.notes, notes = {0};
+    if (named.n == 0) named = notes_with_event(h, EVENT_MISSED, s->agreed.made_on, pool);
+    if (named.n == 0) named = notes_with_event(h, EVENT_LENT, s->agreed.made_on, pool);
+    POOL_EACH(note, h->notes) {
+        const struct bytes key = bytes_str(note->key);
+        if (name_list_has(named, key)) POOL_APPEND(pool, notes, &key);
+    }
+    return notes;
+}
+
+struct offer_basis agreed_plan_basis(const struct loan_facts *f, const struct loan_answer *a,
+                                     const struct loan_history *h, struct pool *pool)
+{
+    struct planned_loan x = {f, a, h, .pool = pool};
+    bool has_arrears = false; /* A judgment may be unpaid although the books have none. */
+    POOL_EACH(note, h->notes) has_arrears |= loan_sums_total(note->overdue) > 0;
+    POOL_EACH(note, h->notes) {
+        const struct bytes key = bytes_str(pool_text(pool, bytes_str(note->key)));
+        if (!has_arrears || loan_sums_total(note->overdue) > 0) POOL_APPEND(pool, x.notes, &key);
+    }
+    const struct dated_sums paid = collect_payments(&x);
+    const int64_t           all = paid_through(paid, OWED_NEVER);
+    return (struct offer_basis){x.notes, all, all - paid_through(paid, day_number(h->day) - 1),
+                                .has_paid = true};
+}
+
+/* The first day on which the note was settled; 0 if it is not. */
+static int32_t day_of_settling(const struct loan_history *h, struct bytes note)
+{
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_SETTLED && bytes_eq(e->note, note)) return loan_event_day(e);
+    return 0;
+}
+
+/* The day on which the last of the plan's notes was settled; 0 while one is not. */
+static int32_t day_of_paying_off(const struct loan_history *h)
+{
+    int32_t last = 0;
+    POOL_EACH(note, h->plan.notes) {
+        const int32_t day = day_of_settling(h, *note);
+        if (day == 0 || day > day_number(h->day)) return 0;
+        if (day > last) last = day;
+    }
+    return last;
+}
+
+/* --- the standing ----------------------------------------------------------------------------- */
+
+/* A borrower who has paid off the whole debt owes no further instalment, even if the plan's total
+ * is higher. */
+static struct terms_standing judge_plan(const struct planned_loan    *x,
+                                        const struct loan_settlement *s, bool is_debt_gone)
+{
+    const struct loan_history *h = x->history;
+    struct dated_sum           days[OWED_INSTALMENTS_MAX];
+    const struct owed_terms    terms = settlement_offer_terms(&s->agreed, days);
+    struct dated_sums          paid = payments_of_plan(x, s);
+    const int64_t              cash = paid_through(paid, OWED_NEVER);
+    const int32_t              paid_off_on = is_debt_gone ? day_of_paying_off(h) : 0;
+    if (paid_off_on != 0)
+        add_on_day(&paid, (struct dated_sum){paid_off_on, money_fen(s->agreed.sum)}, x->pool);
+    struct terms_standing standing = terms_standing_on(&terms, paid.all, paid.n, h->open_day, NULL);
+    standing.paid = cash;
+    return standing;
+}
+
+static void settle_kept_notes(struct loan_history *h)
+{
+    const struct date on = date_of_days(h->plan.standing.since);
+    POOL_EACH(note, h->notes) {
+        if (!agreed_plan_has_settled(&h->plan, note->key, h->day)) continue;
+        h->plan.remainder += loan_sums_total(note->overdue);
+        if (day_of_settling(h, bytes_str(note->key)) == 0)
+            event_list_add(&h->events,
+                           (struct loan_event){EVENT_SETTLED, on, .note = bytes_str(note->key)});
+    }
+    POOL_EACH(suit, h->suits)
+        POOL_EACH(m, suit->came_in) h->plan.remainder -= m->amount - judgment_money_booked(m);
+    if (h->plan.remainder < 0) h->plan.remainder = 0;
+}
+
+static void suspend_enforcement(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        const struct debt_scope scope = {.suit = suit->reference};
+        struct loan_debt        debt;
+        if (!judgment_is_known(h, suit->reference) || suit->paid_on.year != 0 ||
+            loan_debt_on(h, scope, h->day, &debt) != GZ_OK)
+            continue;
+        if (debt.is_plan_kept) suit->paid_on = date_of_days(h->plan.standing.since);
+        if (debt.is_plan_kept || h->plan.standing.state == TERMS_RUNNING)
+            suit->enforce_from = (struct date){0};
+    }
+}
+
+/* Yesterday's instalment of a 调解书 may still be in the night's files. */
+static void await_files(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits)
+        if (suit->part != NULL && suit->part->terms.instalments_n > 0 &&
+            day_number(suit->enforce_from) == h->open_day + 1 && h->open_day < day_number(h->day))
+            suit->enforce_from = date_of_days(day_number(h->day) + 1);
+}
+
+static int32_t open_day_of(const struct bank *bank, struct date day)
+{
+    const struct time now = clock_now();
+    const bool        is_today = day_number(date_in_beijing(now)) == day_number(day);
+    return day_number(is_today ? settlement_open_day(bank, now) : day);
+}
+
+enum gz_err agreed_plan_add(const struct litigation *l, const struct loan_facts *f,
+                            const struct loan_answer *a, struct loan_history *h)
+{
+    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
+    struct loan_debt                                   debt = {0};
+    h->open_day = open_day_of(l->bank, h->day);
+    await_files(h);
+    TRY(loan_settlement_read(l->bank, l->db, f->matter_id, &s));
+    if (s.agreed.number == 0) return GZ_OK;
+    const enum gz_err e = loan_debt_on(h, (struct debt_scope){0}, h->day, &debt);
+    if (e != GZ_CORRUPT) TRY(e);
+    h->plan.number = s.agreed.number;
+    h->plan.is_mediated = debt.basis == DEBT_SETTLEMENT && !s.was_mediated;
+    h->plan.notes = notes_of_plan(h, &s, &h->pool);
+    const struct planned_loan x = {f, a, h, h->plan.notes, &s.pool};
+    h->plan.standing = judge_plan(&x, &s, debt.basis != DEBT_UNKNOWN && debt.sums.total == 0);
+    if (h->plan.is_mediated)
+        h->plan.standing = (struct terms_standing){.paid = h->plan.standing.paid};
+    if (h->plan.standing.state == TERMS_KEPT) settle_kept_notes(h);
+    if (agreed_plan_protects(&h->plan)) suspend_enforcement(h);
+    return pool_check(&s.pool);
+}
+
+/* --- questions -------------------------------------------------------------------------------- */
+
+struct terms_standing agreed_plan_of_part(const struct loan_history   *h,
+                                          const struct operative_part *part,
+                                          struct instalment_standing  *each)
+{
+    return terms_standing_on(&part->terms, part->recoveries.all, part->recoveries.n, h->open_day,
+                             each);
+}
+
+/* Of running terms, the day on which a payment is due or was missed; else OWED_NEVER. */
+static int32_t day_at_stake(struct terms_standing s)
+{
+    return s.state == TERMS_RUNNING ? s.first_short_day : OWED_NEVER;
+}
+
+struct date agreed_plan_next_test(const struct loan_history *h)
+{
+    int32_t first = day_at_stake(h->plan.standing);
+    POOL_EACH(suit, h->suits) {
+        if (suit->part == NULL) continue;
+        const int32_t day = day_at_stake(agreed_plan_of_part(h, suit->part, NULL));
+        if (day < first) first = day;
+    }
+    return first == OWED_NEVER ? (struct date){0} : date_of_days(first + 1);
+}
+
+bool agreed_plan_has_settled(const struct agreed_plan *p, const char *note, struct date day)
+{
+    return p->standing.state == TERMS_KEPT && p->standing.since <= day_number(day) &&
+           name_list_has(p->notes, bytes_str(note));
+}
+
+int64_t agreed_plan_mark(const struct agreed_plan *p)
+{
+    return p->standing.state == TERMS_NONE ? 0 : p->number * (TERMS_BROKEN + 1) + p->standing.state;
+}
