@@ -3,6 +3,8 @@
 #include <assert.h>
 #include <stdint.h>
 
+#include "litigation/day_task_checks.h"
+
 /* Who can do it; a task may be for both. */
 enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
 
@@ -57,6 +59,7 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
     X(EFFECT_DUE, "effect_due", DAY_OFFICER, "件案件的调解书生效日待确认",                         \
       "未登记的，无法判断对方是否逾期，也不能申请执行。", "登记生效日",                            \
       "法院未告知调解书的生效日。", "登记生效日", PLACE_SUIT, "/suits?stage=settlement", "调解")   \
+    DAY_TASKS_OF_CHECKS(X)                                                                         \
     X(ENFORCEABLE, "enforceable", DAY_OFFICER, "件案件履行期已届满，对方未付清",                   \
       "申请越晚，查找财产越困难。", "申请执行", "履行期已届满，对方未付清。", "申请执行",          \
       PLACE_COURSE, "/suits?stage=enforceable", "执行")                                            \

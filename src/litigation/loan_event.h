@@ -25,6 +25,9 @@ struct loan_event {
     bool              has_number;
     bool              is_sure;         /* a demand is known to have arrived */
     bool              is_each, is_max; /* a guarantee runs for each note alone; has a maximum */
+    /* Where the event comes from. Neither is encoded or compared. */
+    const char       *record; /* the evidence number of staff's entry; NULL: it is none */
+    bool is_assumed; /* the docket has a service, and does not say that it was this party's */
 };
 
 extern const struct event_shape {

@@ -24,6 +24,7 @@ struct docket_walk {
     struct date floor;    /* the day of filing, then of acceptance: no later step lies before it */
     size_t      accepted; /* the place of that event; 0: none since the suit began or last ended */
     bool        has_amended; /* since a service last failed */
+    bool        is_assuming; /* whom a service has reached */
     bool        is_asked, was_asked, has_ended, has_fee_paid;
 };
 
@@ -45,7 +46,7 @@ static void add_suit_event(struct docket_walk *c, struct loan_event e)
 static void add_party_event(struct docket_walk *c, enum event_kind kind, struct bytes key)
 {
     size_t kept = 0;
-    ADD_EVENT(c, kind, .party = key);
+    ADD_EVENT(c, kind, .party = key, .is_assumed = c->is_assuming);
     POOL_EACH(u, c->found.unserved)
         if (u->key[0] == 0 ? event_name_is(key, EVENT_BANK) : !event_name_is(key, u->key))
             c->found.unserved.all[kept++] = *u;
@@ -104,8 +105,10 @@ static void read_nameless_service(struct docket_walk *c, enum event_kind kind)
         if (nameless++ == 0) first = e;
         last = e;
     }
+    c->is_assuming = true;
     if (is_for_bank && c->entry == first && kind != EVENT_SERVED)
         add_party_event(c, kind, BYTES_LIT(EVENT_BANK));
+    c->is_assuming = !is_alone;
     if (nameless < rest.n) return;
     if (is_for_bank ? c->entry != last : !is_alone || c->entry != first) return;
     POOL_EACH(key, rest) add_party_event(c, kind, *key);
@@ -136,6 +139,7 @@ static bool read_service(struct docket_walk *c, enum event_kind kind)
     if (c->entry->party != 0)
         return kind == EVENT_SERVED ? read_defendant(c, kind) : read_any_party(c, kind);
     read_nameless_service(c, kind);
+    c->is_assuming = false;
     return true;
 }
 

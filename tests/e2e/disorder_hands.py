@@ -11,7 +11,8 @@ from suit_year_hands import offered
 from suit_year_loan import yuan
 from suit_year_staff import REASON
 
-TITLES = {"enter_served": "送达", "enter_effective": "生效"}  # in the list of staff's entries
+# In the list of staff's entries.
+TITLES = {"enter_served": "送达", "enter_effective": "生效", "confirm_difference": "差额"}
 
 
 class LateTrial(Trial):
@@ -136,6 +137,20 @@ class Hands:
         [entry] = [one for one in self.officer.ask(route)["entered"]
                    if TITLES[step.about] in one["title"]]
         self.office.act(route, offered(entry, "take_back"), {"reason": "以法院为准"})
+
+    def answer_check(self, life, key):
+        route, reviewer = f"suits/{life.handle}/days", self.staff.reviewer
+        self.office.act(route, offered(reviewer.ask(route)["asks"], key), {"reason": "已核对文书"},
+                        by=reviewer)
+
+    def prefer(self, life, _step):
+        self.answer_check(life, "prefer")
+
+    def confirm_difference(self, life, _step):
+        self.answer_check(life, "difference")
+
+    def verify(self, life, _step):
+        self.answer_check(life, "verify")
 
     def hand_letter(self, life, step):
         said = self.officer.ask("notices/write", {"loans": [life.handle], "kind": "guarantor"})

@@ -65,16 +65,20 @@ COVERING = [
     ("plan", {"paid late"}),
     ("plan", {"bounced"}),
     ("plan in a suit", {"discount", "reported late", "fee confirmed late", "struck"}),
-    ("judgment", {"voucher", "other days by hand", "money late", "twice", "guarantor"}),
-    ("judgment", {"ended by hand", "money late", "service late", "other service by hand"}),
-    ("judgment", {"effect late", "same days by hand", "decision overtaken", "guarantor"}),
+    ("judgment", {"voucher", "other days by hand", "preferred", "money late", "difference",
+                  "twice", "guarantor"}),
+    ("judgment", {"ended by hand", "money late", "service late", "other service by hand",
+                  "difference withdrawn"}),
+    ("judgment", {"effect late", "same days by hand", "decision overtaken", "guarantor",
+                  "verified"}),
     ("namesakes", {"notice by name"}),
 ]
 OF_PLANS = ["guarantor", "discount", "reported late", "twice", "overtaken", "bounced early",
             ("paid late", "bounced")]
 OF_SUITS = [("voucher", "fee confirmed late"), "service late", ("struck", "other service by hand")]
 OF_JUDGMENTS = ["guarantor", "twice", "decision overtaken", "effect late", "money late",
-                "ended by hand", ("other days by hand", "same days by hand")]
+                "ended by hand", ("other days by hand", "same days by hand"), "preferred",
+                ("difference", "difference withdrawn"), "verified"]
 # Of a tuple, a life has one at most.
 DISORDERS = {"plan": OF_PLANS, "plan in a suit": OF_PLANS + OF_SUITS,
              "judgment": OF_SUITS + OF_JUDGMENTS, "namesakes": ["notice by name"]}
@@ -145,13 +149,26 @@ def judgment_steps(parties, disorders, rng):
     if "same days by hand" in disorders:
         steps.append(noise("enter_effective", EFFECTIVE, until=PAY_BY))
     steps.append(effective)
+    if {"other days by hand", "preferred"} <= disorders:
+        steps.append(noise("prefer", effective.arrives))
     if "twice" in disorders:
         steps.append(replace(rng.choice([effective, served[-1]]), arrives=ENFORCED, is_noise=True))
     if "other days by hand" in disorders:
         steps.append(noise("take_back", ENFORCED, "enter_effective"))
     return [*steps, step("enforcement", ENFORCED),
             Step("transfer", ENFORCED, END if "money late" in disorders else ENFORCED),
-            step("enter_ended" if "ended by hand" in disorders else "ended", ENFORCED)]
+            step("enter_ended" if "ended by hand" in disorders else "ended", ENFORCED),
+            *money_reviews(disorders)]
+
+
+def money_reviews(disorders):
+    """A reviewer confirms a difference only while money is missing. Later money overtakes it."""
+    steps = []
+    if "money late" in disorders and disorders & {"difference", "difference withdrawn"}:
+        steps.append(noise("confirm_difference", ENFORCED))
+        if "difference withdrawn" in disorders:
+            steps.append(noise("take_back", ENFORCED, "confirm_difference"))
+    return steps + [step("verify", END)] * ("verified" in disorders)
 
 
 def namesake_steps(disorders):
@@ -275,12 +292,13 @@ class Life(SuedLoan):
         return self.news(act, about) or (act == "served" and self.news("serve_wrongly", about))
 
     def governing(self, act, about=None):
-        """Staff's entry counts while the court has reported nothing."""
-        return self.by_court(act, about) or self.news(f"enter_{act}", about)
+        """Staff's entry counts while the court has reported nothing, or if a reviewer says so."""
+        court, staff = self.by_court(act, about), self.news(f"enter_{act}", about)
+        return (staff or court) if act == "effective" and self.news("prefer") else (court or staff)
 
     def differs(self, act, about=None):
-        court, staff = self.by_court(act, about), self.news(f"enter_{act}", about)
-        return court and staff and (court.on, court.until) != (staff.on, staff.until)
+        counts, staff = self.governing(act, about), self.news(f"enter_{act}", about)
+        return staff and (counts.on, counts.until) != (staff.on, staff.until)
 
     @property
     def has_all_news(self):
@@ -338,7 +356,7 @@ class Life(SuedLoan):
     @property
     def state(self):
         """overdue; running, kept or broken under a plan; decided, judged, awaiting or paid."""
-        if self.news("transfer"):
+        if self.news("transfer") or self.news("confirm_difference"):
             return "paid"
         if self.governing("ended"):
             return "awaiting"
@@ -385,7 +403,7 @@ class Life(SuedLoan):
             "a broken plan": state == "broken",
             "a remainder to waive": state == "kept",
             "money that has not arrived": state == "awaiting",
-            "a debt settled by hand": state == "paid",
+            "a debt settled by hand": self.news("transfer") and not self.news("verify"),
             "two days of service": self.differs("served", BORROWER),
             "two days of effect": self.differs("effective"),
             "a name that fits two parties": self.news("notice_by_name"),

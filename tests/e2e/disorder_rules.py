@@ -167,9 +167,11 @@ def fee_asked_once(life, facts):
 
 def deadlines_shown(life, facts):
     for party, own in facts.parties.items() if life.suits else ():
+        governing = life.last_days(party, life.governing)
         for code, day in life.last_days(party, life.by_court).items():
             for page, shown in own.first_page_days.items():
-                if day >= life.today and not shown.get(code) and life.by_court("served", party):
+                counts = governing.get(code, day) if page == "phone" else day
+                if counts >= life.today and not shown.get(code) and life.by_court("served", party):
                     yield f"{page} of the {party}", f"lacks the day to {code}", shown, str(day)
 
 

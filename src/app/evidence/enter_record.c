@@ -221,7 +221,7 @@ static bool find_attached(void *ctx, struct bytes field, struct json_item_part *
 static enum gz_err mark_entered(const struct record_entering *x, const struct entered_item *it)
 {
     const bool        is_own = it->addition != NULL && it->addition->is_by_customer;
-    const char *const facts[][2] = {{"source_system", is_own ? "手机银行" : "固证网页补记"},
+    const char *const facts[][2] = {{"source_system", is_own ? "手机银行" : ENTERED_SYSTEM},
                                     {"gen_mechanism", "人工"},
                                     {"collected_by", is_own ? "客户本人" : x->who->name}};
     char              now[TIME_TEXT_SIZE];

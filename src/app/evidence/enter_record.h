@@ -12,6 +12,7 @@
 #include "store/people/account.h"
 
 #define ENTERED_SOURCE "page"
+#define ENTERED_SYSTEM "固证网页补记"  /* the source_system of what staff enter */
 #define ENTERED_KIND   "case.event"    /* of what is entered for the list of last days */
 #define JUDGMENT_KIND  "case.judgment" /* and of what is entered about a judgment */
 enum { ENTERED_FILES_MAX = 2 };

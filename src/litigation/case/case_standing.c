@@ -99,10 +99,14 @@ static enum suit_stage stage_of_steps(const struct case_steps      *s,
     if (bank != NULL && !s->is_received) return stage_of_draft(bank->draft);
     if (s->is_withdrawn) return STAGE_WITHDRAWN;
     if (s->is_rejected) return STAGE_REJECTED;
-    if (s->enforcement == ENFORCEMENT_PAID) return STAGE_PAID;
-    if (bank != NULL && bank->debt == CASE_DEBT_PAID && !s->is_on_appeal) return STAGE_PAID;
+    const bool is_enforced = s->enforcement == ENFORCEMENT_PAID;
+    /* The court sees no payments. For the bank only money ends a case. */
+    if (bank == NULL ? is_enforced
+                     : bank->debt == CASE_DEBT_PAID && (!s->is_on_appeal || is_enforced))
+        return STAGE_PAID;
     if (bank != NULL && bank->is_sold && !s->is_on_appeal) return STAGE_SOLD;
-    if (s->enforcement == ENFORCEMENT_RUNNING) return STAGE_ENFORCING;
+    if (s->enforcement == ENFORCEMENT_RUNNING || (is_enforced && bank->debt != CASE_DEBT_DENIED))
+        return STAGE_ENFORCING;
     if (s->enforcement == ENFORCEMENT_SUSPENDED) return STAGE_SUSPENDED;
     return s->is_decided ? stage_after_decision(s, bank, day) : stage_before_decision(s, day);
 }

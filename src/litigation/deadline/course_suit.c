@@ -85,13 +85,14 @@ static int32_t count_day_in_force(const struct course *c, const struct course_su
     return period_move_on(&c->calendar, latest.appeal) + 1;
 }
 
+/* The filing carries the days for paying where no event tells of the judgment itself. */
 struct past_event course_suit_in_force(const struct course *c, const struct course_suit *s)
 {
     const struct past_event *told = NULL;
     int                      days_to_pay = 0;
     for (const struct past_event *e = s->first; e != NULL; e = e->next_of_suit) {
         if (e->kind == EVENT_EFFECTIVE && told == NULL) told = e;
-        if (e->kind == EVENT_DECIDED) days_to_pay = e->number;
+        if (event_is(e, ON(FILED) | ON(DECIDED))) days_to_pay = e->number;
     }
     const int32_t on = told != NULL ? told->on : count_day_in_force(c, s);
     int32_t       until = on;

@@ -151,13 +151,19 @@ static void run_interest(struct owed_walk *w, int32_t day)
 
 /* --- the whole -------------------------------------------------------------------------------- */
 
+void owed_debt_pay(struct owed_debt *debt, struct dated_sum payment)
+{
+    debt->overpaid += take_from_pots(debt->left, payment.amount);
+    debt->total = sum_of_pots(debt->left);
+    if (debt->paid_on == OWED_NEVER && debt->total == 0 && !debt->is_penalty_open)
+        debt->paid_on = payment.day;
+}
+
 static void take_payment(struct owed_walk *w, struct dated_sum payment)
 {
     run_interest(w, payment.day);
-    w->debt.overpaid += take_from_pots(w->debt.left, payment.amount);
+    owed_debt_pay(&w->debt, payment);
     w->paid += payment.amount;
-    if (w->debt.paid_on == OWED_NEVER && sum_of_pots(w->debt.left) == 0)
-        w->debt.paid_on = payment.day;
 }
 
 /* The payments are those that the given sums do not allow for. t->late is counted as owed. */

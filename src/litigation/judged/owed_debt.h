@@ -66,6 +66,8 @@ struct owed_debt {
     int32_t paid_on;         /* when money left nothing; OWED_NEVER: it has not */
     bool    is_penalty_open; /* he was late under an uncounted clause, so the debt is never paid */
 };
+/* Takes a payment off a debt that bears no more interest. */
+void             owed_debt_pay(struct owed_debt *debt, struct dated_sum payment);
 /* payments: by day; those after the day are not looked at. */
 struct owed_debt owed_debt_on(const struct owed_terms *t, const struct dated_sum *payments,
                               size_t n, int32_t day);

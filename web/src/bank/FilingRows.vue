@@ -82,7 +82,7 @@ const due = (one: Case) =>
               {{ one.borrower }}
             </button>
           </td>
-          <td class="right num">{{ yuan(one.total) }}</td>
+          <td class="right num">{{ one.total === '0.00' ? '不明' : yuan(one.total) }}</td>
           <td>
             <Mark :tone="stateOf(one).tone">{{ stateOf(one).word }}</Mark>
           </td>

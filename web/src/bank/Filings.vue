@@ -131,7 +131,7 @@ watch(sentTimes, changed)
 const COLUMNS: Column<Case>[] = [
   ['被告', (one) => one.borrower],
   ['案件编号', (one) => one.reference],
-  ['标的额（元）', (one) => one.total, 'money'],
+  ['标的额（元）', (one) => (one.total === '0.00' ? '不明' : one.total), 'money'],
   ['状态', (one) => (one.is_changed ? CHANGED : boardStateOf(one)).word],
   ['本行期限', (one) => one.due_on, 'date'],
   ['案号或问题', (one) => one.says],

@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import { isHeld, sentTimes } from '../common/acts'
 import { taken } from '../common/client'
-import { daysBetween, yuan } from '../common/format'
+import { daysBetween, yuan, yuanOrUnknown } from '../common/format'
 import { useLoad } from '../common/load'
 import { may, session } from '../common/session'
 import { bank } from './client'
@@ -20,7 +20,7 @@ import MotionDecision from './review/MotionDecision.vue'
 import WaiverDecision from './review/WaiverDecision.vue'
 import { TOGETHER, approveTogether, isDecided, keyOf } from './review/decisions'
 import { kindOf, marksOf, type Waiting } from './review/marks'
-import { sumOf } from './suits/rows'
+import { sumWords } from './suits/rows'
 import { useToday, type Schemas } from './today'
 
 /** The drafts that need a second person, one after the other without going back to a list. The
@@ -43,7 +43,7 @@ const itemOf = (draft: Waiting) => ({
   title: draft.borrower ?? draft.reference,
   due:
     draft.due && daysBetween(session.value!.today, draft.due) <= NEAR_DAYS ? draft.due : undefined,
-  when: `${yuan(draft.total ?? '0')} 元`,
+  when: yuanOrUnknown(draft.total),
   state: draft.marks.length ? kindOf(draft) : undefined,
   says: marksOf(draft),
   draft,
@@ -164,7 +164,7 @@ const notYet = computed(() => {
 const together = computed<Act>(() => ({
   key: batch.value.map(keyOf).join(),
   name: `批准${usual.value.n > batch.value.length ? '前' : '这'} ${batch.value.length} 件`,
-  says: `合计 ${yuan(sumOf(batch.value.map((draft) => draft.total ?? '0.00')))} 元。均无补充内容、更正或待确认的提醒。每件均记录由您批准。`,
+  says: `合计 ${sumWords(batch.value.map((draft) => draft.total))}。均无补充内容、更正或待确认的提醒。每件均记录由您批准。`,
   main: !notYet.value,
   not: notYet.value,
 }))

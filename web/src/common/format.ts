@@ -3,6 +3,9 @@ export const yuan = (amount: string): string => {
   const [whole = '0', cents = '00'] = amount.replace('-', '−').split('.')
   return whole.replace(/\B(?=(\d{3})+(?!\d))/g, ',') + '.' + cents
 }
+/** With its unit. A sum that is not known is never shown as 0.00. */
+export const yuanOrUnknown = (amount?: string | null): string =>
+  amount ? `${yuan(amount)} 元` : '金额不明'
 /** 2026-12-23 → 12月23日 */
 export const monthDay = (iso: string): string => `${+iso.slice(5, 7)}月${+iso.slice(8, 10)}日`
 /** The year is said only where it could be mistaken. */

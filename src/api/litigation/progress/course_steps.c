@@ -18,7 +18,7 @@
 static const struct {
     const char *stage, *codes;
 } staged_codes[] = {
-    {"enforcement", "enforcement enforcement_ended enforce"},
+    {"enforcement", "enforcement enforcement_ended enforce difference"},
     {"appeal", "appeal appealed appeal_served appeal_accepted appeal_decision final_served "
                "retrial_asked retrial appeal_answer"},
     {"judgment", "decided decision decision_served finding effective concluded"},
@@ -141,7 +141,8 @@ static void add_entered_step(const struct course_source *s, const struct entered
     const struct loan_deadlines     *loan = s->offer.loan;
     const bool                       is_waiver = entry->kind == EVENT_WAIVED;
     if (strcmp(entry->suit, s->reference) != 0 || entry->state != ENTERED_COUNTS ||
-        entry->kind == EVENT_ASKED)
+        entry->kind == EVENT_ASKED || entry->review == REVIEW_PREFERRED ||
+        entry->review == REVIEW_VERIFIED)
         return;
     const struct bytes code = bytes_str(is_waiver ? entry->code : entry->form->event);
     json_t            *papers = json_array();

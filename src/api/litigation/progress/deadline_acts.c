@@ -355,7 +355,7 @@ json_t *deadline_acts_of_entry(const struct deadline_offer *o, const struct ente
     }
     if (!account_may(o->who, ACT_SUIT_ENTER)) return acts;
     DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", entry->suit);
-    if (!is_status && entry->kind != EVENT_WAIVED && entry->kind != EVENT_ASKED)
+    if (entry->kind != EVENT_WAIVED && entry->kind < EVENT_KINDS)
         json_array_append_new(acts, entering_act(o, entry->form, known, entry));
     add_answer(undo, entry, acts);
     return acts;

@@ -73,6 +73,9 @@ static const struct days_step {
     {"waive", "已提交复核。同意前本项照常提醒。", NULL, waive_right},
     {"confirm", "已同意，本项不再提醒。", "已同意，贷款状态已登记。", confirm_waiver},
     {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。", send_back_waiver},
+    {"prefer", "已改按本行的登记计算。", NULL, prefer_entry},
+    {"verify", "已确认。", NULL, verify_entry},
+    {"difference", "差额已确认。此后到账的款项仍可登记。", NULL, confirm_difference},
 };
 
 static enum gz_err post_days(void *ctx, struct page_call *call, json_t **answer)
@@ -85,7 +88,8 @@ static enum gz_err post_days(void *ctx, struct page_call *call, json_t **answer)
         step++;
     if (step == days_steps + COUNT_OF(days_steps))
         return refuse(&call->why, GZ_MALFORMED,
-                      "请写明 act：enter、take_back、asked、waive、confirm、send_back");
+                      "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
+                      "prefer、verify、difference");
     DEFER(event_entering_fini)
     struct event_entering x = {.by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
                                .loan = &c.loan,

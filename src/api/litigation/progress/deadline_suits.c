@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/progress/check_question.h"
 #include "api/page_act.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
@@ -94,28 +95,6 @@ static void ask_about_addresses(struct questioning *x)
     }
 }
 
-/* Staff have entered a defendant as abroad, and the court as in the mainland. */
-static void ask_about_domiciles(struct questioning *x)
-{
-    const char *reference = x->suit->reference;
-    POOL_EACH(entry, x->loan->entries) {
-        if (entry->kind != EVENT_ABROAD || entry->state != ENTERED_COUNTS ||
-            strcmp(entry->suit, reference) != 0)
-            continue;
-        const char *key = json_member_str(entry->members, "party");
-        if (!loan_event_is(
-                suit_progress_domicile(x->loan->history, bytes_str(reference), bytes_str(key)),
-                ON(MAINLAND)))
-            continue;
-        const char *says =
-            say_of_defendant(x, "法院登记", key,
-                             "在内地有住所，与本行的登记不同，期限已按法院的登记计算。"
-                             "请撤销本行的登记，或请法院更正。");
-        const struct suit_question q = {reference, "请核对被告的住所", says, .entry = entry};
-        POOL_APPEND(x->pool, x->list, &q);
-    }
-}
-
 /* Without the day on which a judgment came into force no row tells when enforcement is too late. */
 static bool lacks_day_in_force(const struct loan_deadlines *loan, const char *suit)
 {
@@ -158,11 +137,14 @@ struct suit_questions suit_questions_of(const struct loan_deadlines *loan, struc
 {
     struct questioning x = {loan, .pool = pool};
     bool               is_frozen = is_frozen_without_suit(loan);
+    POOL_EACH(check, loan->history->checks) {
+        const struct suit_question q = check_question_of(check, pool);
+        POOL_APPEND(pool, x.list, &q);
+    }
     POOL_EACH(suit, loan->history->suits) {
         x.suit = suit;
         ask_about_docket(&x);
         ask_about_addresses(&x);
-        ask_about_domiciles(&x);
         ask_about_end(&x);
         if (!is_frozen || suit_progress_end(loan->history, suit->reference) == NULL) continue;
         ask(&x, "请申请解除保全", "诉讼已结束，" LIFT_FREEZE, "released");
@@ -182,7 +164,7 @@ json_t *suit_question_json(const struct deadline_offer *o, const struct suit_que
 {
     DEFER(json_unref)
     json_t *known = JSON_OBJECT_OF(PUT("suit", q->suit), PUT_IF_ANY("party", q->unserved));
-    json_t *acts = q->entry != NULL ? deadline_acts_of_entry(o, q->entry)
+    json_t *acts = q->check != NULL ? check_question_acts(o, q->check)
                                     : deadline_acts_named(o, q->events, known);
     if (q->unserved != NULL && account_may(o->who, ACT_SUIT_MEND)) {
         json_array_insert_new(acts, 0, link_to_suit(q->suit, "更正地址", "view=parties"));

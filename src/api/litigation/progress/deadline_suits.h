@@ -14,7 +14,7 @@ struct suit_question {
     const char *suit, *title, *says;
     const char *events;   /* those that answer it, separated by blanks */
     const char *unserved; /* the key of a defendant whom papers have not reached; "": unnamed */
-    const struct entered_entry *entry; /* in the place of events: the entry that is in doubt */
+    const struct open_check *check; /* in the place of events */
 };
 struct suit_questions {
     struct suit_question *all;

@@ -2,6 +2,7 @@
 #include "api/litigation/progress/judged_stages.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
+#include "litigation/case/case_standing.h"
 
 /* Takes `says` and `acts` over. */
 static json_t *item_of_money(const struct received_money *m, json_t *says, json_t *acts)
@@ -123,9 +124,13 @@ void judged_stage_of_money(const struct judged_offer *o, struct judged_stage *st
     DEFER(json_unref) json_t *sum = judged_yuan_words("已收回 ", recovered, "");
     if (recovered == 0 && judged_is_untouched(o)) return;
     if (debt->is_paid) {
-        judged_stage_set(stage, "ok", "已清偿",
+        judged_stage_set(stage, "ok", debt->counted.is_enforced ? "已结清，差额已确认" : "已清偿",
                          day_text(date_of_days(debt->counted.sums.paid_on)).text);
         judged_stage_say(stage, judged_yuan_words("起诉后累计收回 ", recovered, "。"));
+    } else if (debt->counted.is_enforced) {
+        judged_stage_set(stage, "warn", DETAIL_AWAITING_MONEY_WORDS, NULL);
+        add_owed_rows(&debt->owed, stage);
+        add_doubt_notes(debt, stage);
     } else {
         judged_stage_set(stage, recovered > 0 ? "info" : "wait",
                          recovered > 0 ? json_string_value(sum) : "暂无回款", NULL);
@@ -137,8 +142,9 @@ void judged_stage_of_money(const struct judged_offer *o, struct judged_stage *st
         add_doubt_notes(debt, stage);
     }
     note_sum(stage, "回款超出判决金额 ", debt->owed.overpaid, "：请核对，多收部分应予退还。");
-    note_sum(stage, "法院告知执行完毕，按本系统计算仍有 ", debt->counted.unaccounted,
-             "未到账：已到账的，请登记。");
+    note_sum(stage, "已执行完毕，按判项计算仍有 ", debt->counted.unaccounted,
+             debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"
+                           : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
     note_sum(stage, "另有减免 ", debt->suit->remitted,
              "，不属于回款，未从欠款中扣除。确已免除的，请更正判项。");
     add_money_items(o, stage->items);

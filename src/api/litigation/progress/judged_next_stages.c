@@ -172,6 +172,10 @@ void judged_stage_of_enforcement(const struct judged_offer *o, struct judged_sta
                          NULL);
         return;
     }
+    if (debt->counted.is_enforced) {
+        judged_stage_set(stage, "info", "执行完毕", day_text(loan_event_on(step)).text);
+        return;
+    }
     if (debt->part != NULL && debt->owed.total == 0) return;
     if (step == NULL && judged_is_untouched(o)) return;
     if (debt->counted.is_sold) {

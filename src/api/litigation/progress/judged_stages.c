@@ -34,7 +34,8 @@ bool judged_is_untouched(const struct judged_offer *o)
     const struct judged_debt *debt = o->suit.debt;
     POOL_EACH(e, debt->suit->entries)
         if (judged_entry_counts(e, ENTRY_IS_LEAD)) return false;
-    return debt->part == NULL && !debt->is_paid && !debt->counted.is_in_force;
+    return debt->part == NULL && !debt->is_paid && !debt->counted.is_in_force &&
+           !debt->counted.is_enforced;
 }
 
 void judged_stage_set(struct judged_stage *stage, const char *tone, const char *state,

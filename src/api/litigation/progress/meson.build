@@ -1,4 +1,5 @@
 api_sources += files(
+  'check_question.c',
   'course_call.c',
   'course_page.c',
   'course_stages.c',

@@ -128,7 +128,9 @@ static json_t *card_of(const struct next_search *x, enum suit_stage stage)
                          (int)(open.enforce - x->o->loan->rows.all));
     if (open.near != NULL) return card_of_row(x, open.near);
     POOL_EACH(q, *x->questions)
-        if (strcmp(q->suit, x->s->row->reference) == 0)
+        if (strcmp(q->suit, x->s->row->reference) == 0 &&
+            (q->check == NULL || !open_check_is_for_reviewer(q->check) ||
+             account_may(x->o->who, ACT_SUIT_CONFIRM)))
             return json_pack("{s:s, s:s, s:i}", "title", q->title, "says", q->says, "ask",
                              (int)(q - x->questions->all));
     return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",

@@ -298,7 +298,7 @@ static bool has_undated_task(const struct loan_history *history)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
             suit->effect_due_on.year != 0 || suit->course.unserved_on.year != 0)
             return true;
-    return history->unreviewed_on.year != 0;
+    return history->checks.n > 0 || history->unreviewed_on.year != 0;
 }
 
 /* A damaged row leaves *m empty: one loan must not take all others off the page. */

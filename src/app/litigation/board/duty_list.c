@@ -335,6 +335,31 @@ static enum gz_err add_judged_task(struct duty_list *l, const struct listed_days
     return duty_list_keep_text(l, reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
 }
 
+/* Any reviewer who reaches the loan may answer a check that is for reviewers. */
+static enum gz_err add_check(struct duty_list *l, const struct listed_days *loan,
+                             const struct open_check *check)
+{
+    static const enum day_task_kind tasks[] = {[CHECK_DAYS] = DAY_TWO_SOURCES,
+                                               [CHECK_DOMICILE] = DAY_TWO_SOURCES,
+                                               [CHECK_AWAITED] = DAY_AWAITING_MONEY,
+                                               [CHECK_ENDED] = DAY_ENDED_REVIEW,
+                                               [CHECK_SETTLED] = DAY_SETTLED_REVIEW};
+    const struct day_task           t = {tasks[check->kind], .since = check->since,
+                                         .amount = check->amount.sum};
+    const bool                      is_review = open_check_is_for_reviewer(check);
+    if (is_review && !account_may(l->who, ACT_SUIT_CONFIRM)) return GZ_OK;
+    TRY(add_docket_task(l, loan, check->suit, t));
+    struct duty *d = duty_list_at(l, duty_list_size(l) - 1);
+    if (is_review) {
+        d->is_shared = d->is_mine = true;
+        d->owner = 0;
+    }
+    d->text.suit = 0;
+    if (!loan_history_suit(loan->history, check->suit)->is_entered)
+        TRY(duty_list_keep_text(l, check->suit, &d->text.suit));
+    return duty_list_keep_text(l, check->says, &d->text.where);
+}
+
 /* In the last weeks for enforcing, the row of that last day tells it. */
 static enum gz_err add_judgment_tasks(struct duty_list *l, const struct listed_days *loan,
                                       const struct history_suit *suit)
@@ -412,6 +437,7 @@ enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
         TRY(add_judgment_tasks(l, loan, suit));
         TRY(add_instalments(l, loan, suit));
     }
+    POOL_EACH(check, loan->history->checks) TRY(add_check(l, loan, check));
     return add_status_review(l, loan);
 }
 

@@ -55,7 +55,7 @@ enum gz_err duty_row_says(const struct duty_row *r, struct buf *out)
     const struct duty *d = r->first;
     const char        *where = r->n == 1 ? text_of(r, d->text.where) : "";
     if (d->is_waiting && d->task < DAY_TASK_KINDS)
-        return buf_add_all(out, d->way->state, day_task_consequence(d->task));
+        return buf_add_all(out, where, d->way->state, day_task_consequence(d->task));
     if (d->group == DUTIES_COURT) return say_court(r, where, out);
     if (where[0] != 0) TRY(buf_add_all(out, where, "。"));
     if (d->way->state != NULL) TRY(buf_add_str(out, d->way->state));

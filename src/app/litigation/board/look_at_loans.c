@@ -6,6 +6,7 @@
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/draft/screen_loan.h"
 #include "app/litigation/history/history_json.h"
+#include "app/litigation/history/money_checks.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/join_matters.h"
 #include "app/loan/opened_rows.h"
@@ -159,7 +160,8 @@ static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handl
     x->next_ms = e == GZ_OK ? next_look_in_order(l, &c.counted) : LOOK_NEVER;
     x->may_have_days |= standing != LOAN_IN_ORDER ||
                         loan_answer_find(&c.counted, FINDING_LOAN_NO_PLAN) != NULL ||
-                        loan_answer_find(&c.counted, FINDING_LOAN_RECORD) != NULL;
+                        loan_answer_find(&c.counted, FINDING_LOAN_RECORD) != NULL ||
+                        money_has_hand_entry(&f, &c.counted);
     return x->may_have_days && !*is_wanted ? take_life(l, &f, &c, x) : GZ_OK;
 }
 
@@ -221,7 +223,7 @@ static bool has_cause_of_days(const struct loan_history *history)
 {
     POOL_EACH(e, history->events)
         if (loan_event_is(e, ON(MISSED) | ON(BANKRUPTCY))) return true;
-    return false;
+    return history->checks.n > 0;
 }
 
 /* Arrears bear interest, so their history is out of date the next day. */

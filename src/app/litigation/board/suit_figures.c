@@ -36,7 +36,8 @@ static enum gz_err add_decision_figures(const struct loan_history *h,
     if (!debt.is_all_sold) values[SUIT_FIGURE_OWED] = absent_if_zero(debt.sums.total);
     if (debt.is_in_force) {
         values[SUIT_FIGURE_FORCE_DAYS] = days_of_stage(decided_on, debt.effective_on);
-        values[SUIT_FIGURE_COLLECT_DAYS] = days_of_stage(debt.effective_on, suit->paid_on);
+        if (!debt.is_enforced)
+            values[SUIT_FIGURE_COLLECT_DAYS] = days_of_stage(debt.effective_on, suit->paid_on);
     }
     if (suit->part == NULL) return GZ_OK;
     values[SUIT_FIGURE_AWARDED] = 0;

@@ -87,7 +87,9 @@ static enum gz_err add_debt(const struct loan_history *h, const char *suit, stru
     bank->steps.is_on_appeal &= !debt.is_in_force;
     bank->pay_by = debt.pay_by;
     bank->is_sold = debt.is_all_sold;
-    if (part == NULL) return GZ_OK;
+    if (debt.is_enforced)
+        bank->debt = loan_debt_is_awaited(&debt) ? CASE_DEBT_OPEN : CASE_DEBT_PAID;
+    if (part == NULL || debt.is_enforced) return GZ_OK;
     bool awards_money = false;
     for (size_t pot = 0; pot < COUNT_OF(part->terms.given); pot++)
         awards_money |= pot != OWED_FEE && part->terms.given[pot] > 0;

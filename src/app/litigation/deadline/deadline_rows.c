@@ -164,10 +164,10 @@ static enum gz_err copy_events_as_judged(const struct loan_history *history, str
 {
     POOL_EACH(recorded, history->events) {
         struct loan_event            e = *recorded;
-        const struct operative_part *part =
-            loan_history_suit(history, event_name_text(e.suit))->part;
-        if (part != NULL && e.kind == EVENT_DECIDED && part->days >= 0) {
-            e.number = part->days;
+        const struct history_suit   *suit = loan_history_suit(history, event_name_text(e.suit));
+        const struct operative_part *part = suit->part;
+        if (loan_event_is(&e, ON(FILED) | ON(DECIDED)) && governing_days_granted(suit) >= 0) {
+            e.number = governing_days_granted(suit);
             e.has_number = true;
         }
         if (part != NULL && e.kind == EVENT_EFFECTIVE && part->terms.instalments_n > 0)

@@ -5,9 +5,11 @@
 
 #include "app/litigation/deadline/check_entered.h"
 #include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/refusal.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "store/evidence/audit.h"
@@ -172,14 +174,26 @@ static enum gz_err check_proof(const struct event_entering *x, const struct ente
     return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：无文书的，请在说明中写明信息来源");
 }
 
+/* The history lacks the events of entries that the docket has overruled. */
+static bool is_entered_already(const struct loan_deadlines *loan, const struct entered_entry *old,
+                               const struct loan_event *event)
+{
+    DEFER(pool_fini) struct pool texts = {0};
+    POOL_EACH(e, loan->entries) {
+        if (e == old || open_check_find(loan->history, CHECK_DAYS, e->record) == NULL) continue;
+        const struct loan_event known = entered_event_of(e->members, &texts);
+        if (loan_events_are_equal(&known, event)) return true;
+    }
+    return false;
+}
+
 static enum gz_err check_new(const struct event_entering *x, const struct loan_history *history,
-                             const struct loan_event *event)
+                             const struct entered_entry *old, const struct loan_event *event)
 {
     if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK; /* the number may be new */
-    POOL_EACH(known, history->events)
-        if (loan_events_are_equal(known, event))
-            return refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记");
-    return GZ_OK;
+    bool is_known = is_entered_already(x->loan, old, event);
+    POOL_EACH(known, history->events) is_known |= loan_events_are_equal(known, event);
+    return is_known ? refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记") : GZ_OK;
 }
 
 /* Refuses an entry after which the loan's deadlines could no longer be counted. */
@@ -209,8 +223,7 @@ enum gz_err enter_event(struct event_entering *x)
     DEFER(json_unref) json_t   *typed = json_deep_copy(x->said);
     const struct entered_entry *old = NULL;
     const enum event_kind       kind = event_kind_of(json_member_bytes(typed, "event"));
-    if (kind == EVENT_WAIVED || kind == EVENT_ASKED || entered_status(typed) != NULL)
-        json_object_del(typed, "event");
+    if (kind == EVENT_WAIVED || kind >= EVENT_KINDS) json_object_del(typed, "event");
     if (json_object_get(typed, "replaces") != NULL) TRY(find_standing(x, "replaces", &old));
     if (old != NULL && !json_member_is(typed, "event", old->form->event))
         return refuse(x->why, GZ_MALFORMED, "更正不能改变事项类型：请撤销该条后另行登记");
@@ -226,7 +239,7 @@ enum gz_err enter_event(struct event_entering *x)
     const struct loan_event    event = entered_event_of(x->entry, &others.pool);
     TRY(pool_check(&others.pool));
     TRY(entered_check(history, &event, x->loan->today, x->why));
-    TRY(check_new(x, history, &event));
+    TRY(check_new(x, history, old, &event));
     TRY(check_proof(x, form, old));
     TRY(check_counted(x, history, &event));
     if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
@@ -338,6 +351,76 @@ enum gz_err ask_for_status(struct event_entering *x)
             return refuse(x->why, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
     return record_step(x, (struct recorded_step){
                               .action = "loan_status_asked", .title = status, .to = WAIVER_WAITS});
+}
+
+/* --- about a check ---------------------------------------------------------------------------- */
+
+const char *check_answer_obstacle(const struct loan_deadlines *loan, const struct open_check *c,
+                                  const struct account *who)
+{
+    const struct voucher      *rows = &loan->facts.rows;
+    const struct history_suit *suit = loan_history_suit(loan->history, c->suit);
+    for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++)
+        if (bytes_eq(r->id, bytes_str(c->record)) &&
+            bytes_eq(voucher_recorded(r, BYTES_LIT("collected_by")), bytes_str(who->name)))
+            return "本人登记的内容须由另一人复核";
+    if (c->kind != CHECK_AWAITED || c->amount.is_known) return NULL;
+    return suit->is_entered && judgment_is_known(loan->history, c->suit)
+               ? NULL
+               : "差额不明：请先登记裁判结果和判项";
+}
+
+static enum gz_err begin_review(struct event_entering *x, enum entered_review review,
+                                const struct open_check *c)
+{
+    if (c == NULL) return refuse(x->why, GZ_CONFLICT, "本项已无需复核：请刷新页面");
+    const char *obstacle = check_answer_obstacle(x->loan, c, x->by.who);
+    if (obstacle != NULL) return refuse(x->why, GZ_DENIED, obstacle);
+    x->entry = JSON_OBJECT_OF(
+        PUT("event", entered_form_of_review(review)->event), PUT("on", x->loan->today),
+        PUT_IF(c->suit[0] != 0, "suit", c->suit),
+        PUT_IF(review != REVIEW_DIFFERENCE, "about", c->record),
+        PUT_IF(review == REVIEW_DIFFERENCE && c->amount.is_known, "difference", c->amount.sum));
+    return x->entry == NULL ? GZ_MEMORY : entered_read_reason(x->said, x->entry, x->why);
+}
+
+static enum gz_err record_review(struct event_entering *x, enum entered_review review,
+                                 const char *action)
+{
+    return record_step(x, (struct recorded_step){.action = action,
+                                                 .title = entered_form_of_review(review)->title});
+}
+
+static const struct open_check *find_check(const struct event_entering *x, enum check_kind kind)
+{
+    return open_check_find(x->loan->history, kind,
+                           json_member_str(x->said, kind == CHECK_AWAITED ? "suit" : "record"));
+}
+
+enum gz_err prefer_entry(struct event_entering *x)
+{
+    TRY(begin_review(x, REVIEW_PREFERRED, find_check(x, CHECK_DAYS)));
+    TRY(need_reason(x));
+    if (x->scan.n == 0)
+        return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：请上传载明该日期的文书");
+    return record_review(x, REVIEW_PREFERRED, "suit_entry_preferred");
+}
+
+enum gz_err verify_entry(struct event_entering *x)
+{
+    const struct open_check *settled = find_check(x, CHECK_SETTLED);
+    TRY(begin_review(x, REVIEW_VERIFIED, settled != NULL ? settled : find_check(x, CHECK_ENDED)));
+    return record_review(x, REVIEW_VERIFIED, "hand_entry_verified");
+}
+
+enum gz_err confirm_difference(struct event_entering *x)
+{
+    TRY(begin_review(x, REVIEW_DIFFERENCE, find_check(x, CHECK_AWAITED)));
+    TRY(need_reason(x));
+    const char *seen = json_member_str(x->said, "difference");
+    if (seen[0] != 0 && !json_member_is(x->entry, "difference", seen))
+        return refuse(x->why, GZ_CONFLICT, "差额已有变化：请刷新页面");
+    return record_review(x, REVIEW_DIFFERENCE, "enforcement_difference_confirmed");
 }
 
 /* --- about a row ------------------------------------------------------------------------------ */

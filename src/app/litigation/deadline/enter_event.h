@@ -39,6 +39,17 @@ enum gz_err ask_for_status(struct event_entering *x);
 enum gz_err confirm_waiver(struct event_entering *x);
 enum gz_err send_back_waiver(struct event_entering *x);
 
+/* A reviewer answers a check (open_check.h). take_back_event withdraws his answer.
+ * He lets the entry `record` govern against the docket, with a `reason` and a scan. */
+enum gz_err prefer_entry(struct event_entering *x);
+/* He finds the hand entry `record` right; `reason`?. */
+enum gz_err verify_entry(struct event_entering *x);
+/* What has not arrived for the `suit` will not arrive; `reason`, and `difference`? as he saw it. */
+enum gz_err confirm_difference(struct event_entering *x);
+/* Why this reviewer cannot answer the check; NULL: he can. */
+const char *check_answer_obstacle(const struct loan_deadlines *loan, const struct open_check *c,
+                                  const struct account *who);
+
 /* Why this row of last days cannot be given up; NULL: it can. */
 const char *waive_right_obstacle(const struct loan_history *history, const struct last_day *row,
                                  struct date today);

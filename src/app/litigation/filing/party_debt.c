@@ -148,7 +148,9 @@ enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_
         JSON_OBJECT_OF(PUT("judged", judged),
                        PUT("payments", is_freed ? json_array() : payments_that_came_in(now)));
     if (json_object_update_new(debt, members) != 0) return GZ_CORRUPT;
-    if (is_freed || is_enforced_in_full(at) || is_whole_debt_not_his(now, his)) return GZ_OK;
+    if (is_freed || now->counted.is_enforced || is_enforced_in_full(at) ||
+        is_whole_debt_not_his(now, his))
+        return GZ_OK;
     json_t *owed =
         JSON_OBJECT_OF(PUT("today", money_of_fen(now->owed.total)), PUT("tomorrow", j->tomorrow),
                        PUT("delay", money_of_fen(now->owed.delay)));

@@ -122,6 +122,9 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
         TRY(buf_add_str(out, "和解方案履行中，此为违约后的应还金额。"));
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced)
         TRY(buf_add_str(out, "判决尚未生效。"));
+    if (loan_debt_is_awaited(d))
+        TRY(buf_add_str(out, "已执行完毕，款项待到账：不再计息，也不再向债务人催收。"));
+    else if (d->is_enforced) TRY(buf_add_str(out, "已执行完毕，未到账的差额已经复核确认。"));
     if (d->is_doubtful) TRY(buf_add_all(out, "金额待核对：", h->doubt, "。"));
     else if (d->is_estimate) TRY(buf_add_str(out, "金额为估算。"));
     if (d->is_sold) TRY(buf_add_str(out, "其中部分借据已转让。"));

@@ -48,7 +48,10 @@ static struct entered_entry decode_record(const struct voucher_record *r,
         .suit = json_member_str(members, "suit"),
         .code = json_member_str(members, "code"),
         .case_no = json_member_str(members, "case_no"),
+        .about = pool_text(&list->pool, voucher_recorded(r, BYTES_LIT("about"))),
         .members = members};
+    e.review = entered_review_of(e.form);
+    (void)(money_decode(voucher_recorded(r, BYTES_LIT("difference")), &e.difference) == GZ_OK);
     e.fee_asked.is_known =
         money_decode(voucher_recorded(r, BYTES_LIT("fee_asked")), &e.fee_asked.sum) == GZ_OK;
     list->pool.has_failed |= json_array_append_new(list->texts, members) != 0;
@@ -70,8 +73,9 @@ static struct entered_entry *find_newest(const struct entered_entries *list, str
 static enum gz_err take_record(const struct voucher_record *r, struct entered_entries *list)
 {
     struct entered_entry  e = decode_record(r, list);
-    struct entered_entry *earlier = find_newest(list, voucher_recorded(r, BYTES_LIT("about")));
-    const size_t          at = earlier == NULL ? list->n : (size_t)(earlier - list->all) + 1;
+    struct entered_entry *earlier =
+        e.review != REVIEW_NONE ? NULL : find_newest(list, bytes_str(e.about));
+    const size_t at = earlier == NULL ? list->n : (size_t)(earlier - list->all) + 1;
     TRY(pool_check(&list->pool));
     if (earlier != NULL && e.form == NULL) {
         if (json_member_is(e.members, "event", "taken_back")) earlier->state = ENTERED_TAKEN_BACK;
@@ -163,6 +167,30 @@ static bool is_outgrown_payment(const struct entered_entry *e, const struct loan
            money_cmp(e->fee_asked.sum, loan_history_suit(history, e->suit)->fee.sum) < 0;
 }
 
+static enum gz_err raise_domicile(const struct loan_event *entered, struct loan_history *history)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    TRY(buf_add_all(&says, "法院登记",
+                    loan_history_party_at(history, event_name_text(entered->party))->name,
+                    "在内地有住所，与本行的登记不同。"));
+    open_check_add(history,
+                   (struct open_check){CHECK_DOMICILE, pool_text(&history->pool, entered->suit),
+                                       entered->record, .since = entered->on},
+                   buf_bytes(&says));
+    return GZ_OK;
+}
+
+static void join_review(const struct entered_entry *e, struct loan_history *history)
+{
+    const struct bytes about = bytes_str(pool_text(&history->pool, bytes_str(e->about)));
+    if (e->review == REVIEW_PREFERRED)
+        POOL_APPEND(&history->pool, history->checks.preferred, &about);
+    if (e->review == REVIEW_VERIFIED) POOL_APPEND(&history->pool, history->checks.verified, &about);
+    POOL_EACH(suit, history->suits)
+        if (e->review == REVIEW_DIFFERENCE && strcmp(suit->reference, e->suit) == 0)
+            suit->difference = (struct known_sum){true, e->difference};
+}
+
 static enum gz_err join_entry(const struct entered_entry *recorded, struct loan_history *history)
 {
     DEFER(wiped_buf_fini) struct buf why = {0};
@@ -170,13 +198,16 @@ static enum gz_err join_entry(const struct entered_entry *recorded, struct loan_
     DEFER(json_unref) json_t        *entry = NULL;
     const enum gz_err e = entered_read_stored(history, recorded->members, &entry, &why);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
-    const struct loan_event event = entered_event_of(entry, &scratch);
+    struct loan_event event = entered_event_of(entry, &scratch);
+    event.record = pool_text(&history->pool, bytes_str(recorded->record));
     TRY(pool_check(&scratch));
     if (event.kind == EVENT_FILED && event.suit.n == 0) return GZ_OK;
     /* The history already has the docket's events, and the court's word on a domicile governs. */
-    if (event.kind == EVENT_ABROAD &&
-        suit_progress_domicile(history, event.suit, event.party) != NULL)
-        return GZ_OK;
+    const struct loan_event *domicile =
+        event.kind == EVENT_ABROAD ? suit_progress_domicile(history, event.suit, event.party)
+                                   : NULL;
+    if (domicile != NULL)
+        return domicile->kind == EVENT_MAINLAND ? raise_domicile(&event, history) : GZ_OK;
     const bool         is_remark = event.kind == EVENT_ASKED || recorded->state == ENTERED_WAITS;
     struct event_list *list = is_remark ? &history->remarks : &history->events;
     note_suit(entry, history);
@@ -192,7 +223,8 @@ enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
     POOL_EACH(e, entries) {
         const bool waits = e->state == ENTERED_WAITS;
         if ((!waits && e->state != ENTERED_COUNTS) || is_outgrown_payment(e, history)) continue;
-        if (e->status == NULL) TRY(join_entry(e, history));
+        if (e->review != REVIEW_NONE) join_review(e, history);
+        else if (e->status == NULL) TRY(join_entry(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }
     return GZ_OK;

@@ -2,8 +2,9 @@
  * its history (loan_history.h).
  *
  * A record whose `about` names an earlier one takes its place, or with the event `taken_back` ends
- * it; `confirmed` and `sent_back` are a reviewer's word on a `waived`. Corrections of single fields
- * are not applied, since none of the checks of an entry has seen them. */
+ * it; `confirmed` and `sent_back` are a reviewer's word on a `waived`. An answer to a check
+ * leaves the record that it is about as it is. Corrections of single fields are not applied, since
+ * none of the checks of an entry has seen them. */
 #pragma once
 #include "app/litigation/history/entered_form.h"
 
@@ -20,12 +21,15 @@ struct entered_entry {
     const struct entered_form *form;
     enum event_kind            kind;
     const char                *status; /* the loan's status that it asks for, or NULL */
+    enum entered_review        review;
     enum entered_state         state;
     struct date                on;
     const char      *record, *first; /* evidence numbers: its own, and that of the original */
     const char      *scan;           /* the number of the record that has its proof */
     const char      *by /* an account */, *reason, *suit, *code, *case_no;
-    struct known_sum fee_asked; /* what the court asked for when a payment was entered */
+    struct known_sum fee_asked;  /* what the court asked for when a payment was entered */
+    const char      *about;      /* the record that a review answers */
+    struct money     difference; /* that a review confirms */
     const char      *answered_by /* NULL: nobody has taken back or reviewed it */, *answer_reason;
     const json_t    *members; /* the answers to its form (entered_form.h) */
 };

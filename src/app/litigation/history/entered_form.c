@@ -72,6 +72,11 @@ static const struct entered_form status_forms[] = {
     {"sold", "债权转让", "on=发生日 buyer? until?=转让通知送达日", NULL, false},
     {"written_off", "核销", "on=发生日", NULL, false},
 };
+static const struct entered_form review_forms[] = {
+    [REVIEW_PREFERRED] = {"preferred", "以本行登记为准", "on suit?", NULL, true},
+    [REVIEW_VERIFIED] = {"verified", "复核确认手工登记", "on suit?", NULL, false},
+    [REVIEW_DIFFERENCE] = {"difference", "复核确认执行款差额", "on suit difference?", NULL, false},
+};
 
 const struct entered_member entered_members[] = {
     {"on", "occurred_at", "日期", .type = ENTERED_DATE},
@@ -81,6 +86,7 @@ const struct entered_member entered_members[] = {
     {"case_no", "case_no", "案号", .type = ENTERED_TEXT, .is_told_only = true},
     {"party", "party", "当事人", .type = ENTERED_PARTY},
     {"buyer", "buyer", "受让人", .type = ENTERED_TEXT, .is_told_only = true},
+    {"difference", "difference", "差额（元）", .type = ENTERED_TEXT, .is_told_only = true},
     {"parties", "parties", "被告", .type = ENTERED_PARTY, .is_list = true},
     {"note", "note_no", "借据", .type = ENTERED_NOTE},
     {"notes", "notes", "起诉的借据", .type = ENTERED_NOTE, .is_list = true},
@@ -108,7 +114,21 @@ const struct entered_form *entered_form_of(const char *event)
         if (strcmp(row_forms[i].event, event) == 0) return &row_forms[i];
     for (size_t i = 0; i < COUNT_OF(status_forms); i++)
         if (strcmp(status_forms[i].event, event) == 0) return &status_forms[i];
+    for (size_t i = REVIEW_PREFERRED; i < COUNT_OF(review_forms); i++)
+        if (strcmp(review_forms[i].event, event) == 0) return &review_forms[i];
     return NULL;
+}
+
+const struct entered_form *entered_form_of_review(enum entered_review review)
+{
+    return &review_forms[review];
+}
+
+enum entered_review entered_review_of(const struct entered_form *form)
+{
+    enum entered_review review = REVIEW_DIFFERENCE;
+    while (review > REVIEW_NONE && form != &review_forms[review]) review--;
+    return review;
 }
 
 const struct entered_form *entered_form_of_status(struct bytes status)

@@ -32,6 +32,11 @@ const struct entered_form       *entered_form_of_status(struct bytes status);
 /* The status that the entry asks for; NULL: it is another kind of entry. */
 const char                      *entered_status(const json_t *entry);
 
+/* A reviewer's answer to a check (open_check.h) is an entry too, and is taken back like one. */
+enum entered_review { REVIEW_NONE, REVIEW_PREFERRED, REVIEW_VERIFIED, REVIEW_DIFFERENCE };
+const struct entered_form *entered_form_of_review(enum entered_review review);
+enum entered_review        entered_review_of(const struct entered_form *form);
+
 enum entered_type {
     ENTERED_TEXT,
     ENTERED_DATE,

@@ -55,6 +55,9 @@ static const struct kept_member note_members[] = {
     OWN(history_note, key, TEXT), OVERDUE(principal), OVERDUE(interest), OVERDUE(penalty),
     OVERDUE(compound), OWN(history_note, is_sold, FLAG), OWN(history_note, is_written_off, FLAG),
     {0}};
+static const struct kept_member check_members[] = {
+    OWN(open_check, kind, SMALL), OWN(open_check, suit, TEXT), OWN(open_check, record, TEXT),
+    OWN(open_check, says, TEXT), OWN(open_check, since, DATE), OWN(open_check, amount, SUM), {0}};
 /* No list needs `unserved` or `preserved`, so they are not kept. */
 static const struct kept_member suit_members[] = {
     OWN(history_suit, court, TEXT), OWN(history_suit, case_number, TEXT),
@@ -65,6 +68,7 @@ static const struct kept_member suit_members[] = {
     OWN(history_suit, is_entered, FLAG), OWN(history_suit, is_end_unknown, FLAG),
     OWN(history_suit, paid_on, DATE), OWN(history_suit, part_due_on, DATE),
     OWN(history_suit, enforce_from, DATE), OWN(history_suit, effect_due_on, DATE),
+    OWN(history_suit, difference, SUM), OWN(history_suit, are_days_overruled, FLAG),
     OWN(history_suit, costs, NUMBER), OWN(history_suit, payment_code, TEXT),
     OWN(history_suit, fee_credited, SUM), OWN(history_suit, recovered, NUMBER), {0}};
 // clang-format on
@@ -134,16 +138,18 @@ json_t *loan_event_encode(const struct loan_event *e)
 json_t *loan_history_encode(const struct loan_history *h)
 {
     DEFER(json_unref)
-    json_t *json = encode_members(loan_members, h,
-                                  json_pack("{s:[], s:[], s:[], s:[], s:[], s:{}}", "events",
-                                            "remarks", "parties", "things", "notes", "suits"));
-    int     failed = 0;
+    json_t *json =
+        encode_members(loan_members, h,
+                       json_pack("{s:[], s:[], s:[], s:[], s:[], s:[], s:{}}", "events", "checks",
+                                 "remarks", "parties", "things", "notes", "suits"));
+    int failed = 0;
 #define APPEND(list, value) (failed |= json_array_append_new(json_object_get(json, list), value))
     POOL_EACH(e, h->events) APPEND("events", loan_event_encode(e));
     POOL_EACH(e, h->remarks) APPEND("remarks", loan_event_encode(e));
     POOL_EACH(p, h->parties) APPEND("parties", encode_members(party_members, p, json_object()));
     POOL_EACH(t, h->things) APPEND("things", encode_members(thing_members, t, json_object()));
     POOL_EACH(n, h->notes) APPEND("notes", encode_members(note_members, n, json_object()));
+    POOL_EACH(c, h->checks) APPEND("checks", encode_members(check_members, c, json_object()));
 #undef APPEND
     POOL_EACH(s, h->suits)
         failed |= json_object_set_new(
@@ -240,6 +246,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
     decode_events(json_object_get(json, "remarks"), &h->remarks);
     DECODE_LIST(h, parties, party_members, json);
     DECODE_LIST(h, things, thing_members, json);
+    DECODE_LIST(h, checks, check_members, json);
     DECODE_LIST(h, notes, note_members, json);
     json_object_foreach(json_object_get(json, "suits"), reference, kept) {
         struct history_suit *suit = loan_history_add_suit(h, reference);

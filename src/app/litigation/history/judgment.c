@@ -146,7 +146,7 @@ static enum gz_err note_payment_state(struct loan_history *history, struct histo
     struct loan_debt  debt;
     const enum gz_err e =
         loan_debt_on(history, (struct debt_scope){.suit = suit->reference}, history->day, &debt);
-    if (e != GZ_OK || debt.is_enforced) return e == GZ_CORRUPT ? GZ_OK : e;
+    if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     const bool is_paid = debt.sums.paid_on != OWED_NEVER;
     if (is_paid) suit->paid_on = date_of_days(debt.sums.paid_on);
     const struct name_list notes = open_notes(history, suit->reference, &history->pool);
@@ -176,7 +176,8 @@ static enum gz_err note_missing_effect(const struct loan_history *history,
     if (paper != DECIDED_BY_SETTLEMENT || suit->paid_on.year != 0) return GZ_OK;
     const enum gz_err e =
         loan_debt_on(history, (struct debt_scope){.suit = suit->reference}, history->day, &debt);
-    if (e == GZ_OK && debt.effective_on.year == 0 && !debt.is_all_sold) suit->effect_due_on = j.on;
+    if (e == GZ_OK && debt.effective_on.year == 0 && !debt.is_all_sold && !debt.is_enforced)
+        suit->effect_due_on = j.on;
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
 
@@ -256,11 +257,12 @@ enum gz_err judgments_add(const json_t *settings, const struct loan_facts *f,
         mark_gone_parties(f, a, history);
         choose_part(history, suit);
         TRY(loan_history_check(history));
-        const struct loan_event *end =
-            suit_progress_last(history, reference, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
-        if (loan_event_has(end, HOW_PAID)) suit->paid_on = end->on;
-        if (suit->part != NULL) TRY(note_payment_state(history, suit));
-        else if (suit->paid_on.year == 0) suit->part_due_on = judgment_of(history, reference).on;
+        if (suit->part == NULL) {
+            suit->part_due_on = judgment_of(history, reference).on;
+        } else {
+            TRY(governing_days_of_part(history, suit, judgment_part(history, reference)));
+            TRY(note_payment_state(history, suit));
+        }
         TRY(note_missing_effect(history, suit));
     }
     return GZ_OK;

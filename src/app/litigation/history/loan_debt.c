@@ -52,16 +52,15 @@ static bool is_count_estimated(const struct owed_terms *t, const struct owed_deb
            (sums->left[OWED_LATE] > 0 && judged_rate_is_estimate(&t->late.rate, day));
 }
 
-/* Counts when the decision takes effect, and what is owed under its operative part. The days for
- * paying that staff have read in the paper go before those of the docket. Interest stops with the
- * borrower's bankruptcy, and for a party also with his own. */
+/* Counts when the decision takes effect, and what is owed under its operative part. Interest stops
+ * with the borrower's bankruptcy, and for a party also with his own. */
 static enum gz_err count_decision(const struct loan_history *h, struct debt_scope scope,
                                   struct date day, struct loan_debt *d)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     const struct operative_part     *part = loan_history_suit(h, scope.suit)->part;
-    const int                        granted = part == NULL ? -1 : part->days;
-    struct loan_event                days = {EVENT_DECIDED, day, .suit = bytes_str(scope.suit)};
+    const int         granted = governing_days_granted(loan_history_suit(h, scope.suit));
+    struct loan_event days = {EVENT_DECIDED, day, .suit = bytes_str(scope.suit)};
     days.has_number = true;
     days.number = granted;
     const struct deadline_question q = {day, &h->events, granted < 0 ? NULL : &days, scope.suit};
@@ -143,23 +142,51 @@ static void limit_to_party(const struct operative_part *part, const char *party,
     }
 }
 
-/* The court's word that it has enforced everything ends the debt, whatever money was entered. */
+static void clear_sums(struct loan_debt *d, int32_t paid_on)
+{
+    d->sums = no_sums;
+    d->sums.paid_on = paid_on;
+    d->is_estimate = false;
+    if (d->basis == DEBT_UNKNOWN) d->basis = DEBT_JUDGMENT;
+}
+
+/* 执行完毕 is no money. It stops the interest, and what was owed on its day stays owed until money
+ * covers it, or a reviewer confirms a difference that is at least as large. */
+static enum gz_err count_enforced(const struct loan_history *h, struct debt_scope scope,
+                                  struct date ended_on, struct date day, struct loan_debt *d)
+{
+    const struct history_suit   *suit = loan_history_suit(h, scope.suit);
+    const struct operative_part *part = suit->part;
+    const int32_t                last = (int32_t)lesser_of(day_number(day), day_number(ended_on));
+    struct loan_debt             then;
+    TRY(count_decision(h, scope, date_of_days(last), &then));
+    d->sums = then.sums;
+    d->sums.due = d->sums.daily = 0;
+    d->is_estimate = then.is_estimate;
+    if (part != NULL) {
+        POOL_EACH(paid, part->recoveries)
+            if (paid->day > last && paid->day > part->terms.deducted_until &&
+                paid->day <= day_number(day))
+                owed_debt_pay(&d->sums, *paid);
+        if (d->sums.total == 0 && !d->sums.is_penalty_open) return GZ_OK;
+    }
+    d->is_enforced = true;
+    d->unaccounted = d->sums.total;
+    /* No operative part can be entered for a suit that was never drafted here. */
+    const bool is_confirmed = suit->difference.is_known && (part != NULL || suit->is_entered) &&
+                              d->unaccounted <= money_fen(suit->difference.sum);
+    if (is_confirmed) clear_sums(d, day_number(ended_on));
+    return GZ_OK;
+}
+
 static enum gz_err count_decided_suit(const struct loan_history *h, struct debt_scope scope,
                                       struct date day, struct loan_debt *d)
 {
     const struct operative_part *part = loan_history_suit(h, scope.suit)->part;
-    const struct loan_event     *end =
-        suit_progress_last(h, scope.suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
-    struct loan_debt then;
+    const struct loan_event     *end = suit_progress_enforced(h, scope.suit);
     TRY(count_decision(h, scope, day, d));
-    if (loan_event_has(end, HOW_PAID) && d->sums.paid_on == OWED_NEVER) {
-        TRY(count_decision(h, scope, end->on, &then));
-        d->is_enforced = true;
-        d->is_estimate = false;
-        d->unaccounted = lesser_of(then.sums.total, d->sums.total);
-        d->sums = (struct owed_debt){.paid_on = loan_event_day(end)};
-        if (part == NULL) d->basis = DEBT_JUDGMENT;
-    }
+    if (end != NULL && d->sums.paid_on == OWED_NEVER)
+        TRY(count_enforced(h, scope, end->on, day, d));
     if (part != NULL && scope.party != NULL) limit_to_party(part, scope.party, day, d);
     return GZ_OK;
 }
@@ -331,8 +358,20 @@ static void apply_kept_plan(const struct loan_history *h, const char *suit, stru
     d->is_plan_kept = true;
 }
 
-enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, struct date day,
-                         struct loan_debt *out)
+/* 执行完毕 may be told before the decision. The contract's sums then stay. */
+static bool is_enforced_undecided(const struct loan_history *h, const char *scope)
+{
+    POOL_EACH(suit, h->suits)
+        if ((scope == NULL || strcmp(scope, suit->reference) == 0) &&
+            suit_progress_enforced(h, suit->reference) != NULL && is_suit_pending(h, suit))
+            return true;
+    return false;
+}
+
+enum debt_use { FOR_STATEMENT, FOR_DEMAND };
+
+static enum gz_err count_debt(const struct loan_history *h, struct debt_scope scope,
+                              struct date day, enum debt_use use, struct loan_debt *out)
 {
     struct loan_debt debt = {.sums = no_sums};
     size_t           parts = 0;
@@ -340,6 +379,7 @@ enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, 
         if (!is_decision_in_scope(h, suit, scope.suit)) continue;
         const struct loan_debt before = debt;
         TRY(count_decided_suit(h, (struct debt_scope){suit->reference, scope.party}, day, &debt));
+        if (use == FOR_DEMAND && loan_debt_is_awaited(&debt)) clear_sums(&debt, OWED_NEVER);
         apply_kept_plan(h, suit->reference, day, &debt);
         if (parts == 0) parts++;
         else add_debt_part(&debt, before.basis, before.sums, &parts);
@@ -347,8 +387,24 @@ enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, 
     }
     if (scope.suit == NULL || !is_suit_decided(h, loan_history_suit(h, scope.suit)))
         add_undecided_notes(h, scope, day, &debt, &parts);
+    if (is_enforced_undecided(h, scope.suit)) {
+        debt.is_enforced = true;
+        if (use == FOR_DEMAND) clear_sums(&debt, OWED_NEVER);
+    }
     mark_sold_notes(h, scope.suit, &debt);
     if (debt.basis == DEBT_UNKNOWN) debt.sums = no_sums;
     *out = debt;
     return GZ_OK;
+}
+
+enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, struct date day,
+                         struct loan_debt *out)
+{
+    return count_debt(h, scope, day, FOR_STATEMENT, out);
+}
+
+enum gz_err loan_debt_to_demand(const struct loan_history *h, struct debt_scope scope,
+                                struct date day, struct loan_debt *out)
+{
+    return count_debt(h, scope, day, FOR_DEMAND, out);
 }

@@ -39,12 +39,21 @@ struct loan_debt {
     struct date effective_on, pay_by; /* may lie ahead while nobody has appealed; year 0: unknown */
     bool        is_in_force;
     int32_t     interest_until; /* the last day of general interest, since 1970; 0: none */
-    bool        is_enforced;  /* the court says that all is paid, and the entered money does not */
-    int64_t     unaccounted;  /* what the court has then enforced beyond the entered money */
+    /* Enforcement is complete (执行完毕), and the money that has arrived does not cover the debt.
+     * Nobody is asked to pay. `unaccounted` is what lacks, also once a reviewer has confirmed it.
+     */
+    bool        is_enforced;
+    int64_t     unaccounted;
     struct date bankrupt_on;  /* of the party, or without one of the borrower; not after the day */
     enum liability liability; /* of the party */
     int64_t        limit, limit_left; /* of his liability, and after his payments; limit 0: none */
 };
+
+/* Whether the stage is 执行完毕，款项待到账. */
+static inline bool loan_debt_is_awaited(const struct loan_debt *d)
+{
+    return d->is_enforced && d->sums.paid_on == OWED_NEVER;
+}
 
 /* The reference of the newest suit that is decided or concluded; if none is, that of the newest
  * pending one. NULL: no court has a suit about this loan. */
@@ -53,3 +62,6 @@ const char *loan_debt_suit(const struct loan_history *h);
 /* GZ_CORRUPT: an operative part or the events of its suit cannot be counted. */
 enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, struct date day,
                          struct loan_debt *out);
+/* The same without what a court has collected, for which no debtor may be asked again. */
+enum gz_err loan_debt_to_demand(const struct loan_history *h, struct debt_scope scope,
+                                struct date day, struct loan_debt *out);

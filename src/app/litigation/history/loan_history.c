@@ -7,6 +7,7 @@
 #include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/loan_history_people.h"
+#include "app/litigation/history/money_checks.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_records.h"
 #include "base/beijing.h"
@@ -267,12 +268,14 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     TRY(add_recorded_events(l, f, open, q, h));
     TRY(docket_events_add(l, f->matter_id, open, h));
     TRY(entered_events_add(l->db, f, h));
+    TRY(governing_days_choose(h));
     TRY(docket_add_counter_costs(l, h));
     docket_mark_unknown_ends(h);
     loan_history_mark_unproved(h);
     TRY(judgments_add(l->settings, f, a, h));
     judgments_count_recoveries(f, a, h);
     TRY(agreed_plan_add(l, f, a, h));
+    TRY(money_checks_add(f, q, a, h));
     TRY(loan_history_check(h));
     *out = h;
     h = NULL;

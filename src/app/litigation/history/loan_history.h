@@ -3,6 +3,9 @@
  * Texts are "" when unknown, never NULL. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/history/agreed_plan.h"
+#include "app/litigation/history/governing_days.h"
+#include "app/litigation/history/history_key.h"
+#include "app/litigation/history/open_check.h"
 #include "app/litigation/litigation.h"
 #include "app/litigation/suit/loaded_suit.h"
 #include "litigation/suit_course.h"
@@ -25,16 +28,18 @@ struct received_list {
     size_t                 n;
 };
 struct history_suit {
-    const char        *reference, *court, *case_number;
-    const char        *state; /* the court's own code; "": no court has reported on the suit */
-    const char        *payment_code;      /* of the court fee */
-    struct known_sum   fee, fee_credited; /* what the court asks for, and what it has received */
-    int64_t            recovered; /* since it was filed, in fen; money counts for one suit only */
-    int64_t            costs;     /* that its complaint claims (实现债权的费用), in fen */
-    struct suit_course course;
-    bool               is_at_counter;  /* staff have entered that it was filed on paper */
-    bool               is_entered;     /* and it was never drafted here, so it has no page */
-    bool               is_end_unknown; /* it is concluded, and nobody has said how */
+    const char          *reference, *court, *case_number;
+    const char          *state; /* the court's own code; "": no court has reported on the suit */
+    const char          *payment_code;      /* of the court fee */
+    struct known_sum     fee, fee_credited; /* what the court asks for, and what it has received */
+    int64_t              recovered; /* since it was filed, in fen; money counts for one suit only */
+    int64_t              costs;     /* that its complaint claims (实现债权的费用), in fen */
+    struct suit_course   course;
+    bool                 is_at_counter;  /* staff have entered that it was filed on paper */
+    bool                 is_entered;     /* and it was never drafted here, so it has no page */
+    bool                 is_end_unknown; /* it is concluded, and nobody has said how */
+    struct reported_time reported;
+    struct known_sum     difference; /* that a reviewer has confirmed after 执行完毕 */
 
     /* The rest is set for a decided suit that has a page (judgment.h). */
     json_t *judged; /* as the cache stores it; the entries borrow its texts */
@@ -43,14 +48,15 @@ struct history_suit {
         size_t               n;
     } entries;
     struct received_list   came_in;
-    int64_t                remitted;      /* the fen that the bank has waived (减免) */
-    struct operative_part *part;          /* the one that holds; NULL: none is entered */
-    struct date            paid_on;       /* money has paid all, or the court has enforced all */
-    struct date            part_due_on;   /* since then the operative part has not been entered */
-    struct date            effect_due_on; /* of a settlement whose day of effect nobody has told */
+    int64_t                remitted; /* the fen that the bank has waived (减免) */
+    struct operative_part *part;     /* the one that holds; NULL: none is entered */
+    bool        are_days_overruled;  /* the court's time to pay governs, and not the part's */
+    struct date paid_on;             /* money, with a confirmed difference, has paid all */
+    struct date part_due_on;         /* since then the operative part has not been entered */
+    struct date effect_due_on;       /* of a settlement whose day of effect nobody has told */
     /* From this day, which may lie ahead, the debt is unpaid, also in the bank's books, and nobody
      * has applied for enforcement or decided against it. */
-    struct date            enforce_from;
+    struct date enforce_from;
 };
 
 struct loan_history {
@@ -64,6 +70,7 @@ struct loan_history {
     struct agreed_plan plan;
     struct event_list  events;
     struct event_list  remarks; /* questions to a court, and waivers that await review */
+    struct open_checks checks;
     struct thing_list  things;
     struct {
         struct history_party *all;
@@ -111,10 +118,3 @@ struct history_suit        *loan_history_add_suit(struct loan_history *h, const 
 
 /* The key of the party who has, or had, this name or number. NULL: there is none. */
 const char *loan_history_party(const struct loan_history *h, struct bytes name_or_number);
-
-enum { HISTORY_KEY_SIZE = 64 * 4 + 1 };
-/* The key for a note's number, a thing's name or a party's number or name: the text itself, or its
- * beginning and a digest if it has over 64 characters. "" if the text is empty or not UTF-8. */
-struct history_key {
-    char text[HISTORY_KEY_SIZE];
-} loan_history_key(struct bytes text);

@@ -4,6 +4,7 @@ app_sources += files(
   'docket_events.c',
   'entered_events.c',
   'entered_form.c',
+  'governing_days.c',
   'history_json.c',
   'judgment.c',
   'judgment_entries.c',
@@ -12,6 +13,8 @@ app_sources += files(
   'loan_history.c',
   'loan_history_people.c',
   'loan_settlement.c',
+  'money_checks.c',
+  'open_check.c',
   'operative_part.c',
   'suit_progress.c',
 )

@@ -27,6 +27,14 @@ const struct loan_event *suit_progress_end(const struct loan_history *history, c
     return loan_event_is(last, ON_SUIT_ENDS) ? last : NULL;
 }
 
+const struct loan_event *suit_progress_enforced(const struct loan_history *history,
+                                                const char                *suit)
+{
+    const struct loan_event *last =
+        suit_progress_last(history, suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    return loan_event_has(last, HOW_PAID) ? last : NULL;
+}
+
 /* LAW 民诉解释#336 */
 bool suit_progress_is_appealed(const struct loan_history *history, const char *suit)
 {

@@ -14,6 +14,9 @@ const struct loan_event *suit_progress_last(const struct loan_history *history, 
 /* The event that has ended the suit without a judgment. NULL: there is none, or a court has taken
  * the suit up again. */
 const struct loan_event *suit_progress_end(const struct loan_history *history, const char *suit);
+/* The event that says 执行完毕. NULL: there is none, or enforcement has gone on since. */
+const struct loan_event *suit_progress_enforced(const struct loan_history *history,
+                                                const char                *suit);
 /* Was its judgment appealed against? An appeal against a ruling does not count. */
 bool suit_progress_is_appealed(const struct loan_history *history, const char *suit);
 /* Have staff entered that it was filed at the court's counter? */

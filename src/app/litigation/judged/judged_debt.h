@@ -33,7 +33,7 @@ struct judged_debt {
     struct asked_claim         asked;
     struct loan_debt           counted;
     struct date          enforce_from; /* before the decision is in force: if nobody appeals */
-    bool                 is_paid;      /* money has left nothing, or the court has enforced all */
+    bool                 is_paid;      /* money, with a confirmed difference, has left nothing */
     struct received_list came_in;      /* from the filing up to the day */
     int64_t              recovered;    /* the sum of came_in */
 

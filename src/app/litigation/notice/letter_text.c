@@ -134,7 +134,7 @@ static struct loan_debt debt_of_party(const struct letter_loan *loan, const json
     struct loan_debt  d;
     if (scope.party == NULL) scope.party = loan_history_party(h, bytes_str(defendant_name(party)));
     if (party != NULL && scope.party == NULL) scope.party = ""; /* whom no decision names */
-    return loan_debt_on(h, scope, loan->today, &d) == GZ_OK ? d : (struct loan_debt){0};
+    return loan_debt_to_demand(h, scope, loan->today, &d) == GZ_OK ? d : (struct loan_debt){0};
 }
 
 static bool is_discharged(const struct loan_debt *d)
@@ -178,6 +178,8 @@ const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kin
     const bool             is_decided = decided_suit(loan->history) != NULL;
     if (suit != NULL && loan_history_suit(loan->history, suit)->is_end_unknown)
         return "案件已结案，结果尚未登记：请先在案件中登记裁判结果";
+    if (loan_debt_is_awaited(&d) && is_discharged(&d))
+        return "本案已执行完毕，不能再向债务人催收：款项未到账的，请向法院领款";
     if (d.sums.is_penalty_open && is_discharged(&d))
         return "调解书的违约责任尚未登记：请先在案件中更正登记，填写逾期违约金或逾期利率";
     if (is_decided && is_discharged(&d)) return "按裁判文书已无欠款，无需起草通知";

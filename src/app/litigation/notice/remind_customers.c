@@ -102,7 +102,7 @@ static enum gz_err remind_of_payment(const struct reminded_person *p,
         return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", f->matter,
                              settlement_next_instalment(&s).on);
     TRY(loan_history_count(p->l, f, p->today, &history));
-    TRY(loan_debt_on(history, (struct debt_scope){0}, p->today, &debt));
+    TRY(loan_debt_to_demand(history, (struct debt_scope){0}, p->today, &debt));
     if (debt.is_all_sold) return GZ_OK;
     if (debt.basis == DEBT_CONTRACT) {
         TRY(my_loan_read(f, suit_settings_terms(p->l->settings, f), p->today, &loan));

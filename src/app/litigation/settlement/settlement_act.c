@@ -43,6 +43,7 @@ const char *settlement_obstacle(const struct checked_settlement *c, bool is_cust
 {
     const struct loan_debt *d = &c->debt;
     if (c->s.machine.state == SETTLEMENT_KEPT) return "和解方案已履行完毕";
+    if (loan_debt_is_awaited(d)) return "本案已执行完毕，无需再约定还款";
     if (is_customer && (d->basis == DEBT_UNKNOWN || d->is_doubtful || d->is_sold))
         return SETTLEMENT_ASK_BRANCH;
     if (d->is_sold) return "债权已转让，本行不能和解";

@@ -13,6 +13,11 @@
 #include "host/json_path.h"
 #include "store/litigation/motion_row.h"
 
+/* The court does not say how many days it has granted for paying. */
+#define UNTIMED                                                                                    \
+    ACCEPTED                                                                                       \
+    "," ENTRY("decision", "05-06", ",'result':'judgment'") "," ENTRY("effective", "06-03", "")
+
 /* "": there is no such member. Truths are "true" and "false". */
 static void assert_debt(struct judged_desk *d, const char *path, const char *text)
 {
@@ -253,6 +258,7 @@ static void the_time_to_enforce_follows_the_days_of_the_operative_part(void **st
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
     assert_enforceable_until(&d, "2027-06-14");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(UNTIMED));
     take_step(&d, enter_judgment, "{'days':'20'}");
     assert_enforceable_until(&d, "2027-06-23");
 }
@@ -317,7 +323,7 @@ static void what_a_guarantor_pays_uses_up_his_limit(void **state)
 
 static void money_counts_once_and_ends_the_debt(void **state)
 {
-    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(UNTIMED));
     take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
     record_repayment(d.sued.loan, "2025-02-20", "1.00", "0.00", "");
     record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", ",'party.name':'周建'");
@@ -347,8 +353,8 @@ static void money_counts_once_and_ends_the_debt(void **state)
     take_step(&d, take_back_judged, "{'record':true,'reason':'别的案子的'}");
     assert_true(has_row(&d, "enforce"));
     set_status(&d.sued, COURT_KNOWS_ALL,
-               DOCKET(IN_FORCE "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")));
-    assert_debt(&d, "owed/total", "0.00");
+               DOCKET(UNTIMED "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")));
+    assert_debt(&d, "owed/total", "14900.00");
     assert_debt(&d, "unaccounted", "14900.00");
 }
 

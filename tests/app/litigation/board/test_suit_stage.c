@@ -38,6 +38,8 @@ static void a_won_suit_is_not_settled_until_it_is_paid(void **state)
     assert_stage(&d, DOCKET(APPLIED), "执行中"); /* unlike at the court and for the defendant */
     assert_stage(&d, DOCKET(ENDED("none")), "终本");
     assert_stage(&d, DOCKET(ENDED("withdrawn")), "待申请执行");
+    assert_stage(&d, DOCKET(ENDED("paid")), "执行中");
+    take_step(&d, enter_transfer, "{'on':'2025-09-02','amount':'120000','way':'法院执行款'}");
     assert_stage(&d, DOCKET(ENDED("paid")), "已结清");
     assert_stage(
         &d,

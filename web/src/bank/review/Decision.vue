@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import Blank from '../../common/Blank.vue'
 import Paper from '../../common/Paper.vue'
 import { taken } from '../../common/client'
-import { yuan } from '../../common/format'
+import { yuanOrUnknown } from '../../common/format'
 import { useKeys } from '../../common/keys'
 import { useLoad } from '../../common/load'
 import { bank } from '../client'
@@ -89,7 +89,7 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
         <div>
           <h2>{{ draft.borrower }}</h2>
           <p class="soft facts">
-            <span>{{ kindOf(draft) }}，{{ yuan(draft.total ?? '0') }} 元</span>
+            <span>{{ kindOf(draft) }}，{{ yuanOrUnknown(draft.total) }}</span>
             <span>{{ draft.court }}</span>
             <span>{{ draft.drafted_by }}起草，第 {{ draft.version }} 版</span>
             <OpenGrievance :loan="shown?.page.id" />

@@ -21,7 +21,8 @@ const parts = computed(() => {
 <template>
   <section class="panel taken">
     <p class="soft">法院所收申请载明的欠款合计</p>
-    <p class="figure num">{{ yuan(page.total ?? '0.00') }}<small> 元</small></p>
+    <p v-if="page.total" class="figure num">{{ yuan(page.total) }}<small> 元</small></p>
+    <p v-else class="figure">金额不明</p>
     <dl>
       <template v-for="[name, amount] in parts" :key="name">
         <dt>{{ name }}</dt>

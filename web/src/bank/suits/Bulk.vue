@@ -1,21 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import Mark from '../../common/Mark.vue'
-import { yuan } from '../../common/format'
 import WriteNotice from '../notices/WriteNotice.vue'
 import { LINK_MOST } from '../notices/letters'
 import type { Collecting } from '../robots/collecting'
 import { drafting } from './drafting'
-import { sumOf, type Loan } from './rows'
+import { sumWords, type Loan } from './rows'
 
 /** The chosen loans and what can be done with them; then how it went with each. Those that are
  * `stopped` get letters, and no draft. */
 const props = defineProps<{ chosen: Loan[]; hidden: number; stopped: number; robots: Collecting }>()
 defineEmits<{ draft: []; collect: []; clear: [] }>()
 
-const sum = computed(() =>
-  yuan(sumOf(props.chosen.map((loan) => (loan.owed ?? loan).total ?? '0.00'))),
-)
+const sum = computed(() => sumWords(props.chosen.map((loan) => (loan.owed ?? loan).total)))
 const done = computed(() => drafting.results.filter((row) => row.outcome === 'drafted').length)
 const failed = computed(() => drafting.results.filter((row) => row.outcome !== 'drafted'))
 const close = () => (drafting.results = [])
@@ -77,7 +74,7 @@ const close = () => (drafting.results = [])
   </section>
   <section v-else-if="chosen.length" class="bulk no-print" aria-label="批量操作">
     <span
-      >已选 <b class="num">{{ chosen.length }}</b> 件，欠款合计 <b class="num">{{ sum }}</b> 元<i
+      >已选 <b class="num">{{ chosen.length }}</b> 件，欠款合计 <b class="num">{{ sum }}</b><i
         v-if="hidden"
         >，其中 {{ hidden }} 件不在当前条件内</i
       ><i v-if="stopped">，{{ stopped }} 件暂不能起诉</i></span

@@ -1,6 +1,6 @@
 import type { components } from '../../api/bank'
 import type { Tone } from '../../common/Mark.vue'
-import { daysBetween } from '../../common/format'
+import { daysBetween, yuan } from '../../common/format'
 import { isOver, isWonAndUnpaid, stateOf } from '../../common/states'
 import { usualVariants } from './variants'
 
@@ -89,6 +89,14 @@ export const rowOfSuit = (suit: Suit): Row => {
       suit.filed?.case_number ??
       `${suit.reference}，${suit.taken_over ? '依法院清单接管' : suit.drafted_by + '起草'}`,
   }
+}
+
+/** The sum with its unit, and how many amounts it lacks because they are not known. */
+export const sumWords = (amounts: (string | null | undefined)[]): string => {
+  const known = amounts.filter((amount): amount is string => !!amount)
+  if (!known.length) return '金额不明'
+  const unknown = amounts.length - known.length
+  return `${yuan(sumOf(known))} 元${unknown ? `（另有 ${unknown} 件金额不明）` : ''}`
 }
 
 /** The tab beside those of the stages. A claim that was sold is not the bank's to collect. */

@@ -19,6 +19,8 @@ static enum gz_err check_enforceable(struct motion_writing *d, const struct judg
 {
     const struct loan_event *last = motion_last_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     if (debt->is_paid) return refuse(d->why, GZ_CONFLICT, "已全部履行，无需执行");
+    if (debt->counted.is_enforced)
+        return refuse(d->why, GZ_CONFLICT, "本案已执行完毕：款项未到账的，请向法院领款");
     /* LAW 民法典#547: the right under the judgment passes to the buyer of the claim. */
     if (debt->counted.is_sold)
         return refuse(d->why, GZ_CONFLICT,

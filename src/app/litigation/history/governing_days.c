@@ -1,0 +1,305 @@
+#include "app/litigation/history/governing_days.h"
+
+#include "app/litigation/history/judgment.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/date_text.h"
+#include "base/wiped_buf.h"
+#include "litigation/working_day.h"
+
+#define ON_NEW_TRIAL (ON(APPEAL_ACCEPTED) | ON(FINAL_SERVED) | ON(RETRIAL_ASKED))
+
+/* A step can happen again, as after a remand. Two events of a kind are about different steps if a
+ * renewing event lies between their days. */
+static const struct governed_step {
+    enum event_kind kind;
+    const char     *day_name;
+    uint64_t        renewing;
+} governed_steps[] = {
+    {EVENT_DECIDED, "判决日", ON_NEW_TRIAL | ON(APPEALED)},
+    {EVENT_SERVED, "起诉状送达日", ON_SUIT_ENDS | ON(DROPPED) | ON(FINAL_SERVED)},
+    {EVENT_JURISDICTION_RULED, "管辖裁定送达日", ON(JURISDICTION_OBJECTION) | ON(APPEALED)},
+    {EVENT_DECISION_SERVED, "判决书送达日", ON_NEW_TRIAL | ON(DECIDED)},
+    {EVENT_APPEAL_SERVED, "上诉状送达日", ON(APPEALED)},
+    {EVENT_FINAL_SERVED, "二审判决书送达日", ON(DECIDED)},
+    {EVENT_EFFECTIVE, "生效日", 0},
+    {EVENT_ENFORCEMENT_ENDED, "执行完毕日", ON(ENFORCEMENT)},
+};
+static const struct governed_step *const step_of_decision = &governed_steps[0];
+
+/* One entry of staff, while it is compared with the docket. */
+struct compared_entry {
+    struct loan_history *h;
+    struct history_suit *suit;
+    const char          *record;
+    struct buf           differences; /* sentences */
+};
+
+static void compared_entry_fini(struct compared_entry *x)
+{
+    wiped_buf_fini(&x->differences);
+}
+
+static bool is_preferred(const struct compared_entry *x)
+{
+    return name_list_has(x->h->checks.preferred, bytes_str(x->record));
+}
+
+static void raise_differences(const struct compared_entry *x, struct date since)
+{
+    if (x->differences.n == 0) return;
+    open_check_add(x->h,
+                   (struct open_check){CHECK_DAYS, x->suit->reference, x->record, .since = since},
+                   buf_bytes(&x->differences));
+}
+
+/* --- the court's event about the same step ---------------------------------------------------- */
+
+static bool lies_between(struct date day, const struct loan_event *a, const struct loan_event *b)
+{
+    return (day_number(day) > loan_event_day(a)) != (day_number(day) > loan_event_day(b));
+}
+
+/* Only a judgment that follows an appeal is a new one. */
+static bool is_renewal(const struct event_list *told, const struct loan_event *e,
+                       struct bytes party)
+{
+    if (e->kind == EVENT_DROPPED) return bytes_eq(e->party, party);
+    if (e->kind != EVENT_DECIDED) return true;
+    POOL_EACH(appeal, *told)
+        if (appeal->kind == EVENT_APPEALED && bytes_eq(appeal->suit, e->suit) &&
+            loan_event_day(appeal) < loan_event_day(e))
+            return true;
+    return false;
+}
+
+static bool is_same_step(const struct event_list *told, const struct history_suit *suit,
+                         const struct governed_step *step, const struct loan_event *a,
+                         const struct loan_event *b)
+{
+    if (a->kind != b->kind || !bytes_eq(a->suit, b->suit) || !bytes_eq(a->party, b->party) ||
+        a->choice != b->choice)
+        return false;
+    POOL_EACH(e, *told)
+        if (loan_event_is(e, step->renewing) && bytes_eq(e->suit, a->suit) &&
+            lies_between(e->on, a, b) && is_renewal(told, e, a->party))
+            return false;
+    POOL_EACH(failed, suit->course.unserved)
+        if (a->party.n > 0 && event_name_is(a->party, failed->key) &&
+            lies_between(failed->since, a, b))
+            return false;
+    return step->renewing == 0 || !lies_between(suit->course.appeal_decided_on, a, b);
+}
+
+static bool is_reported(const struct loan_event *e)
+{
+    return e->record == NULL && !e->is_assumed;
+}
+
+/* Of several the first day of effect counts, and otherwise the last day. NULL: there is none. */
+static const struct loan_event *find_reported(const struct event_list    *told,
+                                              const struct history_suit  *suit,
+                                              const struct governed_step *step,
+                                              const struct loan_event    *about)
+{
+    const struct loan_event *found = NULL;
+    POOL_EACH(e, *told) {
+        if (!is_reported(e) || !is_same_step(told, suit, step, e, about)) continue;
+        if (loan_event_day(e) == loan_event_day(about)) return e;
+        const bool is_earlier = loan_event_day(e) < loan_event_day(found);
+        if (found == NULL || is_earlier == (e->kind == EVENT_EFFECTIVE)) found = e;
+    }
+    return found;
+}
+
+/* --- the time to pay -------------------------------------------------------------------------- */
+
+/* The docket has no days for a decision of the second instance. */
+static struct reported_time find_reported_time(const struct loan_history *h,
+                                               const struct history_suit *suit)
+{
+    const struct loan_event *decided = suit_progress_last(h, suit->reference, ON(DECIDED));
+    const struct judgment    j = judgment_of(h, suit->reference);
+    struct reported_time     t = {0};
+    if (decided != NULL) decided = find_reported(&h->events, suit, step_of_decision, decided);
+    if (decided != NULL && j.paper == DECIDED_BY_JUDGMENT && !j.is_second)
+        t = (struct reported_time){decided->has_number, .days = decided->number};
+    POOL_EACH(e, h->events) {
+        if (e->kind != EVENT_EFFECTIVE || !is_reported(e) ||
+            !event_name_is(e->suit, suit->reference) ||
+            (t.effective_on.year != 0 && loan_event_day(e) >= day_number(t.effective_on)))
+            continue;
+        t.effective_on = e->on;
+        t.pay_by = e->until;
+    }
+    return t;
+}
+
+static struct date last_day_to_pay(struct date effective_on, int days)
+{
+    return days == 0 ? effective_on
+                     : working_day_from(date_of_days(day_number(effective_on) + days)).date;
+}
+
+/* A reviewer has found the court's time to pay wrong. */
+static void set_aside_reported_time(const struct compared_entry *x)
+{
+    x->suit->reported = (struct reported_time){0};
+    POOL_EACH(e, x->h->events)
+        if (e->kind == EVENT_EFFECTIVE && is_reported(e) &&
+            event_name_is(e->suit, x->suit->reference))
+            e->until = (struct date){0};
+}
+
+/* Sets *counts to whether the entry's days for paying govern. */
+static enum gz_err compare_days(struct compared_entry *x, int days, bool *counts)
+{
+    const struct reported_time t = x->suit->reported;
+    const bool                 has_last_day = t.pay_by.year != 0;
+    *counts =
+        (!t.has_days && !has_last_day) || (t.has_days && t.days == days) ||
+        (has_last_day && day_number(last_day_to_pay(t.effective_on, days)) == day_number(t.pay_by));
+    if (*counts) return GZ_OK;
+    *counts = is_preferred(x);
+    if (*counts) {
+        set_aside_reported_time(x);
+        return GZ_OK;
+    }
+    if (!has_last_day)
+        return buf_addf(&x->differences, "履行天数：法院登记为 %d 日，本行登记为 %d 日。", t.days,
+                        days);
+    return buf_addf(&x->differences, "付款期限：法院登记为%s，本行登记的履行天数为 %d 日，即至%s。",
+                    date_in_chinese(t.pay_by).text, days,
+                    date_in_chinese(last_day_to_pay(t.effective_on, days)).text);
+}
+
+static enum gz_err say_two_days(struct compared_entry *x, const char *name, struct date reported,
+                                struct date entered)
+{
+    return buf_addf(&x->differences, "%s：法院登记为%s，本行登记为%s。", name,
+                    date_in_chinese(reported).text, date_in_chinese(entered).text);
+}
+
+/* `kept` is the court's event in the history. */
+static enum gz_err compare_last_day(struct compared_entry *x, struct date entered,
+                                    struct loan_event *kept)
+{
+    const struct reported_time t = x->suit->reported;
+    const struct date          reported =
+        t.pay_by.year == 0 && t.has_days ? last_day_to_pay(t.effective_on, t.days) : t.pay_by;
+    if (is_preferred(x)) {
+        x->suit->reported = (struct reported_time){0};
+        kept->until = entered;
+    } else if (reported.year == 0) {
+        if (kept->until.year == 0 && day_number(entered) >= loan_event_day(kept))
+            kept->until = entered;
+    } else if (day_number(reported) != day_number(entered)) {
+        return say_two_days(x, "付款期限", reported, entered);
+    }
+    return GZ_OK;
+}
+
+/* --- one entry -------------------------------------------------------------------------------- */
+
+static enum gz_err compare_day(struct compared_entry *x, const struct event_list *told,
+                               const struct governed_step *step, const struct loan_event *entered,
+                               const struct loan_event *reported)
+{
+    const char *party = event_name_text(entered->party);
+    if (loan_event_day(entered) == loan_event_day(reported)) return GZ_OK;
+    if (is_preferred(x)) {
+        POOL_EACH(e, *told)
+            if (is_reported(e) && is_same_step(told, x->suit, step, e, entered))
+                x->h->events.all[e - told->all].on = entered->on;
+        if (step->kind == EVENT_EFFECTIVE && x->suit->reported.effective_on.year != 0)
+            x->suit->reported.effective_on = entered->on;
+        return GZ_OK;
+    }
+    if (party[0] != 0)
+        TRY(buf_add_all(&x->differences,
+                        strcmp(party, EVENT_BANK) == 0 ? "本行"
+                                                       : loan_history_party_at(x->h, party)->name,
+                        "的"));
+    return say_two_days(x, step->day_name, reported->on, entered->on);
+}
+
+static bool is_newest_decision(const struct compared_entry *x, const struct event_list *told,
+                               const struct loan_event *entered)
+{
+    POOL_EACH(e, *told)
+        if (e->kind == EVENT_DECIDED && bytes_eq(e->suit, entered->suit) &&
+            loan_event_day(e) > loan_event_day(entered) &&
+            !is_same_step(told, x->suit, step_of_decision, e, entered))
+            return false;
+    return !judgment_of(x->h, x->suit->reference).is_second;
+}
+
+/* `told` is a copy of the history's events before any choice. Where the court has reported the same
+ * step, its event takes what counts of the entry, and the entry's event is marked for removal. */
+static enum gz_err govern_entry(struct loan_history *h, const struct event_list *told,
+                                const struct governed_step *step, const struct loan_event *entered)
+{
+    DEFER(compared_entry_fini)
+    struct compared_entry x = {h, loan_history_add_suit(h, event_name_text(entered->suit)),
+                               .record = entered->record};
+    if (x.suit == NULL) return GZ_MEMORY;
+    const struct loan_event *reported = find_reported(told, x.suit, step, entered);
+    bool                     do_days_count = false;
+    if (entered->has_number && is_newest_decision(&x, told, entered))
+        TRY(compare_days(&x, entered->number, &do_days_count));
+    if (reported != NULL) {
+        struct loan_event *kept = &h->events.all[reported - told->all];
+        TRY(compare_day(&x, told, step, entered, reported));
+        if (entered->until.year != 0) TRY(compare_last_day(&x, entered->until, kept));
+        if (do_days_count || (entered->has_number && !kept->has_number)) {
+            kept->has_number = true;
+            kept->number = entered->number;
+        }
+        h->events.all[entered - told->all].kind = EVENT_UNKNOWN;
+    }
+    const bool is_later = loan_event_day(reported) > loan_event_day(entered);
+    raise_differences(&x, is_later ? reported->on : entered->on);
+    return GZ_OK;
+}
+
+/* --- the whole history ------------------------------------------------------------------------ */
+
+static enum gz_err govern_entries(struct loan_history *h)
+{
+    DEFER(event_list_fini) struct event_list told = {0};
+    POOL_EACH(e, h->events) POOL_APPEND(&told.pool, told, e);
+    TRY(pool_check(&told.pool));
+    for (size_t i = 0; i < COUNT_OF(governed_steps); i++)
+        POOL_EACH(e, told)
+            if (e->kind == governed_steps[i].kind && e->record != NULL &&
+                (e->choice == CHOICE_NONE || e->choice == HOW_PAID))
+                TRY(govern_entry(h, &told, &governed_steps[i], e));
+    size_t kept = 0;
+    POOL_EACH(e, h->events)
+        if (e->kind != EVENT_UNKNOWN) h->events.all[kept++] = *e;
+    h->events.n = kept;
+    return GZ_OK;
+}
+
+enum gz_err governing_days_choose(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) suit->reported = find_reported_time(h, suit);
+    POOL_EACH(e, h->events)
+        if (e->record != NULL) return govern_entries(h);
+    return GZ_OK;
+}
+
+enum gz_err governing_days_of_part(struct loan_history *h, struct history_suit *suit,
+                                   const struct judged_entry *entry)
+{
+    DEFER(compared_entry_fini) struct compared_entry x = {h, suit, .record = entry->record};
+    bool                                             counts = true;
+    if (entry->part->days >= 0) TRY(compare_days(&x, entry->part->days, &counts));
+    suit->are_days_overruled = !counts;
+    raise_differences(&x, entry->on);
+    return GZ_OK;
+}
+
+int governing_days_granted(const struct history_suit *suit)
+{
+    return suit->part == NULL || suit->are_days_overruled ? -1 : suit->part->days;
+}

@@ -1,0 +1,260 @@
+#include "app/litigation/history/money_checks.h"
+
+#include "app/evidence/enter_record.h"
+#include "app/litigation/history/judgment_money.h"
+#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/date_text.h"
+#include "base/wiped_buf.h"
+
+struct money_checking {
+    const struct loan_facts    *f;
+    const struct loan_question *q;
+    const struct loan_answer   *a;
+    struct loan_history        *h;
+};
+
+/* --- hand entries ----------------------------------------------------------------------------- */
+
+static bool is_by_hand(const struct voucher_record *r)
+{
+    return r != NULL &&
+           bytes_eq(voucher_recorded(r, BYTES_LIT("source_system")), BYTES_LIT(ENTERED_SYSTEM));
+}
+
+/* The newest hand entry on which the record's sums or status rest: a correction, or the record
+ * itself. NULL: there is none. */
+static const struct voucher_record *find_hand_entry(const struct loan_facts     *f,
+                                                    const struct voucher_record *r)
+{
+    static const char *const fields[] = {"principal", "interest", "penalty", "compound", "status"};
+    const struct voucher_record *newest = is_by_hand(r) ? r : NULL;
+    for (size_t i = 0; r->corrected_by.n > 0 && i < COUNT_OF(fields); i++) {
+        const struct voucher_record *by = loan_value(f, r, fields[i]).by;
+        if (is_by_hand(by) && (newest == NULL || by->seq > newest->seq)) newest = by;
+    }
+    return newest;
+}
+
+static bool is_counted_repayment(const struct loan_entry *e)
+{
+    return e->kind == LOAN_KIND_REPAYMENT && e->note != NULL &&
+           (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_NOT_YET);
+}
+
+/* The same for a repayment that counts, or the status 结清. NULL for other entries of a loan. */
+static const struct voucher_record *find_settling_entry(const struct loan_facts *f,
+                                                        const struct loan_entry *e)
+{
+    const bool is_settled = e->kind == LOAN_KIND_STATUS && e->use == LOAN_USE_COUNTS &&
+                            loan_entry_says(e, LOAN_STATUS, "结清");
+    return is_settled || is_counted_repayment(e) ? find_hand_entry(f, &f->rows.records[e->place])
+                                                 : NULL;
+}
+
+bool money_has_hand_entry(const struct loan_facts *f, const struct loan_answer *a)
+{
+    for (size_t i = 0; i < a->entries_n; i++)
+        if (find_settling_entry(f, &a->entries[i]) != NULL) return true;
+    return false;
+}
+
+static enum gz_err say_yuan(int64_t amount_fen, const char *after, struct buf *out)
+{
+    TRY(buf_add_str(out, " "));
+    TRY(money_add_grouped(money_of_fen(amount_fen), out));
+    return buf_add_all(out, " 元", after);
+}
+
+static enum gz_err raise_money(struct loan_history *h, const char *suit, struct bytes record,
+                               const struct received_money *m)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    TRY(buf_add_all(&says, "手工登记的", date_in_chinese(m->on).text, m->way));
+    TRY(say_yuan(m->amount, "使欠款结清。", &says));
+    open_check_add(
+        h, (struct open_check){CHECK_SETTLED, suit, pool_text(&h->pool, record), .since = m->on},
+        buf_bytes(&says));
+    return GZ_OK;
+}
+
+/* --- under a decision ------------------------------------------------------------------------- */
+
+static enum gz_err raise_awaited(struct loan_history *h, const struct history_suit *suit,
+                                 const struct loan_event *end, const struct loan_debt *debt)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    const bool                       is_entered = end->record != NULL;
+    struct open_check check = {CHECK_AWAITED, suit->reference, is_entered ? end->record : "",
+                               .since = end->on,
+                               .amount = {suit->part != NULL, money_of_fen(debt->unaccounted)}};
+    TRY(buf_add_all(&says, is_entered ? "手工登记" : "法院告知", date_in_chinese(end->on).text,
+                    "执行完毕"));
+    if (suit->part == NULL) TRY(buf_add_str(&says, "，判项尚未登记，未到账金额不明。"));
+    else if (debt->unaccounted == 0) TRY(buf_add_str(&says, "，调解书的违约责任尚未登记。"));
+    else {
+        TRY(buf_add_str(&says, "，仍有"));
+        TRY(say_yuan(debt->unaccounted, "未到账。", &says));
+    }
+    open_check_add(h, check, buf_bytes(&says));
+    check.kind = CHECK_ENDED;
+    if (is_entered)
+        open_check_add(h, check, BYTES_LIT("执行完毕为手工登记，法院未告知，现已停止催收。"));
+    return GZ_OK;
+}
+
+/* The evidence number of the hand entry behind a repayment; empty if there is none. */
+static struct bytes hand_record_of(const struct loan_facts *f, const struct received_money *m)
+{
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        if (!bytes_eq(r->id, bytes_str(m->record))) continue;
+        const struct voucher_record *hand = find_hand_entry(f, r);
+        if (hand != NULL) return hand->id;
+    }
+    return (struct bytes){0};
+}
+
+/* The fen of this money that no system has reported. */
+static int64_t unreported_share(const struct loan_facts *f, const struct received_money *m)
+{
+    int64_t rest = m->is_transfer || hand_record_of(f, m).n > 0 ? m->amount : 0;
+    POOL_EACH(share, m->booked)
+        if (hand_record_of(f, share).n == 0) rest -= share->amount;
+    return rest;
+}
+
+static enum gz_err check_paid_money(const struct money_checking *x, const struct history_suit *suit,
+                                    int64_t overpaid)
+{
+    int64_t unreported = 0;
+    POOL_EACH(m, suit->came_in) unreported += unreported_share(x->f, m);
+    if (unreported <= overpaid) return GZ_OK;
+    POOL_EACH(m, suit->came_in)
+        if (unreported_share(x->f, m) > 0)
+            TRY(raise_money(x->h, suit->reference,
+                            m->is_transfer ? bytes_str(m->record) : hand_record_of(x->f, m), m));
+    return GZ_OK;
+}
+
+/* Whether the books have more overdue principal than the transfers that they lack would repay. */
+static bool leaves_principal(const struct loan_history *h, const struct history_suit *suit)
+{
+    const struct loan_event *filed = suit_progress_last(h, suit->reference, ON(FILED));
+    int64_t                  left = 0;
+    POOL_EACH(note, h->notes)
+        if (filed == NULL || filed->notes.n == 0 ||
+            name_list_has(filed->notes, bytes_str(note->key)))
+            left += note->overdue.principal;
+    POOL_EACH(m, suit->came_in) left -= m->amount - judgment_money_booked(m);
+    return left > 0;
+}
+
+static enum gz_err raise_part(struct loan_history *h, const struct history_suit *suit)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    const struct judged_entry       *entry = judgment_part(h, suit->reference);
+    TRY(buf_add_str(&says, "登记的判项合计"));
+    TRY(say_yuan(judged_total(suit->part->sums), "，据此已无欠款。", &says));
+    open_check_add(
+        h, (struct open_check){CHECK_SETTLED, suit->reference, entry->record, .since = entry->on},
+        buf_bytes(&says));
+    return GZ_OK;
+}
+
+static enum gz_err check_suit(const struct money_checking *x, const struct history_suit *suit)
+{
+    const struct loan_event *end = suit_progress_enforced(x->h, suit->reference);
+    struct loan_debt         debt;
+    if (end == NULL && suit->part == NULL) return GZ_OK;
+    const enum gz_err e =
+        loan_debt_on(x->h, (struct debt_scope){.suit = suit->reference}, x->h->day, &debt);
+    if (e != GZ_OK || debt.is_all_sold) return e == GZ_CORRUPT ? GZ_OK : e;
+    if (end != NULL && loan_debt_is_awaited(&debt)) return raise_awaited(x->h, suit, end, &debt);
+    if (suit->part == NULL) return GZ_OK;
+    const bool is_paid = debt.sums.paid_on != OWED_NEVER;
+    if (judged_total(suit->part->sums) == 0 ||
+        (is_paid && !debt.is_enforced && !debt.is_plan_kept && leaves_principal(x->h, suit)))
+        TRY(raise_part(x->h, suit));
+    return is_paid ? check_paid_money(x, suit, debt.sums.overpaid) : GZ_OK;
+}
+
+/* --- in the books ----------------------------------------------------------------------------- */
+
+static bool has_arrears(const struct loan_history *h, const struct loan_note *n)
+{
+    const struct history_key key = loan_history_key(n->no);
+    if (agreed_plan_has_settled(&h->plan, key.text, h->day)) return false;
+    POOL_EACH(note, h->notes)
+        if (strcmp(note->key, key.text) == 0) return loan_sums_total(note->overdue) > 0;
+    return false;
+}
+
+static bool is_last_repayment(const struct loan_answer *a, const struct loan_entry *last)
+{
+    int64_t left = last->note->drawn;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (!is_counted_repayment(e) || e->note != last->note) continue;
+        if (e->day > last->day) return false;
+        left -= loan_entry_number(e, LOAN_PRINCIPAL);
+    }
+    return left <= 0;
+}
+
+/* An instalment that is paid on its day settles no debt, unless it is the last one. */
+static enum gz_err is_settling(const struct money_checking *x, const struct loan_entry *e,
+                               bool *out)
+{
+    DEFER(wiped_buf_fini) struct buf memory = {0};
+    struct loan_question             q = *x->q;
+    struct loan_answer               then = {0};
+    const char                      *why;
+    *out = is_last_repayment(x->a, e);
+    if (*out) return GZ_OK;
+    q.day = date_of_days(e->day);
+    if (loan_count(&q, &memory, &then, &why) == GZ_MEMORY) return GZ_MEMORY;
+    *out = then.standing == LOAN_IN_DEFAULT;
+    return GZ_OK;
+}
+
+/* A transfer that the repayment has booked is checked in its place. */
+static bool is_checked_as_transfer(const struct loan_history *h, struct bytes record)
+{
+    POOL_EACH(suit, h->suits)
+        POOL_EACH(m, suit->came_in)
+            POOL_EACH(share, m->booked)
+                if (suit->paid_on.year != 0 && bytes_eq(bytes_str(share->record), record))
+                    return true;
+    return false;
+}
+
+static enum gz_err check_booked_entry(const struct money_checking *x, const struct loan_entry *e)
+{
+    const struct voucher_record *hand = find_settling_entry(x->f, e);
+    bool                         settles;
+    if (hand == NULL || name_list_has(x->h->checks.verified, hand->id)) return GZ_OK;
+    if (e->kind == LOAN_KIND_STATUS) {
+        open_check_add(x->h,
+                       (struct open_check){CHECK_SETTLED, "", pool_text(&x->h->pool, hand->id),
+                                           .since = date_of_days(e->day)},
+                       BYTES_LIT("贷款状态手工登记为结清。"));
+        return GZ_OK;
+    }
+    if (!x->h->is_counted || has_arrears(x->h, e->note) ||
+        is_checked_as_transfer(x->h, x->f->rows.records[e->place].id))
+        return GZ_OK;
+    TRY(is_settling(x, e, &settles));
+    const struct received_money m = {date_of_days(e->day), loan_sums_total(loan_sums_of(e)),
+                                     .way = loan_entry_says(e, LOAN_CHANNEL, "减免") ? "减免"
+                                                                                     : "还款"};
+    return settles ? raise_money(x->h, "", hand->id, &m) : GZ_OK;
+}
+
+enum gz_err money_checks_add(const struct loan_facts *f, const struct loan_question *q,
+                             const struct loan_answer *a, struct loan_history *h)
+{
+    const struct money_checking x = {f, q, a, h};
+    POOL_EACH(suit, h->suits) TRY(check_suit(&x, suit));
+    for (size_t i = 0; i < a->entries_n; i++) TRY(check_booked_entry(&x, &a->entries[i]));
+    return GZ_OK;
+}

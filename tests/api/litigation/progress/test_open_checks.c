@@ -1,0 +1,203 @@
+/* The court's docket against staff's entries, 执行完毕 against money, and a reviewer's answers. */
+#include "app/litigation/history/open_check.h"
+
+#include "app/litigation/deadline/enter_event.h"
+#include "app/litigation/history/history_json.h"
+#include "app/litigation/history_fixture.h"
+#include "app/litigation/judged_fixture.h"
+#include "app/litigation/notice/letter_text.h"
+
+#define ENFORCED             IN_FORCE "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")
+#define TRANSFER(on, amount) "{'on':'2025-" on "','amount':'" amount "','way':'法院执行款'}"
+#define ABOUT_LAST           "{'record':true,'suit':'S','reason':'见文书'}"
+
+static const struct account reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+
+/* A step among the last days, with a scan. `record` may stand for the record of the last step. */
+static enum gz_err try_act(struct judged_desk *d, const struct account             *who,
+                           enum gz_err (*act)(struct event_entering *), const char *typed)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
+    DEFER(buf_fini) struct buf                       why = {0};
+    DEFER(json_unref) json_t                        *said = json_of_quoted(typed);
+    const struct litigation                          l = litigation_of(d);
+    const struct permit                              permit = account_permit(who, ACT_SUIT_ENTER);
+    assert_ok(
+        loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
+    if (json_is_true(json_object_get(said, "record")))
+        json_object_set_new(said, "record", json_string(d->record));
+    DEFER(event_entering_fini)
+    struct event_entering x = {{l.bank, l.db, who, &permit, clock_now()},
+                               &loan,
+                               said,
+                               BYTES_LIT("%PDF-1.7 a"),
+                               .why = &why};
+    const enum gz_err     e = act(&x);
+    if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
+    return e;
+}
+
+static void enter(struct judged_desk *d, const char *typed)
+{
+    assert_ok(try_act(d, &d->officer, enter_event, typed));
+}
+
+/* The sentences of all checks, as the cache of lists has them. */
+static void assert_checks(struct judged_desk *d, const char *says)
+{
+    DEFER(loan_history_free) struct loan_history *cached = NULL;
+    DEFER(buf_fini) struct buf                    all = {0};
+    read_debt(d);
+    DEFER(json_unref) json_t *kept = loan_history_encode(d->history);
+    assert_ok(loan_history_decode(kept, &cached));
+    POOL_EACH(check, cached->checks) assert_ok(buf_add_str(&all, check->says));
+    assert_ok(buf_add_byte(&all, 0));
+    assert_string_equal((const char *)all.p, says);
+}
+
+static const char *last_day_of(struct judged_desk *d, enum deadline_code code)
+{
+    static struct day_text                         last;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    read_debt(d);
+    assert_ok(deadline_rows_of(d->history, day_of_text(d->today), NULL, &rows));
+    const struct last_day *row = deadline_rows_find(&rows, code, "S");
+    last = day_text(row == NULL ? (struct date){0} : row->last);
+    return last.text;
+}
+
+static void assert_pay_by(struct judged_desk *d, const char *day)
+{
+    assert_string_equal(last_day_of(d, LAST_DAY_PERFORM), day);
+    assert_string_equal(day_text(d->debt.counted.pay_by).text, day);
+}
+
+static void the_docket_governs_until_a_reviewer_prefers_the_entry(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-04", DOCKET(JUDGED));
+    enter(&d, "{'event':'effective','suit':'S','on':'2025-05-30','until':'2025-06-05'}");
+    assert_pay_by(&d, "2025-06-05");
+    assert_checks(&d, "");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
+    assert_pay_by(&d, "2025-06-13");
+    assert_checks(&d, "生效日：法院登记为2025年6月3日，本行登记为2025年5月30日。"
+                      "付款期限：法院登记为2025年6月13日，本行登记为2025年6月5日。");
+    assert_int_equal(try_act(&d, &d.officer, prefer_entry, ABOUT_LAST), GZ_DENIED);
+    assert_int_equal(try_act(&d, &reviewer, prefer_entry, "{'record':true}"), GZ_MALFORMED);
+    assert_ok(try_act(&d, &reviewer, prefer_entry, ABOUT_LAST));
+    assert_pay_by(&d, "2025-06-05");
+    assert_checks(&d, "");
+    assert_ok(try_act(&d, &reviewer, take_back_event, ABOUT_LAST));
+    assert_pay_by(&d, "2025-06-13");
+}
+
+static void the_courts_time_to_pay_governs_that_of_the_operative_part(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-04", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment, "{'days':'3'}");
+    assert_pay_by(&d, "2025-06-13");
+    assert_checks(&d, "履行天数：法院登记为 10 日，本行登记为 3 日。");
+    assert_ok(try_act(&d, &reviewer, prefer_entry, ABOUT_LAST));
+    assert_pay_by(&d, "2025-06-06");
+    assert_checks(&d, "");
+}
+
+static void the_time_to_pay_counts_without_an_event_of_the_judgment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-04", DOCKET(ACCEPTED));
+    enter(&d, "{'event':'decision_served','suit':'S','on':'2025-05-08','party':'bank'}");
+    take_step(&d, enter_judgment, "{'days':'10'}");
+    enter(&d, "{'event':'effective','suit':'S','on':'2025-06-03'}");
+    assert_pay_by(&d, "2025-06-13");
+    assert_string_equal(last_day_of(&d, LAST_DAY_ENFORCE), "2027-06-14");
+}
+
+static void a_service_after_a_new_trial_is_no_disagreement(void **state)
+{
+#define SERVED JUDGED "," ENTRY("decision_served", "05-08", ",'party':1")
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-11-20", DOCKET(SERVED));
+    enter(&d, "{'event':'decision_served','suit':'S','on':'2025-11-10','party':'bank'}");
+    assert_checks(&d, "本行的判决书送达日：法院登记为2025年5月8日，本行登记为2025年11月10日。");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SERVED "," ENTRY("appeal_accepted", "06-20", "")));
+    assert_checks(&d, "");
+}
+
+static void enforcement_is_no_money(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(ENFORCED));
+    DEFER(letter_loan_fini) struct letter_loan loan = {0};
+    const struct litigation                    l = litigation_of(&d);
+    assert_checks(&d, "法院告知2025年8月19日执行完毕，判项尚未登记，未到账金额不明。");
+    assert_int_equal(try_act(&d, &reviewer, confirm_difference, ABOUT_LAST), GZ_DENIED);
+    take_step(&d, enter_judgment, "{'runs':'不再计息','fee':'0','costs':'0'}");
+    assert_checks(&d, "法院告知2025年8月19日执行完毕，仍有 106,152.50 元未到账。");
+    assert_false(d.debt.is_paid);
+    assert_ok(letter_loan_open(&l, d.history->id, day_of_text(d.today), &loan));
+    assert_non_null(strstr(letter_loan_obstacle(&loan, NOTICE_DEMAND), "执行完毕"));
+
+    take_step(&d, enter_transfer, TRANSFER("09-01", "106000"));
+    const struct judged_desk transferred = d;
+    assert_ok(try_act(&d, &reviewer, confirm_difference, ABOUT_LAST));
+    assert_checks(&d, "手工登记的2025年9月1日法院执行款 106,000.00 元使欠款结清。");
+    assert_true(d.debt.is_paid);
+    assert_int_equal(d.debt.counted.unaccounted, 15250);
+
+    /* The confirmation covers no larger difference than the reviewer saw. */
+    memcpy(d.record, transferred.record, sizeof d.record);
+    take_step(&d, take_back_judged, ABOUT_LAST);
+    assert_checks(&d, "法院告知2025年8月19日执行完毕，仍有 106,152.50 元未到账。");
+    take_step(&d, enter_transfer, TRANSFER("09-02", "106152.50"));
+    assert_ok(try_act(&d, &reviewer, verify_entry, ABOUT_LAST));
+    assert_checks(&d, "");
+    assert_true(d.debt.is_paid && !d.debt.counted.is_enforced);
+    assert_int_equal(d.debt.suit->recovered, 10615250);
+}
+
+static void a_hand_entry_that_ends_a_debt_waits_for_a_reviewer(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(IN_FORCE));
+    enter(&d, "{'event':'enforcement_ended','suit':'S','on':'2025-09-01','how':'paid'}");
+    read_debt(&d);
+    assert_non_null(open_check_find(d.history, CHECK_ENDED, d.record));
+    assert_ok(try_act(&d, &d.officer, take_back_event, ABOUT_LAST));
+    assert_checks(&d, "");
+    take_step(&d, enter_judgment,
+              "{'principal':'0','interest':'0','penalty':'0','compound':'0','costs':'0','fee':'0',"
+              "'runs':'不再计息','grounds':'已过诉讼时效'}");
+    assert_checks(&d, "登记的判项合计 0.00 元，据此已无欠款。");
+    assert_ok(try_act(&d, &reviewer, verify_entry, ABOUT_LAST));
+    assert_checks(&d, "");
+}
+
+static void a_repayment_by_hand_is_checked_once_nothing_is_overdue(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(ACCEPTED));
+    DEFER(buf_fini) struct buf                 why = {0};
+    DEFER(json_unref)
+    json_t *fields =
+        json_of_quoted("{'note_no':'JJ-1','occurred_at':'2025-09-01','principal':'100000.00',"
+                       "'interest':'9000.00','penalty':'9000.00','balance':'0.00'}");
+    const struct litigation       l = litigation_of(&d);
+    const struct record_entering  by = {l.bank, l.db, &d.officer, NULL, clock_now()};
+    const struct entered_addition a = {d.sued.suit.matter_id, "loan.repayment", .fields = fields};
+    if (enter_addition(&by, &a, d.record, &why) != GZ_OK) fail_msg("%.*s", (int)why.n, why.p);
+    assert_checks(&d, "手工登记的2025年9月1日还款 118,000.00 元使欠款结清。");
+    assert_int_equal(try_act(&d, &d.officer, verify_entry, ABOUT_LAST), GZ_DENIED);
+    assert_ok(try_act(&d, &reviewer, verify_entry, ABOUT_LAST));
+    assert_checks(&d, "");
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(the_docket_governs_until_a_reviewer_prefers_the_entry),
+        INSTALLED_TEST(the_courts_time_to_pay_governs_that_of_the_operative_part),
+        INSTALLED_TEST(the_time_to_pay_counts_without_an_event_of_the_judgment),
+        INSTALLED_TEST(a_service_after_a_new_trial_is_no_disagreement),
+        INSTALLED_TEST(enforcement_is_no_money),
+        INSTALLED_TEST(a_hand_entry_that_ends_a_debt_waits_for_a_reviewer),
+        INSTALLED_TEST(a_repayment_by_hand_is_checked_once_nothing_is_overdue)};
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}
