@@ -127,7 +127,9 @@ static enum gz_err act_seal(const struct case_call *c, const struct account *who
     else if (in_hand == GZ_OK && seals_have_service(c->l))
         TRY(suit_seal(c->l, who, &s, (struct seal_scope){.is_again = is_again}, why));
     const struct seal_view v = {.l = c->l, .who = who};
-    TRY(seal_suit_json(&v, &s, answer));
+    struct sealed_suit     sealed;
+    TRY(seal_suit_json(&v, &s, &sealed));
+    *answer = sealed.row;
     const bool wants_papers = json_member_flag(request, "papers");
     return wants_papers ? seal_json_add_files(c->l, &s, *answer) : GZ_OK;
 }

@@ -180,28 +180,29 @@ static json_t *borrower_of(const struct suit_seals *s)
                : json_stringn((const char *)first->name.p, first->name.n);
 }
 
-enum gz_err seal_suit_json(const struct seal_view *v, const struct suit *s, json_t **out)
+enum gz_err seal_suit_json(const struct seal_view *v, const struct suit *s, struct sealed_suit *out)
 {
-    DEFER(suit_seals_fini) struct suit_seals   seals = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(v->l->bank, v->l->db, s);
-    struct suit_standing                       at;
-    DEFER(json_unref) json_t                  *papers = json_array();
-    const enum gz_err                          e = suit_seals_read(v->l, s, &seals);
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    struct suit_standing                     at;
+    DEFER(json_unref) json_t                *papers = json_array();
+    const enum gz_err                        e = suit_seals_read(v->l, s, &seals);
     if (e == GZ_MALFORMED) seals.n = seals.open_n = 0;
     else TRY(e);
-    TRY(suit_standing_read(&loaded, &at));
+    TRY(suit_standing_read(&seals.loaded, &at));
+    TRY(suit_requires_seals(v->l, &seals.loaded, &out->is_required));
     struct seal_row r = {.v = v,
                          .seals = &seals,
                          .is_past = s->state == SUIT_APPROVED || s->state == SUIT_DROPPED,
                          .is_in_hand = seals.n > 0 && s->state == SUIT_APPROVED &&
                                        suit_has_papers_in_hand(s, &at)};
     TRY(add_papers(&r, s->approved_ms, papers));
-    const bool waits =
+    out->waits =
         r.is_in_hand && (!at.is_filed || is_seal_asked(&at) || suit_has_new_papers(s, &at));
-    *out = json_pack("{s:s, s:o, s:b, s:b, s:i, s:O, s:o}", "reference", s->reference, "borrower",
-                     borrower_of(&seals), "waits", waits, "is_filed", at.is_filed, "unsealed",
-                     (int)seals.open_n, "papers", papers, "acts", suit_acts(&r));
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    out->row =
+        json_pack("{s:s, s:o, s:b, s:b, s:i, s:O, s:o}", "reference", s->reference, "borrower",
+                  borrower_of(&seals), "waits", out->waits, "is_filed", at.is_filed, "unsealed",
+                  (int)seals.open_n, "papers", papers, "acts", suit_acts(&r));
+    return out->row == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 enum gz_err seal_motion_json(const struct seal_view *v, const struct suit_seals *seals,

@@ -15,8 +15,13 @@ struct seal_view {
     /* Of a paper that has not been sealed; 0: not known now. May be NULL. */
     unsigned (*pages_of)(void *ctx, const struct litigation *l, const struct paper_seal *p);
 };
-/* A new reference. It has no papers where the suit lacks too much for any. */
-enum gz_err       seal_suit_json(const struct seal_view *v, const struct suit *s, json_t **out);
+struct sealed_suit {
+    json_t *row;         /* a new reference; it has no papers if the suit lacks too much for any */
+    bool    waits;       /* its papers may be sealed, and are still to go to the court */
+    bool    is_required; /* they cannot go without seals */
+};
+enum gz_err       seal_suit_json(const struct seal_view *v, const struct suit *s,
+                                 struct sealed_suit *out);
 /* Of a motion in this state: appends its papers and the acts that seal them. */
 enum gz_err       seal_motion_json(const struct seal_view *v, const struct suit_seals *seals,
                                    enum motion_state state, json_t *papers, json_t *acts);

@@ -138,7 +138,7 @@ static enum gz_err set_collected(const struct litigation *l, struct bytes handle
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     DEFER(json_unref) json_t                      *all = NULL;
     const struct date                              today = date_in_beijing(now);
-    TRY(loan_screen(l, false, handle, NULL, today, &s, why));
+    TRY(loan_screen(l, &(struct screening){.loan = handle, .today = today}, &s, why));
     json_object_set(answer, "at", json_object_get(collected, "at"));
     json_object_set(answer, "record", json_object_get(collected, "record"));
     TRY(loan_collected(l, &s.facts, &all));

@@ -350,14 +350,14 @@ static json_t *own_parts_json(const struct correction_page *p)
 }
 
 enum gz_err correction_page_json(const struct litigation *l, const struct page_call *call,
-                                 const struct suit_view *v, json_t **out)
+                                 struct suit_view *v, json_t **out)
 {
     DEFER(json_unref)
     json_t *drafted = v->s.id == 0 ? NULL : suit_evidence_all(v->suit);
     DEFER(correction_page_fini)
     struct correction_page p = {.may_correct = account_may(&call->who, ACT_SUIT_MEND),
                                 .drafted = drafted};
-    TRY(next_draft_open(l, v->facts.matter, date_in_beijing(call->now), &p.m));
+    TRY(next_draft_open(l, v->facts.matter, &v->loaded, date_in_beijing(call->now), &p.m));
     TRY(correction_story(l->db, &p.m.facts, p.m.corrections, 0, &p.story));
     if (p.m.suit == NULL) {
         *out = json_pack("{s:O, s:[], s:[], s:[], s:[]}", "story", p.story, "defendants", "others",

@@ -7,7 +7,7 @@
 
 /* Returns a new SuitFacts object, with the acts that the user may perform. */
 enum gz_err correction_page_json(const struct litigation *l, const struct page_call *call,
-                                 const struct suit_view *v, json_t **out);
+                                 struct suit_view *v, json_t **out);
 /* Performs one of these acts, with its uploaded files. *out is {"says"}. */
 enum gz_err correction_page_take(const struct litigation *l, struct page_call *call,
                                  const struct suit_view *v, json_t **out);

@@ -90,23 +90,18 @@ static unsigned count_pages(void *ctx, const struct litigation *l, const struct 
     return remembered_pages(c->page, key, (unsigned)pages);
 }
 
-static enum gz_err add_suit_row(struct seal_call *c, int64_t id, json_t *rows)
+static enum gz_err read_suit_row(struct seal_call *c, int64_t id, struct sealed_suit *out)
 {
     DEFER(suit_fini) struct suit s = {0};
     const struct seal_view       v = {c->l, &c->call->who, c, count_pages};
-    json_t                      *row = NULL;
     TRY(suit_get_id(c->l->db, id, &s));
-    TRY(seal_suit_json(&v, &s, &row));
-    return json_append(rows, row);
+    return seal_suit_json(&v, &s, out);
 }
 
-static enum gz_err answer_seals(const struct seal_call *c, json_t *rows, int64_t only,
+static enum gz_err answer_seals(const struct seal_call *c, json_t *rows, bool is_required,
                                 json_t **answer)
 {
-    DEFER(suit_fini) struct suit s = {0};
-    bool                         is_required = seals_are_required(c->l);
-    if (only != 0) TRY(suit_get_id(c->l->db, only, &s));
-    if (only != 0) TRY(suit_requires_seals(c->l, &s, &is_required));
+    const int64_t only = c->n == 0 ? 0 : c->suits[0];
     *answer = json_pack("{s:b, s:b, s:O, s:i, s:o}", "has_service", seals_have_service(c->l),
                         "is_required", is_required, "suits", rows, "more", (int)c->more, "piles",
                         seal_piles_json(c->page->piles, c->call->who.id, only));
@@ -135,11 +130,12 @@ static enum gz_err get_seals(void *ctx, struct page_call *call, json_t **answer)
     const size_t   n = waiting.n / sizeof *ids, rows_max = list_rows_wanted(call, PILE_SUITS_MAX);
     c.more = n > rows_max ? n - rows_max : 0;
     for (size_t i = n; i-- > c.more;) {
-        TRY(add_suit_row(&c, ids[i], rows));
-        const size_t last = json_array_size(rows) - 1;
-        if (!json_member_flag(json_array_get(rows, last), "waits")) json_array_remove(rows, last);
+        struct sealed_suit suit;
+        TRY(read_suit_row(&c, ids[i], &suit));
+        if (suit.waits) TRY(json_append(rows, suit.row));
+        else json_decref(suit.row);
     }
-    return answer_seals(&c, rows, 0, answer);
+    return answer_seals(&c, rows, seals_are_required(c.l), answer);
 }
 
 static enum gz_err get_suit_seals(void *ctx, struct page_call *call, json_t **answer)
@@ -148,8 +144,10 @@ static enum gz_err get_suit_seals(void *ctx, struct page_call *call, json_t **an
     DEFER(json_unref) json_t              *rows = json_array();
     TRY(seal_call_begin(ctx, call, &c));
     TRY(admit_suit(&c, call->names[0]));
-    TRY(add_suit_row(&c, c.suits[0], rows));
-    return answer_seals(&c, rows, c.suits[0], answer);
+    struct sealed_suit suit;
+    TRY(read_suit_row(&c, c.suits[0], &suit));
+    TRY(json_append(rows, suit.row));
+    return answer_seals(&c, rows, suit.is_required, answer);
 }
 
 /* --- files ------------------------------------------------------------------------------------ */

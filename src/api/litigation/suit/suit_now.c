@@ -82,8 +82,9 @@ static enum gz_err screen_today(struct now *n)
     DEFER(buf_fini) struct buf why = {0};
     const struct litigation   *l = n->l;
     struct screened_loan      *s = &n->today;
-    TRY(loan_screen(l, false, bytes_str(n->v->facts.matter), NULL, date_in_beijing(n->call->now), s,
-                    &why));
+    const struct screening asked = {bytes_str(n->v->facts.matter), date_in_beijing(n->call->now),
+                                    .open = &n->v->loaded};
+    TRY(loan_screen(l, &asked, s, &why));
     if (s->suit != NULL) {
         TRY(contract_signature_check(l->bank, l->db, &s->facts, n->call->now, &s->findings));
         TRY(suit_check_rules(s->suit, true, &s->findings));
@@ -331,8 +332,8 @@ static enum gz_err list_demands(struct now *n)
     n->list = json_array();
     if (!is_in_hand(n)) return GZ_OK;
     if (n->wants_draft || n->v->check.findings.n + n->demands.asked.n > 0) {
-        const enum gz_err e =
-            next_draft_open(n->l, n->v->facts.matter, date_in_beijing(n->call->now), &n->mended);
+        const enum gz_err e = next_draft_open(n->l, n->v->facts.matter, &n->v->loaded,
+                                              date_in_beijing(n->call->now), &n->mended);
         if (e == GZ_MEMORY || e == GZ_IO) return e;
         n->has_mended = e == GZ_OK;
     }
@@ -564,7 +565,7 @@ static bool is_handed_in_at_counter(const struct now *n)
 {
     DEFER(buf_fini) struct buf why = {0};
     return n->v->s.state == SUIT_APPROVED && !n->is_at_court &&
-           suit_progress_check_unfiled(n->l, &n->v->s, &why) == GZ_CONFLICT;
+           suit_progress_check_unfiled(n->l, &n->v->loaded, &why) == GZ_CONFLICT;
 }
 
 enum gz_err suit_now_set(const struct litigation *l, const struct page_call *call,

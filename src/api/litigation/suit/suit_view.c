@@ -68,7 +68,8 @@ static enum gz_err screen_view(const struct litigation *l, const char *handle, s
                                struct suit_view *v, struct buf *why)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
-    TRY(loan_screen(l, false, bytes_str(handle), NULL, date_in_beijing(now), &s, why));
+    TRY(loan_screen(
+        l, &(struct screening){.loan = bytes_str(handle), .today = date_in_beijing(now)}, &s, why));
     if (s.suit != NULL) TRY(suit_check_rules(s.suit, true, &s.findings));
     v->suit = s.suit == NULL ? json_null() : json_incref(s.suit);
     v->check.findings = s.findings;

@@ -136,7 +136,7 @@ static int64_t next_look_in_order(const struct litigation *l, const struct loan_
 static enum gz_err take_life(const struct litigation *l, const struct loan_facts *f,
                              const struct loan_claim *c, struct looked_loan *x)
 {
-    const enum gz_err e = loan_history_of(l, f, c, &x->history);
+    const enum gz_err e = loan_history_of(l, NULL, f, c, &x->history);
     return is_about_one_loan(e) ? GZ_OK : e;
 }
 
@@ -190,7 +190,7 @@ static enum gz_err screen_for_list(const struct litigation *l, const struct loan
     if (!is_wanted) TRY(glance_at_loan(l, bytes_str(m.handle), signs, &is_wanted, x));
     if (!is_wanted) return GZ_OK;
     x->may_have_days = true;
-    TRY(loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why));
+    TRY(loan_screen(l, &(struct screening){.loan = bytes_str(m.handle), .today = today}, &s, &why));
     x->next_ms = next_look_in_order(l, &s.claim.counted);
     x->history = s.history;
     s.history = NULL;

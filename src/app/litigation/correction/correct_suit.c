@@ -625,7 +625,7 @@ enum gz_err suit_correct(const struct litigation *l, const struct correction_req
     DEFER(correction_act_fini)
     struct correction_act            x = {.l = l, .r = r, .why = why, .steps = json_array()};
     const struct correction_handler *handler = handlers;
-    TRY(next_draft_open(l, r->loan, date_in_beijing(r->now), &x.m));
+    TRY(next_draft_open(l, r->loan, NULL, date_in_beijing(r->now), &x.m));
     TRY(choose_handler(&x, &handler));
     const json_t *shown = json_object_get(r->body, "shown");
     if (shown != NULL && !json_equal(shown, next_draft_replaced(&x.m, r->body)))

@@ -7,11 +7,9 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
-#include "app/litigation/suit/suit_text.h"
 #include "app/loan/party_kind.h"
-#include "base/wiped_buf.h"
+#include "host/json_member.h"
 #include "host/json_path.h"
-#include "host/json_value.h"
 
 void next_draft_fini(struct next_draft *m)
 {
@@ -24,26 +22,28 @@ void next_draft_fini(struct next_draft *m)
     *m = (struct next_draft){0};
 }
 
-static enum gz_err open_last_draft(const struct litigation *l, struct next_draft *m)
+static enum gz_err open_last_draft(const struct litigation *l, struct loaded_suit *open,
+                                   struct next_draft *m)
 {
-    DEFER(suit_fini) struct suit     s = {0};
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    const enum gz_err                e = suit_of_matter(l->db, m->facts.matter_id, &s);
+    DEFER(suit_fini) struct suit               s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit other = loaded_suit_of(l->bank, l->db, &s);
+    json_t                                    *draft;
+    const enum gz_err                          e = suit_of_matter(l->db, m->facts.matter_id, &s);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(suit_text_open(l->bank, l->db, &s, &text));
-    m->draft = json_parse(buf_bytes(&text));
+    TRY(loaded_suit_json(loaded_suit_is(open, &s) ? open : &other, &draft));
+    m->draft = json_incref(draft);
     return GZ_OK;
 }
 
 static enum gz_err compose_corrected(const struct litigation *l, const char *handle,
-                                     struct next_draft *m)
+                                     struct loaded_suit *open, struct next_draft *m)
 {
     DEFER(buf_fini) struct buf why = {0};
     const char                *sentence;
     TRY(loan_facts_read_all(l->bank, l->db, false, bytes_str(handle), &m->facts, &sentence));
     TRY(suit_corrections_read(l->bank, l->db, m->facts.matter_id, &m->corrections));
     TRY(loan_collected(l, &m->facts, &m->collected));
-    TRY(open_last_draft(l, m));
+    TRY(open_last_draft(l, open, m));
     m->costs = suit_corrections_costs(
         m->corrections, json_object_get(suit_settings_matter(l->settings, &m->facts), "costs"));
     return suit_compose(&m->facts, &(struct loan_claim){0}, l->settings, m->collected,
@@ -51,11 +51,11 @@ static enum gz_err compose_corrected(const struct litigation *l, const char *han
                         &why);
 }
 
-enum gz_err next_draft_open(const struct litigation *l, const char *handle, struct date today,
-                            struct next_draft *out)
+enum gz_err next_draft_open(const struct litigation *l, const char *handle,
+                            struct loaded_suit *open, struct date today, struct next_draft *out)
 {
     DEFER(next_draft_fini) struct next_draft m = {.today = today};
-    const enum gz_err                        e = compose_corrected(l, handle, &m);
+    const enum gz_err                        e = compose_corrected(l, handle, open, &m);
     if (e != GZ_MISSING && e != GZ_MALFORMED && e != GZ_LIMIT) TRY(e);
     *out = m;
     m = (struct next_draft){0};

@@ -2,6 +2,7 @@
  * corrections. It includes records that the courts have not signed yet, so never print it. */
 #pragma once
 #include "app/litigation/litigation.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "app/loan/loan_facts.h"
 
 struct next_draft {
@@ -13,9 +14,9 @@ struct next_draft {
 };
 void        next_draft_fini(struct next_draft *m); /* for DEFER: wipes */
 /* Opens the loan with this handle. If the loan is too large for a suit, the result has neither
- * records nor a suit. */
-enum gz_err next_draft_open(const struct litigation *l, const char *handle, struct date today,
-                            struct next_draft *out);
+ * records nor a suit. The suit `open`, which may be NULL, is not read again. */
+enum gz_err next_draft_open(const struct litigation *l, const char *handle,
+                            struct loaded_suit *open, struct date today, struct next_draft *out);
 
 /* Finds a defendant by defendant_key or by name. Borrowed; NULL if there is none. */
 json_t *next_draft_party(const struct next_draft *m, const char *key);

@@ -136,12 +136,11 @@ static bool is_about_the_loan(enum gz_err e)
 }
 
 /* Its contract alone is read, so that a list can name it. */
-static enum gz_err screen_too_large(const struct litigation *l, bool by_contract,
-                                    struct bytes value, const char *sentence,
-                                    struct screened_loan *out)
+static enum gz_err screen_too_large(const struct litigation *l, const struct screening *asked,
+                                    const char *sentence, struct screened_loan *out)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {.is_too_large = true};
-    TRY(loan_facts_read_contract(l->bank, l->db, by_contract, value, &s.facts));
+    TRY(loan_facts_read_contract(l->bank, l->db, asked->by_contract, asked->loan, &s.facts));
     TRY(suit_findings_add_said(&s.findings, FINDING_SCREEN_TOO_LARGE, bytes_str(sentence), ""));
     *out = s;
     s = (struct screened_loan){0};
@@ -162,39 +161,40 @@ static enum gz_err screen_claim(const struct litigation *l, const json_t *answer
     return is_about_the_loan(e) ? note_refusal(s, FINDING_SCREEN_RECORDS, why) : e;
 }
 
-static enum gz_err screen_life(const struct litigation *l, struct date today,
+static enum gz_err screen_life(const struct litigation *l, const struct screening *asked,
                                struct screened_loan *s)
 {
-    TRY(loan_history_of(l, &s->facts, &s->claim, &s->history));
+    TRY(loan_history_of(l, asked->open, &s->facts, &s->claim, &s->history));
     TRY(find_earlier_suit(s, l->db));
-    return right_findings_add(s->history, s->suit, today, &s->findings);
+    return right_findings_add(s->history, s->suit, asked->today, &s->findings);
 }
 
-enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
-                        const json_t *answers, struct date today, struct screened_loan *out,
-                        struct buf *why)
+enum gz_err loan_screen(const struct litigation *l, const struct screening *asked,
+                        struct screened_loan *out, struct buf *why)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     const char                                    *sentence = "";
-    enum gz_err e = loan_facts_read(l->bank, l->db, by_contract, value, &s.facts, &sentence);
-    if (e == GZ_LIMIT) return screen_too_large(l, by_contract, value, sentence, out);
+    enum gz_err                                    e =
+        loan_facts_read(l->bank, l->db, asked->by_contract, asked->loan, &s.facts, &sentence);
+    if (e == GZ_LIMIT) return screen_too_large(l, asked, sentence, out);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
     TRY(find_end(l, &s));
     TRY(add_counted(&s, FINDING_SCREEN_UNPUBLISHED, s.facts.rows.unpublished));
     TRY(suit_corrections_read(l->bank, l->db, s.facts.matter_id, &s.mendings));
-    TRY(screen_claim(l, answers, today, &s, why));
+    TRY(screen_claim(l, asked->answers, asked->today, &s, why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected(l, &s.facts, &collected));
     if (s.claim.notes_n > 0) {
         e = suit_compose(&s.facts, &s.claim, l->settings, collected,
-                         &(struct suit_answers){answers, s.mendings}, today, &s.suit, why);
+                         &(struct suit_answers){asked->answers, s.mendings}, asked->today, &s.suit,
+                         why);
         if (e != GZ_OK && !is_about_the_loan(e)) return e;
         if (e != GZ_OK) TRY(note_refusal(&s, FINDING_SCREEN_SETTINGS, why));
     }
     TRY(loan_findings_add(&s.claim, s.suit, &s.findings));
     if (s.suit != NULL) {
-        TRY(screen_life(l, today, &s));
+        TRY(screen_life(l, asked, &s));
         TRY(contract_signature_screen(&s.facts, &s.claim, &s.findings));
         TRY(adverse_records_screen(&s.facts, &s.claim, s.suit, &s.findings));
         TRY(collected_compare(&s.facts, s.suit, collected, &s.findings));

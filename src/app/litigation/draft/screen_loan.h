@@ -17,12 +17,17 @@ struct screened_loan {
 };
 void screened_loan_fini(struct screened_loan *s); /* for DEFER */
 
-/* answers: as suit_answers.given. A loan on which nothing is overdue, that is too large, or whose
- * records contradict one another, has a finding that stops it and no suit. GZ_MISSING: no such
- * loan, *why. */
-enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
-                        const json_t *answers, struct date today, struct screened_loan *out,
-                        struct buf *why);
+struct screening {
+    struct bytes        loan; /* its handle, or its contract's number */
+    struct date         today;
+    bool                by_contract;
+    const json_t       *answers; /* as suit_answers.given */
+    struct loaded_suit *open;    /* a suit that need not be read again, or NULL */
+};
+/* A loan on which nothing is overdue, that is too large, or whose records contradict one another,
+ * has a finding that stops it and no suit. GZ_MISSING: no such loan, *why. */
+enum gz_err loan_screen(const struct litigation *l, const struct screening *asked,
+                        struct screened_loan *out, struct buf *why);
 /* Or may be, for all that can be told of its records: lists show it. */
 bool        screened_loan_is_in_default(const struct screened_loan *s);
 /* Where no suit names the loan, its contract does: sets "contract_no" and "borrower" if missing. */

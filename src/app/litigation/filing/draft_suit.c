@@ -137,8 +137,10 @@ static enum gz_err record_exhibits(const struct litigation *l, struct suit_draft
 static enum gz_err screen_when_signed(const struct litigation *l, const struct draft_request *r,
                                       struct time now, struct screened_loan *out, struct buf *why)
 {
-    struct loan_news newest;
-    TRY(loan_screen(l, r->by_contract, r->loan, r->answers, date_in_beijing(now), out, why));
+    struct loan_news       newest;
+    const struct screening asked = {r->loan, date_in_beijing(now), r->by_contract,
+                                    .answers = r->answers};
+    TRY(loan_screen(l, &asked, out, why));
     if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
     TRY(loan_news_until(l->db, out->facts.matter_id, INT64_MAX, &newest));
     const int64_t age_ms = time_to_ms(now) - newest.received_ms;
@@ -146,7 +148,7 @@ static enum gz_err screen_when_signed(const struct litigation *l, const struct d
     while (out->facts.rows.unpublished > 0 && clock_monotonic_ms() < until) {
         litigation_pause(l, FRESH_POLL_MS);
         screened_loan_fini(out);
-        TRY(loan_screen(l, r->by_contract, r->loan, r->answers, date_in_beijing(now), out, why));
+        TRY(loan_screen(l, &asked, out, why));
     }
     return GZ_OK;
 }

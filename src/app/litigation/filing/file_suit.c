@@ -471,7 +471,8 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     if (is_again) return GZ_OK;
     TRY(check_approved(l, &s, why));
     TRY(read_filings(l, &s, &has));
-    if (has.first->row.context.state != FILING_FILED) TRY(suit_progress_check_unfiled(l, &s, why));
+    if (has.first->row.context.state != FILING_FILED)
+        TRY(suit_progress_check_unfiled(l, &has.suit, why));
     TRY(check_way(l, &has, site, why));
     if (is_on_its_way(&has, &s)) return GZ_OK;
     TRY(choose_filing(&has, &s, &f, why));

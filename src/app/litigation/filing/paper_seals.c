@@ -4,7 +4,6 @@
 
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/filing/seal_service.h"
-#include "app/litigation/suit/suit_text.h"
 #include "app/record/loan_text.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -22,7 +21,7 @@ void suit_seals_fini(struct suit_seals *s)
 {
     for (size_t i = 0; i < s->n; i++) wiped_buf_fini(&s->papers[i].pdf);
     suit_close(&s->opened);
-    wiped_buf_fini(&s->text);
+    loaded_suit_fini(&s->loaded);
 }
 
 static bool has_seal_mark(struct bytes text)
@@ -91,9 +90,11 @@ static enum gz_err find_seal(struct db *db, struct suit_seals *s, struct paper_s
 enum gz_err suit_seals_open_suit(const struct litigation *l, const struct suit *s,
                                  struct suit_seals *out)
 {
+    struct bytes text;
     out->suit = s;
-    TRY(suit_text_open(l->bank, l->db, s, &out->text));
-    return suit_open(buf_bytes(&out->text), &out->opened);
+    out->loaded = loaded_suit_of(l->bank, l->db, s);
+    TRY(loaded_suit_text(&out->loaded, &text));
+    return suit_open(text, &out->opened);
 }
 
 enum gz_err suit_seals_read(const struct litigation *l, const struct suit *s,

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/litigation/litigation.h"
 #include "app/litigation/draft/suit_papers.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "store/litigation/sealed_part.h"
 #include "store/litigation/suit.h"
 #include "store/people/account.h"
@@ -26,7 +27,7 @@ struct paper_seal {
 struct suit_seals {
     const struct suit  *suit;
     const char         *motion; /* whose papers they are; NULL: the suit's own */
-    struct buf          text;
+    struct loaded_suit  loaded;
     struct opened_suit *opened;
     size_t              n, open_n; /* open: it needs a seal and has none */
     struct paper_seal   papers[SUIT_PAPERS_MAX];

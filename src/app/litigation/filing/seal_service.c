@@ -149,11 +149,10 @@ enum gz_err suit_seal(const struct litigation *l, const struct account *by, cons
     return seals_put_by_service(l, by, &seals, scope, why);
 }
 
-enum gz_err suit_requires_seals(const struct litigation *l, const struct suit *s, bool *out)
+enum gz_err suit_requires_seals(const struct litigation *l, struct loaded_suit *s, bool *out)
 {
-    DEFER(loaded_suit_fini) struct loaded_suit     loaded = loaded_suit_of(l->bank, l->db, s);
     DEFER(suit_mendings_fini) struct suit_mendings kept = {0};
-    TRY(loaded_suit_mendings(&loaded, &kept));
+    TRY(loaded_suit_mendings(s, &kept));
     *out = seals_are_required(l) || kept.promises_seals;
     return GZ_OK;
 }
@@ -165,8 +164,9 @@ enum gz_err suit_seal_for_filing(const struct litigation *l, const struct accoun
     struct seal_piles                       *piles = l->sealing == NULL ? NULL : l->sealing->piles;
     if (piles != NULL && seal_piles_have_suit(piles, s->id))
         return refuse(why, GZ_CONFLICT, "本案的盖章扫描件仍在识别中：请在识别完成后提交");
-    bool is_required = false;
-    TRY(suit_requires_seals(l, s, &is_required));
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, s);
+    bool                                       is_required = false;
+    TRY(suit_requires_seals(l, &loaded, &is_required));
     if (!is_required) return GZ_OK;
     const enum gz_err e = suit_seals_read(l, s, &seals);
     if (e == GZ_MALFORMED) return GZ_OK; /* no paper can be made: whoever packs them says so */

@@ -27,7 +27,7 @@ static inline bool seals_are_required(const struct litigation *l)
     return l->sealing != NULL && l->sealing->is_required;
 }
 /* Of this suit they are also where its 补正说明 tells the court that sealed papers follow. */
-enum gz_err        suit_requires_seals(const struct litigation *l, const struct suit *s, bool *out);
+enum gz_err suit_requires_seals(const struct litigation *l, struct loaded_suit *s, bool *out);
 static inline bool seals_have_service(const struct litigation *l)
 {
     return l->sealing != NULL && l->sealing->url != NULL;

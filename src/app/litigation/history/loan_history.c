@@ -340,11 +340,14 @@ enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit 
     return count_history(l, f == NULL ? &read : f, s, today, out);
 }
 
-enum gz_err loan_history_of(const struct litigation *l, const struct loan_facts *f,
-                            const struct loan_claim *c, struct loan_history **out)
+enum gz_err loan_history_of(const struct litigation *l, struct loaded_suit *s,
+                            const struct loan_facts *f, const struct loan_claim *c,
+                            struct loan_history **out)
 {
-    if (c->asked.day.year == 0)
-        return loan_history_read(l, f->matter_id, date_in_beijing(clock_now()), out);
-    if (lacks_unsigned_records(f)) return loan_history_read(l, f->matter_id, c->asked.day, out);
-    return make_history(l, f, NULL, &c->asked, &c->counted, out);
+    DEFER(loan_facts_fini) struct loan_facts all = {0};
+    const bool                               is_counted = c->asked.day.year != 0;
+    if (is_counted && !lacks_unsigned_records(f))
+        return make_history(l, f, s, &c->asked, &c->counted, out);
+    TRY(loan_history_read_facts(l, f->matter_id, &all));
+    return count_history(l, &all, s, is_counted ? c->asked.day : date_in_beijing(clock_now()), out);
 }

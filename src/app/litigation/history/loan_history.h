@@ -104,10 +104,10 @@ enum gz_err loan_history_count(const struct litigation *l, const struct loan_fac
 enum gz_err loan_history_of_suit(const struct litigation *l, struct loaded_suit *s,
                                  const struct loan_facts *f, struct date today,
                                  struct loan_history **out);
-/* For a caller that has counted the claim too; the history is as of the claim's day. Records that
- * f lacks, because they are unsigned or too many, are read again. */
-enum gz_err loan_history_of(const struct litigation *l, const struct loan_facts *f,
-                            const struct loan_claim *c, struct loan_history **out);
+/* The same as of the day of a claim that was counted already. Records that f lacks are read too. */
+enum gz_err loan_history_of(const struct litigation *l, struct loaded_suit *s,
+                            const struct loan_facts *f, const struct loan_claim *c,
+                            struct loan_history **out);
 
 /* These never return NULL. What the history lacks is returned empty, with "" as its key, too. */
 const struct history_suit  *loan_history_suit(const struct loan_history *h, const char *reference);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/suit/loaded_suit.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
@@ -70,12 +71,12 @@ bool suit_progress_has_ended(const struct litigation *l, struct bytes reference)
            suit_progress_end(history, s.reference) != NULL;
 }
 
-enum gz_err suit_progress_check_unfiled(const struct litigation *l, const struct suit *s,
+enum gz_err suit_progress_check_unfiled(const struct litigation *l, struct loaded_suit *s,
                                         struct buf *why)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    TRY(loan_history_read(l, s->matter_id, date_in_beijing(clock_now()), &history));
-    if (!suit_progress_is_at_counter(history, s->reference)) return GZ_OK;
+    TRY(loan_history_of_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
+    if (!suit_progress_is_at_counter(history, s->row->reference)) return GZ_OK;
     return refuse(why, GZ_CONFLICT,
                   "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“期限”中撤销");
 }

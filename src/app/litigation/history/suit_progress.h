@@ -28,7 +28,7 @@ bool suit_progress_has_other_on_paper(const struct loan_history *history, const 
  * whatever state the court gives it? False too where that cannot be read. */
 bool        suit_progress_has_ended(const struct litigation *l, struct bytes reference);
 /* GZ_CONFLICT, with *why: it was handed in at the counter. */
-enum gz_err suit_progress_check_unfiled(const struct litigation *l, const struct suit *s,
+enum gz_err suit_progress_check_unfiled(const struct litigation *l, struct loaded_suit *s,
                                         struct buf *why);
 /* Likewise: it is in the second instance. */
 enum gz_err suit_progress_check_withdrawal(const struct litigation *l, const struct suit *s,

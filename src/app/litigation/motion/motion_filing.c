@@ -80,12 +80,12 @@ static enum gz_err add_sealed_papers(const struct motion_work *w, struct filing_
     return GZ_OK;
 }
 
-static enum gz_err make_motion_parcel(const struct motion_work *w, struct filing_parcel *p)
+static enum gz_err make_motion_parcel(const struct motion_work *w, struct loaded_suit *suit,
+                                      struct filing_parcel *p)
 {
-    DEFER(held_suit_fini) struct held_suit     held = {0};
-    const struct motion                       *m = &w->motion;
-    DEFER(loaded_suit_fini) struct loaded_suit suit = loaded_suit_of(w->l->bank, w->l->db, w->suit);
-    TRY(held_suit_read(&suit, &held));
+    DEFER(held_suit_fini) struct held_suit held = {0};
+    const struct motion                   *m = &w->motion;
+    TRY(held_suit_read(suit, &held));
     p->filing = json_pack("{s:s, s:s, s:s, s:s}", "reference", m->row.reference, "kind",
                           m->row.kind, "court", held.court, "about", w->suit->reference);
     if (p->filing == NULL) return GZ_MEMORY;
@@ -218,7 +218,7 @@ enum gz_err motion_file(struct motion_work *w)
     if (by_robot)
         TRY(w->robots->check(w->robots->ctx, w->l->db, road.site.system, r->kind, w->why));
     TRY(motion_basis_check(w, &basis));
-    TRY(make_motion_parcel(w, &p));
+    TRY(make_motion_parcel(w, &basis.loaded, &p));
     TRY(by_robot ? make_site_motion(w, &basis, &p, &for_site)
                  : filing_check_sizes(w->l, &p, w->why));
     const enum gz_err e = filing_seal(w->l->bank, w->l->db, &f, &p);

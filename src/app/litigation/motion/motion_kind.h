@@ -6,6 +6,7 @@
 #include "app/litigation/filing/filing_parcel.h"
 #include "app/litigation/draft/suit_papers.h"
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/suit/loaded_suit.h"
 #include "store/people/account.h"
 
 enum motion_kind {
@@ -29,7 +30,8 @@ bool        motion_kind_read(struct bytes code, enum motion_kind *out);
 struct motion_suit {
     const struct litigation   *l;
     const struct suit         *suit;
-    const struct loan_facts   *facts; /* the records from which the history was counted */
+    struct loaded_suit        *loaded; /* the same, with its filings and its text */
+    const struct loan_facts   *facts;  /* the records from which the history was counted */
     const struct loan_history *history;
     struct date                today;
 };

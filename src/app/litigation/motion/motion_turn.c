@@ -32,6 +32,7 @@ void motion_basis_fini(struct motion_basis *b)
 {
     loan_history_free(&b->history);
     loan_facts_fini(&b->facts);
+    loaded_suit_fini(&b->loaded);
 }
 
 enum gz_err motion_basis_read(const struct motion_work *w, struct motion_basis *out)
@@ -41,8 +42,9 @@ enum gz_err motion_basis_read(const struct motion_work *w, struct motion_basis *
     TRY(loan_news_until(w->l->db, w->suit->matter_id, INT64_MAX, &newest));
     motion_basis_fini(out);
     TRY(loan_history_read_facts(w->l, w->suit->matter_id, &out->facts));
-    TRY(loan_history_count(w->l, &out->facts, today, &out->history));
-    out->suit = (struct motion_suit){w->l, w->suit, &out->facts, out->history, today};
+    out->loaded = loaded_suit_of(w->l->bank, w->l->db, w->suit);
+    TRY(loan_history_of_suit(w->l, &out->loaded, &out->facts, today, &out->history));
+    out->suit = (struct motion_suit){w->l, w->suit, &out->loaded, &out->facts, out->history, today};
     out->seq = newest.seq;
     return GZ_OK;
 }

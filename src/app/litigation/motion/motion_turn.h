@@ -11,6 +11,7 @@ enum gz_err motion_check_act(const struct motion_work *w, enum motion_act act);
 /* The suit with its loan's history as of today. */
 struct motion_basis {
     struct motion_suit   suit;
+    struct loaded_suit   loaded;
     struct loan_facts    facts;
     struct loan_history *history;
     uint64_t             seq; /* of the loan's newest record before it was read */

@@ -15,7 +15,8 @@
 
 #define LISTING "FROM filing WHERE suit_id"
 
-static void open_page(struct sued *x)
+/* Most statements read the loan's records, so the bounds hold for the fixture's loan only. */
+static void assert_page_reads_once(struct sued *x, size_t statements_max)
 {
     DEFER(suit_view_fini) struct suit_view v = {0};
     DEFER(json_unref) json_t              *page = NULL;
@@ -29,25 +30,30 @@ static void open_page(struct sued *x)
     assert_ok(suit_now_set(&x->l, &call, &v, page));
     print_message("%zu statements, %zu listings of filings, %zu decryptions of the suit\n",
                   count_statements(""), count_statements(LISTING), count_decryptions("S"));
+    assert_int_equal(count_statements(LISTING), 1);
+    assert_int_equal(count_decryptions("S"), 1);
+    assert_in_range(count_statements(""), 1, statements_max);
+}
+
+static void a_suit_that_is_not_filed_is_read_once(void **state)
+{
+    approve_suit(*state, "{}");
+    assert_page_reads_once(*state, 260);
 }
 
 static void a_registered_suit_is_read_once(void **state)
 {
-    open_page(sued_open(state));
-    assert_int_equal(count_statements(LISTING), 1);
-    assert_int_equal(count_decryptions("S"), 1);
+    assert_page_reads_once(sued_open(state), 100);
 }
 
 static void a_received_suit_is_read_once(void **state)
 {
     file_suit(*state, "{}");
-    open_page(*state);
-    assert_int_equal(count_statements(LISTING), 1);
-    assert_int_equal(count_decryptions("S"), 1);
+    assert_page_reads_once(*state, 100);
 }
 
-/* The routes that the case page asks after the suit itself, with how often each may read it. */
-static void the_other_routes_read_it_no_more_often(void **state)
+/* The routes that the case page asks after the suit itself. */
+static void the_other_routes_read_it_once(void **state)
 {
     struct sued      *x = sued_open(state);
     struct case_site  site = {0};
@@ -57,14 +63,13 @@ static void the_other_routes_read_it_no_more_often(void **state)
         const char              *name;
         const struct page_route *routes;
         void                    *ctx;
-        size_t                   listings, decryptions;
     } all[] = {
-        {"GET /api/suits/{id}/course", course_page_routes, &page, 1, 1},
-        {"GET /api/suits/{id}/days", deadline_page_routes, &page, 1, 1},
-        {"GET /api/suits/{id}/judged", judged_page_routes, &page, 1, 1},
-        {"GET /api/suits/{id}/motions", motion_routes, &page, 3, 3},
-        {"GET /api/suits/{id}/facts", suit_page_routes, &site, 1, 2},
-        {"GET /api/seals/{reference}", seal_routes, &seals, 1, 2},
+        {"GET /api/suits/{id}/course", course_page_routes, &page},
+        {"GET /api/suits/{id}/days", deadline_page_routes, &page},
+        {"GET /api/suits/{id}/judged", judged_page_routes, &page},
+        {"GET /api/suits/{id}/motions", motion_routes, &page},
+        {"GET /api/suits/{id}/facts", suit_page_routes, &site},
+        {"GET /api/seals/{reference}", seal_routes, &seals},
     };
     DEFER(buf_fini) struct buf why = {0};
     struct litigation          common = {.bank = x->l.bank, .has_court = true};
@@ -90,8 +95,8 @@ static void the_other_routes_read_it_no_more_often(void **state)
         assert_ok(route->handler(all[i].ctx, &call, &answer));
         print_message("%s: %zu listings, %zu decryptions\n", all[i].name, count_statements(LISTING),
                       count_decryptions("S"));
-        assert_in_range(count_statements(LISTING), 1, all[i].listings);
-        assert_in_range(count_decryptions("S"), 1, all[i].decryptions);
+        assert_int_equal(count_statements(LISTING), 1);
+        assert_int_equal(count_decryptions("S"), 1);
     }
     seal_page_fini(&seals);
     suit_board_free(&page.board);
@@ -101,9 +106,9 @@ static void the_other_routes_read_it_no_more_often(void **state)
 
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {SUED_TEST(a_registered_suit_is_read_once),
-                                       SUED_TEST(a_received_suit_is_read_once),
-                                       SUED_TEST(the_other_routes_read_it_no_more_often)};
+    const struct CMUnitTest tests[] = {
+        SUED_TEST(a_suit_that_is_not_filed_is_read_once), SUED_TEST(a_registered_suit_is_read_once),
+        SUED_TEST(a_received_suit_is_read_once), SUED_TEST(the_other_routes_read_it_once)};
     assert(argc > 1);
     if (!sued_prepare(argv)) return 1;
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -68,8 +68,10 @@ static void screen_suit(struct sued *x, const char *answers, struct screened_loa
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *given = json_of_quoted(answers);
     publish_all(x);
-    assert_ok(
-        loan_screen(&x->l, true, BYTES_LIT("HT-1"), given, day_of_text("2025-03-03"), s, &why));
+    assert_ok(loan_screen(
+        &x->l,
+        &(struct screening){BYTES_LIT("HT-1"), day_of_text("2025-03-03"), true, .answers = given},
+        s, &why));
 }
 
 /* The reason of this finding; "": screening does not find it. */

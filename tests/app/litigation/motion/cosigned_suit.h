@@ -200,16 +200,16 @@ static inline void prove_suit(struct sued *x, struct screened_loan *s)
 
 /* answers: as of `case draft --answers`. Its four items of evidence are contract, note,
  * repayments and calculation. */
-static inline void file_suit(struct sued *x, const char *answers)
+static inline void approve_suit(struct sued *x, const char *answers)
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
-    DEFER(filing_parcel_fini) struct filing_parcel p = {0};
-    DEFER(buf_fini) struct buf                     why = {0}, text = {0};
-    DEFER(suit_close) struct opened_suit          *opened = NULL;
+    DEFER(buf_fini) struct buf                     why = {0};
     DEFER(json_unref) json_t                      *given = json_of_quoted(answers);
     publish_all(x);
-    assert_ok(
-        loan_screen(&x->l, true, BYTES_LIT("HT-1"), given, day_of_text("2025-03-03"), &s, &why));
+    assert_ok(loan_screen(
+        &x->l,
+        &(struct screening){BYTES_LIT("HT-1"), day_of_text("2025-03-03"), true, .answers = given},
+        &s, &why));
     prove_suit(x, &s);
     x->suit = (struct suit){.reference = "S",
                             .state = SUIT_APPROVED,
@@ -220,6 +220,14 @@ static inline void file_suit(struct sued *x, const char *answers)
     assert_ok(db_begin(x->l.db));
     assert_ok(suit_add(x->l.db, &x->suit));
     assert_ok(db_commit(x->l.db));
+}
+
+static inline void file_suit(struct sued *x, const char *answers)
+{
+    DEFER(filing_parcel_fini) struct filing_parcel p = {0};
+    DEFER(buf_fini) struct buf                     text = {0};
+    DEFER(suit_close) struct opened_suit          *opened = NULL;
+    approve_suit(x, answers);
     assert_ok(suit_text_open(x->l.bank, x->l.db, &x->suit, &text));
     assert_ok(suit_open(buf_bytes(&text), &opened));
     p.filing = json_pack("{s:s, s:s}", "kind", "first_instance", "court", "鲁9902");
@@ -290,11 +298,14 @@ static inline bool sued_prepare(char **argv)
 
 static inline struct motion_suit suit_today(struct sued *x)
 {
-    static struct loan_facts facts;
-    struct loan_history     *history = NULL;
+    static struct loan_facts  facts;
+    static struct loaded_suit loaded;
+    struct loan_history      *history = NULL;
     assert_ok(loan_history_read_facts(&x->l, x->suit.matter_id, &facts));
     assert_ok(loan_history_count(&x->l, &facts, day_of_text(x->today), &history));
-    return (struct motion_suit){&x->l, &x->suit, &facts, history, day_of_text(x->today)};
+    loaded_suit_fini(&loaded);
+    loaded = loaded_suit_of(x->l.bank, x->l.db, &x->suit);
+    return (struct motion_suit){&x->l, &x->suit, &loaded, &facts, history, day_of_text(x->today)};
 }
 
 static inline enum gz_err keep_why(struct sued *x, struct motion_suit *m, enum gz_err e,
@@ -305,6 +316,7 @@ static inline enum gz_err keep_why(struct sued *x, struct motion_suit *m, enum g
     buf_fini(why);
     loan_history_free((struct loan_history **)&m->history);
     loan_facts_fini((struct loan_facts *)m->facts);
+    loaded_suit_fini(m->loaded);
     return e;
 }
 

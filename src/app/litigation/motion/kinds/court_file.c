@@ -186,20 +186,20 @@ static enum gz_err take_counter_motion(void *ctx, const struct motion *m)
 /* It may have been drafted anew since, for a supplement that has not gone yet. */
 static enum gz_err open_sent_suit(struct file_reading *x)
 {
-    const struct litigation                       *l = x->m->l;
-    const struct suit                             *sent = x->m->suit;
-    DEFER(suit_fini) struct suit                   former = {0};
+    const struct litigation                   *l = x->m->l;
+    struct loaded_suit                        *sent = x->m->loaded;
+    DEFER(suit_fini) struct suit               former = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit earlier = loaded_suit_of(l->bank, l->db, &former);
     DEFER(suit_mendings_fini) struct suit_mendings mended = {0};
     json_t                                        *text;
-    if (!hash_eq(sent->content, x->approved) && suit_get_former(l->db, sent, &former) == GZ_OK &&
-        hash_eq(former.content, x->approved))
-        sent = &former;
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, sent);
-    TRY(loaded_suit_json(&loaded, &text));
-    TRY(loaded_suit_mendings(&loaded, &mended));
+    if (!hash_eq(sent->row->content, x->approved) &&
+        suit_get_former(l->db, sent->row, &former) == GZ_OK && hash_eq(former.content, x->approved))
+        sent = &earlier;
+    TRY(loaded_suit_json(sent, &text));
+    TRY(loaded_suit_mendings(sent, &mended));
     x->file->mended = mended.last;
-    x->file->sent = json_incref(text);
-    return loaded_suit_seen_seq(&loaded, &x->file->seen_seq);
+    TRY(json_keep(&x->file->sent, json_deep_copy(text)));
+    return loaded_suit_seen_seq(sent, &x->file->seen_seq);
 }
 
 /* What a site or a counter was given stands in no line: there the papers say it. */
@@ -259,11 +259,10 @@ static enum gz_err name_parties(struct file_reading *x)
 
 static enum gz_err take_suit_and_filings(struct file_reading *x)
 {
-    const struct litigation                     *l = x->m->l;
-    DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(l->bank->gate);
-    DEFER(suit_filings_fini) struct suit_filings filings = {0};
-    TRY(suit_filings_load(l->db, x->m->suit->id, &filings));
-    POOL_EACH(f, filings) TRY(take_filing(x, f));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->m->l->bank->gate);
+    const struct suit_filings             *filings;
+    TRY(loaded_suit_filings(x->m->loaded, &filings));
+    POOL_EACH(f, *filings) TRY(take_filing(x, f));
     TRY(open_sent_suit(x));
     return take_sent_suit(x);
 }

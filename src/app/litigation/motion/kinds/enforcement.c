@@ -100,9 +100,7 @@ static enum gz_err ask_enforcement(struct motion_writing *d)
                                      MOTION_PAGES,
                                      .hint = is_resumed ? "每行一项。恢复执行须有新发现的财产。"
                                                         : "每行一项。不掌握的可不填，由法院查询。"};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_of(d->m->l->bank, d->m->l->db, d->m->suit);
-    const enum gz_err  e = judged_debt_read(d->m->l, &loaded, d->m->history, d->day, &d->debt);
+    const enum gz_err e = judged_debt_read(d->m->l, d->m->loaded, d->m->history, d->day, &d->debt);
     if (e == GZ_MISSING)
         return refuse(d->why, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
     TRY(e);

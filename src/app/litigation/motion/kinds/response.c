@@ -41,13 +41,12 @@ static bool is_fit_to_print(const struct motion_writing *d, const json_t *conten
 static enum gz_err name_paper(const struct motion_writing *d, const struct filing *suit,
                               struct forwarded f, json_t **out)
 {
-    DEFER(held_suit_fini) struct held_suit     held = {0};
-    DEFER(json_unref) json_t                  *content = NULL;
-    const struct litigation                   *l = d->m->l;
-    const json_t                              *stored = docket_stored(f.status, f.entry);
-    const json_t                              *files = json_object_get(stored, "files");
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, d->m->suit);
-    TRY(held_suit_read(&loaded, &held));
+    DEFER(held_suit_fini) struct held_suit held = {0};
+    DEFER(json_unref) json_t              *content = NULL;
+    const struct litigation               *l = d->m->l;
+    const json_t                          *stored = docket_stored(f.status, f.entry);
+    const json_t                          *files = json_object_get(stored, "files");
+    TRY(held_suit_read(d->m->loaded, &held));
     const struct held_party *party = held_suit_party(&held, f.entry);
     const char              *who = party == NULL ? "" : party->name;
     if (forwarded_response_kind(f) == RESPONSE_REPLY) {
@@ -67,21 +66,19 @@ static enum gz_err name_paper(const struct motion_writing *d, const struct filin
 /* Fills d->found with the first PAPERS_MAX of them, each as its key with a "title". */
 static enum gz_err find_open_papers(struct motion_writing *d, enum response_kind kind)
 {
-    DEFER(filing_fini) struct filing             suit = {0};
-    DEFER(court_status_fini) struct court_status status = {0};
-    DEFER(json_unref) json_t                    *given = NULL;
-    const enum gz_err e = filing_get(d->m->l->db, bytes_str(d->m->suit->reference), &suit);
+    DEFER(json_unref) json_t  *given = NULL;
+    const struct suit_filings *filings;
     d->found = json_array();
-    if (e != GZ_OK || suit.status.n == 0) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(court_status_parse(buf_bytes(&suit.status), NULL, &status));
-    DOCKET_EACH(entry, &status.course.docket) {
-        const struct forwarded f = {status.stored, &status.course.docket, entry};
+    TRY(loaded_suit_filings(d->m->loaded, &filings));
+    const struct loaded_filing *suit = filings->first_instance;
+    DOCKET_EACH(entry, &suit->status.course.docket) {
+        const struct forwarded f = {suit->status.stored, &suit->status.course.docket, entry};
         json_t                *title = NULL;
         if (json_array_size(d->found) == PAPERS_MAX) break;
         if (forwarded_response_kind(f) != kind || !forwarded_is_open(f)) continue;
         if (given == NULL) TRY(motion_responses_given(d->m->l, d->m->suit, &given));
         if (paper_key_find(given, forwarded_key(f)) != NULL) continue;
-        TRY(name_paper(d, &suit, f, &title));
+        TRY(name_paper(d, &suit->row, f, &title));
         json_t   *paper = paper_key_json(forwarded_key(f));
         const int failed = json_object_set_new(paper, "title", title);
         if ((failed | json_array_append_new(d->found, paper)) != 0) return GZ_MEMORY;
