@@ -21,15 +21,13 @@ enum { HEADING_SIZE = 512 };
 static void count_evidence(const json_t *evidence, size_t n[PARTS])
 {
     JSON_EACH(item, evidence) {
-        const json_t *fixing = json_object_get(item, "fixing");
-        const bool    is_late = json_member_flag(fixing, "is_late");
-        n[PART_UNCERTIFIED] += json_member_is(item, "result", "uncertified");
-        n[PART_PENDING] += json_member_is(item, "result", "pending");
-        if (!json_member_is(item, "result", "matches") && !json_member_is(item, "result", "late"))
-            continue;
-        if (is_late) n[PART_LATE]++;
-        else if (json_member_is(fixing, "tone", "warn")) n[PART_UNDATED]++;
-        else if (json_member_is(item, "result", "late")) n[PART_DELAYED]++;
+        const struct evidence_result r = evidence_result_decode(item);
+        n[PART_UNCERTIFIED] += r.result == GATE_UNCERTIFIED;
+        n[PART_PENDING] += r.result == GATE_PENDING;
+        if (r.result != GATE_MATCHES && r.result != GATE_LATE) continue;
+        if (r.is_late) n[PART_LATE]++;
+        else if (r.is_doubtful) n[PART_UNDATED]++;
+        else if (r.result == GATE_LATE) n[PART_DELAYED]++;
     }
 }
 

@@ -18,10 +18,8 @@
 
 /* --- a suit's hearing ------------------------------------------------------------------------- */
 
-/* A new reference; NULL: none is coming. */
 static json_t *coming_hearing_json(const struct course_call *c, const struct account *who)
 {
-    if (c->hearing.suit == NULL) return NULL;
     json_t *shown = hearing_json(&c->all, &c->hearing), *acts = json_array();
     if (account_may(who, ACT_SUIT_ASSIGN))
         json_array_append_new(acts, hearing_act_json(&c->all, &c->hearing, &c->choices));
@@ -153,14 +151,13 @@ static enum gz_err get_course(void *ctx, struct page_call *call, json_t **answer
 
     TRY(case_rules_read(c.l->db, &rules));
     TRY(hearing_goer_get(c.l->db, c.loan.facts.matter_id, c.reference, &goer));
-    DEFER(json_unref) json_t  *hearing = coming_hearing_json(&c, &call->who);
     const struct course_source source = {.offer = {&c.loan, &call->who, NULL},
                                          .reference = c.reference,
                                          .held = held.status.stored == NULL ? NULL : &held,
                                          .docket = held.status.course.docket,
                                          .labels = json_object_get(rules, "labels"),
                                          .papers = papers,
-                                         .hearing = hearing,
+                                         .coming = c.hearing.suit == NULL ? NULL : &c,
                                          .goer = &goer};
     json_t                    *answered = NULL;
     TRY(defendant_papers_json(c.l, &c.suit, &source, &answered));

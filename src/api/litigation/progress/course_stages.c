@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/progress/hearing_view.h"
 #include "api/page_act.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/deadline_rows.h"
@@ -59,11 +60,6 @@ static void add_fact(struct stage *g, const char *name, json_t *says, const char
     if (json_string_length(own) > 0)
         json_array_append_new(
             g->facts, json_pack("{s:s, s:O, s:s*}", "name", name, "says", own, "tone", tone));
-}
-
-static void add_told_fact(struct stage *g, const char *name, const json_t *from, const char *member)
-{
-    add_fact(g, name, json_string(json_member_str(from, member)), NULL);
 }
 
 /* The suit's reference stands between front and back. */
@@ -227,31 +223,26 @@ static void compose_preservation(struct stage *g)
     json_array_append_new(g->acts, deadline_motion_act(&g->s->offer, first));
 }
 
-static void compose_coming_hearing(struct stage *g, const json_t *hearing)
+static void compose_coming_hearing(struct stage *g, const struct course_call *c)
 {
-    const char *goer = json_member_str(hearing, "goer"), *clash = json_member_str(hearing, "clash");
-    const bool  is_moved = json_member_flag(hearing, "is_moved");
-    set_state(g,
-              clash[0] != 0  ? "bad"
-              : goer[0] == 0 ? "warn"
-                             : "info",
-              clash[0] != 0  ? "出庭人员另有庭审"
-              : goer[0] == 0 ? "未指定出庭人员"
-                             : "待开庭",
-              json_member_str(hearing, "on"));
-    json_member_set(g->shown, "hour", json_member_bytes(hearing, "hour"));
+    DEFER(buf_fini) struct buf goer = {0};
+    const struct hearing      *h = &c->hearing, *clash = hearing_list_clash(&c->all, h, &h->goer);
+    const struct day_text      on = day_text(h->at.on);
+    if (clash != NULL) set_state(g, "bad", "出庭人员另有庭审", on.text);
+    else if (h->goer.person[0] == 0) set_state(g, "warn", "未指定出庭人员", on.text);
+    else set_state(g, "info", "待开庭", on.text);
+    json_member_set(g->shown, "hour", bytes_str(h->hour));
     set_says(g, "无人到庭的，按撤诉处理。");
-    add_fact(
-        g, "地点",
-        json_sprintf("%s%s", json_member_str(hearing, "court"), json_member_str(hearing, "room")),
-        NULL);
-    add_told_fact(g, "审判员", hearing, "judge");
-    add_fact(g, "出庭人员",
-             json_sprintf("%s%s%s%s", goer, is_moved ? "（按原开庭日期指定，请告知其已改期）" : "",
-                          clash[0] == 0 ? "" : "：", clash),
-             clash[0] == 0 ? NULL : "bad");
-    add_told_fact(g, "携带材料", hearing, "bring");
-    json_array_extend(g->acts, json_object_get(hearing, "acts"));
+    add_fact(g, "地点", json_sprintf("%s%s", h->court, h->room), NULL);
+    add_fact(g, "审判员", json_string(h->judge), NULL);
+    (void)buf_add_all(&goer, h->goer.person,
+                      hearing_is_moved(h) ? "（按原开庭日期指定，请告知其已改期）" : "",
+                      clash == NULL ? "" : "：");
+    if (clash != NULL) (void)hearing_say_clash(h, clash, &goer);
+    add_fact(g, "出庭人员", json_of_bytes(buf_bytes(&goer)), clash == NULL ? NULL : "bad");
+    add_fact(g, "携带材料", hearing_bring_json(h, c->text), NULL);
+    if (account_may(g->s->offer.who, ACT_SUIT_ASSIGN))
+        json_array_append_new(g->acts, hearing_act_json(&c->all, h, &c->choices));
 }
 
 /* The program is not told whether a hearing took place, only that its day is past. */
@@ -260,8 +251,8 @@ static void compose_hearing(struct stage *g)
     const struct loan_event *set = last_event(g, ON(HEARING));
     const struct last_day   *proof = find_suit_row(g, LAST_DAY_PROOF, NULL);
     const int64_t            today = date_to_days(g->s->offer.loan->today);
-    if (g->s->hearing != NULL) {
-        compose_coming_hearing(g, g->s->hearing);
+    if (g->s->coming != NULL) {
+        compose_coming_hearing(g, g->s->coming);
     } else if (set != NULL) {
         const bool is_past = date_to_days(set->until) <= today;
         set_state(g, "wait", is_past ? "开庭日已过" : "无需出庭", day_text(set->until).text);

@@ -119,11 +119,10 @@ static bool is_needless(const struct deadline_offer *o, const struct entered_pla
 
 /* old: the entry that is corrected, or NULL. NULL: nobody is asked for it. */
 static json_t *field_json(const struct deadline_offer *o, const char *event,
-                          const struct entered_place *at, const json_t *old)
+                          const struct entered_place *at, json_t *choices, const json_t *old)
 {
     const struct entered_member *m = at->member;
     const struct loan_history   *history = o->loan->history;
-    DEFER(json_unref) json_t    *choices = choices_of(o, event, at);
     DEFER(json_unref) json_t    *known = entered_words(history, old, m);
     if (known == NULL && is_needless(o, at, choices)) return NULL;
     const bool is_optional = at->is_optional && !m->is_list && strcmp(m->key, "suit") != 0;
@@ -157,10 +156,10 @@ static json_t *entering_act(const struct deadline_offer *o, const struct entered
     for (struct bytes rest = bytes_str(form->members); entered_next_place(&rest, &at);) {
         json_t *value = carried_member(o->loan->history, known, at.member);
         if (json_object_set_new(with, at.member->key, value) == 0) continue;
-        json_t *field = field_json(o, form->event, &at, old),
-               *list = json_object_get(field, "choices");
-        json_array_append_new(fields, field);
-        if (list != NULL && json_array_size(list) == 0) return NULL;
+        DEFER(json_unref) json_t *choices = choices_of(o, form->event, &at);
+        const bool                is_asked =
+            json_array_append_new(fields, field_json(o, form->event, &at, choices, old)) == 0;
+        if (is_asked && choices != NULL && json_array_size(choices) == 0) return NULL;
     }
     const struct form_field proof[] = {
         {"proof", "证明材料", TYPED_FILE, .is_optional = old != NULL || !form->needs_scan,

@@ -6,6 +6,11 @@
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 
+bool hearing_is_moved(const struct hearing *h)
+{
+    return h->goer.person[0] != 0 && date_to_days(h->goer.chosen_for) != date_to_days(h->at.on);
+}
+
 json_t *hearing_json(const struct hearing_list *all, const struct hearing *h)
 {
     DEFER(buf_fini) struct buf clash = {0};
@@ -20,8 +25,7 @@ json_t *hearing_json(const struct hearing_list *all, const struct hearing *h)
     json_member_set(shown, "case_number", bytes_str(h->case_number));
     json_member_set(shown, "goer", bytes_str(h->goer.person));
     json_member_set(shown, "clash", buf_bytes(&clash));
-    if (h->goer.person[0] != 0 && date_to_days(h->goer.chosen_for) != date_to_days(h->at.on))
-        json_object_set_new(shown, "is_moved", json_true());
+    if (hearing_is_moved(h)) json_object_set_new(shown, "is_moved", json_true());
     return shown;
 }
 

@@ -3,6 +3,8 @@
 #pragma once
 #include "app/litigation/board/choose_goer.h"
 
+/* Whether its goer was chosen for another day. */
+bool    hearing_is_moved(const struct hearing *h);
 /* Its facts, `goer`, and `clash` where he cannot reach it. */
 json_t *hearing_json(const struct hearing_list *all, const struct hearing *h);
 /* 定谁去, which says beforehand who of the choices is busy then. */

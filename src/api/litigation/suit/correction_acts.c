@@ -61,17 +61,26 @@ void correction_offer(const struct next_draft *m, struct correction_offer o, jso
     json_array_append_new(acts, page_act_json(&act));
 }
 
-void correction_offer_fact(const struct next_draft *m, const json_t *defendant,
-                           const struct party_fact *fact, const char *name, json_t *acts)
+/* The form's field is filled in with `value`, which may be NULL. */
+static void offer_fact_as(const struct next_draft *m, const json_t *defendant,
+                          struct correction_offer o, json_t *value, json_t *acts)
 {
-    json_t *value = json_path_get(defendant != NULL ? defendant : m->suit, fact->member);
-    DEFER(json_unref)
-    json_t *known = json_pack("{s:O*}", "value", next_draft_known(m, defendant, fact->member));
-    json_t *with =
-        json_pack("{s:s*, s:s}", "party", defendant == NULL ? NULL : defendant_key(defendant),
-                  "member", fact->member);
-    if (name == NULL) name = value != NULL ? "更正" : "填写";
-    correction_offer(m, (struct correction_offer){"fact", name, with, known, fact}, acts);
+    DEFER(json_unref) json_t *known = json_pack("{s:O*}", "value", value);
+    o.form = "fact";
+    o.known = known;
+    o.with = json_pack("{s:s*, s:s}", "party", defendant == NULL ? NULL : defendant_key(defendant),
+                       "member", o.fact->member);
+    correction_offer(m, o, acts);
+}
+
+void correction_offer_fact(const struct next_draft *m, const json_t *defendant,
+                           const struct party_fact *fact, json_t *acts)
+{
+    const bool is_set =
+        json_path_get(defendant != NULL ? defendant : m->suit, fact->member) != NULL;
+    offer_fact_as(m, defendant,
+                  (struct correction_offer){.name = is_set ? "更正" : "填写", .fact = fact},
+                  next_draft_known(m, defendant, fact->member), acts);
 }
 
 /* Returns the initial values of the form "successor". A closed shop's debts pass to its operator,
@@ -124,16 +133,17 @@ static void offer_plain(const struct next_draft *m, const char *form, json_t *ac
 }
 
 /* Offers a fact with the defendant's name on the button, for lists that cover several
- * defendants. */
+ * defendants. `proposed` takes the place of the known value, unless it is NULL. */
 static void offer_named_fact(const struct next_draft *m, const json_t *d,
-                             const struct party_fact *fact, json_t *acts)
+                             const struct party_fact *fact, json_t *proposed, json_t *acts)
 {
     char name[ACT_NAME_SIZE];
     if (fact == NULL) return;
     (void)snprintf(name, sizeof name, "%s%s的%s",
                    json_path_get(d, fact->member) != NULL ? "更正" : "填写", defendant_name(d),
                    fact->label);
-    correction_offer_fact(m, d, fact, name, acts);
+    offer_fact_as(m, d, (struct correction_offer){.name = name, .fact = fact},
+                  proposed != NULL ? proposed : next_draft_known(m, d, fact->member), acts);
 }
 
 static void offer_named_party(const struct next_draft *m, const json_t *d, const char *form,
@@ -154,7 +164,8 @@ static void offer_members(const struct next_draft *m, const char *const *members
 {
     JSON_EACH(d, json_object_get(m->suit, "defendants"))
         for (const char *const *member = members; *member != NULL; member++)
-            offer_named_fact(m, d, party_fact_find(json_member_str(d, "kind"), *member), acts);
+            offer_named_fact(m, d, party_fact_find(json_member_str(d, "kind"), *member), NULL,
+                             acts);
 }
 #define OFFER_MEMBERS(m, acts, ...)                                                                \
     offer_members((m), (const char *const[]){__VA_ARGS__, NULL}, (acts))
@@ -235,7 +246,7 @@ static void offer_at_party(const struct next_draft *m, const json_t *d, const ch
     if (strcmp(member, "head") == 0) fact = party_fact_find(kind, "head/name");
     if (strcmp(member, "operator") == 0) fact = party_fact_find(kind, "operator/name");
     if (strcmp(member, "head/phone") == 0) fact = party_fact_find(kind, "phone");
-    if (fact != NULL) offer_named_fact(m, d, fact, acts);
+    if (fact != NULL) offer_named_fact(m, d, fact, NULL, acts);
     else if (strncmp(member, "guarantee", strlen("guarantee")) == 0)
         offer_named_party(m, d, "guarantee", acts);
     else offer_named_party(m, d, "unsued", acts); /* the settings are wrong: remove, add anew */
@@ -258,7 +269,7 @@ void correction_acts_of_pointer(const struct next_draft *m, const json_t *suit, 
     const json_t            *d = named == NULL ? NULL : next_draft_party(m, defendant_key(named));
     const struct party_fact *fact = party_fact_find("", pointer + 1);
     if (d != NULL) offer_at_party(m, d, rest, acts);
-    if (fact != NULL) correction_offer_fact(m, NULL, fact, NULL, acts);
+    if (fact != NULL) correction_offer_fact(m, NULL, fact, acts);
     if (strcmp(pointer, "/defendants") == 0) offer_plain(m, "defendant", acts);
     if (strcmp(pointer, "/collateral") == 0) offer_plain(m, "thing", acts);
     offer_thing(m, item_at_pointer(suit, pointer, "collateral", &rest), acts);
@@ -308,12 +319,10 @@ static void offer_newer_address(const struct next_draft *m, const struct suit_fi
                                 json_t *acts)
 {
     JSON_EACH(d, json_object_get(m->suit, "defendants")) {
-        const size_t at = json_array_size(acts);
+        const bool has_moved =
+            json_equal(json_object_get(d, "address"), json_path_get(finding->values, "0/value"));
         offer_named_fact(m, d, party_fact_find(json_member_str(d, "kind"), "service_address"),
-                         acts);
-        if (json_equal(json_object_get(d, "address"), json_path_get(finding->values, "0/value")))
-            json_object_set(json_path_get(json_array_get(acts, at), "fields/0"), "known",
-                            json_path_get(finding->values, "1/value"));
+                         has_moved ? json_path_get(finding->values, "1/value") : NULL, acts);
     }
 }
 

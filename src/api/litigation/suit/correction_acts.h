@@ -29,10 +29,10 @@ struct correction_offer {
     const struct party_fact *fact;
 };
 void correction_offer(const struct next_draft *m, struct correction_offer o, json_t *acts);
-/* Offers to correct one fact of a defendant, or of the suit if defendant is NULL. A NULL name means
+/* Offers to correct one fact of a defendant, or of the suit if defendant is NULL. The button says
  * 更正, or 填写 if the fact has no value yet. */
 void correction_offer_fact(const struct next_draft *m, const json_t *defendant,
-                           const struct party_fact *fact, const char *name, json_t *acts);
+                           const struct party_fact *fact, json_t *acts);
 /* Offers a form about one defendant: guarantee, successor or unsued. */
 void correction_offer_party(const struct next_draft *m, const json_t *defendant, const char *form,
                             const char *name, json_t *acts);

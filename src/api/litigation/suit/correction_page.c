@@ -34,23 +34,36 @@ static void correction_page_fini(struct correction_page *p)
 
 /* --- sheets and their entries ----------------------------------------------------------------- */
 
-/* Returns the array for the acts of a sheet or an entry. For a user who may not correct it returns
- * NULL, so that appending does nothing. */
-static json_t *acts_of(const struct correction_page *p, const json_t *owner)
+/* Both borrow their lists from `shown`. `acts` is NULL for a user who may not correct, so that
+ * appending does nothing. */
+struct fact_sheet {
+    json_t *shown, *entries, *acts;
+};
+struct fact_entry {
+    json_t *shown, *value, *acts;
+};
+
+/* Gives a row its empty list of acts, and returns that list if the user may correct. */
+static json_t *add_acts(const struct correction_page *p, json_t *row)
 {
-    return p->may_correct ? json_object_get(owner, "acts") : NULL;
+    json_t *acts = json_array();
+    return json_object_set_new(row, "acts", acts) == 0 && p->may_correct ? acts : NULL;
 }
 
-static json_t *sheet_new(const char *title)
+static struct fact_sheet sheet_new(const struct correction_page *p, const char *title)
 {
-    return json_pack("{s:s, s:[], s:[]}", "title", title, "entries", "acts");
+    json_t *entries = json_array();
+    json_t *shown = json_pack("{s:s, s:o}", "title", title, "entries", entries);
+    return (struct fact_sheet){shown, shown == NULL ? NULL : entries, add_acts(p, shown)};
 }
 
-/* Appends an entry to the sheet and returns it, borrowed. Takes over `value`. */
-static json_t *add_entry(const json_t *sheet, const char *label, json_t *value)
+/* Takes over `value`. */
+static struct fact_entry add_entry(const struct correction_page *p, struct fact_sheet sheet,
+                                   const char *label, json_t *value)
 {
-    json_t *entry = json_pack("{s:s, s:o, s:[]}", "label", label, "value", value, "acts");
-    return json_array_append_new(json_object_get(sheet, "entries"), entry) == 0 ? entry : NULL;
+    json_t *shown = json_pack("{s:s, s:o}", "label", label, "value", value);
+    if (json_array_append_new(sheet.entries, shown) != 0) return (struct fact_entry){0};
+    return (struct fact_entry){shown, value, add_acts(p, shown)};
 }
 
 /* Returns the last story row about this member of the defendant, or of the suit if defendant is
@@ -82,17 +95,20 @@ static json_t *find_told_item(const struct correction_page *p, const json_t *ite
                           json_object_get(suit_corrections_origin(p->m.corrections, item), "slot"));
 }
 
+static bool is_as_told(struct fact_entry entry, const json_t *told)
+{
+    return bytes_starts(json_member_bytes(told, "after"), json_string_bytes(entry.value));
+}
+
 /* Sets the entry's "changed" to the story row if the entry still has the value of that row.
  * Otherwise sets "source" to the record or the settings from which the value comes. */
-static void set_origin(json_t *entry, json_t *told, const json_t *source)
+static void set_origin(struct fact_entry entry, json_t *told, const json_t *source)
 {
-    const struct bytes value = json_member_bytes(entry, "value");
-    if (value.n == 0) return;
-    if (bytes_starts(json_member_bytes(told, "after"), value))
-        json_object_set(entry, "changed", told);
-    else if (source == NULL) json_object_set_new(entry, "source", json_string("诉讼设置"));
+    if (json_string_length(entry.value) == 0) return;
+    if (is_as_told(entry, told)) json_object_set(entry.shown, "changed", told);
+    else if (source == NULL) json_object_set_new(entry.shown, "source", json_string("诉讼设置"));
     else
-        json_object_set_new(entry, "source",
+        json_object_set_new(entry.shown, "source",
                             json_sprintf("%s记录%s%s", json_member_str(source, "record"),
                                          json_member_bytes(source, "system").n > 0 ? "，" : "",
                                          json_member_str(source, "system")));
@@ -111,36 +127,36 @@ static const json_t *source_at(const struct correction_page *p, size_t place, co
 }
 
 static void add_fact(const struct correction_page *p, size_t place, const struct party_fact *fact,
-                     const json_t *sheet)
+                     struct fact_sheet sheet)
 {
     const json_t *d = json_array_get(json_object_get(p->m.suit, "defendants"), place);
     const char   *value = json_string_value(json_path_get(d, fact->member));
     /* No paper prints this number. It is shown only if set, since a wrong one stops the papers. */
     if (value == NULL && strcmp(fact->member, "head/id_number") == 0) return;
-    json_t *entry = add_entry(sheet, fact->label, json_string(value == NULL ? "" : value));
-    set_origin(entry, find_told(p, d, fact->member),
-               source_at(p, place, fact->member, json_object_get(entry, "value")));
-    /* The facts of a defendant who was added by hand come from that correction, not the
-     * settings. */
-    if (json_object_get(entry, "source") != NULL && next_draft_record(&p->m, d) == NULL &&
-        find_told(p, d, "joins") != NULL)
-        json_object_del(entry, "source");
-    correction_offer_fact(&p->m, d, fact, NULL, acts_of(p, entry));
+    const struct fact_entry entry =
+        add_entry(p, sheet, fact->label, json_string(value == NULL ? "" : value));
+    json_t    *told = find_told(p, d, fact->member);
+    /* The facts of a defendant who was added by hand come from that correction, so they have no
+     * source. */
+    const bool is_added = next_draft_record(&p->m, d) == NULL && find_told(p, d, "joins") != NULL;
+    if (!is_added || is_as_told(entry, told))
+        set_origin(entry, told, source_at(p, place, fact->member, entry.value));
+    correction_offer_fact(&p->m, d, fact, entry.acts);
 }
 
-static void add_guarantee(const struct correction_page *p, size_t place, const json_t *sheet)
+static void add_guarantee(const struct correction_page *p, size_t place, struct fact_sheet sheet)
 {
     const json_t *d = json_array_get(json_object_get(p->m.suit, "defendants"), place);
     const json_t *guarantee = json_object_get(d, "guarantee");
     if (guarantee == NULL && strcmp(json_member_str(d, "role"), "guarantor") != 0) return;
-    json_t *entry = add_entry(sheet, "保证合同", correction_form_shown("guarantee", guarantee));
+    const struct fact_entry entry =
+        add_entry(p, sheet, "保证合同", correction_form_shown("guarantee", guarantee));
     const struct voucher_record *r = next_draft_record(&p->m, d);
     const json_t                *source = source_at(p, place, "guarantee/mode", NULL);
     if (source == NULL && loan_fact(&p->m.facts, r, "guarantee.mode").n > 0)
         source = source_at(p, place, "name", NULL);
     set_origin(entry, find_told(p, d, "guarantee"), source);
-    correction_offer_party(&p->m, d, "guarantee", guarantee != NULL ? "更正" : "填写",
-                           acts_of(p, entry));
+    correction_offer_party(&p->m, d, "guarantee", guarantee != NULL ? "更正" : "填写", entry.acts);
 }
 
 static json_t *standing_of(const json_t *d)
@@ -159,63 +175,63 @@ static json_t *standing_of(const json_t *d)
 
 static json_t *sheet_of_defendant(const struct correction_page *p, size_t place)
 {
-    const json_t *d = json_array_get(json_object_get(p->m.suit, "defendants"), place);
-    const bool    is_heir = json_object_get(d, "stands_for") != NULL;
-    json_t       *sheet = sheet_new(defendant_name(d));
-    json_object_set_new(sheet, "says", standing_of(d));
-    (void)json_object_set(sheet, "changed", find_told(p, d, "joins"));
+    const json_t           *d = json_array_get(json_object_get(p->m.suit, "defendants"), place);
+    const bool              is_heir = json_object_get(d, "stands_for") != NULL;
+    const struct fact_sheet sheet = sheet_new(p, defendant_name(d));
+    json_object_set_new(sheet.shown, "says", standing_of(d));
+    (void)json_object_set(sheet.shown, "changed", find_told(p, d, "joins"));
     for (const struct party_fact *f = party_facts; f < party_facts + party_facts_n; f++)
         if (json_member_bytes(d, "kind").n > 0 && party_fact_is_of(f, json_member_str(d, "kind")))
             add_fact(p, place, f, sheet);
     add_guarantee(p, place, sheet);
-    correction_offer_party(&p->m, d, "unsued", NULL, acts_of(p, sheet));
-    correction_offer_party(&p->m, d, "successor", is_heir ? "添加债务承担人" : NULL,
-                           acts_of(p, sheet));
-    return sheet;
+    correction_offer_party(&p->m, d, "unsued", NULL, sheet.acts);
+    correction_offer_party(&p->m, d, "successor", is_heir ? "添加债务承担人" : NULL, sheet.acts);
+    return sheet.shown;
 }
 
 static json_t *sheet_of_others(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("其他被告");
+    const struct fact_sheet sheet = sheet_new(p, "其他被告");
     JSON_EACH(row, p->story) {
         const char *key = json_member_str(row, "party");
         if (strcmp(json_member_str(row, "member"), "sued") != 0 ||
             next_draft_party(&p->m, key) != NULL)
             continue;
-        json_t *entry = add_entry(sheet, json_member_str(row, "name"), json_string("不列为被告"));
+        const struct fact_entry entry =
+            add_entry(p, sheet, json_member_str(row, "name"), json_string("不列为被告"));
         set_origin(entry, row, NULL);
         correction_offer(
             &p->m,
             (struct correction_offer){.form = "sued", .with = json_pack("{s:s}", "party", key)},
-            acts_of(p, entry));
+            entry.acts);
     }
-    correction_offer(&p->m, (struct correction_offer){.form = "defendant"}, acts_of(p, sheet));
-    return sheet;
+    correction_offer(&p->m, (struct correction_offer){.form = "defendant"}, sheet.acts);
+    return sheet.shown;
 }
 
 /* --- lists ------------------------------------------------------------------------------------ */
 
 static void offer_at_item(const struct correction_page *p, const char *form, const char *name,
-                          json_t *item, const json_t *entry)
+                          json_t *item, struct fact_entry entry)
 {
     const json_t *known = name != NULL ? item : NULL;
     correction_offer(
         &p->m, (struct correction_offer){form, name, json_pack("{s:O}", "item", item), known, NULL},
-        acts_of(p, entry));
+        entry.acts);
 }
 
 static json_t *sheet_of_things(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("担保物");
+    const struct fact_sheet sheet = sheet_new(p, "担保物");
     JSON_EACH(thing, json_object_get(p->m.suit, "collateral")) {
-        json_t *entry =
-            add_entry(sheet, json_member_str(thing, "kind"), correction_form_shown("thing", thing));
+        const struct fact_entry entry = add_entry(p, sheet, json_member_str(thing, "kind"),
+                                                  correction_form_shown("thing", thing));
         set_origin(entry, find_told_item(p, thing), NULL);
         offer_at_item(p, "thing", "更正", thing, entry);
         offer_at_item(p, "no_thing", NULL, thing, entry);
     }
-    correction_offer(&p->m, (struct correction_offer){.form = "thing"}, acts_of(p, sheet));
-    return sheet;
+    correction_offer(&p->m, (struct correction_offer){.form = "thing"}, sheet.acts);
+    return sheet.shown;
 }
 
 static json_t *sheet_of_the_rest(const struct correction_page *p)
@@ -225,42 +241,42 @@ static json_t *sheet_of_the_rest(const struct correction_page *p)
     } groups[] = {{"preserved", "诉前保全", "preserved", "no_preserved"},
                   {"preserve", "财产保全申请", "property", "no_property"}};
     const struct party_fact *place = party_fact_find("", "contract/place");
-    json_t                  *sheet = sheet_new("保全及其他");
+    const struct fact_sheet  sheet = sheet_new(p, "保全及其他");
     for (size_t i = 0; i < COUNT_OF(groups); i++) {
-        const json_t *known = json_object_get(p->m.suit, groups[i].member);
-        json_t       *entry =
-            add_entry(sheet, groups[i].label, correction_form_shown(groups[i].form, known));
+        const json_t           *known = json_object_get(p->m.suit, groups[i].member);
+        const struct fact_entry entry =
+            add_entry(p, sheet, groups[i].label, correction_form_shown(groups[i].form, known));
         DEFER(json_unref) json_t *slot = json_sprintf("/%s", groups[i].member);
         set_origin(entry, find_told_slot(p, slot), NULL);
         correction_offer(&p->m,
                          (struct correction_offer){.form = groups[i].form,
                                                    .name = known != NULL ? "更正" : NULL,
                                                    .known = known},
-                         acts_of(p, entry));
+                         entry.acts);
         if (known != NULL)
             correction_offer(&p->m, (struct correction_offer){.form = groups[i].undoing},
-                             acts_of(p, entry));
+                             entry.acts);
     }
-    json_t *entry =
-        add_entry(sheet, place->label,
+    const struct fact_entry entry =
+        add_entry(p, sheet, place->label,
                   json_string(json_member_str(json_object_get(p->m.suit, "contract"), "place")));
     set_origin(entry, find_told(p, NULL, place->member),
                json_object_get(p->sources, "/contract/place"));
-    correction_offer_fact(&p->m, NULL, place, NULL, acts_of(p, entry));
-    return sheet;
+    correction_offer_fact(&p->m, NULL, place, entry.acts);
+    return sheet.shown;
 }
 
 static json_t *sheet_of_costs(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("实现债权的费用");
+    const struct fact_sheet sheet = sheet_new(p, "实现债权的费用");
     JSON_EACH(cost, p->m.costs) {
-        json_t *entry =
-            add_entry(sheet, json_member_str(cost, "name"), correction_form_shown("cost", cost));
+        const struct fact_entry entry =
+            add_entry(p, sheet, json_member_str(cost, "name"), correction_form_shown("cost", cost));
         set_origin(entry, find_told_item(p, cost), NULL);
         offer_at_item(p, "no_cost", NULL, cost, entry);
     }
-    correction_offer(&p->m, (struct correction_offer){.form = "cost"}, acts_of(p, sheet));
-    return sheet;
+    correction_offer(&p->m, (struct correction_offer){.form = "cost"}, sheet.acts);
+    return sheet.shown;
 }
 
 /* --- evidence --------------------------------------------------------------------------------- */
@@ -296,8 +312,8 @@ static json_t *acts_of_items(const struct correction_page *p)
     json_t *list = json_array();
     JSON_EACH(item, p->drafted) {
         const bool is_out = is_left_out(p, item);
-        json_t    *row = json_pack("{s:b, s:[]}", "is_left_out", is_out, "acts");
-        if (!is_out) correction_offer_item(&p->m, item, acts_of(p, row));
+        json_t    *row = json_pack("{s:b}", "is_left_out", is_out), *acts = add_acts(p, row);
+        if (!is_out) correction_offer_item(&p->m, item, acts);
         json_array_append_new(list, row);
     }
     return list;
@@ -314,22 +330,23 @@ static bool is_in_draft(const struct correction_page *p, const json_t *named)
  * excluded. */
 static json_t *sheet_of_evidence(const struct correction_page *p)
 {
-    json_t *sheet = sheet_new("补充和不采用的证据");
+    const struct fact_sheet sheet = sheet_new(p, "补充和不采用的证据");
     JSON_EACH(named, json_object_get(p->m.suit, "evidence")) {
         const bool  is_unused = json_object_get(named, "is_unused") != NULL;
         const char *called = json_member_str(named, "called");
         if (!is_unused && (json_object_get(named, "is_added") == NULL || is_in_draft(p, named)))
             continue;
-        json_t *entry = add_entry(sheet, is_unused ? "不采用" : "列入下一版本",
-                                  called[0] != 0 ? json_string(called)
-                                                 : evidence_shown(json_member_str(named, "kind"),
-                                                                  json_member_str(named, "about")));
-        (void)json_object_set(entry, "source", json_object_get(named, "proves"));
+        const struct fact_entry entry =
+            add_entry(p, sheet, is_unused ? "不采用" : "列入下一版本",
+                      called[0] != 0 ? json_string(called)
+                                     : evidence_shown(json_member_str(named, "kind"),
+                                                      json_member_str(named, "about")));
+        (void)json_object_set(entry.shown, "source", json_object_get(named, "proves"));
         if (is_unused) offer_at_item(p, "used", NULL, named, entry);
-        else correction_offer_item(&p->m, named, acts_of(p, entry));
+        else correction_offer_item(&p->m, named, entry.acts);
     }
-    correction_acts_of_evidence(&p->m, "", "", acts_of(p, sheet));
-    return sheet;
+    correction_acts_of_evidence(&p->m, "", "", sheet.acts);
+    return sheet.shown;
 }
 
 /* --- the page --------------------------------------------------------------------------------- */
@@ -339,11 +356,11 @@ static json_t *own_parts_json(const struct correction_page *p)
     static const struct form_field lines = {.type = TYPED_LINES};
     json_t                        *list = json_array();
     for (const struct own_part *o = own_parts; o < own_parts + OWN_PARTS; o++) {
-        json_t *part = json_pack(
-            "{s:s, s:s, s:o, s:O*, s:[]}", "name", o->name, "row", own_part_row(o, p->m.suit),
-            "text", correction_field_shown(&lines, json_object_get(p->m.suit, o->member)),
-            "changed", find_told(p, NULL, o->member), "acts");
-        correction_acts_of_own(&p->m, o->key, acts_of(p, part));
+        json_t *part =
+            json_pack("{s:s, s:s, s:o, s:O*}", "name", o->name, "row", own_part_row(o, p->m.suit),
+                      "text", correction_field_shown(&lines, json_object_get(p->m.suit, o->member)),
+                      "changed", find_told(p, NULL, o->member));
+        correction_acts_of_own(&p->m, o->key, add_acts(p, part));
         json_array_append_new(list, part);
     }
     return list;

@@ -4,7 +4,7 @@
 
 #include "host/json_value.h"
 
-static struct evidence_result decode_result(const json_t *stored)
+struct evidence_result evidence_result_decode(const json_t *stored)
 {
     const json_t          *fixing = json_object_get(stored, "fixing");
     const char            *tone = json_member_str(fixing, "tone");
@@ -14,6 +14,7 @@ static struct evidence_result decode_result(const json_t *stored)
                                 .id = json_object_get(stored, "id"),
                                 .fixing = fixing,
                                 .fixing_text = json_member_str(fixing, "short"),
+                                .is_late = json_member_flag(fixing, "is_late"),
                                 .is_timely = strcmp(tone, "ok") == 0,
                                 .is_doubtful = strcmp(tone, "warn") == 0};
     r.is_known = gate_result_of(r.code, &r.result) == GZ_OK;
@@ -26,7 +27,7 @@ enum gz_err evidence_results_decode(const json_t *status, struct evidence_result
     struct evidence_result *all = calloc(json_array_size(stored) + 1, sizeof *all);
     if (all == NULL) return GZ_MEMORY;
     *out = (struct evidence_results){stored, all, 0};
-    JSON_EACH(one, stored) all[out->n++] = decode_result(one);
+    JSON_EACH(one, stored) all[out->n++] = evidence_result_decode(one);
     return GZ_OK;
 }
 
@@ -40,5 +41,5 @@ struct evidence_result evidence_result_of(const struct evidence_results *r, int6
 {
     for (size_t i = 0; i < r->n; i++)
         if (r->all[i].number == number) return r->all[i];
-    return decode_result(NULL);
+    return evidence_result_decode(NULL);
 }

@@ -13,8 +13,12 @@ struct evidence_result {
     const json_t    *fixing;                 /* app/verify/report_fixing.h; may be NULL */
     const char      *fixing_text;            /* its short sentence */
     bool             is_timely, is_doubtful; /* its tone is "ok", or "warn" */
+    bool             is_late;                /* it was recorded long after it came about */
     bool             is_known;               /* `result` is what the status says */
 };
+/* Decodes one item of a status's or a fresh check's list, which may be NULL. */
+struct evidence_result evidence_result_decode(const json_t *stored);
+
 struct evidence_results {
     const json_t           *stored;
     struct evidence_result *all; /* in the status's order */
