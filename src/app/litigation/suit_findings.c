@@ -34,7 +34,7 @@ enum gz_err suit_findings_add_said(struct suit_findings *f, enum finding id, str
     TRY(buf_add(&words, reason));
     if (r->joint[0] != 0 && one.remedy[0] != 0) TRY(buf_add_all(&words, r->joint, one.remedy));
     one.words = pool_text(&f->pool, buf_bytes(&words));
-    one.note = one.guarantor = one.lacks = "";
+    one.note = one.guarantor = one.party = one.lacks = "";
     one.evidence_kind = one.evidence_about = one.evidence_id = "";
     POOL_APPEND(&f->pool, *f, &one);
     f->stops += r->level == FINDING_STOP;
@@ -131,7 +131,7 @@ enum gz_err suit_findings_add_kept(struct suit_findings *f, json_t *row)
     one->remedy = json_member_str(row, "remedy");
     one->decision = json_string_value(json_object_get(row, "decision"));
     one->note = json_member_str(row, "note");
-    one->guarantor = json_member_str(row, "guarantor");
+    one->guarantor = one->party = json_member_str(row, "guarantor");
     one->records = json_incref(json_object_get(row, "records"));
     one->values = json_incref(json_object_get(row, "values"));
     return GZ_OK;

@@ -17,6 +17,7 @@ struct suit_finding {
 
     /* What it is about. A text is "" and a list is NULL where the finding does not say. */
     const char *note, *guarantor, *lacks, *evidence_kind, *evidence_about, *evidence_id;
+    const char *party;   /* the name of the defendant whom `reason` names */
     json_t     *records; /* owned; their ids */
     json_t     *values;  /* owned; of a conflict, each {"value","source"} */
 

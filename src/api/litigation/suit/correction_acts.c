@@ -289,7 +289,7 @@ void correction_acts_of_pointer(const struct next_draft *m, const json_t *suit, 
 
 static bool names_defendant(const struct suit_finding *finding, const json_t *d)
 {
-    return strstr(finding->reason, defendant_name(d)) != NULL;
+    return strcmp(finding->party, defendant_name(d)) == 0;
 }
 
 /* Offers the forms for the defendants whom the finding names, or for all if it names nobody or

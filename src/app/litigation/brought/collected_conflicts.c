@@ -227,9 +227,12 @@ static enum gz_err find_closed(const struct comparing *x, const struct voucher_r
         if (!is_gone || !is_card_of(x, card, party) || is_replaced(x, name) || is_unsued(x, party))
             continue;
         TRY(name_party(x, party, &found));
+        const char *said = pool_text(&x->out->pool, buf_bytes(&found.words));
         TRY(buf_add_str(&found.words, "已不能作为被告"));
         TRY(conflict_say(&found, card_text(card, "客户状态"), collected_source(card)));
-        return conflict_tell(x->out, &found, NULL);
+        TRY(conflict_tell(x->out, &found, NULL));
+        suit_findings_last(x->out)->party = said;
+        break;
     }
     return GZ_OK;
 }

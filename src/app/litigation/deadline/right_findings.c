@@ -114,7 +114,8 @@ static enum gz_err add_right_finding(const struct right_rule *rule, struct right
         buf_bytes(&notes), buf_bytes(&other)};
     TRY(suit_findings_add(f, rule->finding, fill));
     if (guarantor == NULL) return GZ_OK;
-    suit_findings_last(f)->guarantor = pool_text(&f->pool, fill[0]);
+    struct suit_finding *one = suit_findings_last(f);
+    one->guarantor = one->party = pool_text(&f->pool, fill[0]);
     return pool_check(&f->pool);
 }
 

@@ -67,8 +67,9 @@ enum gz_err loan_findings_add(const struct loan_claim *c, const json_t *suit,
         if (found.code == FINDING_LOAN_SETTLED) continue;
         if (is_of_party && !find_stricken_party(a, &a->findings[i], suit, &found.fill[0])) continue;
         TRY(add_finding(c, &found, f));
+        if (is_of_party) suit_findings_last(f)->party = pool_text(&f->pool, found.fill[0]);
     }
-    return GZ_OK;
+    return pool_check(&f->pool);
 }
 
 /* --- the bank's own figures ------------------------------------------------------------------- */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "api/litigation/suit/correction_acts.h"
 #include "app/advice.h"
 #include "check.h"
 #include "host/json_member.h"
@@ -46,6 +47,22 @@ static void a_link_leads_to_the_record_and_back(void **state)
     assert_false(demand_acts_add(&p, "guess", acts));
 }
 
+static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void **state)
+{
+    DEFER(json_unref) json_t *acts = json_array();
+    DEFER(json_unref)
+    json_t *suit = json_pack("{s:[{s:s, s:s}, {s:s, s:s}]}", "defendants", "name", "王伟", "role",
+                             "guarantor", "name", "王伟明", "role", "guarantor");
+    const struct suit_finding ending = {.id = FINDING_SCREEN_GUARANTEE_SOON,
+                                        .place = "",
+                                        .reason = "王伟明的保证期间即将届满",
+                                        .party = "王伟明"};
+    (void)state;
+    correction_acts_of_finding(&(struct next_draft){.suit = suit}, suit, &ending, acts);
+    assert_int_equal(json_array_size(acts), 1);
+    assert_string_equal(json_member_str(json_array_get(acts, 0), "name"), "填写王伟明的保证合同");
+}
+
 static void assert_meant(const char *words, json_t *unnamed, json_t *all, json_t *expected)
 {
     DEFER(json_unref) json_t *meant = demand_changes_meant(words, unnamed, all);
@@ -81,6 +98,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_finding_that_asks_something_has_an_act),
         cmocka_unit_test(a_link_leads_to_the_record_and_back),
+        cmocka_unit_test(a_finding_offers_nothing_for_a_defendant_with_part_of_the_name),
         cmocka_unit_test(each_point_gets_the_changes_on_its_subject),
         cmocka_unit_test(commands_alone_are_told_of_commands)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
