@@ -1,0 +1,240 @@
+/* The open items of a suit as its page lists them, each with its acts. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/litigation/suit/demand_acts.h"
+#include "api/litigation/suit/now_reading.h"
+#include "api/page_act.h"
+#include "app/litigation/notice/delivered_call.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "base/beijing.h"
+#include "host/json_object_of.h"
+#include "host/json_ref.h"
+
+static bool may_mend(const struct now *n)
+{
+    return now_is_in_hand(n) && account_may(&n->call->who, ACT_SUIT_MEND);
+}
+
+static struct demand_place place_of(const struct now *n, const json_t *suit, const char *key)
+{
+    return (struct demand_place){.mended = n->has_mended ? &n->mended : NULL,
+                                 .facts = &n->v->facts,
+                                 .suit = suit,
+                                 .reference = n->v->s.reference,
+                                 .key = key};
+}
+
+static json_t *answer_json(const struct demand_answer *answer)
+{
+    char              at[TIME_TEXT_SIZE];
+    const struct time then = {.s = answer->at_ms / 1000};
+    if (!answer->is_given) return NULL;
+    return json_pack("{s:s*, s:s*, s:O*, s:s*, s:s*}", "why", answer->why, "did", answer->did,
+                     "changes", answer->changes, "by", answer->by, "at",
+                     then.s == 0 ? NULL : time_encode(then, BEIJING_MINUTES, at));
+}
+
+/* Who may not mend is still led to the place: the settings, for one, are the reviewer's. */
+static json_t *acts_for_him(const struct now *n, json_t *acts)
+{
+    for (size_t i = json_array_size(acts); !may_mend(n) && i-- > 0;)
+        if (json_object_get(json_array_get(acts, i), "to") == NULL) json_array_remove(acts, i);
+    return acts;
+}
+
+static void add_undo(const char *key, json_t *acts)
+{
+    const struct page_act a = {
+        .key = "undo", .with = json_pack("{s:s}", "demand", key), .name = "修改答复"};
+    json_array_append_new(acts, page_act_json(&a));
+}
+
+static void add_asked(struct now *n, const struct demand *asked)
+{
+    const struct demand_answer *answer = &asked->answer;
+    const struct demand_place   p = place_of(n, n->today.suit, asked->key);
+    const char                 *asker = asked->from == DEMAND_FROM_COURT ? "法院" : "复核人";
+    json_t                     *acts = json_array();
+    /* The lines of a return are closed once the draft that answers them is made. */
+    const bool is_closed = asked->from == DEMAND_FROM_REVIEWER && n->v->s.state != SUIT_RETURNED;
+    if (!answer->is_given) demand_acts_of_asked(&p, asked, acts);
+    if (!answer->is_given || (answer->why != NULL && !is_closed))
+        demand_acts_explain(asked->key, asker, answer->why, acts);
+    if (answer->by != NULL && !is_closed) add_undo(asked->key, acts);
+    n->open_n += !answer->is_given;
+    json_array_append_new(
+        n->list, JSON_OBJECT_OF(
+                     PUT("key", asked->key), PUT("from", demand_source_name(asked->from)),
+                     PUT("code", asked->code), PUT("words", asked->words), PUT("says", asked->says),
+                     PUT("grade", "stop"), PUT("acts", acts_for_him(n, acts)),
+                     PUT_IF_ANY("answer", answer_json(answer))));
+}
+
+/* "请补填：被告类型" says nothing of whom. */
+static json_t *words_of_finding(const json_t *suit, const struct suit_finding *finding)
+{
+    static const char front[] = "/defendants/";
+    const char       *place = finding->place, *reason = finding->reason;
+    if (strncmp(place, front, strlen(front)) != 0) return json_string(reason);
+    const json_t *d = json_array_get(json_object_get(suit, "defendants"),
+                                     strtoul(place + strlen(front), NULL, 10));
+    if (json_object_get(d, "name") == NULL) d = json_object_get(d, "operator");
+    const char *name = json_member_str(d, "name");
+    return name[0] == 0 ? json_string(reason) : json_sprintf("%s（%s）", reason, name);
+}
+
+/* A finding's words mask addresses, but staff must read both to choose one. */
+static json_t *addresses_of_finding(const struct suit_finding *finding)
+{
+    json_t *words = json_string("");
+    if (finding->id != FINDING_CONFLICT_ADDRESS && finding->id != FINDING_CONFLICT_NEWER_ADDRESS)
+        return words;
+    JSON_EACH(row, finding->values) {
+        DEFER(json_unref) json_t *front = words;
+        if (front == NULL) return NULL;
+        words = json_sprintf("%s%s：%s。", json_string_value(front),
+                             json_member_str(json_object_get(row, "source"), "system"),
+                             json_member_str(row, "value"));
+    }
+    return words;
+}
+
+static json_t *says_of_finding(const struct suit_finding *finding)
+{
+    DEFER(json_unref) json_t *addresses = addresses_of_finding(finding);
+    if (addresses == NULL) return NULL;
+    const char *effect = finding->effect;
+    const char *remedy = finding->decision != NULL ? "" : finding->remedy;
+    return json_sprintf("%s%s%s%s%s", json_string_value(addresses), effect,
+                        effect[0] == 0 ? "" : "。", remedy, remedy[0] == 0 ? "" : "。");
+}
+
+/* Nothing is stored under it: it keeps a form open while the page loads again. */
+static json_t *key_of_row(const struct suit_finding *finding, bool is_todays)
+{
+    return json_sprintf("%s/%s/%s/%s", is_todays ? "today" : "draft",
+                        finding_row(finding->id)->code, finding->place, finding->reason);
+}
+
+/* Empty for other findings, and if the loan cannot be counted; the finding's own remedy holds then.
+ */
+static struct delivered_call call_behind_finding(const struct now          *n,
+                                                 const struct suit_finding *finding)
+{
+    const struct loan_facts *f = &n->v->facts;
+    struct delivered_call    call = {0};
+    if (finding->id != FINDING_LOAN_NOT_DUE ||
+        delivered_call_find(f, suit_settings_terms(n->l->settings, f),
+                            date_in_beijing(n->call->now), &call) != GZ_OK)
+        return (struct delivered_call){0};
+    return call;
+}
+
+/* The answer that gave a finding's decision, if it has one. Only its reason is known if the
+ * decision came with a draft. */
+static struct demand_answer answer_behind(const struct now *n, const struct suit_findings *findings,
+                                          const struct suit_finding *finding)
+{
+    const char *decision = finding->decision;
+    if (decision == NULL) return (struct demand_answer){0};
+    const struct demand_answer given = finding_demand_answer(&n->demands, findings, finding->id);
+    if (given.why != NULL && strcmp(given.why, decision) == 0) return given;
+    return (struct demand_answer){.is_given = true, .why = decision};
+}
+
+/* Of the draft in hand, or of today's screening. Only the latter's hold up a new draft: whether new
+ * evidence does shows when it is linked. */
+static void add_finding(struct now *n, const json_t *suit, const struct suit_findings *findings,
+                        const struct suit_finding *f)
+{
+    const char *decision = f->decision;
+    const bool  is_todays = findings == &n->today.findings;
+    const bool  is_stop = f->level == FINDING_STOP;
+    const bool  has_reason = decision != NULL || f->can_decide;
+    if (has_reason && f != suit_findings_find(findings, f->id)) return;
+    DEFER(json_unref)
+    json_t             *key = has_reason ? finding_demand_key(f->id) : key_of_row(f, is_todays);
+    struct demand_place p = place_of(n, suit, json_string_value(key));
+    json_t             *acts = json_array();
+    p.finding = f;
+    p.records = f->records;
+    const struct delivered_call call = call_behind_finding(n, f);
+    if (decision == NULL && !call.is_waiting)
+        (void)demand_acts_add(&p, finding_row(f->id)->ways, acts);
+    if (has_reason && is_todays) demand_acts_explain(p.key, "复核人", decision, acts);
+    const struct demand_answer given = answer_behind(n, findings, f);
+    n->open_n += is_stop && is_todays;
+    json_array_append_new(
+        n->list, JSON_OBJECT_OF(PUT("key", json_incref(key)), PUT("from", "screening"),
+                                PUT("code", finding_row(f->id)->code),
+                                PUT("words", has_reason ? finding_demand_words(findings, f->id)
+                                                        : words_of_finding(suit, f)),
+                                PUT("says", call.says != NULL ? call.says : says_of_finding(f)),
+                                PUT("grade", is_stop || decision != NULL ? "stop" : "notice"),
+                                PUT("acts", acts_for_him(n, acts)),
+                                PUT_IF_ANY("answer", answer_json(&given))));
+}
+
+static void add_findings(struct now *n, enum finding_level level)
+{
+    POOL_EACH(f, n->today.findings)
+        if (n->wants_draft && (f->decision != NULL ? FINDING_STOP : f->level) == level &&
+            f->id != FINDING_SCREEN_UNPUBLISHED)
+            add_finding(n, n->today.suit, &n->today.findings, f);
+    POOL_EACH(f, n->v->check.findings) {
+        const struct finding_row *row = finding_row(f->id);
+        const bool is_of_evidence = row->group == GROUP_PROOF || row->source == FINDING_FROM_DRAFT;
+        if (n->v->s.id != 0 && f->level == level && (!n->wants_draft || is_of_evidence))
+            add_finding(n, n->v->suit, &n->v->check.findings, f);
+    }
+}
+
+/* Money that belongs to another loan is no reason for a new draft. */
+static void add_new_records(struct now *n)
+{
+    if (json_array_size(n->changes) == 0 || !now_is_in_hand(n)) return;
+    DEFER(json_unref) json_t *ids = json_array();
+    JSON_EACH(record, n->v->check.changes.records)
+        if (json_member_is(record, "kind", "loan.repayment") ||
+            json_member_is(record, "kind", "loan.repayment_plan"))
+            json_array_append(ids, json_object_get(record, "id"));
+    if (json_array_size(ids) == 0) return;
+    struct demand_place p = place_of(n, NULL, "changes");
+    json_t             *acts = json_array();
+    p.records = ids;
+    (void)demand_acts_add(&p, "record", acts);
+    json_array_append_new(
+        n->list, json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:o}", "key", p.key, "from", "changes",
+                           "code", "paid", "words", "起草后新增还款记录", "says",
+                           "不属于该笔贷款的，请更正该记录。", "grade", "notice", "acts", acts));
+}
+
+enum gz_err now_list_demands(struct now *n)
+{
+    n->list = json_array();
+    if (!now_is_in_hand(n)) return GZ_OK;
+    if (n->wants_draft || n->v->check.findings.n + n->demands.asked.n > 0) {
+        const enum gz_err e = next_draft_open(n->l, n->v->facts.matter, &n->v->loaded,
+                                              date_in_beijing(n->call->now), &n->mended);
+        if (e == GZ_MEMORY || e == GZ_IO) return e;
+        n->has_mended = e == GZ_OK;
+    }
+    POOL_EACH(asked, n->demands.asked) add_asked(n, asked);
+    add_findings(n, FINDING_STOP);
+    add_new_records(n);
+    add_findings(n, FINDING_NOTICE);
+    return GZ_OK;
+}
+
+json_t *now_ended_json(const struct now *n, const struct demand_answer *end)
+{
+    const struct demand_place p = place_of(n, NULL, DEMAND_END);
+    json_t                   *acts = json_array();
+    if (may_mend(n)) (void)demand_acts_add(&p, finding_row(FINDING_SCREEN_ENDED)->ways, acts);
+    return json_pack(
+        "{s:o, s:o, s:[], s:[], s:[], s:o}", "title",
+        json_sprintf("该笔贷款不在本系统起诉：%s", end->did == NULL ? "" : end->did), "says",
+        json_sprintf("%s（%s）", end->why == NULL ? "" : end->why, end->by == NULL ? "" : end->by),
+        "demands", "changes", "fixed", "acts", acts);
+}

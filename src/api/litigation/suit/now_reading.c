@@ -1,0 +1,94 @@
+#include "api/litigation/suit/now_reading.h"
+
+#include "app/litigation/draft/check_suit.h"
+#include "app/litigation/draft/contract_signature.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+
+void now_fini(struct now *n)
+{
+    suit_demands_fini(&n->demands);
+    screened_loan_fini(&n->today);
+    next_draft_fini(&n->mended);
+    json_decref(n->decisions);
+    json_decref(n->changes);
+    json_decref(n->list);
+}
+
+size_t now_count_stops(const struct suit_findings *findings)
+{
+    size_t stops = 0;
+    POOL_EACH(f, *findings)
+        stops += f->level == FINDING_STOP && f->id != FINDING_SCREEN_UNPUBLISHED;
+    return stops;
+}
+
+bool now_is_in_hand(const struct now *n)
+{
+    return !n->is_at_court && n->v->s.state != SUIT_DROPPED;
+}
+
+static void keep_decisions(struct now *n)
+{
+    const struct suit_findings *own = &n->v->check.findings, *todays = &n->today.findings;
+    POOL_EACH(f, *own) {
+        /* What is answered on the page is the later word, and a draft takes it in by itself. */
+        if (f->decision == NULL || finding_demand_answer(&n->demands, todays, f->id).is_given)
+            continue;
+        DEFER(json_unref) json_t *then = finding_demand_words(own, f->id);
+        DEFER(json_unref) json_t *today = finding_demand_words(todays, f->id);
+        if (json_equal(then, today))
+            json_object_set_new(n->decisions, finding_row(f->id)->code, json_string(f->decision));
+    }
+    suit_findings_decide(&n->today.findings, n->decisions);
+}
+
+/* As suit_draft_prepare does, without waiting and without evidence. */
+static enum gz_err screen_today(struct now *n)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const struct litigation   *l = n->l;
+    struct screened_loan      *s = &n->today;
+    const struct screening asked = {bytes_str(n->v->facts.matter), date_in_beijing(n->call->now),
+                                    .open = &n->v->loaded};
+    TRY(loan_screen(l, &asked, s, &why));
+    if (s->suit != NULL) {
+        TRY(contract_signature_check(l->bank, l->db, &s->facts, n->call->now, &s->findings));
+        TRY(suit_check_rules(s->suit, true, &s->findings));
+    }
+    suit_demands_decide(&n->demands, &s->findings);
+    keep_decisions(n);
+    return GZ_OK;
+}
+
+/* A court that misses nothing but the seal is answered by it. */
+static void answer_by_seal(struct now *n)
+{
+    if (n->demands.asked.n == 0 || n->demands.asked.all[0].answer.is_given) return;
+    if (n->v->at.has_new_seal && court_status_asks_only_seal(n->v->at.status))
+        n->demands.asked.all[0].answer =
+            (struct demand_answer){.is_given = true, .did = "已盖章。"};
+}
+
+enum gz_err now_read(struct now *n)
+{
+    const struct suit *s = &n->v->s;
+    TRY(suit_demands_read(n->l, n->v->facts.matter_id, &n->v->loaded, &n->demands));
+    const bool wants_papers = suit_wants_new_papers(&n->v->at);
+    n->is_at_court = n->v->at.is_filed && !wants_papers && s->state != SUIT_DROPPED;
+    n->is_waiting = wants_papers && !suit_has_answering_papers(s, &n->v->at);
+    n->is_outdated = n->v->check.changes.rows != NULL && !case_progress_is_over(n->v->at.progress);
+    n->is_settled = n->is_outdated && n->v->check.changes.is_settled;
+    n->decisions = json_object();
+    if (!now_is_in_hand(n)) n->demands.asked.n = 0;
+    if (!n->is_waiting) answer_by_seal(n);
+    n->wants_draft =
+        now_is_in_hand(n) && !n->is_settled &&
+        (s->id == 0 || s->state == SUIT_RETURNED || n->is_outdated ||
+         (s->state == SUIT_APPROVED && n->is_waiting) ||
+         now_count_stops(&n->v->check.findings) > 0 || suit_demands_are_ahead(&n->demands, s));
+    if (n->wants_draft || (now_is_in_hand(n) && account_may(&n->call->who, ACT_SUIT_DRAFT)))
+        TRY(screen_today(n));
+    n->changes = suit_demands_unnamed(&n->demands, s, n->v->check.changes.rows);
+    return GZ_OK;
+}
