@@ -335,19 +335,27 @@ static enum gz_err add_judged_task(struct duty_list *l, const struct listed_days
     return duty_list_keep_text(l, reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
 }
 
-/* Any reviewer who reaches the loan may answer a check that is for reviewers. */
+static const enum day_task_kind task_of_check[] = {[CHECK_DAYS] = DAY_TWO_SOURCES,
+                                                   [CHECK_DOMICILE] = DAY_TWO_SOURCES,
+                                                   [CHECK_AWAITED] = DAY_AWAITING_MONEY,
+                                                   [CHECK_ENDED] = DAY_ENDED_REVIEW,
+                                                   [CHECK_SETTLED] = DAY_SETTLED_REVIEW};
+
+/* The checks of a loan that give the same task share the row of the first. Any reviewer who reaches
+ * the loan may answer a check that is for reviewers. */
 static enum gz_err add_check(struct duty_list *l, const struct listed_days *loan,
                              const struct open_check *check)
 {
-    static const enum day_task_kind tasks[] = {[CHECK_DAYS] = DAY_TWO_SOURCES,
-                                               [CHECK_DOMICILE] = DAY_TWO_SOURCES,
-                                               [CHECK_AWAITED] = DAY_AWAITING_MONEY,
-                                               [CHECK_ENDED] = DAY_ENDED_REVIEW,
-                                               [CHECK_SETTLED] = DAY_SETTLED_REVIEW};
-    const struct day_task           t = {tasks[check->kind], .since = check->since,
-                                         .amount = check->amount.sum};
-    const bool                      is_review = open_check_is_for_reviewer(check);
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    struct day_task                  t = {task_of_check[check->kind], .since = check->since};
+    const bool                       is_review = open_check_is_for_reviewer(check);
     if (is_review && !account_may(l->who, ACT_SUIT_CONFIRM)) return GZ_OK;
+    POOL_EACH(alike, loan->history->checks) {
+        if (task_of_check[alike->kind] != t.kind) continue;
+        if (alike < check) return GZ_OK;
+        TRY(buf_add_str(&says, alike->says));
+        TRY(money_add(t.amount, alike->amount.sum, &t.amount));
+    }
     TRY(add_docket_task(l, loan, check->suit, t));
     struct duty *d = duty_list_at(l, duty_list_size(l) - 1);
     if (is_review) {
@@ -357,7 +365,7 @@ static enum gz_err add_check(struct duty_list *l, const struct listed_days *loan
     d->text.suit = 0;
     if (!loan_history_suit(loan->history, check->suit)->is_entered)
         TRY(duty_list_keep_text(l, check->suit, &d->text.suit));
-    return duty_list_keep_text(l, check->says, &d->text.where);
+    return duty_list_keep_bytes(l, buf_bytes(&says), &d->text.where);
 }
 
 /* In the last weeks for enforcing, the row of that last day tells it. */
