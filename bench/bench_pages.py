@@ -6,9 +6,9 @@ that comes in. Bank, three courts and all callers share this machine.
 Nine suits are drafted, and most of them approved and filed; the others are their copies, each on a
 loan of its own (copy_suits.c). Everybody sees all of them. Each page belongs to another signed-in
 member of staff, and the audit log must have their reads afterwards. One in twenty has a duty of his
-own, so that the bank builds his to-do list for him alone.
+own, so that the bank builds his to-do list for him alone. Further loans have running plans.
 
-    GUZHENG=build/guzheng bench/bench_pages.py [SUITS [PAGES [ROWS]]]
+    GUZHENG=build/guzheng bench/bench_pages.py [SUITS [PAGES [ROWS [PLANS]]]]
 """
 import base64
 import http.client
@@ -28,11 +28,13 @@ from support.audit_log import add_account, stored_lines
 from support.bank_pages import PASSWORD, Pages
 from support.branch import Branch, Suit
 from support.consortium import PROGRAM, Consortium, count
+from support.habits import Loan, push
 
 import repayments
+from bench_looks import due, life
 from table import head, row
 
-SIZES = [5000, 400, 200_000]
+SIZES = [5000, 400, 200_000, 1000]
 TICK_S = 5
 # What an open page asks by itself, every so many ticks; one page in four shows the batches.
 ASKED = {"today": 1, "robots/waiting": 2, "publishing": 6, "business": 6}
@@ -100,6 +102,22 @@ def add_copies(desk: Any, suits: int, days: int = 0) -> None:
     wait_until(lambda: len(desk.page("suits")["suits"]) == suits, 2)
 
 
+def add_plans(desk: Any, plans: int, first: int = 0) -> None:
+    """Each is on a new loan in default, numbered from `first`. Call it after add_copies."""
+    for at in range(first, first + plans, 500):
+        numbers = range(at, min(at + 500, first + plans))
+        push(desk.chain.api_port, [Loan(n, life(400, 11)) for n in numbers])
+    time.sleep(1)
+    wait_until(lambda: due(desk.chain) == 0, 2)
+    desk.chain.stop("bank")
+    subprocess.run([Path(PROGRAM).parent / "bench/copy_suits", desk.config, "plans", str(plans)],
+                   check=True)
+    desk.chain.start_all()
+    desk.sign_in()
+    wait_until(lambda: plans == sum(bool(item["title"]) for group in desk.page("settlements")[
+        "groups"] if group["name"] == "履行中" for item in group["items"]), 2)
+
+
 class Browser:
     def __init__(self, desk: Any, user: str) -> None:
         self.connection = http.client.HTTPConnection("127.0.0.1", desk.port, timeout=PATIENCE_S)
@@ -138,7 +156,8 @@ def stay_open(browser: Browser, number: int, pages: int, over: threading.Event) 
 
 def click_through(browser: Browser, reference: str, over: threading.Event) -> None:
     while not over.is_set():
-        for path in ("today", "suits", f"suits/{reference}", "filings", f"filings/{reference}"):
+        for path in ("today", "suits", f"suits/{reference}", "filings", f"filings/{reference}",
+                     "settlements"):
             browser.get(path)
             over.wait(0.2)
 
@@ -219,12 +238,13 @@ def measure(desk: Any, suit: Any, pages: int, rows: int) -> None:
 
 
 def main() -> None:
-    suits, pages, rows = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
-    head(f"ms, {suits} suits, {pages} pages, {rows} rows", "")
+    suits, pages, rows, plans = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
+    head(f"ms, {suits} suits, {pages} pages, {rows} rows, {plans} plans", "")
     with Consortium() as chain:
         desk = Branch(chain)
         suit = make_originals(desk)
         add_copies(desk, suits)
+        add_plans(desk, plans)
         measure(desk, suit, pages, rows)
 
 

@@ -2,9 +2,10 @@
 """How long the page of today takes with the last days of thousands of loans: at rest, as the first
 call after a start, and as the first of a new day. The loans fell into default over three years and
 nobody has acted, so that most of them have rows; every second has a guarantor. The suits are copies
-(copy_suits.c) in every stage, spread over the same years. One person sees all of them.
+(copy_suits.c) in every stage, spread over the same years. One person sees all of them. Further
+loans have running plans.
 
-    GUZHENG=build/guzheng bench/bench_today.py [LOANS [SUITS]]
+    GUZHENG=build/guzheng bench/bench_today.py [LOANS [SUITS [PLANS]]]
 """
 import json
 import re
@@ -21,10 +22,10 @@ from support.habits import PARTY, Loan, push
 from support.small_court import CHINA
 
 from bench_looks import due, life, used
-from bench_pages import Browser, add_copies, make_originals, wait_until
+from bench_pages import Browser, add_copies, add_plans, make_originals, wait_until
 from table import head, row
 
-SIZES = [5000, 3000]
+SIZES = [5000, 3000, 1000]
 DAYS, CALLS, BEFORE_MIDNIGHT_S = 3 * 365, 20, 30
 PAGE, BAR = "today?duties=all", "at most 300"
 COURSE: list[dict[str, Any]] = [
@@ -114,10 +115,12 @@ def fill_bank(chain: Consortium, loans: int, suits: int) -> Branch:
 
 
 def main() -> None:
-    loans, suits = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
-    head(f"ms, today: {loans} loans, {suits} suits", "")
+    loans, suits, plans = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
+    head(f"ms, today: {loans} loans, {suits} suits, {plans} plans", "")
     with Consortium() as chain:
-        measure(fill_bank(chain, loans, suits))
+        desk = fill_bank(chain, loans, suits)
+        add_plans(desk, plans, loans)
+        measure(desk)
 
 
 if __name__ == "__main__":

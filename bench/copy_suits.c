@@ -3,21 +3,27 @@
  * To draft and file thousands would take half an hour. The copies serve lists and cannot be sent.
  * With DAYS their dockets are spread over so many days of the past. With `lines` in its place each
  * has a line of its own, which is printed, and waits for its status: whoever hands that in at a
- * court in the bank's name makes it real. */
+ * court in the bank's name makes it real.
+ *
+ * `copy_suits CONFIG plans N` instead gives each of the N newest loans a running plan. */
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/history/loan_settlement.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/record/loan_text.h"
+#include "base/beijing.h"
 #include "base/text.h"
+#include "host/host.h"
 #include "host/json_ref.h"
 #include "process/process_store.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_todo.h"
+#include "store/litigation/overview.h"
 #include "store/litigation/suit.h"
 
-enum { OF_A_BATCH = 100 };
+enum { OF_A_BATCH = 100, PLAN_PARTS = 12, PART_FEN = 800000, MONTH_DAYS = 30 };
 
 struct copying {
     struct config *config;
@@ -116,6 +122,50 @@ static enum gz_err copy_suit(struct copying *x, int64_t suit_id, int64_t matter_
     return copy_filing(x, reference, &s);
 }
 
+static enum gz_err open_copying(const char *config, struct copying *x, struct buf *why)
+{
+    TRY(config_read(config, bank_config, bank_config_n, &x->config, why));
+    TRY(process_open_database(x->config, &x->db, why));
+    TRY(process_open_vaults(x->config, x->db, x->vaults, why));
+    x->bank =
+        (struct bank){.vault = x->vaults[SIDE_BUSINESS], .identity = x->vaults[SIDE_IDENTITY]};
+    return GZ_OK;
+}
+
+/* The first instalments are spread over a month. The bank's next look fills in the loan's names. */
+static enum gz_err add_plan(struct copying *x, int64_t loan_id)
+{
+    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
+    struct settlement_instalment                       plan[PLAN_PARTS];
+    const struct date                                  today = date_in_beijing(clock_now());
+    const struct money sum = money_of_fen((int64_t)PLAN_PARTS * PART_FEN);
+    TRY(loan_settlement_read(&x->bank, x->db, loan_id, &s));
+    for (int64_t i = 0; i < PLAN_PARTS; i++) {
+        plan[i].on = date_of_days(date_to_days(today) + 2 + loan_id % MONTH_DAYS + i * MONTH_DAYS);
+        plan[i].amount = money_of_fen(PART_FEN);
+    }
+    s.agreed = (struct settlement_offer){1, plan, PLAN_PARTS, sum, sum, today, true, true};
+    s.agreed_on = today;
+    s.machine = (struct settlement){SETTLEMENT_AGREED, clock_now(), s.agreed, s.agreed};
+    s.standing = settlement_offer_progress(&s.agreed, 0, NULL);
+    TRY(loan_settlement_write(&x->bank, x->db, &s, 0, 0));
+    return overview_forget_loan(x->db, loan_id);
+}
+
+static enum gz_err add_plans(const char *config, const char *count, struct buf *why)
+{
+    DEFER(copying_fini) struct copying x = {0};
+    struct matter                      m;
+    uint64_t                           n = 0;
+    int64_t                            newest = 0;
+    TRY(text_to_u64(bytes_str(count), UINT16_MAX, &n));
+    TRY(open_copying(config, &x, why));
+    DB_BEGIN(x.db);
+    while (matter_get_id(x.db, newest + 1, &m) == GZ_OK) newest++;
+    for (int64_t id = newest; id > newest - (int64_t)n; id--) TRY(add_plan(&x, id));
+    return db_commit(x.db);
+}
+
 static enum gz_err copy_all(const char *config, const char *days, struct buf *why)
 {
     DEFER(copying_fini) struct copying x = {0};
@@ -124,10 +174,7 @@ static enum gz_err copy_all(const char *config, const char *days, struct buf *wh
     enum gz_err                        e;
     x.has_own_lines = strcmp(days, "lines") == 0;
     if (!x.has_own_lines) TRY(text_to_u64(bytes_str(days), UINT16_MAX, &x.days));
-    TRY(config_read(config, bank_config, bank_config_n, &x.config, why));
-    TRY(process_open_database(x.config, &x.db, why));
-    TRY(process_open_vaults(x.config, x.db, x.vaults, why));
-    x.bank = (struct bank){.vault = x.vaults[SIDE_BUSINESS], .identity = x.vaults[SIDE_IDENTITY]};
+    TRY(open_copying(config, &x, why));
     TRY(suit_count(x.db, BYTES_LIT("S"), &originals));
     if (originals == 0) return GZ_MISSING;
     DB_BEGIN(x.db);
@@ -139,10 +186,11 @@ static enum gz_err copy_all(const char *config, const char *days, struct buf *wh
 int main(int argc, char **argv)
 {
     DEFER(buf_fini) struct buf why = {0};
-    const enum gz_err          e =
-        argc == 2 || argc == 3 ? copy_all(argv[1], argc == 3 ? argv[2] : "0", &why) : GZ_MALFORMED;
+    enum gz_err                e = GZ_MALFORMED;
+    if (argc == 4 && strcmp(argv[2], "plans") == 0) e = add_plans(argv[1], argv[3], &why);
+    if (argc == 2 || argc == 3) e = copy_all(argv[1], argc == 3 ? argv[2] : "0", &why);
     if (e != GZ_OK)
-        (void)fprintf(stderr, "copy_suits CONFIG [DAYS|lines]: %s %.*s\n", err_name(e), (int)why.n,
-                      why.n == 0 ? "" : (const char *)why.p);
+        (void)fprintf(stderr, "copy_suits CONFIG [DAYS|lines|plans N]: %s %.*s\n", err_name(e),
+                      (int)why.n, why.n == 0 ? "" : (const char *)why.p);
     return e != GZ_OK;
 }

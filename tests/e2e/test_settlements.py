@@ -203,6 +203,10 @@ def check_mediation(w, loan, judge):
     path, case = f"suits/{loan.suit}", f"cases/ccb.sd/{loan.suit}"
     request = {"act": "draft", "kind": "settlement"}
     w.refuses("no request without a plan", w.officer.send(f"{path}/motions", request), 409, "和解")
+    form = next(act for act in w.officer.ask(loan.path)["acts"] if act["key"] == "propose")
+    w.check("both sides read that the sum does not allow for the claimed repayment",
+            "5,000.00 元：本行无该笔记录" in form["says"]
+            and "5,000.00 元。银行还没有查到" in loan.phone.ask(loan.path)["claims"], form)
     loan.act(loan.phone, "propose", **loan.plan(first="1234.56"))
     had_plan = loan.phone.ask(path)["has_plan"]
     loan.act(w.reviewer, "agree")
@@ -210,7 +214,7 @@ def check_mediation(w, loan, judge):
             loan.phone.ask(path)["has_plan"] and not had_plan)
     w.check("a filed suit stays, and a 调解书 is to be requested",
             "settlement_request" in loan.duties() and w.officer.ask(path)["state"] == "approved")
-    w.check("the guarantor may still be asked to pay", loan.write("guarantor")["letters"])
+    w.check("nor is the guarantor asked to pay", not loan.write("guarantor")["letters"])
     officer, reviewer = (motions.Staff(w.courts.pages_port, name, PASSWORDS[name])
                          for name in ("yu", "feng"))
     motion = motions.file(officer, reviewer, loan.suit, "settlement")

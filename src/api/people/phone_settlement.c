@@ -6,6 +6,7 @@
 #include "app/loan/loan_stranger.h"
 #include "app/people/customer_entry.h"
 #include "base/refusal.h"
+#include "base/wiped_buf.h"
 #include "host/json_value.h"
 #include "store/evidence/search.h"
 
@@ -91,6 +92,21 @@ static enum gz_err find_phone_obstacle(struct own_loan *o, const struct checked_
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
+/* He is told only of the repayments that his own answer claims. */
+static enum gz_err add_own_claims(const struct own_loan *o, const struct checked_settlement *c,
+                                  json_t *answer)
+{
+    DEFER(served_suit_fini) struct served_suit served = {0};
+    DEFER(wiped_buf_fini) struct buf           says = {0};
+    struct served_person                       who = served_person_of(&o->facts, &o->me);
+    if (c->claims.n == 0) return GZ_OK;
+    who.today = c->today;
+    const enum gz_err e = served_suit_find(o->l->bank, o->l->db, c->s.loan_id, &who, &served);
+    if (e != GZ_MISSING) TRY(e);
+    TRY(claimed_payments_tell_customer(c->claims, served.places, &says));
+    return says.n == 0 ? GZ_OK : json_put(answer, "claims", json_of_bytes(buf_bytes(&says)));
+}
+
 enum gz_err phone_get_settlement(void *site, struct page_call *call, json_t **answer)
 {
     DEFER(own_loan_fini) struct own_loan                     o = {0};
@@ -102,7 +118,7 @@ enum gz_err phone_get_settlement(void *site, struct page_call *call, json_t **an
     *answer = json_pack("{s:o, s:o*, s:s*, s:o*}", "terms", settlement_terms_json(&c.s), "owed",
                         obstacle != NULL ? NULL : json_of_money(money_of_fen(c.debt.sums.total)),
                         "obstacle", obstacle, "ended", ended_offer_json(&c.s));
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return *answer == NULL ? GZ_MEMORY : add_own_claims(&o, &c, *answer);
 }
 
 static enum gz_err check_may_propose(struct own_loan *o, struct buf *why)

@@ -50,29 +50,31 @@ enum gz_err settlement_loan_version(struct db *db, int64_t loan_id, int64_t *out
                     loan_id);
 }
 
-static enum gz_err collect_settled_loans(struct statement *q, struct buf *out)
+enum gz_err settlement_rows_since(struct db *db, int64_t day, settlement_row_visitor visit,
+                                  void *ctx)
 {
     enum gz_err e;
-    while ((e = statement_row(q)) == GZ_OK) {
-        const int64_t id = column_i64(q, 0);
-        TRY(buf_add(out, (struct bytes){(const uint8_t *)&id, sizeof id}));
-    }
+    DB_QUERY(q, db, "SELECT matter_id, ended_day, sealed FROM settlement WHERE ended_day >= ?",
+             day);
+    while ((e = statement_row(&q)) == GZ_OK)
+        TRY(visit(ctx, &(struct settlement_row){.loan_id = column_i64(&q, 0),
+                                                .ended_day = column_i64(&q, 1),
+                                                .sealed = column_bytes(&q, 2)}));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err settlement_rows_since(struct db *db, int64_t day, struct buf *out)
+enum gz_err settlement_offers_unchecked(struct db *db, int64_t day, struct buf *out)
 {
     static const char sql[] =
-        "SELECT matter_id FROM settlement WHERE ended_day >= ? ORDER BY ended_day, matter_id";
-    DB_QUERY(q, db, sql, day);
-    return collect_settled_loans(&q, out);
-}
-
-enum gz_err settlement_rows_unchecked(struct db *db, int64_t day, struct buf *out)
-{
-    static const char sql[] =
-        "SELECT s.matter_id FROM settlement s WHERE s.ended_day = ? AND (s.checked_day < ?"
-        " OR s.checked_version <> " LOAN_VERSION("s.matter_id") ") ORDER BY s.matter_id LIMIT 50";
-    DB_QUERY(q, db, sql, SETTLEMENT_NOT_ENDED, day);
-    return collect_settled_loans(&q, out);
+        "SELECT s.matter_id FROM settlement s WHERE s.ended_day = ? AND s.state IN (?, ?, ?)"
+        " AND (s.checked_day < ? OR s.checked_version <> " LOAN_VERSION(
+            "s.matter_id") ") ORDER BY s.matter_id LIMIT 50";
+    enum gz_err e;
+    DB_QUERY(q, db, sql, SETTLEMENT_NOT_ENDED, SETTLEMENT_OFFERED, SETTLEMENT_REFUSED,
+             SETTLEMENT_CHANGING, day);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        const int64_t id = column_i64(&q, 0);
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&id, sizeof id}));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
 }

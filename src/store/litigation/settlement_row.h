@@ -11,7 +11,7 @@ enum { SETTLEMENT_NOT_ENDED = INT32_MAX };
 /* Days are counted since 1970. */
 struct settlement_row {
     int64_t               loan_id;
-    enum settlement_state state;
+    enum settlement_state state; /* as the last check has calculated it */
     int64_t               ended_day;
     int64_t               checked_day, checked_version; /* of the last comparison with the loan */
     struct bytes          sealed;
@@ -30,7 +30,11 @@ enum gz_err settlement_row_state(struct db *db, int64_t loan_id, enum settlement
 /* A number that grows with each record of the loan and each change of its suits. */
 enum gz_err settlement_loan_version(struct db *db, int64_t loan_id, int64_t *out);
 
-/* Both append loan IDs as int64_t. The first lists settlements that had not ended before the day.
- * The second lists open ones that were last checked before the day, or whose loan has changed. */
-enum gz_err settlement_rows_since(struct db *db, int64_t day, struct buf *out);
-enum gz_err settlement_rows_unchecked(struct db *db, int64_t day, struct buf *out);
+/* Visits the settlements that had not ended before the day. A row has its loan_id, its ended_day
+ * and its sealed text, which is borrowed. */
+typedef enum gz_err (*settlement_row_visitor)(void *ctx, const struct settlement_row *row);
+enum gz_err settlement_rows_since(struct db *db, int64_t day, settlement_row_visitor visit,
+                                  void *ctx);
+/* Appends loan IDs as int64_t: of waiting or just ended offers that were last checked before the
+ * day, or whose loan has changed. */
+enum gz_err settlement_offers_unchecked(struct db *db, int64_t day, struct buf *out);

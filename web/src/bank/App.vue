@@ -21,7 +21,12 @@ const nav = computed<NavItem[]>(() => {
   const counts = today.value?.counts
   const due = today.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
   const beside: { [key in EntryName]?: Partial<NavItem> } = {
-    review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
+    review: {
+      count: counts && counts.reviews + (counts.decisions ?? 0),
+      hot: due.some((task) => task.kind === 'approve'),
+    },
+    exports: { count: counts?.worklists },
+    grievances: { count: counts?.worklists },
     loans: { also: ['/notices'] },
     today: {
       count: (may('suit.list') ? today : business).value?.due_now ?? 0,

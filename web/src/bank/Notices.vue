@@ -15,7 +15,7 @@ import Head from './parts/Head.vue'
 import Worklist from './parts/Worklist.vue'
 import { useBack } from './parts/back'
 import { day } from './parts/day'
-import type { Act } from './parts/types'
+import type { Act, Values } from './parts/types'
 
 /** Letters whose arrival changes a right. `?loans=&kind=`, with `&party=` for one person, has them
  * written first. */
@@ -73,7 +73,7 @@ const acts = computed((): Act[] => {
 
 /** What came of the last act, where that has replaced the letter; and of writing. */
 const said = ref('')
-const skipped = ref<{ loan: string; borrower: string; why: string }[]>([])
+const skipped = ref<{ loan: string; borrower: string; why: string; needs_reason?: boolean }[]>([])
 const refusal = ref('')
 const isWriting = ref(false)
 const changed = async (number: string, words: string) => {
@@ -81,11 +81,13 @@ const changed = async (number: string, words: string) => {
   at.value = number
   said.value = words
 }
-const write = async (loans: string[], kind: Kind, party?: string) => {
+let asked: { kind: Kind; party?: string } | undefined
+const write = async (loans: string[], kind: Kind, party?: string, reason?: string) => {
+  asked = { kind, party }
   const { write_max: most } = await taken(bank.GET('/api/notices'))
   const letters = []
   for (let i = 0; i < loans.length; i += most) {
-    const body = { loans: loans.slice(i, i + most), kind, party }
+    const body = { loans: loans.slice(i, i + most), kind, party, reason }
     const answer = await taken(bank.POST('/api/notices/write', { body }))
     letters.push(...answer.letters)
     skipped.value.push(...answer.skipped)
@@ -93,6 +95,24 @@ const write = async (loans: string[], kind: Kind, party?: string) => {
   const fresh = letters.filter((one) => one.is_new).length
   const old = letters.length > fresh ? `${letters.length - fresh} 份此前已起草，未重复生成。` : ''
   await changed(letters[0]?.number ?? '', `${fresh ? `已起草 ${fresh} 份。` : ''}${old}`)
+}
+/** Under a plan that runs or is kept, a letter is written only with a reason. */
+const underPlan = computed(() => skipped.value.filter((one) => one.needs_reason))
+const insist: Act = {
+  key: 'insist',
+  name: '说明理由后起草',
+  says: '理由随通知保存，不写入通知正文。',
+  fields: [{ key: 'reason', label: '理由' }],
+}
+const writeWithReason = async (_act: Act, { reason }: Values) => {
+  const before = underPlan.value
+  await write(
+    before.map((one) => one.loan),
+    asked!.kind,
+    asked!.party,
+    reason,
+  )
+  skipped.value = skipped.value.filter((one) => !before.includes(one))
 }
 watch(
   () => route.query,
@@ -141,6 +161,7 @@ watch(
           >{{ one.why }}
         </li>
       </ul>
+      <Acts v-if="underPlan.length" :acts="[insist]" :run="writeWithReason" small />
     </section>
     <section v-if="unwritten.length" class="panel told no-print" aria-label="待起草的通知">
       <div v-for="one in unwritten" :key="one.kind" class="wanted">

@@ -179,6 +179,11 @@ const title = computed(() => {
   if (!queue.data.value || !may('suit.review')) return '复核'
   return waiting.value ? `${waiting.value} 件待复核` : '暂无待复核的起诉材料'
 })
+/** Plans and other decisions that have no place on this page. */
+const elsewhere = computed(() => {
+  const counts = today.data.value?.counts
+  return Math.max(counts?.decisions ?? 0, counts?.worklists ?? 0)
+})
 /** These are decided at their case, beside what has changed. */
 const confirming = computed(() =>
   today.data.value?.groups.flatMap((group) => group.tasks).filter((t) => t.kind === 'confirm'),
@@ -189,6 +194,10 @@ const confirming = computed(() =>
   <Head :title="title">
     <template v-if="waiting && queue.data.value?.due"
       >其中 {{ queue.data.value.due }} 件须于今日 24:00 前提交法院。</template
+    >
+    <template v-if="today.data.value?.counts.worklists"
+      >另有 <RouterLink to="/today">{{ today.data.value.counts.worklists }} 项和解审批或工单</RouterLink
+      >待办理。</template
     >
     <template v-for="task in confirming" :key="task.link"
       >另有 <RouterLink :to="task.link">{{ task.title }}</RouterLink>。</template
@@ -275,6 +284,14 @@ const confirming = computed(() =>
       title="当前列表已处理完毕"
       says="操作发出后，将继续列出后续案件。"
     />
+    <Blank
+      v-else-if="elsewhere"
+      kind="partial"
+      title="另有事项待办理"
+      says="还款方案等事项不在本页办理，已列入“待办事项”。"
+    >
+      <RouterLink to="/today">查看待办事项</RouterLink>
+    </Blank>
     <Blank v-else kind="empty" title="已全部复核" says="经办人起草或修改的案件将在此列示。" />
   </section>
 </template>

@@ -69,6 +69,7 @@ const back = () => Promise.all([go(''), reload()])
   <form v-else-if="step === 'write'" class="card offer" @submit.prevent="send('preview')">
     <h2 tabindex="-1">您想怎么还？</h2>
     <p v-if="data.owed">算到今天，欠款是 {{ yuan(data.owed) }} 元。</p>
+    <p v-if="data.claims" class="partial">{{ data.claims }}</p>
     <label>期数（分几个月还）<input v-model="typed.parts" inputmode="numeric" required /></label>
     <label>首期还款日<input v-model="typed.from" type="date" :min="today" required /></label>
     <label
@@ -85,6 +86,7 @@ const back = () => Promise.all([go(''), reload()])
   <section v-else-if="step" class="card offer">
     <h2 tabindex="-1">{{ QUESTIONS[step][0] }}</h2>
     <Plan :plan="step === 'propose' ? drafted! : offer!.plan" />
+    <p v-if="data.claims && step !== 'refuse'" class="partial">{{ data.claims }}</p>
     <p v-if="step !== 'refuse'">
       双方都同意以后，方案就生效（和解），表示您认可并答应还这笔钱，银行可以起诉的期限（诉讼时效）重新计算。有一期没有还足，银行就可以按原来的欠款起诉或者继续诉讼。
     </p>

@@ -101,8 +101,23 @@ static json_t *groups_json(const struct day_list *l)
 }
 
 /* For the menu: how many cases wait at each of its pages. Hot: a right or money is at stake. */
-static json_t *counts_json(const struct day_list *l)
+/* Whether the duty waits for this person's approval or confirmation, and `reviews` lacks it. */
+static bool is_other_decision(const struct duty *d)
 {
+    return d->is_mine && d->loan_id != 0 && d->group != DUTIES_PROCEDURE &&
+           d->task != DAY_APPROVE && d->task != DAY_MOTION_REVIEW &&
+           (d->is_shared || d->way == duty_way_named(WAY_CONFIRM_WAIVER));
+}
+
+static json_t *counts_json(const struct day_list *l, const struct duty_list *duties)
+{
+    json_int_t decisions = 0, worklists = 0;
+    for (size_t i = 0; i < duty_list_size(duties); i++) {
+        const struct duty *d = duty_list_at(duties, i);
+        const bool is_listed = d->group == DUTIES_PROCEDURE || d->way->place == PLACE_WORKLIST;
+        decisions += is_other_decision(d);
+        worklists += is_listed && d->is_shared && d->is_mine;
+    }
     json_int_t papers = 0, filings = 0, reviews = 0;
     bool       is_hot = false;
     for (size_t i = 0; i < l->n; i++) {
@@ -115,8 +130,9 @@ static json_t *counts_json(const struct day_list *l)
         *(is_about_papers(t->kind) ? &papers : &filings) += (json_int_t)t->n;
         is_hot = is_hot || t->kind < DAY_APPROVE;
     }
-    return json_pack("{s:I, s:I, s:I, s:b}", "suits", papers, "filings", filings, "reviews",
-                     reviews, "is_hot", is_hot);
+    return json_pack("{s:I, s:I, s:I, s:I, s:I, s:b}", "decisions", decisions, "worklists",
+                     worklists, "suits", papers, "filings", filings, "reviews", reviews, "is_hot",
+                     is_hot);
 }
 
 /* --- beside them ------------------------------------------------------------------------------ */
@@ -207,7 +223,7 @@ static json_t *answer_json(const struct today *t)
     return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o}", "today", json_of_date_or_null(day),
                      "must", (json_int_t)must, "groups", groups_json(&t->tasks), "jobs",
                      jobs_json(t), "since", since_json(t), "batches",
-                     board_batches_json(&t->batches), "counts", counts_json(&t->tasks));
+                     board_batches_json(&t->batches), "counts", counts_json(&t->tasks, t->duties));
 }
 
 static void add_suit_tasks(struct today *t)

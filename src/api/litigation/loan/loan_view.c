@@ -48,6 +48,16 @@ static void set_sale(const struct loan_facts *f, const struct loan_history *h, j
     json_member_set(owed, "notified_on", loan_fact(f, sale, "notified_on"));
 }
 
+/* The books show the notes of a kept plan as overdue until its remainder is waived. */
+static void set_kept_plan(const struct loan_history *h, struct date today, json_t *row)
+{
+    const struct known_sum owed = debt_total(h, NULL, today);
+    if (h->plan.remainder == 0 || !owed.is_known || money_fen(owed.sum) > 0) return;
+    json_object_update_new(row,
+                           json_pack("{s:s, s:s}", "state", "和解已履行，待减免", "tone", "wait"));
+    if (h->plan.notes.n == h->notes.n) json_object_set_new(row, "left", json_of_money(owed.sum));
+}
+
 /* Sets what is owed, and the stage of the loan's newest suit. A loan whose history cannot be made
  * keeps its row without them. */
 static void set_debt_and_stage(const struct litigation *l, const struct loan_facts *f,
@@ -60,6 +70,7 @@ static void set_debt_and_stage(const struct litigation *l, const struct loan_fac
     json_t *owed = debt_full_json(history, NULL, today);
     if (json_member_flag(owed, "is_sold")) set_sale(f, history, owed);
     json_object_set_new(row, "owed", owed);
+    set_kept_plan(history, today, row);
     if (suit_of_matter(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING)
         (void)(suit_stage_set(&loaded, history, today, row) == GZ_OK);
 }

@@ -260,7 +260,7 @@ static json_t *line_kinds_json(const json_t *rows)
 
 enum gz_err notice_json(const struct letter_desk *d, const struct opened_letter *o, json_t **out)
 {
-    static const char *const members[] = {"contract_no", "address", "doubt", "rows"};
+    static const char *const members[] = {"contract_no", "address", "doubt", "reason", "rows"};
     DEFER(loan_history_free) struct loan_history *history = NULL;
     DEFER(wiped_buf_fini) struct buf              effect = {0};
     const struct date                             today = date_in_beijing(d->now);

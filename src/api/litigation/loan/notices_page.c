@@ -123,7 +123,8 @@ static enum gz_err write_notices(void *ctx, struct page_call *call, json_t **ans
 {
     DEFER(notice_call_fini) struct notice_call c = {0};
     struct letters_asked asked = {.loans = json_object_get(call->body, "loans"),
-                                  .party = json_member_str(call->body, "party")};
+                                  .party = json_member_str(call->body, "party"),
+                                  .reason = json_member_str(call->body, "reason")};
     if (!notice_kind_named(json_member_bytes(call->body, "kind"), &asked.kind))
         return refuse(&call->why, GZ_MALFORMED, "请写明 kind：call、demand 或 guarantor");
     TRY(open_notice_call(ctx, call, &c));

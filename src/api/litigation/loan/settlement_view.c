@@ -1,6 +1,9 @@
 #include "api/litigation/loan/settlement_view.h"
 
+#include <stdlib.h>
+
 #include "api/page_act.h"
+#include "app/litigation/board/settlement_cache.h"
 #include "app/litigation/settlement/settlement_act.h"
 #include "app/litigation/settlement/settlement_plan.h"
 #include "base/beijing.h"
@@ -8,7 +11,6 @@
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 
-enum { ENDED_LISTED_DAYS = 30 };
 enum settlement_group { GROUP_MINE, GROUP_OTHERS, GROUP_RUNNING, GROUP_ENDED, GROUPS_N };
 
 struct settlement_words {
@@ -21,7 +23,7 @@ static struct settlement_words describe_settlement(const struct loan_settlement 
         [SETTLEMENT_NONE] = {"暂无方案", "wait", "经办人或借款人均可提出还款方案。"},
         [SETTLEMENT_REFUSED] = {"未达成", "wait", "可以重新提出方案；诉讼不受影响。"},
         [SETTLEMENT_AGREED] = {"履行中", "info", "履行期间不能起诉。任何一期未还足即为违约。"},
-        [SETTLEMENT_KEPT] = {"已履行", "ok", "核对账务并办理减免；案件未结的，申请撤诉。"},
+        [SETTLEMENT_KEPT] = {"已履行", "ok", "借款人和保证人均无欠款；案件未结的，申请撤诉。"},
         [SETTLEMENT_BROKEN] = {"已违约", "bad", "可以起诉、继续诉讼，或重新提出方案。"}};
     const struct settlement_offer *o = &s->machine.newest;
     if (settlement_has_offer(s) && o->has_bank_agreed)
@@ -34,27 +36,55 @@ static struct settlement_words describe_settlement(const struct loan_settlement 
     if (s->is_mediated && settlement_holds(s->machine.state))
         return (struct settlement_words){"已出调解书", "info",
                                          "各期还款以调解书为准，见案件进展。"};
+    if (s->misjudged.has_sent)
+        return (struct settlement_words){
+            by_state[s->machine.state].state, "warn",
+            s->misjudged.as == TERMS_BROKEN
+                ? "还款记录迟到，借款人并未违约。期间已发出通知或向法院提交材料：请撤回或更正。"
+                : "还款被冲正，方案并未履行完毕。期间已向法院提交申请：请撤回或更正。"};
+    if (s->remainder > 0)
+        return (struct settlement_words){
+            "已履行", "ok", "借款人和保证人均无欠款：请在核心系统减免余额；案件未结的，申请撤诉。"};
     if (s->needs_request)
         return (struct settlement_words){"履行中", "info", "案件在审理中：请向法院申请调解书。"};
     return by_state[s->machine.state];
 }
 
-static json_t *settlement_story_json(const struct loan_settlement *s)
+static void add_story_line(json_t *list, const struct settlement_move *m)
 {
     static const char *const words[] = {
         [SETTLEMENT_PROPOSE] = "提出方案",    [SETTLEMENT_AGREE] = "同意方案",
         [SETTLEMENT_REFUSE] = "拒绝方案",     [SETTLEMENT_LAPSE] = "逾期未答复方案",
         [SETTLEMENT_KEEP] = "已履行完毕方案", [SETTLEMENT_FAIL] = "未按期履行方案"};
-    json_t *list = json_array();
     char    at[TIME_TEXT_SIZE];
+    json_t *one = json_pack("{s:s%, s:o, s:s+, s:s}", "at", time_encode(m->at, BEIJING_MINUTES, at),
+                            strlen("2026-01-01T00:00"), "what",
+                            json_sprintf("%s %lld", words[m->kind], (long long)m->number), "by",
+                            m->by, m->is_by_customer ? "（借款人）" : "", "says", m->says);
+    json_array_insert_new(list, 0, one);
+}
+
+/* The line for a kept or broken plan is calculated. It takes the place
+ * of the move that an earlier version has stored for the same plan. */
+static json_t *settlement_story_json(const struct loan_settlement *s)
+{
+    const int64_t          since = s->standing.since;
+    struct settlement_move outcome = {
+        s->standing.state == TERMS_KEPT ? SETTLEMENT_KEEP : SETTLEMENT_FAIL,
+        beijing_midnight(date_of_days(since)), s->agreed.number, .by = "", .says = ""};
+    bool    is_told = since == 0;
+    json_t *list = json_array();
     POOL_EACH(m, s->moves) {
-        json_t *one =
-            json_pack("{s:s%, s:o, s:s+, s:s}", "at", time_encode(m->at, BEIJING_MINUTES, at),
-                      strlen("2026-01-01T00:00"), "what",
-                      json_sprintf("%s %lld", words[m->kind], (long long)m->number), "by", m->by,
-                      m->is_by_customer ? "（借款人）" : "", "says", m->says);
-        json_array_insert_new(list, 0, one);
+        const bool is_of_plan = m->number == s->agreed.number;
+        if (is_of_plan && (m->kind == SETTLEMENT_KEEP || m->kind == SETTLEMENT_FAIL)) continue;
+        if (!is_told && m->number > s->agreed.number && m->at.s >= outcome.at.s) {
+            add_story_line(list, &outcome);
+            is_told = true;
+        }
+        if (m->at.s > outcome.at.s) outcome.at = m->at;
+        add_story_line(list, m);
     }
+    if (!is_told) add_story_line(list, &outcome);
     return list;
 }
 
@@ -62,6 +92,9 @@ static json_t *settlement_story_json(const struct loan_settlement *s)
 
 static void offer_settlement_act(const struct loan_settlement *s, struct page_act act, json_t *acts)
 {
+    const bool binds = strcmp(act.key, "propose") == 0 || strcmp(act.key, "agree") == 0;
+    DEFER(json_unref) json_t *says = binds ? json_pack("s+", s->claims, act.says) : NULL;
+    if (says != NULL) act.says = json_string_value(says);
     act.with = json_pack("{s:I}", "number", (json_int_t)s->machine.newest.number);
     json_array_append_new(acts, page_act_json(&act));
 }
@@ -94,7 +127,7 @@ static json_t *settlement_acts_json(const struct loan_settlement *s, const struc
     if (s->needs_request)
         offer_settlement_link("request", "申请调解书",
                               json_sprintf("/suits/%s?motion=settlement", s->suit), acts);
-    if (s->has_news) offer_settlement_act(s, note, acts);
+    if (s->has_news || s->misjudged.has_sent) offer_settlement_act(s, note, acts);
     return acts;
 }
 
@@ -124,15 +157,22 @@ json_t *settlement_panel_json(const struct checked_settlement *c, const struct a
                           PUT_IF_ANY("owed", c->debt.basis == DEBT_UNKNOWN
                                                  ? NULL
                                                  : json_of_money(money_of_fen(c->debt.sums.total))),
+                          PUT_IF(c->s.remainder > 0, "remainder", money_of_fen(c->s.remainder)),
+                          PUT_IF(c->s.claims[0] != 0, "claims", c->s.claims),
                           PUT("is_doubtful", c->debt.is_doubtful), PUT("acts", acts),
                           PUT("story", settlement_story_json(&c->s)));
 }
 
 /* --- the worklist ----------------------------------------------------------------------------- */
 
+struct listed_settlement {
+    enum settlement_group group;
+    int64_t               due, loan_id; /* due: in days since 1970; 0: none */
+    json_t               *item;
+};
 struct settlement_listing {
     const struct account *who;
-    json_t               *groups;
+    struct buf            items; /* struct listed_settlement */
     size_t                running;
     int64_t               left_fen;
 };
@@ -165,15 +205,18 @@ static json_t *settlement_facts_json(const struct loan_settlement *s)
     }
     if (s->agreed.number != 0) {
         add_settlement_fact(facts, "已达成方案", plan_words(&s->agreed));
-        add_settlement_fact(facts, "已还金额", yuan_words("", s->paid));
+        add_settlement_fact(facts, "已还金额", yuan_words("", money_of_fen(s->standing.paid)));
     }
+    if (s->remainder > 0)
+        add_settlement_fact(facts, "待减免金额", yuan_words("", money_of_fen(s->remainder)));
     return facts;
 }
 
 static enum settlement_group group_settlement(const struct loan_settlement *s,
                                               const struct account         *who)
 {
-    const bool needs_officer = s->has_news || s->needs_request;
+    const bool needs_officer =
+        s->has_news || s->needs_request || s->remainder > 0 || s->misjudged.has_sent;
     if (settlement_try(s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED ||
         (needs_officer && account_may(who, ACT_SETTLEMENT_PROPOSE)))
         return GROUP_MINE;
@@ -181,55 +224,81 @@ static enum settlement_group group_settlement(const struct loan_settlement *s,
     return settlement_is_running(s) ? GROUP_RUNNING : GROUP_ENDED;
 }
 
-static json_t *group_items(const json_t *groups, enum settlement_group group)
-{
-    return json_object_get(json_array_get(groups, group), "items");
-}
-
 static enum gz_err list_settlement(void *ctx, const struct loan_settlement *s,
                                    const struct loan_branch *lent_by)
 {
     struct settlement_listing    *x = ctx;
     const struct settlement_words words = describe_settlement(s);
-    const struct next_instalment  next = settlement_next_instalment(s);
-    json_t                       *acts = settlement_acts_json(s, x->who), *due = NULL, *says = NULL;
+    const struct dated_sum        next = s->standing.next;
+    json_t                       *acts = settlement_acts_json(s, x->who), *says = NULL;
+    int64_t                       day = 0;
     (void)lent_by;
     if (settlement_has_offer(s)) {
-        due = json_of_date(settlement_answer_by(&s->machine.newest));
+        day = date_to_days(settlement_answer_by(&s->machine.newest));
         says = yuan_words("合计 ", s->machine.newest.sum);
-    } else if (settlement_is_running(s) && next.place != 0) {
-        due = json_of_date(next.on);
-        says = yuan_words("本期待还 ", next.left);
+    } else if (settlement_is_running(s) && next.amount > 0) {
+        day = next.day;
+        says = yuan_words("本期待还 ", money_of_fen(next.amount));
     }
     x->running += settlement_is_running(s);
-    if (settlement_is_running(s)) x->left_fen += money_fen(s->agreed.sum) - money_fen(s->paid);
+    if (settlement_is_running(s)) x->left_fen += s->standing.total - s->standing.paid;
     offer_settlement_link(
         "open", "查看详情",
         json_sprintf("/suits/%s?view=settlement", s->suit[0] != 0 ? s->suit : s->handle), acts);
     json_t *item = JSON_OBJECT_OF(
         PUT("key", s->handle), PUT("number", s->contract_no), PUT("title", s->borrower),
-        PUT("state", words.state), PUT("tone", words.tone), PUT_IF_ANY("due", due),
-        PUT_IF_ANY("says", says), PUT("next", words.next), PUT("facts", settlement_facts_json(s)),
-        PUT("acts", acts), PUT("story", settlement_story_json(s)));
-    json_t *items = group_items(x->groups, group_settlement(s, x->who));
-    size_t  at = json_array_size(items);
-    while (at > 0 && strcmp(json_member_str(json_array_get(items, at - 1), "due"),
-                            json_member_str(item, "due")) > 0)
-        at--;
-    return json_array_insert_new(items, at, item) == 0 ? GZ_OK : GZ_MEMORY;
+        PUT("state", words.state), PUT("tone", words.tone),
+        PUT_IF(day != 0, "due", date_of_days(day)), PUT_IF_ANY("says", says),
+        PUT("next", words.next), PUT("facts", settlement_facts_json(s)), PUT("acts", acts),
+        PUT("story", settlement_story_json(s)));
+    const struct listed_settlement listed = {group_settlement(s, x->who), day, s->loan_id, item};
+    const struct bytes             bytes = {(const uint8_t *)&listed, sizeof listed};
+    const enum gz_err              e = item == NULL ? GZ_MEMORY : buf_add(&x->items, bytes);
+    if (e != GZ_OK) json_decref(item);
+    return e;
 }
 
-enum gz_err settlement_list_json(const struct litigation *l, const struct account *who,
-                                 const struct permit *permit, struct date today, json_t **out)
+static int compare_listed(const void *a, const void *b)
+{
+    const struct listed_settlement *x = a, *y = b;
+    if (x->due != y->due) return x->due < y->due ? -1 : 1;
+    return (x->loan_id > y->loan_id) - (x->loan_id < y->loan_id);
+}
+
+static void settlement_listing_fini(struct settlement_listing *x)
+{
+    const struct listed_settlement *all = (const void *)x->items.p;
+    for (size_t i = 0; i < x->items.n / sizeof *all; i++) json_decref(all[i].item);
+    buf_fini(&x->items);
+}
+
+/* *mine gets the size of the first group. */
+static json_t *settlement_groups_json(struct settlement_listing *x, size_t *mine)
 {
     static const char *const names[GROUPS_N] = {"待处理", "待他方办理", "履行中", "已结束"};
-    DEFER(json_unref) json_t *groups = json_array();
-    struct settlement_listing x = {.who = who, .groups = groups};
-    for (size_t i = 0; i < GROUPS_N; i++)
-        json_array_append_new(groups, json_pack("{s:s, s:[]}", "name", names[i], "items"));
-    TRY(loan_settlements_each(l->bank, l->db, permit, date_to_days(today) - ENDED_LISTED_DAYS,
-                              list_settlement, &x));
-    const size_t              mine = json_array_size(group_items(groups, GROUP_MINE));
+    struct listed_settlement *all = (void *)x->items.p;
+    const size_t              n = x->items.n / sizeof *all;
+    json_t                   *groups = json_array();
+    if (n > 0) qsort(all, n, sizeof *all, compare_listed);
+    for (size_t group = 0; group < GROUPS_N; group++) {
+        json_t *items = json_array();
+        for (size_t i = 0; i < n; i++)
+            if (all[i].group == group) json_array_append(items, all[i].item);
+        if (group == GROUP_MINE) *mine = json_array_size(items);
+        json_array_append_new(groups,
+                              json_pack("{s:s, s:o}", "name", names[group], "items", items));
+    }
+    return groups;
+}
+
+enum gz_err settlement_list_json(struct days_board *days, const struct account *who,
+                                 const struct permit *permit, struct date today, json_t **out)
+{
+    DEFER(settlement_listing_fini) struct settlement_listing x = {.who = who};
+    size_t                                                   mine = 0;
+    TRY(days_board_each_settlement(days, permit, date_to_days(today) - SETTLEMENT_LISTED_DAYS,
+                                   list_settlement, &x));
+    DEFER(json_unref) json_t *groups = settlement_groups_json(&x, &mine);
     DEFER(json_unref) json_t *left = yuan_words("", money_of_fen(x.left_fen));
     if (left == NULL) return GZ_MEMORY;
     *out = json_pack(

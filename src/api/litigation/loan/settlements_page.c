@@ -29,9 +29,11 @@ static enum gz_err find_settled_loan(const struct litigation *l, struct page_cal
 
 static enum gz_err list_settlements(void *ctx, struct page_call *call, json_t **answer)
 {
+    const struct suits_page                  *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(admit_staff(ctx, call, &l));
-    return settlement_list_json(l, &call->who, &call->permit, date_in_beijing(call->now), answer);
+    TRY(admit_staff(p, call, &l));
+    return settlement_list_json(p->days, &call->who, &call->permit, date_in_beijing(call->now),
+                                answer);
 }
 
 static enum gz_err show_settlement(void *ctx, struct page_call *call, json_t **answer)

@@ -4,12 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/board/settlement_cache.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/history_json.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_reach.h"
 #include "app/record/loan_text.h"
+#include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -63,6 +65,8 @@ struct days_board {
 
     size_t             n, cap;
     struct held_loan **loans; /* by id */
+
+    struct settlement_cache settlements;
 };
 
 static void counted_day_fini(struct counted_day *d)
@@ -104,6 +108,7 @@ void days_board_free(struct days_board **board)
     struct days_board *b = *board;
     if (b == NULL) return;
     for (size_t i = 0; i < b->n; i++) held_loan_free(&b->loans[i]);
+    settlement_cache_fini(&b->settlements);
     (void)pthread_mutex_destroy(&b->lock);
     db_close(&b->db);
     free((void *)b->loans);
@@ -477,6 +482,35 @@ enum gz_err days_board_each_suit(struct days_board *b, const struct permit *who,
             if (all[k].filed_on.year != 0)
                 TRY(visit(ctx, &(struct measured_suit){h->history, &h->history->suits.all[k],
                                                        &h->lent_by, &all[k]}));
+    }
+    return GZ_OK;
+}
+
+/* An offer may be made on a loan that the board does not hold yet. GZ_MISSING: it was destroyed. */
+static enum gz_err find_branch(const struct days_board *b, int64_t id, struct loan_branch *out)
+{
+    const size_t at = place_of_loan(b, id);
+    if (at == b->n || b->loans[at]->id != id || b->loans[at]->is_stale)
+        return loan_branch_of(b->bank, b->db, id, out);
+    *out = b->loans[at]->lent_by;
+    return GZ_OK;
+}
+
+enum gz_err days_board_each_settlement(struct days_board *b, const struct permit *who,
+                                       int64_t since, listed_settlement_visitor visit, void *ctx)
+{
+    DEFER(unlock_days) pthread_mutex_t *held = &b->lock;
+    const struct date                   today = date_in_beijing(clock_now());
+    pthread_mutex_lock(held);
+    TRY(take_news(b));
+    TRY(settlement_cache_refresh(&b->settlements, b->bank, b->db, today));
+    POOL_EACH(one, b->settlements) {
+        struct loan_branch lent_by;
+        if (one->ended_day < since) continue;
+        const enum gz_err e = find_branch(b, one->s.loan_id, &lent_by);
+        if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
+        TRY(e);
+        if (loan_is_reached(who, &lent_by)) TRY(visit(ctx, &one->s, &lent_by));
     }
     return GZ_OK;
 }

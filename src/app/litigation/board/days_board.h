@@ -57,6 +57,13 @@ typedef enum gz_err (*measured_suit_visitor)(void *ctx, const struct measured_su
 enum gz_err days_board_each_suit(struct days_board *b, const struct permit *who, struct date today,
                                  measured_suit_visitor visit, void *ctx);
 
+typedef enum gz_err (*listed_settlement_visitor)(void *ctx, const struct loan_settlement *s,
+                                                 const struct loan_branch *lent_by);
+/* Like days_board_each, for the settlements that had not ended before the day `since`. Those that
+ * ended more than SETTLEMENT_LISTED_DAYS ago are not held. */
+enum gz_err days_board_each_settlement(struct days_board *b, const struct permit *who,
+                                       int64_t since, listed_settlement_visitor visit, void *ctx);
+
 /* What is owed today on each loan, as {loan's id: {"": text, suit's reference: text}}; each text is
  * the JSON of debt_brief_json, and "" stands for the whole loan. Just after a start some loans may
  * be missing, so that no list waits for them. From any thread; *out is a new reference. */

@@ -569,7 +569,7 @@ enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct
     TRY(count_ready(l, &l->ready));
     TRY(suit_board_each(suits, who, &(struct board_look){0}, duty_list_add_suit, l));
     TRY(days_board_each(days, who, l->today, duty_list_add_days, l));
-    TRY(duty_list_add_settlements(l, who));
+    TRY(duty_list_add_settlements(l, days, who));
     TRY(duty_list_end(l));
     return duty_list_add_procedures(l, who);
 }

@@ -1,5 +1,7 @@
 #include "app/litigation/board/duty_way.h"
 
+#include "app/litigation/deadline/deadline_rows.h"
+
 static const struct duty_way named_ways[WAYS] = {
     [WAY_SUE] = {"sue", "尚未起草诉讼。", "起诉", .place = PLACE_DRAFT},
     [WAY_MEND] = {"mend", "记录存在问题，补齐后方可起诉。", "补填", .place = PLACE_DRAFT},
@@ -15,6 +17,9 @@ static const struct duty_way named_ways[WAYS] = {
                   .page = "call"},
     [WAY_ASK_GUARANTOR] = {"ask_guarantor", "须书面请求保证人承担责任，以送达为准。", "起草催告函",
                            .place = PLACE_LETTER, .page = "guarantor"},
+    [WAY_LETTER_UNDER_PLAN] = {"letter_under_plan", PLAN_LETTER_ADVICE, "起草催告函",
+                               .place = PLACE_LETTER, .page = "guarantor"},
+    [WAY_SUIT_UNDER_PLAN] = {"suit_under_plan", PLAN_SUIT_ADVICE, "查看期限", .place = PLACE_LOAN},
     [WAY_PROVE_DEMAND] = {"prove_demand", "催告已发出，尚无送达回执。", "办理送达",
                           .place = PLACE_LETTER, .page = "guarantor"},
     [WAY_UNKNOWN_GUARANTEE] = {"unknown_guarantee",

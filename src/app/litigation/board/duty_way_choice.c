@@ -51,6 +51,8 @@ static const struct duty_way *way_of_suing(struct duty_list *l, struct day_row *
     struct unsued_loan *loan =
         n == 0 ? NULL : bsearch(&r->duty.loan_id, l->unsued.p, n, sizeof *loan, by_id);
     if (r->duty.urgency == DUTY_OVER) return duty_way_named(WAY_DECIDE);
+    if (r->loan->history->plan.standing.state == TERMS_RUNNING)
+        return duty_way_named(WAY_SUIT_UNDER_PLAN);
     if (loan == NULL) return duty_way_named(WAY_OF_LOAN);
     loan->is_ready = false;
     return duty_way_named(loan->is_stopped ? WAY_MEND : WAY_SUE);
@@ -65,6 +67,8 @@ static const struct duty_way *way_of_guarantee(struct duty_list *l, struct day_r
     const bool is_joint = party->mode == MODE_JOINT;
     if (r->duty.is_held) return duty_way_named(is_joint ? WAY_HELD_GUARANTOR : WAY_HELD);
     if (r->duty.urgency == DUTY_OVER || party->mode == MODE_GENERAL) return way_of_suing(l, r);
+    if (r->loan->history->plan.standing.state == TERMS_RUNNING && !is_unproved)
+        return duty_way_named(WAY_LETTER_UNDER_PLAN);
     if (is_joint) return duty_way_named(is_unproved ? WAY_PROVE_DEMAND : WAY_ASK_GUARANTOR);
     const struct duty_way *papers = take_papers(r);
     return papers != NULL ? papers : duty_way_named(WAY_UNKNOWN_GUARANTEE);

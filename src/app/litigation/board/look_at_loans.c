@@ -6,8 +6,10 @@
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/draft/screen_loan.h"
 #include "app/litigation/history/history_json.h"
+#include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/money_checks.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/settlement/settlement_check.h"
 #include "app/loan/join_matters.h"
 #include "app/loan/opened_rows.h"
 #include "app/record/loan_text.h"
@@ -178,6 +180,15 @@ static enum gz_err wait_for_courts(struct db *db, int64_t loan_id, int64_t *next
     return GZ_OK;
 }
 
+/* The books show such a loan as overdue until the remainder of its plan is waived. */
+static bool is_ended_by_plan(const struct loan_history *history, struct date today)
+{
+    struct loan_debt debt;
+    return history != NULL && history->plan.standing.state == TERMS_KEPT &&
+           loan_debt_on(history, (struct debt_scope){0}, today, &debt) == GZ_OK &&
+           debt.sums.total == 0;
+}
+
 static enum gz_err screen_for_list(const struct litigation *l, const struct loan_signs *signs,
                                    struct looked_loan *x)
 {
@@ -195,7 +206,7 @@ static enum gz_err screen_for_list(const struct litigation *l, const struct loan
     x->history = s.history;
     s.history = NULL;
     if (x->history == NULL) TRY(take_life(l, &s.facts, &s.claim, x));
-    if (screened_loan_is_in_default(&s)) {
+    if (screened_loan_is_in_default(&s) && !is_ended_by_plan(x->history, today)) {
         TRY(overview_of_screening(l, today, &s, x->history, &x->overview));
         x->is_put = true;
         x->next_ms = next_midnight_ms();
@@ -267,6 +278,16 @@ static enum gz_err look_for_days(const struct litigation *l, const struct loan_s
     return GZ_OK;
 }
 
+/* An instalment is missed once the files of the following night are due. */
+static void look_again_for_instalment(const struct litigation *l, struct looked_loan *x)
+{
+    const struct date day = agreed_plan_next_test(x->history);
+    if (day.year == 0) return;
+    const int64_t at_ms =
+        midnight_ms(date_to_days(day)) + l->bank->files_in_minute * INT64_C(60000);
+    if (x->next_ms == LOOK_GONE || at_ms < x->next_ms) x->next_ms = at_ms;
+}
+
 static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, bool with_suits,
                                 struct looked_loan *x)
 {
@@ -280,7 +301,9 @@ static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, boo
                                                signs.has_status || signs.has_life ||
                                                (signs.is_noticed && !signs.is_drawn)};
     if (signs.is_drawn && !signs.is_sued) TRY(look_for_list(l, &signs, x));
-    return look_for_days(l, &signs, x);
+    TRY(look_for_days(l, &signs, x));
+    if (x->history != NULL) look_again_for_instalment(l, x);
+    return x->may_have_days ? settlement_follow(l, loan_id, x->history) : GZ_OK;
 }
 
 /* --- a lot ------------------------------------------------------------------------------------ */

@@ -21,6 +21,7 @@ app_sources += files(
   'review_queue.c',
   'row_motion.c',
   'send_reminders.c',
+  'settlement_cache.c',
   'settlement_duties.c',
   'suit_board.c',
   'suit_figures.c',

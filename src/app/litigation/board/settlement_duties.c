@@ -19,8 +19,15 @@ static const struct duty_way instalment_way =
     SETTLEMENT_WAY("instalment", "提醒借款人按期还款，并核对到账。", "查看和解", "和解分期还款");
 static const struct duty_way broken_way = SETTLEMENT_WAY(
     "broken", "借款人未按和解方案还款，可以起诉或继续诉讼。", "查看和解", "和解违约");
-static const struct duty_way kept_way = SETTLEMENT_WAY(
-    "kept", "和解方案已履行完毕：请核对账务，案件未结的申请撤诉。", "查看和解", "和解履行完毕");
+static const struct duty_way kept_way =
+    SETTLEMENT_WAY("kept", "和解方案已履行完毕：请在核心系统减免所列余额，案件未结的申请撤诉。",
+                   "查看和解", "办理减免");
+static const struct duty_way unbroken_way = SETTLEMENT_WAY(
+    "unbroken", "还款记录迟到，借款人并未违约，但已发出通知或向法院提交材料：请撤回或更正。",
+    "查看和解", "撤回误发材料");
+static const struct duty_way unkept_way =
+    SETTLEMENT_WAY("unkept", "还款被冲正，方案并未履行完毕，但已向法院提交申请：请撤回或更正。",
+                   "查看和解", "撤回误发材料");
 static const struct duty_way refused_way =
     SETTLEMENT_WAY("refused", "还款方案被拒绝或已过答复期限。", "查看和解", "和解未达成");
 
@@ -72,29 +79,38 @@ static enum gz_err add_offer_duty(const struct settled_loan *x)
 }
 
 /* A breach stays the news even if another offer has followed it. */
-static const struct duty_way *way_of_outcome(const struct loan_settlement *s)
+static enum gz_err add_outcome_duties(const struct settled_loan *x)
 {
-    if (s->machine.state == SETTLEMENT_KEPT) return &kept_way;
-    return s->agreed.number != 0 && !settlement_holds(s->machine.state) ? &broken_way
-                                                                        : &refused_way;
+    const struct loan_settlement *s = x->s;
+    const struct date             since = date_of_days(s->standing.since);
+    struct duty news = {.way = &refused_way, .since = date_in_beijing(s->machine.last)};
+    struct duty waiver = {.way = &kept_way, .since = since};
+    struct duty recall = {.since = date_of_days(s->misjudged.until)};
+    if (s->standing.state == TERMS_BROKEN) news = (struct duty){.way = &broken_way, .since = since};
+    waiver.amount = money_of_fen(s->remainder);
+    recall.way = s->misjudged.as == TERMS_KEPT ? &unkept_way : &unbroken_way;
+    if (s->remainder > 0) TRY(add_settlement_duty(x, waiver, NULL));
+    if (s->misjudged.has_sent) TRY(add_settlement_duty(x, recall, NULL));
+    return s->has_news ? add_settlement_duty(x, news, NULL) : GZ_OK;
 }
 
 static enum gz_err add_settlement_duties(void *list, const struct loan_settlement *s,
                                          const struct loan_branch *lent_by)
 {
-    const struct settled_loan    x = {list, s, lent_by};
-    const struct next_instalment next = settlement_next_instalment(s);
-    const struct duty            request = {.way = &request_way, .since = s->agreed_on};
-    const struct duty instalment = {.way = &instalment_way, .on = next.on, .amount = next.left};
-    const struct duty news = {.way = way_of_outcome(s), .since = date_in_beijing(s->machine.last)};
+    const struct settled_loan x = {list, s, lent_by};
+    const struct dated_sum    next = s->standing.next;
+    const struct duty         request = {.way = &request_way, .since = s->agreed_on};
+    struct duty               instalment = {.way = &instalment_way, .on = date_of_days(next.day)};
+    instalment.amount = money_of_fen(next.amount);
     if (settlement_has_offer(s) && !s->machine.newest.has_bank_agreed) TRY(add_offer_duty(&x));
     if (s->needs_request) TRY(add_settlement_duty(&x, request, NULL));
-    if (settlement_is_running(s)) TRY(add_settlement_duty(&x, instalment, "未还足的按违约处理"));
-    return s->has_news ? add_settlement_duty(&x, news, NULL) : GZ_OK;
+    if (settlement_is_running(s) && next.amount > 0)
+        TRY(add_settlement_duty(&x, instalment, "未还足的按违约处理"));
+    return add_outcome_duties(&x);
 }
 
-enum gz_err duty_list_add_settlements(struct duty_list *l, const struct permit *who)
+enum gz_err duty_list_add_settlements(struct duty_list *l, struct days_board *days,
+                                      const struct permit *who)
 {
-    return loan_settlements_each(l->roster.at.bank, l->roster.at.db, who, SETTLEMENT_NOT_ENDED,
-                                 add_settlement_duties, l);
+    return days_board_each_settlement(days, who, SETTLEMENT_NOT_ENDED, add_settlement_duties, l);
 }

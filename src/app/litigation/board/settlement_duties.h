@@ -4,4 +4,5 @@
 #include "app/litigation/board/duty_list.h"
 
 /* Call this before duty_list_end. */
-enum gz_err duty_list_add_settlements(struct duty_list *l, const struct permit *who);
+enum gz_err duty_list_add_settlements(struct duty_list *l, struct days_board *days,
+                                      const struct permit *who);

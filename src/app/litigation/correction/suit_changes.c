@@ -8,6 +8,7 @@
 #include "app/litigation/draft/adverse_records.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/litigation/suit/cited_records.h"
@@ -25,6 +26,7 @@
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_mending.h"
 #include "store/litigation/loan_news.h"
+#include "store/litigation/settlement_row.h"
 
 enum { RECORDS_NAMED_MAX = 12 };
 
@@ -449,6 +451,41 @@ static enum gz_err forget_if_judged(const struct litigation *l, struct loaded_su
     return GZ_OK;
 }
 
+/* *out gets the words for a plan that would stop this draft today, or stays as it is. */
+static enum gz_err find_stopping_plan(const struct litigation *l, struct loaded_suit *s,
+                                      const char **out)
+{
+    DEFER(loan_history_free) struct loan_history  *history = NULL;
+    DEFER(suit_findings_fini) struct suit_findings decided = {0};
+    const struct suit_filings                     *filings;
+    enum settlement_state                          state;
+    TRY(settlement_row_state(l->db, s->row->matter_id, &state));
+    if (state == SETTLEMENT_NONE || s->row->state == SUIT_DROPPED) return GZ_OK;
+    TRY(loaded_suit_filings_of(s, 1u << FILING_OF_SUIT, &filings));
+    if (!filing_is_unsent(&filings->first_instance->row)) return GZ_OK;
+    TRY(loan_history_of_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
+    if (suit_progress_last(history, s->row->reference, ON(FILED)) != NULL) return GZ_OK;
+    if (history->plan.standing.state == TERMS_RUNNING)
+        *out = "和解方案履行中，借款人违约后方可起诉";
+    if (history->plan.standing.state != TERMS_KEPT) return GZ_OK;
+    TRY(loaded_suit_decided(s, &decided));
+    if (!is_decided(&decided, FINDING_SCREEN_SETTLEMENT_KEPT)) *out = "和解方案已履行完毕";
+    return GZ_OK;
+}
+
+/* A draft that was made while a plan seemed broken is outdated once it runs again or is kept. */
+static enum gz_err add_plan_stop(const struct litigation *l, struct loaded_suit *s,
+                                 struct suit_changes *out)
+{
+    const char *says = NULL;
+    TRY(find_stopping_plan(l, s, &says));
+    if (says == NULL) return GZ_OK;
+    if (out->rows == NULL) out->rows = json_array();
+    if (out->records == NULL) out->records = json_array();
+    out->reasons |= CHANGE_STOPPED;
+    return suit_difference_add_stop("和解方案", bytes_str(says), out->rows);
+}
+
 enum gz_err suit_changes_find(const struct litigation *l, struct loaded_suit *s,
                               struct suit_changes *out)
 {
@@ -456,6 +493,7 @@ enum gz_err suit_changes_find(const struct litigation *l, struct loaded_suit *s,
     TRY(loaded_suit_seen_seq(s, &seen));
     TRY(find_changes(l, s, seen, true, out));
     TRY(add_corrected(l, s, out));
+    TRY(add_plan_stop(l, s, out));
     return forget_if_judged(l, s, out);
 }
 

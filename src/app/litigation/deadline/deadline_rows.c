@@ -58,6 +58,15 @@ enum gz_err last_day_say(const struct last_day *row, struct buf *out)
     return say_days(row, out);
 }
 
+const char *last_day_todo(const struct loan_history *history, const struct last_day *row)
+{
+    if (history->plan.standing.state != TERMS_RUNNING || row->code != LAST_DAY_GUARANTEE ||
+        row->state == DEADLINE_HELD || row->last.year == 0)
+        return row->words->todo;
+    return loan_history_party_at(history, row->party)->mode == MODE_GENERAL ? PLAN_SUIT_ADVICE
+                                                                            : PLAN_LETTER_ADVICE;
+}
+
 /* --- naming a row ----------------------------------------------------------------------------- */
 
 const char *last_day_suit(const struct last_day *row)

@@ -45,6 +45,13 @@ const char *last_day_suit(const struct last_day *row);
 /* Appends a sentence such as "借据JJ-1的诉讼时效：按2026年12月1日办理". */
 enum gz_err last_day_say(const struct last_day *row, struct buf *out);
 
+/* A running plan stops no period, and forbids the usual ways to keep one. */
+#define PLAN_LETTER_ADVICE "和解方案履行中，保证期间照常计算：请说明理由后起草催告函，以送达为准。"
+#define PLAN_SUIT_ADVICE                                                                           \
+    "和解方案履行中，不能起诉，期限照常计算：请取得对方的书面确认或延期同意，并补录。"
+/* What has to be done about the row. */
+const char *last_day_todo(const struct loan_history *history, const struct last_day *row);
+
 /* The members by which an entry (entered_form.h) names the row. A new object. */
 json_t *last_day_members(const struct last_day *row);
 /* Has the row the code, note, party, suit and thing that this waiver or question names? */

@@ -19,7 +19,6 @@
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
-#include "store/litigation/settlement_row.h"
 #include "store/robot/robot_collection.h"
 #include "store/robot/scanned_paper.h"
 
@@ -44,16 +43,15 @@ static enum gz_err find_end(const struct litigation *l, struct screened_loan *s)
 }
 
 /* A suit that is pending may still be drafted anew, because the court can ask for a supplement. */
-static enum gz_err find_settlement(struct screened_loan *s, struct db *db, const char *suit)
+static enum gz_err find_settlement(struct screened_loan *s, const char *suit)
 {
-    enum settlement_state state;
+    const enum terms_state state = s->history->plan.standing.state;
     if (suit_progress_last(s->history, suit, ON(FILED)) != NULL &&
         suit_progress_end(s->history, suit) == NULL)
         return GZ_OK;
-    TRY(settlement_row_state(db, s->facts.matter_id, &state));
-    if (state == SETTLEMENT_KEPT)
+    if (state == TERMS_KEPT)
         return suit_findings_add(&s->findings, FINDING_SCREEN_SETTLEMENT_KEPT, NULL);
-    if (!settlement_holds(state)) return GZ_OK;
+    if (state != TERMS_RUNNING) return GZ_OK;
     return suit_findings_add(&s->findings, FINDING_SCREEN_SETTLEMENT, NULL);
 }
 
@@ -65,7 +63,7 @@ static enum gz_err find_earlier_suit(struct screened_loan *s, struct db *db)
     DEFER(suit_fini) struct suit in_hand = {0};
     const enum gz_err            e = suit_of_matter(db, s->facts.matter_id, &in_hand);
     if (e != GZ_MISSING) TRY(e);
-    TRY(find_settlement(s, db, in_hand.reference));
+    TRY(find_settlement(s, in_hand.reference));
     TRY(earlier_suits_name(s->history, in_hand.reference, s->suit));
     bool is_sued = suit_progress_has_other_on_paper(s->history, in_hand.reference);
     for (size_t i = 0; i < COUNT_OF(filed); i++)

@@ -17,7 +17,6 @@
 #include "host/host.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
-#include "store/litigation/settlement_row.h"
 
 static const char wrong_state[] = "本案当前状态不支持该操作";
 static const char drafted_anew[] = "本案已重新起草：请先查看新版本";
@@ -146,18 +145,6 @@ static enum gz_err check_replies(const struct litigation *l, struct loaded_suit 
                   "起草后对法院的答复有变更，补正说明仍为原内容：请重新起草，再由另一人复核");
 }
 
-/* An agreement drops the draft that exists. This stops one that was begun at the same moment. */
-static enum gz_err check_no_settlement(struct db *db, const struct suit *s, struct buf *why)
-{
-    DEFER(filing_fini) struct filing f = {0};
-    enum settlement_state            state;
-    TRY(settlement_row_state(db, s->matter_id, &state));
-    if (!settlement_holds(state)) return GZ_OK;
-    const enum gz_err e = filing_get(db, bytes_str(s->reference), &f);
-    if (e != GZ_MISSING) return e;
-    return refuse(why, GZ_CONFLICT, "和解方案履行中：借款人违约后方可起诉");
-}
-
 enum gz_err suit_check_fresh(const struct litigation *l, const struct account *by,
                              const struct suit *s, uint64_t *seq, struct buf *why)
 {
@@ -166,7 +153,6 @@ enum gz_err suit_check_fresh(const struct litigation *l, const struct account *b
     TRY(join_matters_all(l->bank, l->db));
     TRY(suit_changes_find(l, &loaded, &c));
     *seq = c.seq;
-    TRY(check_no_settlement(l->db, s, why));
     if (c.rows == NULL) return check_replies(l, &loaded, why);
     if (!c.is_settled || drop_settled(l, by, s, c.seq) != GZ_OK)
         return suit_changes_refuse(&c, why);

@@ -1,10 +1,8 @@
 #include "app/litigation/history/loan_settlement.h"
 
-#include "app/loan/loan_reach.h"
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "host/host.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
@@ -21,8 +19,7 @@ void loan_settlement_fini(struct loan_settlement *s)
 }
 
 /* LAW 民法典#203 */
-struct owed_terms settlement_offer_terms(const struct settlement_offer *o,
-                                         struct dated_sum               days[OWED_INSTALMENTS_MAX])
+struct owed_terms settlement_offer_terms(const struct settlement_offer *o, struct dated_sum *days)
 {
     struct owed_terms t = {.instalments = days};
     for (size_t i = 0; i < o->plan_n && i < OWED_INSTALMENTS_MAX; i++)
@@ -30,6 +27,14 @@ struct owed_terms settlement_offer_terms(const struct settlement_offer *o,
             (struct dated_sum){(int32_t)date_to_days(working_day_from(o->plan[i].on).date),
                                money_fen(o->plan[i].amount)};
     return t;
+}
+
+struct terms_standing settlement_offer_progress(const struct settlement_offer *o, int64_t paid,
+                                                struct instalment_standing *each)
+{
+    struct dated_sum        days[OWED_INSTALMENTS_MAX];
+    const struct owed_terms terms = settlement_offer_terms(o, days);
+    return terms_standing_on(&terms, &(struct dated_sum){1, paid}, 1, 0, each);
 }
 
 struct date settlement_open_day(const struct bank *bank, struct time now)
@@ -45,7 +50,7 @@ bool settlement_has_offer(const struct loan_settlement *s)
 
 bool settlement_is_running(const struct loan_settlement *s)
 {
-    return settlement_holds(s->machine.state) && !s->is_mediated;
+    return s->standing.state == TERMS_RUNNING;
 }
 
 struct step_actor settlement_actor(const struct account *person, struct time at)
@@ -149,6 +154,8 @@ static void decode_moves(const json_t *list, struct loan_settlement *s)
     }
 }
 
+#define RESULTS "[i, i, I, I, I, i, I, I, b]"
+
 static json_t *encode_settlement(const struct loan_settlement *s)
 {
     return JSON_OBJECT_OF(
@@ -160,8 +167,45 @@ static json_t *encode_settlement(const struct loan_settlement *s)
         PUT("was_mediated", s->was_mediated), PUT("has_news", s->has_news),
         PUT("moves", encode_moves(s)), PUT("handle", s->handle), PUT("borrower", s->borrower),
         PUT("contract_no", s->contract_no), PUT("suit", s->suit),
-        PUT("paid", (json_int_t)money_fen(s->paid)), PUT("needs_request", s->needs_request),
-        PUT("is_mediated", s->is_mediated));
+        PUT("paid", (json_int_t)s->standing.paid), PUT("needs_request", s->needs_request),
+        PUT("is_mediated", s->is_mediated), PUT("claims", s->claims),
+        PUT("results",
+            json_pack(RESULTS, s->standing.state, s->standing.since, (json_int_t)s->remainder,
+                      (json_int_t)s->changes, (json_int_t)s->changed_day, s->misjudged.as,
+                      (json_int_t)s->misjudged.from, (json_int_t)s->misjudged.until,
+                      s->misjudged.has_sent)));
+}
+
+/* An earlier version stored the outcome of a plan as a state and a move. */
+static void take_stored_outcome(struct loan_settlement *s)
+{
+    const enum settlement_state state = s->machine.state;
+    s->standing.state = s->agreed.number == 0 || s->is_mediated ? TERMS_NONE
+                        : settlement_holds(state)               ? TERMS_RUNNING
+                        : state == SETTLEMENT_KEPT              ? TERMS_KEPT
+                                                                : TERMS_BROKEN;
+    POOL_EACH(m, s->moves)
+        if (m->number == s->agreed.number &&
+            (m->kind == SETTLEMENT_KEEP || m->kind == SETTLEMENT_FAIL))
+            s->changed_day = date_to_days(date_in_beijing(m->at));
+    s->standing.since = (int32_t)s->changed_day;
+}
+
+static void decode_results(json_t *stored, int64_t paid, struct loan_settlement *s)
+{
+    json_int_t remainder, changes, day, from, until;
+    int        state, as, has_sent;
+    s->standing = settlement_offer_progress(&s->agreed, paid, NULL);
+    if (json_unpack(stored, RESULTS, &state, &s->standing.since, &remainder, &changes, &day, &as,
+                    &from, &until, &has_sent) != 0) {
+        take_stored_outcome(s);
+        return;
+    }
+    s->standing.state = (enum terms_state)state;
+    s->remainder = remainder;
+    s->changes = changes;
+    s->changed_day = day;
+    s->misjudged = (struct misjudged_days){(enum terms_state)as, from, until, has_sent != 0};
 }
 
 static enum gz_err decode_settlement(const json_t *stored, struct loan_settlement *s)
@@ -182,25 +226,42 @@ static enum gz_err decode_settlement(const json_t *stored, struct loan_settlemen
     s->borrower = stored_text(stored, "borrower", pool);
     s->contract_no = stored_text(stored, "contract_no", pool);
     s->suit = stored_text(stored, "suit", pool);
-    s->paid = money_of_fen(json_member_int(stored, "paid"));
+    s->claims = stored_text(stored, "claims", pool);
     s->needs_request = json_member_flag(stored, "needs_request");
     s->is_mediated = json_member_flag(stored, "is_mediated");
+    decode_results(json_object_get(stored, "results"), json_member_int(stored, "paid"), s);
     return pool_check(pool);
 }
 
 /* --- reading and writing ---------------------------------------------------------------------- */
 
+enum gz_err loan_settlement_open(const struct bank *bank, struct db *db, struct bytes sealed,
+                                 struct loan_settlement *out)
+{
+    DEFER(wiped_buf_fini) struct buf       text = {0};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    TRY(loan_text_open(bank, db, out->loan_id, bytes_str(sealed_as), sealed, &text));
+    DEFER(json_unref) json_t *stored = json_parse(buf_bytes(&text));
+    return stored == NULL ? GZ_CORRUPT : decode_settlement(stored, out);
+}
+
 enum gz_err loan_settlement_read(const struct bank *bank, struct db *db, int64_t loan_id,
                                  struct loan_settlement *out)
 {
-    DEFER(wiped_buf_fini) struct buf sealed = {0}, text = {0};
-    const enum gz_err                e = settlement_row_sealed(db, loan_id, &sealed);
+    DEFER(buf_fini) struct buf sealed = {0};
+    const enum gz_err          e = settlement_row_sealed(db, loan_id, &sealed);
     out->loan_id = loan_id;
     if (e != GZ_OK) return e == GZ_MISSING ? decode_settlement(NULL, out) : e;
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    TRY(loan_text_open(bank, db, loan_id, bytes_str(sealed_as), buf_bytes(&sealed), &text));
-    DEFER(json_unref) json_t *stored = json_parse(buf_bytes(&text));
-    return stored == NULL ? GZ_CORRUPT : decode_settlement(stored, out);
+    return loan_settlement_open(bank, db, buf_bytes(&sealed), out);
+}
+
+static int64_t ended_day_of(const struct loan_settlement *s)
+{
+    const int64_t moved = date_to_days(date_in_beijing(s->machine.last));
+    if (settlement_has_offer(s) || settlement_holds(s->machine.state) || s->has_news ||
+        s->remainder > 0 || s->misjudged.has_sent)
+        return SETTLEMENT_NOT_ENDED;
+    return s->changed_day > moved ? s->changed_day : moved;
 }
 
 enum gz_err loan_settlement_write(const struct bank *bank, struct db *db,
@@ -212,38 +273,11 @@ enum gz_err loan_settlement_write(const struct bank *bank, struct db *db,
     TRY(stored == NULL ? GZ_MEMORY : pool_check(&s->pool));
     TRY(json_add_text(stored, &text));
     TRY(loan_text_seal(bank, db, s->loan_id, bytes_str(sealed_as), buf_bytes(&text), &sealed));
-    const bool is_open =
-        settlement_has_offer(s) || settlement_holds(s->machine.state) || s->has_news;
     const struct settlement_row row = {.loan_id = s->loan_id,
                                        .state = s->machine.state,
-                                       .ended_day =
-                                           is_open ? SETTLEMENT_NOT_ENDED
-                                                   : date_to_days(date_in_beijing(s->machine.last)),
+                                       .ended_day = ended_day_of(s),
                                        .checked_day = checked_day,
                                        .checked_version = checked_version,
                                        .sealed = buf_bytes(&sealed)};
     return settlement_row_put(db, &row);
-}
-
-/* A destroyed or damaged loan is skipped, so that it does not hide the others. */
-enum gz_err loan_settlements_each(const struct bank *bank, struct db *db, const struct permit *who,
-                                  int64_t day, loan_settlement_visitor visit, void *ctx)
-{
-    DEFER(buf_fini) struct buf list = {0};
-    TRY(settlement_rows_since(db, day, &list));
-    const int64_t *ids = (const void *)list.p;
-    for (size_t i = 0; i < list.n / sizeof *ids; i++) {
-        DEFER(loan_settlement_fini) struct loan_settlement s = {0};
-        struct loan_branch                                 lent_by;
-        enum gz_err e = loan_branch_of(bank, db, ids[i], &lent_by);
-        if (e == GZ_OK && !loan_is_reached(who, &lent_by)) continue;
-        if (e == GZ_OK) e = loan_settlement_read(bank, db, ids[i], &s);
-        if (e == GZ_CORRUPT)
-            log_line(LOG_WARNING, "settlements", "a settlement does not open matter=%lld",
-                     (long long)ids[i]);
-        if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
-        TRY(e);
-        TRY(visit(ctx, &s, &lent_by));
-    }
-    return GZ_OK;
 }

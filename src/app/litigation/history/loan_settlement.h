@@ -1,12 +1,12 @@
-/* A loan's settlement as it is stored: the state of compliance/settlement_step.h, its history, and
- * what the last check found in the loan, so that lists need not read any records. */
+/* A loan's settlement as it is stored: the offers and consents, and a cache of what the last check
+ * has calculated, so that lists need not read any records. Whoever has the loan's history takes the
+ * plan's standing from there (agreed_plan.h). */
 #pragma once
 #include "app/bank.h"
 #include "litigation/judged/terms_standing.h"
 #include "litigation/loan_event.h"
 #include "store/litigation/settlement_row.h"
 #include "store/people/account.h"
-#include "store/people/loan_branch.h"
 
 /* An accepted event. */
 struct settlement_move {
@@ -26,6 +26,13 @@ struct offer_basis {
     bool             has_paid;
 };
 
+/* The days, counted from 1970, on which the bank wrongly took a plan to be kept or broken. */
+struct misjudged_days {
+    enum terms_state as; /* TERMS_NONE: there are none, or an officer has noted them */
+    int64_t          from, until;
+    bool             has_sent; /* a letter, a suit or a motion went out then */
+};
+
 /* Texts are never NULL. */
 struct loan_settlement {
     int64_t                 loan_id;
@@ -42,11 +49,16 @@ struct loan_settlement {
         size_t                  n;
     } moves;
 
-    /* The results of the last check. */
-    const char  *handle, *borrower, *contract_no, *suit;
-    struct money paid;          /* towards the agreed plan */
-    bool         needs_request; /* a case is pending, and no request for a 调解书 is drafted */
-    bool         is_mediated;   /* the terms of a 调解书 have replaced the plan */
+    /* The results of the last check. machine.state is one of them. */
+    const char           *handle, *borrower, *contract_no, *suit;
+    const char           *claims;    /* the sentences of claimed_payments_tell_staff */
+    struct terms_standing standing;  /* of the agreed plan, without first_short_day */
+    int64_t               remainder; /* as in struct agreed_plan */
+    bool    needs_request; /* a case is pending, and no request for a 调解书 is drafted */
+    bool    is_mediated;   /* the terms of a 调解书 have replaced the plan */
+    /* How often the agreed plan's state has changed, and the day on which it did so last. */
+    int64_t changes, changed_day;
+    struct misjudged_days misjudged;
 
     struct pool pool;
 };
@@ -55,22 +67,22 @@ void loan_settlement_fini(struct loan_settlement *s); /* for DEFER; wipes */
 /* Call this outside of the key gate. A loan without an offer has the state SETTLEMENT_NONE. */
 enum gz_err loan_settlement_read(const struct bank *bank, struct db *db, int64_t loan_id,
                                  struct loan_settlement *out);
+/* The same from a row's sealed text. out->loan_id is set already. */
+enum gz_err loan_settlement_open(const struct bank *bank, struct db *db, struct bytes sealed,
+                                 struct loan_settlement *out);
 /* Call this inside the key gate and a transaction. */
 enum gz_err loan_settlement_write(const struct bank *bank, struct db *db,
                                   const struct loan_settlement *s, int64_t checked_day,
                                   int64_t checked_version);
 
-typedef enum gz_err (*loan_settlement_visitor)(void *ctx, const struct loan_settlement *s,
-                                               const struct loan_branch *lent_by);
-/* Visits the settlements within this person's reach that had not ended before the day. */
-enum gz_err loan_settlements_each(const struct bank *bank, struct db *db, const struct permit *who,
-                                  int64_t day, loan_settlement_visitor visit, void *ctx);
-
-/* The offer as terms of the kind that a 调解书 has. They borrow `days`. */
-struct owed_terms settlement_offer_terms(const struct settlement_offer *o,
-                                         struct dated_sum               days[OWED_INSTALMENTS_MAX]);
+/* The offer as terms of the kind that a 调解书 has. They borrow `days`, which has room for
+ * OWED_INSTALMENTS_MAX. */
+struct owed_terms settlement_offer_terms(const struct settlement_offer *o, struct dated_sum *days);
+/* What this much money leaves of the offer's instalments, whenever it was paid. */
+struct terms_standing settlement_offer_progress(const struct settlement_offer *o, int64_t paid,
+                                                struct instalment_standing *each);
 /* Yesterday's repayments arrive in the night's files, so yesterday is open until those are due. */
-struct date       settlement_open_day(const struct bank *bank, struct time now);
+struct date           settlement_open_day(const struct bank *bank, struct time now);
 
 bool              settlement_has_offer(const struct loan_settlement *s);
 /* Whether the bank watches the instalments of an agreed plan. */

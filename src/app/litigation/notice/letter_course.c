@@ -66,5 +66,6 @@ bool letter_is_overtaken(const struct loan_facts *f, const struct loan_history *
     for (size_t i = then; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
             if (bytes_eq(f->rows.records[i].kind, bytes_str(kinds[k]))) return true;
-    return json_member_int(letter, "suit") != letter_suit_mark(history);
+    return json_member_int(letter, "suit") != letter_suit_mark(history) ||
+           letter_has_other_plan(letter, history);
 }

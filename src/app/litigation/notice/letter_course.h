@@ -22,7 +22,7 @@ struct letter_course letter_course_of(const struct loan_facts *f, const json_t *
 /* The day on which a notice arrived or was refused; else its own. */
 struct date          notice_record_day(const struct loan_facts *f, const struct voucher_record *r);
 /* Whether its sums or its warning are out of date: since it was written, a repayment, a correction,
- * a status such as 结清, a settlement or an operative part was recorded, or a suit was filed, ended
- * or decided. */
+ * a status such as 结清, a settlement or an operative part was recorded, a suit was filed, ended
+ * or decided, or a plan's state has changed. */
 bool letter_is_overtaken(const struct loan_facts *f, const struct loan_history *history,
                          const json_t *letter);

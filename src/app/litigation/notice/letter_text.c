@@ -6,7 +6,6 @@
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/history/loan_settlement.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
@@ -104,9 +103,7 @@ enum gz_err letter_loan_open(const struct litigation *l, const char *handle, str
     if (e != GZ_LIMIT && e != GZ_MALFORMED) TRY(e);
     TRY(compose_letter_parties(l, &loan));
     TRY(loan_history_count(l, f, today, &loan.history));
-    DEFER(loan_settlement_fini) struct loan_settlement settlement = {0};
-    TRY(loan_settlement_read(l->bank, l->db, f->matter_id, &settlement));
-    loan.has_running_plan = settlement_is_running(&settlement);
+    loan.reason = "";
     *out = loan;
     loan = (struct letter_loan){0};
     return GZ_OK;
@@ -157,10 +154,20 @@ int64_t letter_suit_mark(const struct loan_history *history)
            day_number(judgment_of(history, suit).on);
 }
 
+static int64_t letter_plan_mark(const struct loan_history *history)
+{
+    return agreed_plan_protects(&history->plan) ? agreed_plan_mark(&history->plan) : 0;
+}
+
+bool letter_needs_reason(const struct letter_loan *loan)
+{
+    return letter_plan_mark(loan->history) != 0 && loan->reason[0] == 0;
+}
+
 const char *letter_party_obstacle(const struct letter_loan *loan, const json_t *party)
 {
     const struct loan_debt d = debt_of_party(loan, party);
-    return decided_suit(loan->history) != NULL && is_discharged(&d)
+    return decided_suit(loan->history) != NULL && is_discharged(&d) && !d.is_plan_kept
                ? "按裁判文书，收件人不承担责任或已履行完毕，无需起草通知"
                : NULL;
 }
@@ -170,9 +177,12 @@ const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kin
     const struct loan_answer *a = &loan->claim.counted;
     if (loan_first_contract(&loan->facts) == NULL) return "无借款合同记录：请先补录借款合同";
     if (loan_answer_find(a, FINDING_LOAN_ASSIGNED) != NULL) return "债权已转让，由受让人通知";
-    /* The other two kinds preserve rights whose deadlines a settlement does not extend. */
-    if (loan->has_running_plan && kind == NOTICE_DEMAND)
-        return "和解方案履行中：请按方案提醒还款，借款人违约后方可起草催收函";
+    const enum terms_state plan = loan->history->plan.standing.state;
+    if (letter_needs_reason(loan))
+        return plan == TERMS_KEPT
+                   ? "和解方案已履行完毕，借款人和保证人均无欠款：确需发函的，请说明理由"
+                   : "和解方案履行中，请按方案提醒还款：为保全保证期间等确需发函的，请说明理由";
+    if (plan == TERMS_KEPT && kind != NOTICE_CALL) return NULL;
     const char            *suit = loan_debt_suit(loan->history);
     const struct loan_debt d = debt_of_party(loan, NULL);
     const bool             is_decided = decided_suit(loan->history) != NULL;
@@ -198,6 +208,7 @@ const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kin
 static const char *doubt_about_figures(const struct letter_loan *loan, const struct loan_debt *d)
 {
     const bool is_decided = decided_suit(loan->history) != NULL;
+    if (d->is_plan_kept && is_discharged(d)) return "和解方案已履行完毕";
     if (d->basis == DEBT_UNKNOWN && is_decided) return "判项尚未登记，或未载明收件人的责任";
     if (d->basis != DEBT_UNKNOWN && !d->is_doubtful)
         return is_decided || loan->claim.answer != NULL ? NULL : "无法计算欠款";
@@ -345,6 +356,7 @@ enum gz_err letter_compose(const struct letter_loan *loan, const struct letter_o
         TRY(facts.paper.n > 0 ? set_judged_figures(&debt, &words, &facts)
                               : set_contract_figures(&loan->claim, &debt, &words, &facts));
     TRY(write_letter_rows(order->kind, &facts, rows));
+    const int64_t plan = letter_plan_mark(loan->history);
     *out = JSON_OBJECT_OF(
         PUT("number", order->number), PUT("kind", notice_kind_name(order->kind)),
         PUT("on", facts.on), PUT("loan", f->matter), PUT("contract_no", facts.contract_no),
@@ -354,8 +366,14 @@ enum gz_err letter_compose(const struct letter_loan *loan, const struct letter_o
         PUT("address", order->address), PUT("phone", json_member_str(order->party, "phone")),
         PUT("amount", doubt == NULL ? facts.total : facts.amount), PUT_IF_ANY("doubt", doubt),
         PUT("records", f->rows.records_n), PUT("suit", (json_int_t)letter_suit_mark(loan->history)),
+        PUT_IF(plan != 0, "plan", (json_int_t)plan), PUT_IF(plan != 0, "reason", loan->reason),
         PUT("rows", json_incref(rows)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+bool letter_has_other_plan(const json_t *letter, const struct loan_history *history)
+{
+    return json_member_int(letter, "plan") != letter_plan_mark(history);
 }
 
 enum notice_kind letter_kind(const json_t *letter)

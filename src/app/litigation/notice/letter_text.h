@@ -9,6 +9,8 @@
  *   doubt?                      why it names no figures
  *   records                     how many the loan had
  *   suit?                       how far its suit had come (letter_suit_mark)
+ *   plan? reason?               of a letter under a running or kept plan: agreed_plan_mark, and why
+ *                               an officer has written it all the same
  *   rows                        [[title, text]], as enum notice_row orders them */
 #pragma once
 #include "app/litigation/history/loan_history.h"
@@ -24,12 +26,14 @@ struct letter_loan {
     json_t           *parties; /* borrowed: its defendants, also those whom a suit leaves out */
     const json_t     *settings;
 
-    struct loan_history *history;          /* from which the letter's debt is counted */
-    bool                 has_running_plan; /* of a settlement with the borrower */
+    struct loan_history *history; /* from which the letter's debt is counted */
+    const char          *reason;  /* borrowed; for letters under a running or kept plan; "": none */
 };
 void        letter_loan_fini(struct letter_loan *loan); /* for DEFER: wipes */
 enum gz_err letter_loan_open(const struct litigation *l, const char *handle, struct date today,
                              struct letter_loan *out);
+/* Whether a plan allows a letter only with a reason, and none is given. */
+bool        letter_needs_reason(const struct letter_loan *loan);
 /* Why no letter of this kind is written about it, with the remedy. NULL: it is. */
 const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kind kind);
 
@@ -38,6 +42,9 @@ const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kin
 const char *letter_party_obstacle(const struct letter_loan *loan, const json_t *party);
 /* A number that changes when a suit is filed, ends or is decided. 0: no court has a suit. */
 int64_t     letter_suit_mark(const struct loan_history *history);
+
+/* Whether a plan has begun or ceased to run or to be kept since the letter was written. */
+bool letter_has_other_plan(const json_t *letter, const struct loan_history *history);
 
 /* Where letters go: the address for service, else where he lives. "": none is known. */
 const char *letter_address_of(const json_t *party);

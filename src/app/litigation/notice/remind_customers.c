@@ -68,19 +68,31 @@ static enum gz_err remind_of_suit(const struct reminded_person *p, const struct 
     return remind_of_day(p, MESSAGE_APPEAL_DUE, "suits", s->reference, at->appeal_by);
 }
 
-/* Tells the borrower that the bank has refused an offer, that one has lapsed, or that his plan is
- * paid. Only the newest move counts, because his page shows no earlier outcome. */
+/* Tells the borrower that the bank has refused an offer, or that one has lapsed. Only the newest
+ * move counts, because his page shows no earlier outcome. */
 static enum gz_err tell_settlement_outcome(const struct reminded_person *p,
                                            const struct loan_settlement *s)
 {
     if (s->moves.n == 0) return GZ_OK;
     const struct settlement_move *m = &s->moves.all[s->moves.n - 1];
     const bool                    is_refused = m->kind == SETTLEMENT_REFUSE && !m->is_by_customer;
-    if (!is_refused && m->kind != SETTLEMENT_LAPSE && m->kind != SETTLEMENT_KEEP) return GZ_OK;
+    if (!is_refused && m->kind != SETTLEMENT_LAPSE) return GZ_OK;
     const struct date until =
         date_of_days(date_to_days(date_in_beijing(m->at)) + SETTLEMENT_NEWS_DAYS);
     return queue_message(p, (struct occasion){MESSAGE_SETTLEMENT_CHANGED, "settlements",
                                               p->facts->matter, until, m->number});
+}
+
+/* Each change of a plan to kept or broken is one occasion, which ends when the change is undone.
+ * The stored settlement counts the changes, and may be a moment behind the history. */
+static enum gz_err tell_plan_outcome(const struct reminded_person *p,
+                                     const struct loan_settlement *s, enum terms_state now)
+{
+    if (now != s->standing.state || (now != TERMS_KEPT && now != TERMS_BROKEN)) return GZ_OK;
+    return queue_message(p, (struct occasion){MESSAGE_SETTLEMENT_CHANGED, "settlements",
+                                              p->facts->matter,
+                                              date_of_days(s->changed_day + SETTLEMENT_NEWS_DAYS),
+                                              s->agreed.number + (s->changes << 32)});
 }
 
 /* An agreed plan replaces the contract's instalments, and so do a judgment and a 调解书. */
@@ -98,10 +110,13 @@ static enum gz_err remind_of_payment(const struct reminded_person *p,
         TRY(queue_message(p, (struct occasion){MESSAGE_OFFER, "settlements", f->matter,
                                                settlement_answer_by(offer), offer->number}));
     TRY(tell_settlement_outcome(p, &s));
-    if (settlement_is_running(&s))
-        return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", f->matter,
-                             settlement_next_instalment(&s).on);
     TRY(loan_history_count(p->l, f, p->today, &history));
+    const struct terms_standing *plan = &history->plan.standing;
+    TRY(tell_plan_outcome(p, &s, plan->state));
+    if (plan->state == TERMS_RUNNING)
+        return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", f->matter,
+                             date_of_days(plan->next.day));
+    if (plan->state == TERMS_KEPT && history->plan.notes.n == history->notes.n) return GZ_OK;
     TRY(loan_debt_to_demand(history, (struct debt_scope){0}, p->today, &debt));
     if (debt.is_all_sold) return GZ_OK;
     if (debt.basis == DEBT_CONTRACT) {

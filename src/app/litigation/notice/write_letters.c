@@ -12,12 +12,13 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "host/turn.h"
 #include "store/evidence/search.h"
 
-enum { NUMBER_LETTERS = 8, NUMBER_SIZE = 48, ADDRESS_MIN = 5 };
+enum { NUMBER_LETTERS = 8, NUMBER_SIZE = 48, ADDRESS_MIN = 5, REASON_MIN = 2 };
 
 /* "TZ20261222-7K3M9QXA". By chance, since a count would repeat after a restore, when letters with
  * later numbers are already out. */
@@ -123,10 +124,14 @@ static enum gz_err write_to_party(const struct letter_desk *d, const struct lett
                                   const struct letter_order *order, json_t *written)
 {
     DEFER(json_unref) json_t *made = NULL;
-    const json_t             *letter = letter_in_state(x, order, LETTER_WRITTEN);
+    const json_t             *letter = letter_in_state(x, order, LETTER_WRITTEN), *dropped = NULL;
+    if (letter != NULL && letter_has_other_plan(letter, x->loan.history)) {
+        dropped = letter;
+        letter = NULL;
+    }
     if (letter == NULL) letter = letter_in_state(x, order, LETTER_SENT);
     if (letter == NULL) letter = call_of_today(x, order);
-    if (letter == NULL) TRY(keep_new_letter(d, x, *order, NULL, &made));
+    if (letter == NULL) TRY(keep_new_letter(d, x, *order, dropped, &made));
     if (letter == NULL) letter = made;
     json_t *row = json_pack("{s:s, s:s, s:s, s:b}", "number", json_member_str(letter, "number"),
                             "loan", json_member_str(letter, "loan"), "to",
@@ -141,8 +146,9 @@ static enum gz_err skip_loan(const struct lettered_loan *x, const char *handle, 
     const struct bytes       name =
         loan_fact(f, loan_fact_record(f, "loan.contract", 0), "borrower.name");
     if (x->letters != NULL) audit_note_refusal(err_name(GZ_CONFLICT)); /* the loan was opened */
-    json_t *row = json_pack("{s:s, s:s%, s:s}", "loan", handle, "borrower",
-                            name.n == 0 ? "" : (const char *)name.p, name.n, "why", why);
+    const bool needs_reason = x->letters != NULL && letter_needs_reason(&x->loan);
+    json_t    *row = JSON_OBJECT_OF(PUT("loan", handle), PUT("borrower", name), PUT("why", why),
+                                    PUT_IF(needs_reason, "needs_reason", needs_reason));
     return json_append(json_object_get(answer, "skipped"), row);
 }
 
@@ -157,6 +163,7 @@ static enum gz_err write_for_loan(const struct letter_desk *d, const struct lett
     if (e == GZ_MISSING || e == GZ_ERASED)
         return skip_loan(&x, handle, "贷款不存在，或属于其他支行", answer);
     TRY(e);
+    if (asked->reason != NULL) x.loan.reason = asked->reason;
     const char *obstacle = letter_loan_obstacle(&x.loan, asked->kind);
     if (obstacle != NULL) return skip_loan(&x, handle, obstacle, answer);
     JSON_EACH(party, x.loan.parties) {
@@ -174,6 +181,17 @@ static enum gz_err write_for_loan(const struct letter_desk *d, const struct lett
                      answer);
 }
 
+static bool is_line_of_length(struct bytes text, size_t least, size_t most)
+{
+    size_t signs = 0, all = 0;
+    for (size_t at = 0; at < text.n; all++) {
+        const uint32_t rune = text_next_rune(text, &at);
+        if (text_is_hidden_rune(rune)) return false;
+        signs += rune != ' ' && rune != U'　';
+    }
+    return signs >= least && all <= most;
+}
+
 static bool is_list_of_texts(const json_t *list, size_t max)
 {
     JSON_EACH(item, list)
@@ -188,6 +206,10 @@ enum gz_err letters_write(const struct letter_desk *d, const struct letters_aske
     if (!is_list_of_texts(asked->loans, LETTER_LOANS_MAX))
         return refusef(why, GZ_MALFORMED, "每次可为 1 至 %d 笔贷款起草通知：超出的请分次办理",
                        LETTER_LOANS_MAX);
+    const struct bytes reason = bytes_str(asked->reason == NULL ? "" : asked->reason);
+    if (reason.n > 0 && !is_line_of_length(reason, REASON_MIN, LETTER_REASON_MAX))
+        return refusef(why, GZ_MALFORMED, "“理由”不换行，%d 至 %d 个字", REASON_MIN,
+                       LETTER_REASON_MAX);
     JSON_EACH(loan, asked->loans) TRY(write_for_loan(d, asked, json_string_value(loan), answer));
     *out = json_incref(answer);
     return GZ_OK;
@@ -235,17 +257,6 @@ enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, st
 
 /* --- anew, or not at all ---------------------------------------------------------------------- */
 
-static bool is_postal_address(struct bytes text)
-{
-    size_t signs = 0, all = 0;
-    for (size_t at = 0; at < text.n; all++) {
-        const uint32_t rune = text_next_rune(text, &at);
-        if (text_is_hidden_rune(rune)) return false;
-        signs += rune != ' ' && rune != U'　';
-    }
-    return signs >= ADDRESS_MIN && all <= LETTER_ADDRESS_MAX;
-}
-
 static const char *obstacle_to_rewriting(const struct lettered_loan *x,
                                          const struct letter_order *order, enum letter_state state)
 {
@@ -264,10 +275,11 @@ enum gz_err letter_rewrite(const struct letter_desk *d, struct bytes number, con
     DEFER(json_unref) json_t                      *old = NULL;
     TURN_TAKE(letter_turn);
     TRY(letter_read(d, number, &old, why));
-    if (address != NULL && !is_postal_address(bytes_str(address)))
+    if (address != NULL && !is_line_of_length(bytes_str(address), ADDRESS_MIN, LETTER_ADDRESS_MAX))
         return refusef(why, GZ_MALFORMED, "“地址”须填写完整，不换行，%d 至 %d 个字", ADDRESS_MIN,
                        LETTER_ADDRESS_MAX);
     TRY(open_lettered_loan(d, json_member_str(old, "loan"), &x));
+    if (!letter_has_other_plan(old, x.loan.history)) x.loan.reason = json_member_str(old, "reason");
     const enum letter_state state = letter_course_of(&x.loan.facts, old).state;
     struct letter_order     order = {letter_kind(old), addressee_of(&x, old), NULL, address};
     const char             *obstacle = obstacle_to_rewriting(&x, &order, state);

@@ -9,15 +9,18 @@ enum {
     LETTER_LOANS_MAX = 50,    /* written for in one call */
     LETTERS_PRINT_MAX = 200,  /* in one PDF */
     LETTER_ADDRESS_MAX = 120, /* characters */
+    LETTER_REASON_MAX = 200,
 };
 
 struct letters_asked {
     const json_t    *loans; /* their handles */
     enum notice_kind kind;
-    const char      *party; /* only to him, by key or name; "": to all whom this kind is for */
+    const char      *party;  /* only to him, by key or name; "": to all whom this kind is for */
+    const char      *reason; /* for writing under a running or kept plan; NULL or "": none */
 };
 /* One letter a person. Who has one of this kind that is unsent or on its way gets no second.
- * *out: {"letters":[{"number","loan","to","is_new"}], "skipped":[{"loan","borrower","why"}]}. */
+ * *out: {"letters":[{"number","loan","to","is_new"}],
+ * "skipped":[{"loan","borrower","why","needs_reason"?}]}. */
 enum gz_err letters_write(const struct letter_desk *d, const struct letters_asked *asked,
                           json_t **out, struct buf *why);
 

@@ -1,4 +1,6 @@
 app_sources += files(
+  'claimed_payments.c',
+  'misjudged_plan.c',
   'settlement_act.c',
   'settlement_check.c',
   'settlement_plan.c',

@@ -42,7 +42,7 @@ static enum gz_err explain_refusal(const struct settling *x, enum step_refusal r
 const char *settlement_obstacle(const struct checked_settlement *c, bool is_customer)
 {
     const struct loan_debt *d = &c->debt;
-    if (c->s.machine.state == SETTLEMENT_KEPT) return "和解方案已履行完毕";
+    if (settlement_is_closed(c)) return "和解方案已履行完毕";
     if (loan_debt_is_awaited(d)) return "本案已执行完毕，无需再约定还款";
     if (is_customer && (d->basis == DEBT_UNKNOWN || d->is_doubtful || d->is_sold))
         return SETTLEMENT_ASK_BRANCH;
@@ -109,6 +109,8 @@ static enum gz_err propose_settlement(struct settling *x)
     TRY(settlement_plan_say(&o, &says));
     const struct settlement_event e = {SETTLEMENT_PROPOSE, .plan = o.plan, .plan_n = o.plan_n,
                                        .owed = o.owed};
+    /* The rules know no offer after a kept plan. This one is about other notes. */
+    if (c->s.machine.state == SETTLEMENT_KEPT) c->s.machine.state = SETTLEMENT_REFUSED;
     TRY(make_move(x, e, buf_bytes(&says)));
     c->s.newest_basis = c->basis;
     if (!x->is_customer) c->s.officer = x->request->who->id;
@@ -128,8 +130,10 @@ static enum gz_err refuse_settlement(struct settling *x)
 static enum gz_err note_settlement(struct settling *x)
 {
     if (x->is_customer) return explain_refusal(x, STEP_ROLE);
-    if (!x->checked->s.has_news) return GZ_OK;
-    x->checked->s.has_news = false;
+    struct loan_settlement *s = &x->checked->s;
+    if (!s->has_news && !s->misjudged.has_sent) return GZ_OK;
+    s->has_news = false;
+    if (s->misjudged.has_sent) s->misjudged = (struct misjudged_days){0};
     return settlement_store(x->checked, audited_name(x));
 }
 
@@ -227,7 +231,7 @@ enum gz_err settlement_act(const struct litigation *l, const struct settlement_r
         struct settlement_offer o;
         TRY(settlement_check(l, r->loan_id, &c));
         TRY(read_offered_plan(&x, &o));
-        *answer = json_pack("{s:o}", "plan", settlement_plan_json(&o, money_of_fen(0)));
+        *answer = json_pack("{s:o}", "plan", settlement_plan_json(&o, 0));
     } else {
         TRY(join_matters_all(l->bank, l->db));
         TURN_TAKE(settlement_turn);

@@ -3,12 +3,13 @@
 #include <stdio.h>
 
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settlement/misjudged_plan.h"
 #include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/turn.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/motion_row.h"
-#include "store/litigation/overview.h"
 
 pthread_mutex_t settlement_turn = PTHREAD_MUTEX_INITIALIZER;
 
@@ -40,27 +41,85 @@ static enum gz_err find_missing_request(struct checked_settlement *c, const stru
     return GZ_OK;
 }
 
-static enum gz_err find_settled_suit(struct checked_settlement *c, const struct loan_history *h)
+/* *suit gets the loan's newest suit, and stays empty without one. */
+static enum gz_err find_settled_suit(struct checked_settlement *c, const struct loan_history *h,
+                                     struct suit *suit)
 {
-    DEFER(suit_fini) struct suit     suit = {0};
     DEFER(filing_fini) struct filing filing = {0};
-    enum gz_err                      e = suit_of_matter(c->l->db, c->s.loan_id, &suit);
-    c->s.suit = pool_text(&c->s.pool, bytes_str(suit.reference));
+    enum gz_err                      e = suit_of_matter(c->l->db, c->s.loan_id, suit);
+    const char                      *reference = suit->reference;
+    c->s.suit = pool_text(&c->s.pool, bytes_str(reference));
     c->s.needs_request = false;
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    if (c->s.officer == 0) c->s.officer = suit.drafted_by;
-    if (suit_progress_end(h, suit.reference) != NULL || judgment_is_known(h, suit.reference) ||
-        loan_history_suit(h, suit.reference)->is_end_unknown)
+    if (c->s.officer == 0) c->s.officer = suit->drafted_by;
+    if (suit_progress_end(h, reference) != NULL || judgment_is_known(h, reference) ||
+        loan_history_suit(h, reference)->is_end_unknown)
         return GZ_OK;
-    if (suit_progress_last(h, suit.reference, ON(FILED)) != NULL) {
-        const bool is_registered = suit_progress_last(h, suit.reference, ON(ACCEPTED)) != NULL;
+    if (suit_progress_last(h, reference, ON(FILED)) != NULL) {
+        const bool is_registered = suit_progress_last(h, reference, ON(ACCEPTED)) != NULL;
         c->suit = SETTLED_FILED;
-        return is_registered && settlement_is_running(&c->s) ? find_missing_request(c, &suit)
+        return is_registered && settlement_is_running(&c->s) ? find_missing_request(c, suit)
                                                              : GZ_OK;
     }
-    e = filing_get(c->l->db, bytes_str(suit.reference), &filing);
+    e = filing_get(c->l->db, bytes_str(reference), &filing);
     c->suit = e == GZ_OK && !filing_is_unsent(&filing) ? SETTLED_ON_ITS_WAY : SETTLED_DRAFT;
     return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- the state -------------------------------------------------------------------------------- */
+
+bool settlement_is_closed(const struct checked_settlement *c)
+{
+    return c->s.standing.state == TERMS_KEPT &&
+           (c->s.remainder > 0 || c->debt.basis != DEBT_CONTRACT || c->debt.sums.total == 0);
+}
+
+static bool is_offer_unanswered(const struct loan_settlement *s)
+{
+    const int64_t number = s->machine.newest.number;
+    POOL_EACH(m, s->moves)
+        if (m->number == number && (m->kind == SETTLEMENT_REFUSE || m->kind == SETTLEMENT_LAPSE))
+            return false;
+    return number != s->agreed.number;
+}
+
+/* The state follows from the moves and the plan's standing. No event keeps or breaks a plan. */
+static void derive_state(struct checked_settlement *c)
+{
+    struct loan_settlement *s = &c->s;
+    const bool              holds = settlement_is_running(s) || s->is_mediated;
+    enum settlement_state  *state = &s->machine.state;
+    s->machine.holding = holds ? s->agreed : (struct settlement_offer){0};
+    if (is_offer_unanswered(s) && !settlement_is_closed(c))
+        *state = holds ? SETTLEMENT_CHANGING : SETTLEMENT_OFFERED;
+    else if (holds) *state = SETTLEMENT_AGREED;
+    else if (s->standing.state == TERMS_KEPT) *state = SETTLEMENT_KEPT;
+    else if (s->standing.state == TERMS_BROKEN) *state = SETTLEMENT_BROKEN;
+    else *state = s->machine.newest.number == 0 ? SETTLEMENT_NONE : SETTLEMENT_REFUSED;
+}
+
+static void note_changed_standing(struct loan_settlement *s, enum terms_state now, int64_t today)
+{
+    const enum terms_state before = s->standing.state;
+    if (now == TERMS_NONE || now == s->misjudged.as) s->misjudged = (struct misjudged_days){0};
+    else if (before == TERMS_KEPT || before == TERMS_BROKEN)
+        s->misjudged = (struct misjudged_days){before, s->changed_day, today, false};
+    if (before == TERMS_BROKEN || now == TERMS_BROKEN) s->has_news = now == TERMS_BROKEN;
+    s->changes++;
+    s->changed_day = today;
+}
+
+static void take_standing(struct checked_settlement *c, const struct agreed_plan *plan)
+{
+    struct loan_settlement *s = &c->s;
+    const enum terms_state  state = plan->standing.state;
+    if (state != s->standing.state) note_changed_standing(s, state, date_to_days(c->today));
+    s->standing = plan->standing;
+    s->remainder = plan->remainder;
+    s->is_mediated = plan->is_mediated;
+    const bool is_debt_gone = c->debt.basis != DEBT_UNKNOWN && c->debt.sums.total == 0;
+    if (settlement_is_closed(c) || (state == TERMS_BROKEN && is_debt_gone)) s->has_news = false;
+    derive_state(c);
 }
 
 /* --- events ----------------------------------------------------------------------------------- */
@@ -71,9 +130,11 @@ static void begin_agreed_plan(struct checked_settlement *c)
     s->agreed = s->machine.holding;
     s->agreed_on = c->today;
     s->agreed_basis = s->newest_basis;
-    s->paid = money_of_fen(0);
+    s->standing = settlement_offer_progress(&s->agreed, 0, NULL);
     s->was_mediated = c->debt.basis == DEBT_SETTLEMENT;
-    s->has_news = false;
+    s->is_mediated = s->has_news = false;
+    s->changes = s->changed_day = 0;
+    s->misjudged = (struct misjudged_days){0};
     c->must_record = true;
 }
 
@@ -84,18 +145,19 @@ static void carry_out_settlement_effect(struct checked_settlement *c, enum settl
     case DO_RECORD_SETTLEMENT: begin_agreed_plan(c); break;
     case DO_DROP_SUIT: c->must_drop_suit = true; break;
     case DO_TELL_OFFICER_REFUSED:
-    case DO_TELL_OFFICER_LAPSED:
-    case DO_TELL_OFFICER_BROKEN: c->s.has_news = true; break;
-    /* remind_customers.c sends the borrower a message for each of these four. */
+    case DO_TELL_OFFICER_LAPSED: c->s.has_news = true; break;
+    /* remind_customers.c sends the borrower a message for each of these three. */
     case DO_TELL_CUSTOMER_OFFER: c->s.has_news = false; break;
-    case DO_TELL_CUSTOMER_KEPT: c->s.has_news = true; break;
     case DO_TELL_CUSTOMER_REFUSED:
     case DO_TELL_CUSTOMER_LAPSED:
     /* settlement_duties.c lists the waiting offer, and what find_missing_request finds. */
     case DO_TELL_REVIEWER_OFFER:
     case DO_ASK_COURT:
-    /* screen_loan.c and review_suit.c admit no suit while the stored state holds a plan. */
+    /* screen_loan.c and suit_changes.c admit no suit while a plan runs. */
     case DO_CLOSE_LOAN:
+    /* Only `guzheng calc people` applies the events that have these effects. */
+    case DO_TELL_CUSTOMER_KEPT:
+    case DO_TELL_OFFICER_BROKEN:
     case DO_OPEN_LOAN: break;
     }
 }
@@ -107,22 +169,69 @@ enum step_refusal settlement_apply(struct checked_settlement *c, const struct se
     struct settlement_effects effects = {0};
     const enum step_refusal   refusal = settlement_step(&s->machine, e, &effects);
     if (refusal != STEP_ACCEPTED) return refusal;
-    const bool ends_plan = e->kind == SETTLEMENT_KEEP || e->kind == SETTLEMENT_FAIL;
     move.kind = e->kind;
     move.at = e->by.at;
-    move.number = ends_plan ? s->agreed.number : s->machine.newest.number;
+    move.number = s->machine.newest.number;
     POOL_APPEND(&s->pool, s->moves, &move);
     for (size_t i = 0; i < effects.n; i++) carry_out_settlement_effect(c, effects.of[i]);
+    derive_state(c);
     return STEP_ACCEPTED;
 }
 
-/* The rules refuse an event whose time has not come. */
-static void apply_if_due(struct checked_settlement *c, enum settlement_event_kind kind)
+/* The rules refuse the event until its time has come. */
+static void lapse_if_due(struct checked_settlement *c)
 {
     const struct settlement_offer *o = &c->s.machine.newest;
-    struct settlement_event        e = {kind, settlement_actor(NULL, c->now), .paid = c->s.paid};
+    struct settlement_event        e = {SETTLEMENT_LAPSE, .by = settlement_actor(NULL, c->now)};
     e.is_overtaken = o->plan_n > 0 && date_to_days(o->plan[0].on) < date_to_days(c->today);
     (void)settlement_apply(c, &e, (struct settlement_move){.by = "", .says = ""});
+}
+
+/* --- checking --------------------------------------------------------------------------------- */
+
+static enum gz_err begin_check(const struct litigation *l, int64_t loan_id,
+                               struct checked_settlement *out)
+{
+    out->l = l;
+    out->now = clock_now();
+    out->today = date_in_beijing(out->now);
+    TRY(loan_settlement_read(l->bank, l->db, loan_id, &out->s));
+    out->stored_moves = out->s.moves.n;
+    return GZ_OK;
+}
+
+static enum gz_err check_against(struct checked_settlement *c, const struct loan_history *history,
+                                 struct suit *suit)
+{
+    struct loan_settlement *s = &c->s;
+    TRY(loan_debt_on(history, (struct debt_scope){0}, c->today, &c->debt));
+    s->handle = pool_text(&s->pool, bytes_str(history->id));
+    s->borrower = pool_text(&s->pool, bytes_str(history->borrower));
+    s->contract_no = pool_text(&s->pool, bytes_str(history->contract_no));
+    take_standing(c, &history->plan);
+    lapse_if_due(c);
+    TRY(find_settled_suit(c, history, suit));
+    if (s->misjudged.as == TERMS_NONE || s->misjudged.has_sent) return GZ_OK;
+    TRY(misjudged_plan_find_sent(c->l->db, s, history, suit->id, &s->misjudged.has_sent));
+    s->misjudged.has_sent |= s->misjudged.as == TERMS_BROKEN && c->suit == SETTLED_ON_ITS_WAY;
+    return GZ_OK;
+}
+
+/* Finds what only a new or waiting offer needs. */
+static enum gz_err prepare_offer(struct checked_settlement *c, const struct loan_facts *f,
+                                 const struct loan_history *history, const struct suit *suit)
+{
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    DEFER(wiped_buf_fini) struct buf         says = {0};
+    c->s.claims = "";
+    if (c->debt.sums.total == 0) return GZ_OK;
+    TRY(loan_claim_sort(f, &claim));
+    c->basis = agreed_plan_basis(f, &claim.counted, history, &c->s.pool);
+    if (c->suit != SETTLED_FILED) return GZ_OK;
+    TRY(claimed_payments_read(c->l, suit, &claim.counted, &c->s.pool, &c->claims));
+    TRY(claimed_payments_tell_staff(c->claims, &says));
+    c->s.claims = pool_text(&c->s.pool, buf_bytes(&says));
+    return GZ_OK;
 }
 
 enum gz_err settlement_check(const struct litigation *l, int64_t loan_id,
@@ -130,31 +239,15 @@ enum gz_err settlement_check(const struct litigation *l, int64_t loan_id,
 {
     DEFER(loan_facts_fini) struct loan_facts      facts = {0};
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    struct loan_settlement                       *s = &out->s;
-    out->l = l;
-    out->now = clock_now();
-    out->today = date_in_beijing(out->now);
+    DEFER(suit_fini) struct suit                  suit = {0};
     TRY(settlement_loan_version(l->db, loan_id, &out->version));
-    TRY(loan_settlement_read(l->bank, l->db, loan_id, s));
+    TRY(begin_check(l, loan_id, out));
     TRY(loan_history_read_facts(l, loan_id, &facts));
     if (facts.matter_id != loan_id) return GZ_MISSING; /* It was joined to another matter. */
     TRY(loan_history_count(l, &facts, out->today, &history));
-    TRY(loan_debt_on(history, (struct debt_scope){0}, out->today, &out->debt));
-    DEFER(loan_claim_fini) struct loan_claim claim = {0};
-    TRY(loan_claim_sort(&facts, &claim));
-    out->basis = agreed_plan_basis(&facts, &claim.counted, history, &s->pool);
-    s->paid = money_of_fen(history->plan.standing.paid);
-    out->stored_moves = s->moves.n;
-    s->handle = pool_text(&s->pool, bytes_str(facts.matter));
-    s->borrower = pool_text(&s->pool, bytes_str(history->borrower));
-    s->contract_no = pool_text(&s->pool, bytes_str(history->contract_no));
-    s->is_mediated = out->debt.basis == DEBT_SETTLEMENT && !s->was_mediated;
-    apply_if_due(out, SETTLEMENT_LAPSE);
-    apply_if_due(out, SETTLEMENT_KEEP);
-    if (!s->is_mediated && reported_day(l, out->now) == date_to_days(out->today))
-        apply_if_due(out, SETTLEMENT_FAIL);
-    TRY(find_settled_suit(out, history));
-    return pool_check(&s->pool);
+    TRY(check_against(out, history, &suit));
+    TRY(prepare_offer(out, &facts, history, &suit));
+    return pool_check(&out->s.pool);
 }
 
 /* --- storing ---------------------------------------------------------------------------------- */
@@ -176,10 +269,6 @@ static enum gz_err audit_move(const struct checked_settlement *c, const struct s
 enum gz_err settlement_put(const struct checked_settlement *c, const char *account)
 {
     const struct litigation *l = c->l;
-    enum settlement_state    before;
-    TRY(settlement_row_state(l->db, c->s.loan_id, &before));
-    if (settlement_holds(before) != settlement_holds(c->s.machine.state))
-        TRY(overview_forget_loan(l->db, c->s.loan_id));
     for (size_t i = c->stored_moves; i < c->s.moves.n; i++)
         TRY(audit_move(c, &c->s.moves.all[i], account));
     return loan_settlement_write(l->bank, l->db, &c->s, reported_day(l, c->now), c->version);
@@ -206,14 +295,48 @@ enum gz_err settlement_refresh(const struct litigation *l, int64_t loan_id)
     DB_BEGIN(l->db);
     TRY(e == GZ_ERASED
             ? settlement_row_remove(l->db, loan_id)
-            : settlement_row_set_checked(l->db, loan_id, reported_day(l, c.now), c.version));
+            : settlement_row_set_checked(l->db, loan_id, reported_day(l, clock_now()), c.version));
     return db_commit(l->db);
+}
+
+static bool has_same_results(const struct loan_settlement *a, const struct loan_settlement *b)
+{
+    return a->machine.state == b->machine.state && a->standing.state == b->standing.state &&
+           a->standing.since == b->standing.since && a->standing.paid == b->standing.paid &&
+           a->remainder == b->remainder && a->is_mediated == b->is_mediated &&
+           a->needs_request == b->needs_request && a->has_news == b->has_news &&
+           a->misjudged.has_sent == b->misjudged.has_sent && a->officer == b->officer &&
+           strcmp(a->suit, b->suit) == 0 && strcmp(a->borrower, b->borrower) == 0 &&
+           strcmp(a->contract_no, b->contract_no) == 0;
+}
+
+static bool is_stored_as_counted(const struct litigation *l, int64_t loan_id,
+                                 const struct loan_history *history)
+{
+    DEFER(checked_settlement_fini) struct checked_settlement c = {0};
+    DEFER(suit_fini) struct suit                             suit = {0};
+    if (begin_check(l, loan_id, &c) != GZ_OK) return false;
+    const struct loan_settlement stored = c.s;
+    return check_against(&c, history, &suit) == GZ_OK && has_same_results(&stored, &c.s);
+}
+
+/* The history may be older than the stored results, so the refresh reads the loan again. */
+enum gz_err settlement_follow(const struct litigation *l, int64_t loan_id,
+                              const struct loan_history *history)
+{
+    enum settlement_state state;
+    if (history != NULL && history->plan.number == 0) return GZ_OK;
+    TRY(settlement_row_state(l->db, loan_id, &state));
+    if (state == SETTLEMENT_NONE || (history != NULL && is_stored_as_counted(l, loan_id, history)))
+        return GZ_OK;
+    TURN_TAKE(settlement_turn);
+    return settlement_refresh(l, loan_id);
 }
 
 enum gz_err settlements_watch(const struct litigation *l)
 {
     DEFER(buf_fini) struct buf list = {0};
-    TRY(settlement_rows_unchecked(l->db, reported_day(l, clock_now()), &list));
+    TRY(settlement_offers_unchecked(l->db, reported_day(l, clock_now()), &list));
     const int64_t *ids = (const void *)list.p;
     for (size_t i = 0; i < list.n / sizeof *ids; i++) {
         TURN_TAKE(settlement_turn);

@@ -9,7 +9,6 @@
 #include "host/json_value.h"
 #include "litigation/deadline/period.h"
 #include "litigation/suit_fact.h"
-#include "litigation/working_day.h"
 
 /* --- the form --------------------------------------------------------------------------------- */
 
@@ -85,26 +84,6 @@ enum gz_err settlement_plan_read(const json_t *body, struct date today, struct m
 
 /* --- progress --------------------------------------------------------------------------------- */
 
-/* Payments go to the earliest instalment first. */
-static struct money unpaid_of(const struct settlement_offer *o, size_t index, struct money paid)
-{
-    int64_t left = -money_fen(paid);
-    for (size_t i = 0; i <= index; i++) left += money_fen(o->plan[i].amount);
-    if (left > money_fen(o->plan[index].amount)) return o->plan[index].amount;
-    return money_of_fen(left > 0 ? left : 0);
-}
-
-struct next_instalment settlement_next_instalment(const struct loan_settlement *s)
-{
-    for (size_t i = 0; i < s->agreed.plan_n; i++) {
-        const struct money left = unpaid_of(&s->agreed, i, s->paid);
-        if (money_fen(left) > 0)
-            return (struct next_instalment){i + 1, working_day_from(s->agreed.plan[i].on).date,
-                                            left};
-    }
-    return (struct next_instalment){0};
-}
-
 struct date settlement_answer_by(const struct settlement_offer *o)
 {
     const int64_t last = date_to_days(o->made_on) + SETTLEMENT_OFFER_DAYS;
@@ -137,15 +116,17 @@ enum gz_err settlement_plan_say(const struct settlement_offer *o, struct buf *ou
     return waived > 0 ? say_plan_sum("；减免", money_of_fen(waived), out) : GZ_OK;
 }
 
-json_t *settlement_plan_json(const struct settlement_offer *o, struct money paid)
+json_t *settlement_plan_json(const struct settlement_offer *o, int64_t paid_fen)
 {
     DEFER(wiped_buf_fini) struct buf says = {0};
     if (settlement_plan_say(o, &says) != GZ_OK) return NULL;
-    json_t *list = json_array();
+    struct instalment_standing each[OWED_INSTALMENTS_MAX];
+    json_t                    *list = json_array();
+    (void)settlement_offer_progress(o, paid_fen, each);
     for (size_t i = 0; i < o->plan_n; i++)
         json_array_append_new(list, json_pack("{s:o, s:o, s:o}", "on", json_of_date(o->plan[i].on),
                                               "amount", json_of_money(o->plan[i].amount), "left",
-                                              json_of_money(unpaid_of(o, i, paid))));
+                                              json_of_money(money_of_fen(each[i].left))));
     return json_pack("{s:s%, s:o, s:o, s:o}", "says", says.p, says.n, "sum", json_of_money(o->sum),
                      "owed", json_of_money(o->owed), "instalments", list);
 }
@@ -164,15 +145,15 @@ const char *settlement_state_code(const struct loan_settlement *s)
 json_t *settlement_terms_json(const struct loan_settlement *s)
 {
     const struct settlement_offer *o = &s->machine.newest;
-    const enum settlement_state    state = s->machine.state;
     json_t                        *offer = NULL, *agreed = NULL;
     if (settlement_has_offer(s))
-        offer = json_pack("{s:o, s:o, s:b, s:b}", "plan", settlement_plan_json(o, money_of_fen(0)),
-                          "answer_by", json_of_date(settlement_answer_by(o)), "has_customer_agreed",
+        offer = json_pack("{s:o, s:o, s:b, s:b}", "plan", settlement_plan_json(o, 0), "answer_by",
+                          json_of_date(settlement_answer_by(o)), "has_customer_agreed",
                           o->has_customer_agreed, "has_bank_agreed", o->has_bank_agreed);
-    if (settlement_is_running(s) || state == SETTLEMENT_KEPT || state == SETTLEMENT_BROKEN)
-        agreed = json_pack("{s:o, s:o, s:o}", "plan", settlement_plan_json(&s->agreed, s->paid),
-                           "on", json_of_date(s->agreed_on), "paid", json_of_money(s->paid));
+    if (s->standing.state != TERMS_NONE && s->machine.state != SETTLEMENT_OFFERED)
+        agreed = json_pack(
+            "{s:o, s:o, s:o}", "plan", settlement_plan_json(&s->agreed, s->standing.paid), "on",
+            json_of_date(s->agreed_on), "paid", json_of_money(money_of_fen(s->standing.paid)));
     return json_pack("{s:s, s:I, s:o*, s:o*}", "state", settlement_state_code(s), "number",
                      (json_int_t)o->number, "offer", offer, "agreed", agreed);
 }

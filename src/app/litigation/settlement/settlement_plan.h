@@ -13,12 +13,6 @@ void        settlement_plan_ask(struct form *form, struct money owed);
 enum gz_err settlement_plan_read(const json_t *body, struct date today, struct money owed,
                                  struct pool *pool, struct settlement_offer *out, struct buf *why);
 
-/* The first instalment of the agreed plan that is not paid in full. place 0: all are paid. */
-struct next_instalment {
-    size_t       place; /* from 1 */
-    struct date  on;    /* a rest day moves it to the next working day */
-    struct money left;
-} settlement_next_instalment(const struct loan_settlement *s);
 /* The last day for agreeing: an offer lapses after 15 days, and none may begin in the past. */
 struct date settlement_answer_by(const struct settlement_offer *o);
 
@@ -26,7 +20,7 @@ struct date settlement_answer_by(const struct settlement_offer *o);
 enum gz_err settlement_plan_say(const struct settlement_offer *o, struct buf *out);
 /* These return new references to the schemas SettlementPlan and Settlement of
  * data/api/pages/bank/settlement_terms.json. Borrowers may see all of both. */
-json_t     *settlement_plan_json(const struct settlement_offer *o, struct money paid);
+json_t     *settlement_plan_json(const struct settlement_offer *o, int64_t paid_fen);
 json_t     *settlement_terms_json(const struct loan_settlement *s);
 /* "offered", "agreed" and so on; "mediated" once a 调解书 has replaced the plan. */
 const char *settlement_state_code(const struct loan_settlement *s);

@@ -86,6 +86,10 @@ const lines = computed(() =>
           <dt>金额</dt>
           <dd>{{ data.doubt }}，因此通知不载明欠款金额，请求范围为全部欠款。</dd>
         </template>
+        <template v-if="data.reason">
+          <dt>发函理由</dt>
+          <dd>{{ data.reason }}</dd>
+        </template>
         <template v-if="data.sent">
           <dt>送达方式</dt>
           <dd>

@@ -29,6 +29,7 @@ const plans = computed(() => {
       : []),
   ]
 })
+const isRunning = computed(() => ['agreed', 'changing'].includes(data.value?.terms.state ?? ''))
 const send = (act: Act, values: Values) =>
   sendAct<{ plan?: { says: string } }>(`/api/settlements/${props.loan}/events`, act, values)
 const preview = async (act: Act, values: Values) =>
@@ -52,12 +53,16 @@ const run = async (act: Act, values: Values) => {
           <h2>和解</h2>
           <Mark :tone="data.tone">{{ data.state }}</Mark>
           <Due v-if="data.terms.offer" :on="data.terms.offer.answer_by" long />
-          <span v-if="data.owed" class="soft num push"
-            >{{ data.terms.agreed ? '不计和解的欠款' : '当前欠款' }} {{ yuan(data.owed) }} 元</span
+          <span v-if="data.remainder" class="soft num push"
+            >待减免 {{ yuan(data.remainder) }} 元</span
+          >
+          <span v-else-if="data.owed" class="soft num push"
+            >{{ isRunning ? '违约后应还' : '当前欠款' }} {{ yuan(data.owed) }} 元</span
           >
         </div>
         <div class="part stack">
           <p>{{ data.next }}</p>
+          <p v-if="data.claims" class="urgent">{{ data.claims }}</p>
           <p v-if="data.is_doubtful" class="urgent">该笔贷款的记录存在疑点：请先核对欠款计算。</p>
           <Acts :acts="data.acts" :run="run" :preview="preview" />
         </div>

@@ -21,6 +21,8 @@ static enum gz_err check_enforceable(struct motion_writing *d, const struct judg
     if (debt->is_paid) return refuse(d->why, GZ_CONFLICT, "已全部履行，无需执行");
     if (debt->counted.is_enforced)
         return refuse(d->why, GZ_CONFLICT, "本案已执行完毕：款项未到账的，请向法院领款");
+    if (d->m->history->plan.standing.state == TERMS_RUNNING)
+        return refuse(d->why, GZ_CONFLICT, "和解方案履行中：借款人违约后方可申请执行");
     /* LAW 民法典#547: the right under the judgment passes to the buyer of the claim. */
     if (debt->counted.is_sold)
         return refuse(d->why, GZ_CONFLICT,

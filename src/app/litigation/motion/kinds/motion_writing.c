@@ -106,6 +106,12 @@ enum gz_err motion_rest_on_payments(struct motion_writing *d)
     return GZ_OK;
 }
 
+void motion_rest_on_plan(struct motion_writing *d)
+{
+    const int64_t mark = agreed_plan_mark(&d->m->history->plan);
+    if (mark != 0) motion_rest_on(d, "和解方案的履行情况", json_integer(mark));
+}
+
 struct money motion_paid_since(const struct motion_writing *d, const char *day)
 {
     int64_t sum = 0;

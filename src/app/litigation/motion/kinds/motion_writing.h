@@ -58,6 +58,7 @@ void         motion_rest_on(struct motion_writing *d, const char *what, json_t *
 /* Fills d->payments, once; the second also rests on them. */
 enum gz_err  motion_read_payments(struct motion_writing *d);
 enum gz_err  motion_rest_on_payments(struct motion_writing *d);
+void         motion_rest_on_plan(struct motion_writing *d); /* on its state, if there is one */
 /* The sum of those from this day on. */
 struct money motion_paid_since(const struct motion_writing *d, const char *day);
 

@@ -25,7 +25,7 @@ static enum gz_err ask_settlement(struct motion_writing *d)
     if (motion_suit_is_decided(d))
         return refuse(d->why, GZ_CONFLICT, "法院已作出裁判或调解书，不能再申请调解");
     TRY(loan_settlement_read(d->m->l->bank, d->m->l->db, d->m->facts->matter_id, &s));
-    if (!settlement_holds(s.machine.state))
+    if (d->m->history->plan.standing.state != TERMS_RUNNING)
         return refuse(d->why, GZ_CONFLICT, "没有履行中的和解方案：请先在“和解”中达成方案");
     if (motion_last_event(d, ON(ACCEPTED)) == NULL)
         return refuse(d->why, GZ_CONFLICT, "法院尚未立案：请在立案后申请，或撤回起诉");

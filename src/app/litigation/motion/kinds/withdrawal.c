@@ -95,11 +95,14 @@ static enum gz_err ask_withdrawal(struct motion_writing *d)
     if (motion_suit_is_decided(d))
         return refuse(d->why, GZ_CONFLICT, "法院已作出裁判：撤诉只能在宣判前申请");
     TRY(motion_rest_on_payments(d));
+    motion_rest_on_plan(d);
     if (is_asked_already(d)) return refuse(d->why, GZ_CONFLICT, "撤诉申请已提交：请等待法院办理");
     motion_rest_on(d, "起诉状的送达", served_parties(d));
     TRY(say_rights(d, &d->found));
     json_object_set_new(d->form, "says", motion_join(d->found, NULL, ""));
-    TRY(motion_ask(d, &reason_field, is_all_paid(d->m->history) ? reasons[0].word : NULL));
+    const bool is_kept = d->m->history->plan.standing.state == TERMS_KEPT;
+    TRY(motion_ask(d, &reason_field,
+                   is_all_paid(d->m->history) ? reasons[is_kept ? 1 : 0].word : NULL));
     return motion_ask(d, &words_field, NULL);
 }
 
