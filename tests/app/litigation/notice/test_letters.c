@@ -103,7 +103,8 @@ static void assert_says(const char *text, const char *words)
 static const char *write_kind(struct office *o, enum notice_kind kind)
 {
     DEFER(json_unref) json_t *loans = json_pack("[s]", o->handle), *answer = NULL;
-    assert_ok(letters_write(&o->desk, &(struct letters_asked){loans, kind, ""}, &answer, &o->why));
+    assert_ok(letters_write(&o->desk, &(struct letters_asked){loans, kind, .party = ""}, &answer,
+                            &o->why));
     const json_t *letter = json_array_get(json_object_get(answer, "letters"), 0);
     const json_t *skipped = json_array_get(json_object_get(answer, "skipped"), 0);
     if (letter == NULL) return keep_said(o, json_member_bytes(skipped, "why"));
