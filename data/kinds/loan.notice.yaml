@@ -14,6 +14,7 @@ fields:
   - {name: notice_kind, label: 通知类型, type: enum, choices: [短信催收, 电话催收, 催收函, 上门催收, 宣布提前到期, 解除合同], class: C1, mask: none, required: true}
   - {name: channel, label: 发送方式, type: enum, choices: [短信, 电话, 信函, 电子邮件, 手机银行, 上门, 邮寄及电子送达], class: C1, mask: none, required: true}
   - {name: party.name, label: 收件人, type: text, max: 96, class: C2, mask: name, required: false}
+  - {name: party.id_number, label: 收件人的证件号码或代码, type: text, max: 64, class: C2, mask: hidden, required: false}   # 有同名当事人时据此区分
   - {name: target, label: 接收号码或地址, type: text, max: 256, class: C2, mask: hidden, required: false}
   - {name: content_sm3, label: 通知内容的 SM3, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: template_id, label: 文本模板编号, type: text, max: 64, class: C1, mask: none, required: false}

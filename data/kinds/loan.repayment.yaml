@@ -21,6 +21,7 @@ fields:
   - {name: transaction_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: reverses, label: 所冲正的流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: party.name, label: 还款人, type: text, max: 96, class: C2, mask: name, required: false}   # 不是借款人还的才写
+  - {name: party.id_number, label: 还款人的证件号码或代码, type: text, max: 64, class: C2, mask: hidden, required: false}   # 有同名当事人时据此区分
   - {name: payer.account, label: 付款账号, type: account, class: C2, mask: card, required: false}
   - {name: balance.interest, label: 欠息余额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: balance.penalty, label: 罚息余额, type: money, class: C2, mask: hidden, store: business, required: false}

@@ -1,6 +1,7 @@
 #include "app/docket_roll.h"
 
 #include "host/json_value.h"
+#include "litigation/party_label.h"
 
 static bool has_same_text(const json_t *a, const json_t *b, const char *member)
 {
@@ -20,6 +21,17 @@ static size_t find_place(const json_t *roll, const json_t *participant, const ch
 size_t docket_roll_place(const json_t *roll, const json_t *participant)
 {
     return find_place(roll, participant, "id_number");
+}
+
+json_t *docket_roll_label(const json_t *roll, const json_t *participant)
+{
+    const char         *name = json_member_str(participant, "name");
+    struct party_naming own = {bytes_str(name), json_member_bytes(participant, "id_number"), 0};
+    JSON_EACH(other, roll)
+        if (has_same_text(other, participant, "role"))
+            party_naming_compare(&own, json_member_bytes(other, "name"),
+                                 json_member_bytes(other, "id_number"));
+    return json_sprintf("%s%s", name, party_mark_of(&own).text);
 }
 
 /* A known name with a new number is a corrected number, unless the old number is still listed. */

@@ -2,8 +2,10 @@
 
 #include <string.h>
 
+#include "app/docket_roll.h"
 #include "base/buf.h"
 #include "base/date_text.h"
+#include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/court_correction.h"
 
@@ -78,6 +80,8 @@ json_t *docket_entry_details(const json_t *status, const struct docket_entry *e,
     DEFER(buf_fini) struct buf text = {0};
     const json_t *party = e->party < 1 ? NULL : json_array_get(participants, (size_t)e->party - 1);
     const json_t *set_aside = json_object_get(docket_stored(status, e), "set_aside");
-    if (add_details(e, json_member_str(party, "name"), set_aside, &text) != GZ_OK) return NULL;
+    DEFER(json_unref) json_t *who = docket_roll_label(participants, party);
+    if (who == NULL || add_details(e, json_string_value(who), set_aside, &text) != GZ_OK)
+        return NULL;
     return json_of_bytes(buf_bytes(&text));
 }

@@ -11,6 +11,20 @@ struct customer_pass {
     int64_t look_at_ms, send_at_ms; /* clock_monotonic_ms */
 };
 
+static struct litigation litigation_of_job(const struct job *job)
+{
+    const struct customer_job_options *o = job->options;
+    return (struct litigation){
+        .bank = job->bank, .db = job->db, .settings = settings_shelf_now(o->shelf)};
+}
+
+static enum gz_err is_message_due(void *job, const struct customer_message *m, struct time now,
+                                  bool *out)
+{
+    const struct litigation l = litigation_of_job(job);
+    return customer_message_is_due(&l, m, now, out);
+}
+
 static enum gz_err look_at_next_loan(struct job *job)
 {
     const struct customer_job_options *o = job->options;
@@ -23,8 +37,7 @@ static enum gz_err look_at_next_loan(struct job *job)
         return customer_messages_expire(job->db, clock_now());
     }
     TRY(e);
-    const struct litigation l = {
-        .bank = job->bank, .db = job->db, .settings = settings_shelf_now(o->shelf)};
+    const struct litigation l = litigation_of_job(job);
     e = remind_customers(&l, id, clock_now());
     if (outage_explains(e)) return e;
     if (e != GZ_OK && e != GZ_MISSING && e != GZ_ERASED && e != GZ_BUSY)
@@ -43,7 +56,8 @@ static int64_t run_customer_round(struct job *job)
         pause_ms = PAUSE_MS;
     if (o->webhook.url[0] == 0) return o->look_every_ms;
     if (clock_monotonic_ms() < pass->send_at_ms) return pause_ms;
-    const enum gz_err e = app_webhook_send_next(&o->webhook, job->db, clock_now());
+    const struct message_check check = {is_message_due, job};
+    const enum gz_err          e = app_webhook_send_next(&o->webhook, job->db, check, clock_now());
     if (e != GZ_OK && e != GZ_MISSING) pass->send_at_ms = clock_monotonic_ms() + AFTER_FAILURE_MS;
     return e == GZ_OK ? PAUSE_MS : pause_ms;
 }

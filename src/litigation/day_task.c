@@ -194,3 +194,8 @@ const char *day_task_act(enum day_task_kind k)
 {
     return kinds[k].act;
 }
+
+const char *day_task_amount_label(enum day_task_kind k)
+{
+    return k == DAY_FEE ? "待缴诉讼费" : k == DAY_SUE ? "拟起诉金额" : "起诉金额";
+}

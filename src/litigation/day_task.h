@@ -69,3 +69,5 @@ const char *day_task_name(enum day_task_kind k);
 const char *day_task_title(enum day_task_kind k);
 const char *day_task_consequence(enum day_task_kind k);
 const char *day_task_act(enum day_task_kind k);
+/* What the amount of day_task_of or day_add_loans is. */
+const char *day_task_amount_label(enum day_task_kind k);

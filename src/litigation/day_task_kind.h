@@ -5,8 +5,7 @@
 
 #include "litigation/day_task_checks.h"
 
-/* Who can do it; a task may be for both. */
-enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
+enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 }; /* who can do a task; it may be both */
 
 /* One row for each kind, the weightiest first. A row begins with the constant, the name in the API
  * and who does the task. Three texts for the count of such tasks follow: the title behind the
@@ -80,6 +79,9 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
     X(STATUS_REVIEW, "status_review", DAY_REVIEWER, "笔贷款的转让或核销待复核",                    \
       "复核同意前，该笔贷款照常催收和起诉。", "复核", "债权转让或核销待复核。", "复核",            \
       PLACE_PAGE, "/review", "贷款状态")                                                           \
+    X(PARTY_UNCLEAR, "party_unclear", DAY_OFFICER, "笔贷款的记录无法确定当事人",                   \
+      "指明前，该记录不影响任何人的期限，也不向客户显示。", "指明当事人",                          \
+      "记录所写的姓名或名称对应多名当事人。", "指明当事人", PLACE_LOAN, NULL, "同名当事人")        \
     X(APPROVE, "approve", DAY_REVIEWER, "件起诉材料待复核", "复核通过后方可提交法院。", "复核",    \
       "起诉材料待复核。", "复核", PLACE_REVIEW, "/review", "复核")                                 \
     X(HAND_IN, "hand_in", DAY_OFFICER, "件已复核的起诉材料待提交",                                 \

@@ -1,5 +1,6 @@
 #include "litigation/personal_paper.h"
 
+#include "litigation/party_label.h"
 #include "litigation/same_text.h"
 #include "litigation/suit_fact.h"
 
@@ -39,6 +40,8 @@ enum personal_owner personal_paper_owner(const struct personal_record *r,
         return numbers_are_same(r->subject_number, reader->number) ? PERSONAL_READER
                                                                    : PERSONAL_ANOTHER;
     if (r->subject_name.n == 0) return PERSONAL_UNNAMED;
+    const struct bytes name = party_label_name(r->subject_name);
+    if (party_label_fits(r->subject_name, name, reader->number)) return PERSONAL_READER;
     for (size_t i = 0; i < COUNT_OF(reader->names); i++)
         if (bytes_eq(r->subject_name, reader->names[i])) return PERSONAL_READER;
     return PERSONAL_ANOTHER;

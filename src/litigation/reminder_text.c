@@ -34,6 +34,7 @@ static enum gz_err write_line(const struct reminder_digest *d, const struct remi
     else if (left == 0) TRY(buf_add_str(out, "（今日到期）"));
     else if (l->reason == REMINDER_UNSEEN) TRY(buf_addf(out, "（还有 %d 天）", (int)left));
     else TRY(buf_add_str(out, "（明日起为休息日，请今日办理）"));
+    if (l->advice != NULL) TRY(buf_add_all(out, "。", l->advice));
     if (is_suit) return buf_add_all(out, "\n", d->pages_url, "/suits/", l->suit, "\n");
     return buf_add_all(out, "\n", d->pages_url, "/loans/", l->loan, "?right=", l->code, "\n");
 }

@@ -11,6 +11,7 @@ struct reminder_line {
     struct date          last;
     enum reminder_reason reason;
     bool                 is_uncounted; /* its day is only today's, and its handle may be "" */
+    const char          *advice;       /* what to do, where the kind does not say it; may be NULL */
 };
 
 struct reminder_digest {

@@ -115,7 +115,7 @@ static enum gz_err check_guarantor(const struct suit_facts *s, const struct suit
     DEFER(buf_fini) struct buf day = {0};
     if (left > SOON_DAYS || was_asked_in_time(p->guarantee, end)) return GZ_OK;
     TRY(date_add_chinese(end, &day));
-    const struct bytes fill[] = {p->name, buf_bytes(&day)};
+    const struct bytes fill[] = {p->label, buf_bytes(&day)};
     return suit_defect_add(d,
                            left < 0 ? FINDING_PAPER_GUARANTEE_OVER : FINDING_PAPER_GUARANTEE_SOON,
                            (struct bytes){0}, fill);

@@ -1,7 +1,16 @@
 /* Rules on evidence. */
+#include "litigation/party_label.h"
 #include "litigation/suit_check.h"
 #include "litigation/suit_claim.h"
+#include "litigation/suit_derive.h"
 #include "litigation/suit_fact.h"
+
+/* A suit that was drafted before its namesakes had labels names both by their bare name. */
+static bool is_about(const struct suit_exhibit *e, struct bytes about)
+{
+    return bytes_eq(e->about, about) || bytes_eq(e->about, party_label_name(about)) ||
+           (e->party != NULL && suit_party_is_called(e->party, about));
+}
 
 /* Is there one of this kind that is about `about`? Empty: about anybody. */
 static bool is_proved(const struct suit_facts *s, const char *kind, struct bytes about)
@@ -9,7 +18,7 @@ static bool is_proved(const struct suit_facts *s, const char *kind, struct bytes
     const struct suit_exhibit *e = s->evidence.first;
     for (size_t i = 0; i < s->evidence.n; i++)
         if (bytes_eq(e[i].kind, bytes_str(kind)) && e[i].annex.n == 0 &&
-            (about.n == 0 || bytes_eq(e[i].about, about)))
+            (about.n == 0 || is_about(&e[i], about)))
             return true;
     return false;
 }
@@ -45,11 +54,11 @@ static enum gz_err check_party(const struct suit_facts *s, const struct suit_par
 {
     const struct bytes licence = BYTES_LIT("营业执照"), known = fact_document(p->id_number),
                        card = known.n == 0 ? BYTES_LIT("居民身份证") : known;
-    TRY(need_exhibit(s, d, "identity", p->is_person ? card : licence, p->name));
+    TRY(need_exhibit(s, d, "identity", p->is_person ? card : licence, p->label));
     if (p->guarantee != NULL && !p->guarantee->in_contract)
-        TRY(need_exhibit(s, d, "guarantee", p->guarantee->title, p->name));
+        TRY(need_exhibit(s, d, "guarantee", p->guarantee->title, p->label));
     if (p->stands_for == NULL) return GZ_OK;
-    return need_exhibit(s, d, "succession", succession_paper(p->stands_for->why), p->name);
+    return need_exhibit(s, d, "succession", succession_paper(p->stands_for->why), p->label);
 }
 
 static enum gz_err check_exhibit(const struct suit_facts *s, const struct suit_exhibit *e,

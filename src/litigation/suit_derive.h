@@ -13,3 +13,5 @@ enum gz_err suit_derive_parties(struct arena *arena, struct suit_facts *s, struc
 enum gz_err suit_derive_exhibits(struct arena *arena, struct suit_facts *s, struct suit_derived *d);
 /* The list of evidence has kinds with a smaller one first. */
 size_t      suit_exhibit_order(struct bytes kind);
+/* Whether the text is the name of this completed party, or his label (party_label.h). */
+bool        suit_party_is_called(const struct suit_party *p, struct bytes text);

@@ -14,7 +14,7 @@ static const struct suit_party *party_named(const struct suit_facts *s, struct b
 {
     const struct suit_party *p = s->defendants.first;
     for (size_t i = 0; i < s->defendants.n; i++)
-        if (bytes_eq(p[i].name, name)) return &p[i];
+        if (suit_party_is_called(&p[i], name)) return &p[i];
     return NULL;
 }
 
@@ -43,10 +43,10 @@ static struct bytes only_party(const struct suit_facts *s, const struct suit_der
     const struct suit_thing      *thing = s->collateral.first;
     if (bytes_eq(kind, BYTES_LIT("identity")) && s->defendants.n == 1) return party->name;
     if (bytes_eq(kind, BYTES_LIT("check")) && s->defendants.n == 1) return signer_of(party);
-    if (bytes_eq(kind, BYTES_LIT("guarantee")) && d->guarantors.n == 1) return guarantor->name;
+    if (bytes_eq(kind, BYTES_LIT("guarantee")) && d->guarantors.n == 1) return guarantor->label;
     if (bytes_eq(kind, BYTES_LIT("security")) && s->collateral.n == 1) return thing->owner;
     if (bytes_eq(kind, BYTES_LIT("succession")) && d->successions.n == 1 && old->heirs.n == 1)
-        return ((const struct suit_party *)old->heirs.first)->name;
+        return ((const struct suit_party *)old->heirs.first)->label;
     return (struct bytes){0};
 }
 

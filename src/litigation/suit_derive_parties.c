@@ -1,9 +1,47 @@
 /* Who the defendants are to one another. */
+#include "litigation/party_label.h"
 #include "litigation/suit_derive.h"
 
 static bool same_money(struct money a, struct money b)
 {
     return money_cmp(a, b) == 0;
+}
+
+static struct bytes number_of_party(const struct suit_party *p)
+{
+    return p->credit_code.n > 0 ? p->credit_code : p->id_number;
+}
+
+bool suit_party_is_called(const struct suit_party *p, struct bytes text)
+{
+    return bytes_eq(p->name, text) || party_label_fits(text, p->name, number_of_party(p));
+}
+
+/* Of two namesakes, a bare name means the one who is sued as an owner. */
+static bool is_owner(const struct suit_facts *s, const struct suit_party *p, struct bytes owner)
+{
+    const struct suit_party *all = s->defendants.first;
+    for (size_t i = 0; i < s->defendants.n && !bytes_eq(p->role, BYTES_LIT("owner")); i++)
+        if (bytes_eq(all[i].name, owner) && bytes_eq(all[i].role, BYTES_LIT("owner"))) return false;
+    return suit_party_is_called(p, owner);
+}
+
+static enum gz_err set_label(struct arena *arena, const struct suit_facts *s, struct suit_party *p)
+{
+    const struct suit_party *all = s->defendants.first;
+    struct party_naming      own = {p->name, number_of_party(p), 0};
+    for (size_t i = 0; i < s->defendants.n; i++)
+        party_naming_compare(&own, all[i].name, number_of_party(&all[i]));
+    const struct party_mark mark = party_mark_of(&own);
+    const size_t            n = strlen(mark.text);
+    p->label = p->name;
+    if (n == 0) return GZ_OK;
+    uint8_t *label = arena_alloc(arena, p->name.n + n + 1);
+    if (label == NULL) return GZ_MEMORY;
+    memcpy(label, p->name.p, p->name.n);
+    memcpy(label + p->name.n, mark.text, n + 1);
+    p->label = (struct bytes){label, p->name.n + n};
+    return GZ_OK;
 }
 
 static enum gz_err find_things(struct arena *arena, const struct suit_facts *s,
@@ -14,7 +52,7 @@ static enum gz_err find_things(struct arena *arena, const struct suit_facts *s,
     if (things == NULL) return GZ_MEMORY;
     p->things = (struct suit_list){things, 0};
     for (size_t i = 0; i < s->collateral.n; i++)
-        if (bytes_eq(from[i].owner, p->name)) things[p->things.n++] = from[i];
+        if (is_owner(s, p, from[i].owner)) things[p->things.n++] = from[i];
     return GZ_OK;
 }
 
@@ -38,9 +76,12 @@ static enum gz_err complete_parties(struct arena *arena, struct suit_facts *s)
         *p = from[i];
         p->is_person = bytes_eq(p->kind, BYTES_LIT("person"));
         if (p->name.n == 0 && p->keeper != NULL) take_keeper(p);
-        TRY(find_things(arena, s, p));
     }
     s->defendants.first = parties;
+    for (size_t i = 0; i < s->defendants.n; i++) {
+        TRY(set_label(arena, s, &parties[i]));
+        TRY(find_things(arena, s, &parties[i]));
+    }
     return GZ_OK;
 }
 

@@ -144,6 +144,7 @@ static const struct fact party_facts[] = {
          .group = &guarantee_group),
     OPTIONAL(party, GROUP, stands_for, "所承担债务的原债务人", .group = &predecessor_group),
     FACT(party, TRUTH, is_person, .from = "kind"),
+    FACT(party, TEXT, label, .from = "name", OF_PERSON),
     FACT(party, LIST, things, .group = &thing_group, .from = "/collateral"),
     VIEW(party, SEX, sex, id_number, OF_PERSON),
     VIEW(party, BIRTH, birth, id_number, OF_PERSON),

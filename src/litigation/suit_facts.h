@@ -33,7 +33,7 @@ struct suit_guarantee {
 };
 struct suit_party {
     struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
-        credit_code, registered, type, ownership, service_address, e_service,
+        credit_code, registered, type, ownership, service_address, e_service, label /* derived */,
         as_printed;            /* a number whose check digit fails on the document itself */
     bool is_contact_corrected; /* telephone or address for service: not as it was recorded */
     const struct suit_person    *head, *keeper; /* `operator` in JSON: who runs a shop */

@@ -4,13 +4,13 @@ bank but references, numbers and the court's fee."""
 import copy
 import random
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 
 from support.year_borrower import BANK, BORROWER, GUARANTOR, days
 
 from loans import add_months
 from parties import make_guarantor
-from signing import name_party
+from signing import SENSITIVE, grant, name_party, recognise_card
 from suit_year_court import PAYING_DAYS
 from suit_year_loan import JudgedDebt, SuedLoan, working_day_from
 
@@ -262,6 +262,10 @@ class Life(SuedLoan):
         other = make_guarantor(self.rng, 5 * TWINS_FROM + self.number + TWINS_FROM * self.is_twin)
         other = replace(other, name=first.name, address=first.address + "乙")
         self.people[NAMESAKE] = other
+        grant(self.rng, self.loan, self.diary, SENSITIVE, self.loan.signed - timedelta(minutes=20),
+              other)
+        recognise_card(self.rng, self.diary, other, f"{self.loan.number}-namesake-id",
+                       self.loan.signed)
         name_party(self.diary, self.loan.signed, "保证人", other.name, other)
         self.diary.events[-1].values.update({"guarantee.mode": "连带责任保证",
                                              "guarantee.months": "9"})

@@ -7,12 +7,17 @@ from support.year_world import add_lines
 
 
 class App(BaseHTTPRequestHandler):
-    """Refuses the first request, and takes the others."""
+    """Refuses the first request, and takes the others. While it is down, it only counts them."""
     requests: ClassVar[list] = []
+    is_down, refused = False, 0
 
     def do_POST(self):
-        self.requests.append((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(503 if len(self.requests) == 1 else 204)
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        if self.is_down:
+            App.refused += 1
+        else:
+            self.requests.append((self.headers, body))
+        self.send_response(503 if self.is_down or len(self.requests) == 1 else 204)
         self.end_headers()
 
     def log_message(self, *_):

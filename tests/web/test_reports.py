@@ -95,6 +95,11 @@ def check_payments(office):
           [(first["suit"]["loan"], "done"), (second["suit"]["loan"], "GZ_CONFLICT")], lines)
     office.sheet(due=3, sent=1)
     route = f"suits/{office.references[0]}/days"
+    for path in route, f"filings/{office.references[0]}", "today?duties=all&open=all":
+        check(f"{path.split('/')[0]} has the voucher that is on its way",
+              until(lambda path=path: "日付款，凭证号：记-0042" in str(office.officer.ask(path))))
+    check("so has the command line",
+          "已付待到账" in str(office.desk.ask("yu", "status", office.references[0])))
     [entry] = office.officer.ask(route)["entered"]
     check("the officer sees the voucher", "记-0042" in str(entry), entry)
     office.officer.ask(route, {"act": "take_back", "record": entry["record"], "reason": "选错案件"})

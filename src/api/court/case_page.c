@@ -35,7 +35,7 @@ static json_t *party_json(const struct open_case *c, int place)
     return JSON_OBJECT_OF(
         PUT("place", json_integer(place)),
         PUT("appeal_days", json_integer(case_course_appeal_days(&c->status.course, place))),
-        PUT("name", one->name), PUT("role", one->role_name),
+        PUT("name", one->name), PUT("label", one->label), PUT("role", one->role_name),
         PUT_IF(one->address[0] != 0, "address", one->address),
         PUT_IF_ANY("served_on", entry_day_json(served)),
         PUT_IF_ANY("how", json_member_shared(docket_stored(c->status.stored, served), "text")),

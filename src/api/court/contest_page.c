@@ -107,8 +107,8 @@ static json_t *opinion_json(const struct contest *c, const struct issue *issue,
     const enum defence_stance stance = contest_stance(c, issue, d);
     const bool                may_admit_part =
         issue->kind == ISSUE_TOPIC && stance != DEFENCE_AGREES && contest_answer_is_binding(c, d);
-    return json_pack("{s:i, s:s, s:s, s:o*, s:o, s:o*, s:o*}", "place", d->place, "name", d->name,
-                     "stance", stances[stance], "admissions",
+    return json_pack("{s:i, s:s, s:s, s:o*, s:o, s:o*, s:o*}", "place", d->place, "name",
+                     d->participant->label, "stance", stances[stance], "admissions",
                      may_admit_part ? admissions_json(answer, issue) : NULL, "objections",
                      issue->kind == ISSUE_ITEM ? item_objections_json(d, issue->number)
                                                : row_objections_json(answer, issue->number),
@@ -123,8 +123,9 @@ static void add_defendants_members(const struct contest *c, const struct contest
     const struct case_defendant *d = x->defendant;
     const struct filed_response *response = plaintiff_response_find(
         &c->of.open.line, (struct paper_key){d->place, x->paper->step.number});
-    json_t *author = json_pack("{s:s, s:i, s:s, s:b}", "exhibit", x->paper->exhibit, "place",
-                               d->place, "name", d->name, "is_late", x->paper->step.is_late);
+    json_t *author =
+        json_pack("{s:s, s:i, s:s, s:b}", "exhibit", x->paper->exhibit, "place", d->place, "name",
+                  d->participant->label, "is_late", x->paper->step.is_late);
     (void)json_object_update_new(
         exhibit, JSON_OBJECT_OF(PUT("defendant", author),
                                 PUT_IF_ANY("response", plaintiff_response_json(response))));

@@ -79,7 +79,8 @@ static json_t *defendant_json(const struct party_case *c, const struct case_defe
                             online_step_label(s), "way", online_way_name(d->step.ways[s]),
                             "has_begun", d->step.has_begun[s]));
     json_t *party = JSON_OBJECT_OF(
-        PUT("place", json_integer(d->place)), PUT("name", d->name), PUT("number", d->number),
+        PUT("place", json_integer(d->place)), PUT("name", d->name),
+        PUT("label", d->participant->label), PUT("number", d->number),
         PUT("is_closed", (bool)(d->step.state == DEFENDANT_CLOSED)),
         PUT_IF(d->is_served, "served_on", json_of_date_if_any(d->standing.served_on)),
         PUT_IF_ANY("answer_by", json_of_date_if_any(d->step.answer_by)),

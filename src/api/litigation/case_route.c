@@ -80,7 +80,7 @@ static enum gz_err act_status(const struct case_call *c, const struct account *w
 {
     (void)who;
     TRY(filings_json(c->l->db, request_text(request, "reference"), answer, why));
-    TRY(filings_add_changes(c->l, *answer));
+    TRY(filings_complete_tasks(c->l, *answer));
     const bool wants_papers = json_member_flag(request, "papers");
     return wants_papers ? filings_add_papers(c->l->bank, c->l->db, *answer) : GZ_OK;
 }
@@ -159,7 +159,8 @@ static enum gz_err act_done(const struct case_call *c, const struct account *who
     if (e == GZ_MISSING && why->n == 0)
         (void)buf_add_str(why, "该待办不存在：见 guzheng case status");
     TRY(e);
-    return filings_json(c->l->db, (struct bytes){0}, answer, why);
+    TRY(filings_json(c->l->db, (struct bytes){0}, answer, why));
+    return filings_complete_tasks(c->l, *answer);
 }
 
 /* The filer takes it over as soon as the court answers. */
@@ -169,7 +170,8 @@ static enum gz_err act_take(const struct case_call *c, const struct account *who
     TRY(found_filing_assign(c->l, who, request_text(request, "reference"),
                             request_text(request, "contract_no"), why));
     c->site->list_court(c->site->ctx);
-    return filings_json(c->l->db, (struct bytes){0}, answer, why);
+    TRY(filings_json(c->l->db, (struct bytes){0}, answer, why));
+    return filings_complete_tasks(c->l, *answer);
 }
 
 static const struct {

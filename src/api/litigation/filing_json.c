@@ -1,10 +1,13 @@
 #include "api/litigation/filing_json.h"
 
+#include "app/evidence/enter_record.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/filing_label.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/site_news.h"
+#include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/loaded_suit.h"
+#include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_object_of.h"
@@ -13,6 +16,7 @@
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/found_filing.h"
+#include "store/litigation/loan_news.h"
 #include "store/litigation/suit.h"
 
 struct filing_listing {
@@ -176,26 +180,45 @@ enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *a
 
 /* --- tasks ------------------------------------------------------------------------------------ */
 
-static enum gz_err add_changes(const struct litigation *l, const json_t *filing)
+static enum gz_err add_changes(const struct litigation *l, const struct suit *s, json_t *task)
 {
-    DEFER(suit_fini) struct suit                 s = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_of(l->bank, l->db, &s);
+    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_of(l->bank, l->db, s);
     DEFER(suit_changes_fini) struct suit_changes c = {0};
+    TRY(changed_filing_changes(l, &loaded, &c));
+    return suit_changes_set(&c, task);
+}
+
+static enum gz_err add_payment(const struct litigation *l, const struct suit *s, json_t *task)
+{
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    bool                                          has_entries;
+    TRY(loan_has_kind(l->db, s->matter_id, BYTES_LIT(ENTERED_KIND), &has_entries));
+    if (!has_entries) return GZ_OK;
+    TRY(loan_history_read(l, s->matter_id, date_in_beijing(clock_now()), &history));
+    const struct sent_fee *sent = &loan_history_suit(history, s->reference)->fee_sent;
+    if (sent->on.year == 0) return GZ_OK;
+    return json_put(task, "words",
+                    json_sprintf("诉讼费%s。%s", fee_sent_words(sent).text,
+                                 sent->is_whole ? FEE_SENT_ADVICE : "请缴纳其余部分"));
+}
+
+static enum gz_err complete_tasks(const struct litigation *l, const json_t *filing)
+{
     JSON_EACH(task, json_object_get(filing, "tasks")) {
-        const char *name = json_string_value(json_object_get(task, "task"));
-        if (filing_task_named(bytes_str(name)) != FILING_TASK_CHANGED) continue;
-        TRY(suit_get(l->db, bytes_str(json_string_value(json_object_get(filing, "reference"))),
-                     &s));
-        const enum gz_err e = changed_filing_changes(l, &loaded, &c);
-        return e == GZ_OK ? suit_changes_set(&c, task) : e == GZ_ERASED ? GZ_OK : e;
+        DEFER(suit_fini) struct suit s = {0};
+        const enum filing_task       named = filing_task_named(json_member_bytes(task, "task"));
+        if (named != FILING_TASK_CHANGED && named != FILING_TASK_FEE) continue;
+        TRY(suit_get(l->db, json_member_bytes(filing, "reference"), &s));
+        const enum gz_err e = (named == FILING_TASK_FEE ? add_payment : add_changes)(l, &s, task);
+        if (e != GZ_ERASED) TRY(e);
     }
     return GZ_OK;
 }
 
-enum gz_err filings_add_changes(const struct litigation *l, json_t *answer)
+enum gz_err filings_complete_tasks(const struct litigation *l, json_t *answer)
 {
     JSON_EACH(suit, json_object_get(answer, "suits"))
-        TRY(add_changes(l, json_array_get(json_object_get(suit, "filings"), 0)));
+        TRY(complete_tasks(l, json_array_get(json_object_get(suit, "filings"), 0)));
     return GZ_OK;
 }
 

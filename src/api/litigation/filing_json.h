@@ -22,5 +22,6 @@ enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *a
  * filing has no such task; of other errors *why says what to do. */
 enum gz_err filing_finish_task(struct db *db, const struct account *by, struct bytes reference,
                                const json_t *request, struct buf *why);
-/* To an answer of filings_json: what each task `changed` is about (suit_changes_set). */
-enum gz_err filings_add_changes(const struct litigation *l, json_t *answer);
+/* To an answer of filings_json: what each task `changed` is about (suit_changes_set), and to a
+ * task `fee` the payment that is on its way. */
+enum gz_err filings_complete_tasks(const struct litigation *l, json_t *answer);

@@ -10,6 +10,7 @@
 #include "app/litigation/deadline/enter_event.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/suit/cited_records.h"
+#include "app/loan/record_party.h"
 #include "app/record/corrected_field.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -33,7 +34,7 @@ static const struct addition {
      "核心系统未报送的一笔还款。已有裁判的，欠款按判项抵充。",
      "note_no occurred_at=还款日"
      " principal0 interest0 penalty0 compound0 balance=还款后本金余额"
-     " transaction_no party.name=还款人（非借款人时填写）",
+     " transaction_no party.name=还款人（非借款人时填写） party.id_number",
      NULL},
     {"waiver", "loan.repayment", "减免", "本行放弃的金额，与还款同样从欠款中扣除。",
      "note_no occurred_at=减免日 principal0=本金 interest0=利息 penalty0=罚息 compound0=复利",
@@ -45,8 +46,8 @@ static const struct addition {
     {"loan.repayment_plan", "loan.repayment_plan", "还款计划", "还款计划中的一期。",
      "note_no plan_version instalment due_date principal0 interest0", NULL},
     {"loan.notice", "loan.notice", "通知", "已发出的催收或提前到期通知及其回执。",
-     "notice_kind notice_no channel party.name note_no amount deadline occurred_at=发出日 delivery"
-     " delivered_at=送达日 file/1 file/2",
+     "notice_kind notice_no channel party.name party.id_number note_no amount deadline"
+     " occurred_at=发出日 delivery delivered_at=送达日 file/1 file/2",
      NULL},
     {"loan.drawdown", "loan.drawdown", "放款", "核心系统未报送的一笔借据。",
      "note_no amount occurred_at=放款日 payee.account rate=年利率（%） term.end repayment_method"
@@ -58,7 +59,7 @@ static const struct addition {
      NULL},
     {"loan.status", "loan.status", "贷款状态",
      "破产受理、死亡、注销的主体不是借款人的，请写明其名称。债权转让和核销须经复核人同意。",
-     "status occurred_at=发生日 party.name file/1", NULL},
+     "status occurred_at=发生日 party.name party.id_number file/1", NULL},
     {"loan.contract", "loan.contract", "借款合同", "该合同号下尚无合同记录。",
      "borrower.kind borrower.name borrower.id_type borrower.id_number borrower.credit_code"
      " borrower.phone amount rate=年利率（%） penalty_rate=罚息年利率（%） term.start term.end"
@@ -260,7 +261,7 @@ static void complete_status_fields(struct form_field *fields, size_t n)
                                        of_sale = {"status", {"债权转让"}};
     if (n == 0) return;
     for (size_t i = 0; i < n; i++)
-        if (strcmp(fields[i].key, "party.name") == 0) fields[i].when = &of_party;
+        if (bytes_starts(bytes_str(fields[i].key), BYTES_LIT("party."))) fields[i].when = &of_party;
     fields[n + 1] = fields[n - 1]; /* The file stays last. */
     fields[n - 1] = (struct form_field){"buyer", "受让人", .when = &of_sale};
     fields[n] = (struct form_field){
@@ -281,10 +282,12 @@ static json_t *addition_act_json(const struct addition *a, const struct kind *ki
     struct form_field         fields[ADDED_FIELDS_MAX + 3] = {0}; /* two more, and the end */
     size_t                    n = 0;
     struct added_field        x;
-    for (struct bytes rest = bytes_str(a->fields); next_added_field(kind, &rest, &x); n++) {
+    for (struct bytes rest = bytes_str(a->fields); next_added_field(kind, &rest, &x);) {
+        if (bytes_eq(x.field->name, BYTES_LIT(PARTY_NUMBER_FIELD)) && !loan_has_namesakes(f))
+            continue;
         assert(n < ADDED_FIELDS_MAX);
         fields[n] = added_form_field(a, &x, f, owner);
-        if (fields[n].key == NULL) return NULL;
+        if (fields[n++].key == NULL) return NULL;
     }
     if (is_repayment) repayment_fields_complete(fields, n);
     if (strcmp(a->key, "loan.status") == 0) complete_status_fields(fields, n);

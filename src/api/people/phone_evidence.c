@@ -2,7 +2,9 @@
 #include "api/people/phone_operations.h"
 #include "app/litigation/draft/evidence_fixing.h"
 #include "app/litigation/suit/cited_records.h"
+#include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_evidence.h"
+#include "app/loan/record_party.h"
 #include "app/loan/verify_evidence.h"
 #include "app/verify/report_fixing.h"
 #include "base/content_type.h"
@@ -11,13 +13,22 @@
 #include "host/json_value.h"
 #include "litigation/personal_paper.h"
 
-/* Who only acts for a firm has no personal papers in the loan. */
+static bool is_shared_name(const struct phone_suit *p, struct bytes name)
+{
+    size_t n = 0;
+    JSON_EACH(d, json_object_get(p->served.suit, "defendants")) n += defendant_is_called(d, name);
+    return n > 1 || party_name_is_shared(&p->facts, name);
+}
+
+/* Who only acts for a firm has no personal papers in the loan. A shared name identifies nobody. */
 static struct personal_reader reader_of_phone(const struct phone_suit *p)
 {
     static const char *const fields[] = {"name", "person.name", "enterprise.name"};
     struct personal_reader   reader = {.number = p->me.id_number};
-    for (size_t i = 0; i < COUNT_OF(fields) && reader.number.n > 0 && p->me.party != NULL; i++)
-        reader.names[i] = loan_fact(&p->facts, p->me.party, fields[i]);
+    for (size_t i = 0; i < COUNT_OF(fields) && reader.number.n > 0 && p->me.party != NULL; i++) {
+        const struct bytes name = loan_fact(&p->facts, p->me.party, fields[i]);
+        if (!is_shared_name(p, name)) reader.names[i] = name;
+    }
     return reader;
 }
 
@@ -27,7 +38,7 @@ static struct bytes listed_name(const struct phone_suit *p, const json_t *item)
     const struct bytes called = json_member_bytes(item, "called");
     if (called.n > 0) return called;
     JSON_EACH(d, json_object_get(p->served.suit, "defendants")) {
-        if (!bytes_eq(json_member_bytes(d, "name"), json_member_bytes(item, "about"))) continue;
+        if (!defendant_is_called(d, json_member_bytes(item, "about"))) continue;
         if (json_member_is(item, "kind", "identity") && !json_member_is(d, "kind", "person") &&
             !json_member_is(item, "annex", "operator"))
             return BYTES_LIT("营业执照");

@@ -1,5 +1,6 @@
 #include "app/court/filed_line.h"
 
+#include "app/docket_roll.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 
@@ -18,15 +19,17 @@ struct filed_document filed_document_decode(const json_t *stored)
 
 static void add_party(struct filed_line *l, const json_t *stored)
 {
-    const struct filed_party party = {.place = (int)l->parties.n + 1,
-                                      .role = case_role_decode(stored),
-                                      .is_person = json_member_is(stored, "type", "person"),
-                                      .is_dropped = json_member_flag(stored, "is_dropped"),
-                                      .role_name = json_member_str(stored, "role"),
-                                      .name = json_member_str(stored, "name"),
-                                      .number = json_member_str(stored, "id_number"),
-                                      .address = json_member_str(stored, "address"),
-                                      .elements = json_object_get(stored, "elements")};
+    DEFER(json_unref) json_t *label = docket_roll_label(l->roll, stored);
+    const struct filed_party  party = {.place = (int)l->parties.n + 1,
+                                       .role = case_role_decode(stored),
+                                       .is_person = json_member_is(stored, "type", "person"),
+                                       .is_dropped = json_member_flag(stored, "is_dropped"),
+                                       .role_name = json_member_str(stored, "role"),
+                                       .name = json_member_str(stored, "name"),
+                                       .number = json_member_str(stored, "id_number"),
+                                       .address = json_member_str(stored, "address"),
+                                       .label = pool_text(&l->pool, json_string_bytes(label)),
+                                       .elements = json_object_get(stored, "elements")};
     POOL_APPEND(&l->pool, l->parties, &party);
 }
 

@@ -11,6 +11,7 @@ struct filed_party {
     bool           is_person;
     bool           is_dropped; /* an amendment has dropped him, and he keeps his place */
     const char    *role_name, *name, *number, *address;
+    const char    *label; /* what the court's pages call him (party_label.h) */
     const json_t  *elements;
 };
 

@@ -22,9 +22,9 @@ static const struct {
                        "balance.penalty balance.compound balance.as_of channel transaction_no "
                        "overdue_since reverses"},
     {"loan.notice", "notice_no notice_kind delivery note_no delivered_at delivered_on "
-                    "overdue_since party.name"},
+                    "overdue_since party.name party.id_number"},
     {"loan.rate", "rate from note_no"},
-    {"loan.status", "status note_no party.name"},
+    {"loan.status", "status note_no party.name party.id_number"},
     {"identity.check", "subject.name subject.id_number subject.credit_code occasion method result "
                        "liveness"},
     {"consent.grant", "consent_no agreement subject.name method"},

@@ -16,6 +16,7 @@ app_sources += files(
   'opened_rows.c',
   'own_records.c',
   'party_kind.c',
+  'record_party.c',
   'repayment_split.c',
   'scan.c',
   'scan_settle.c',

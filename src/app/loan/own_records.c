@@ -2,6 +2,7 @@
 
 #include "app/kept_holder.h"
 #include "app/loan/court_disclosure.h"
+#include "app/loan/record_party.h"
 #include "app/record/issue_certificate.h"
 #include "litigation/suit_fact.h"
 
@@ -29,10 +30,8 @@ static bool is_own_subject(const struct loan_facts *f, const struct loan_person 
 static bool is_own_notice(const struct loan_facts *f, const struct loan_person *me,
                           const struct voucher_record *r)
 {
-    const struct bytes to = loan_fact(f, r, "party.name");
-    if (to.n == 0) return is_borrower(me);
-    return is_own_value(f, me, "name", to) ||
-           (me->id_number.n > 0 && is_own_value(f, me, "person.name", to));
+    const enum record_naming naming = record_names_person(f, r, me);
+    return naming == NAMES_NOBODY ? is_borrower(me) : naming == NAMES_PERSON;
 }
 
 static bool concerns_person(const struct loan_facts *f, const struct loan_person *me,

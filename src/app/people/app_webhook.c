@@ -78,12 +78,31 @@ static enum gz_err note_attempt(struct db *db, int64_t id, int64_t again_s)
     return db_commit(db);
 }
 
-enum gz_err app_webhook_send_next(const struct app_webhook *w, struct db *db, struct time now)
+static enum gz_err put_off(struct db *db, const struct customer_message *m, struct time now)
 {
+    const int64_t last = COUNT_OF(retry_pauses_s) - 1;
+    return note_attempt(db, m->id, now.s + retry_pauses_s[m->tries < last ? m->tries : last]);
+}
+
+static enum gz_err drop_message(struct db *db, int64_t id)
+{
+    DB_BEGIN(db);
+    TRY(customer_message_remove(db, id));
+    return db_commit(db);
+}
+
+enum gz_err app_webhook_send_next(const struct app_webhook *w, struct db *db,
+                                  struct message_check check, struct time now)
+{
+
+    bool                                       is_due = false;
     DEFER(http_answer_fini) struct http_answer answer = {0};
     struct customer_message                    m;
     TRY(customer_message_next(db, now, &m));
     if (now.s >= m.until_s || m.kind >= COUNT_OF(wordings)) return note_attempt(db, m.id, 0);
+    /* A loan that cannot be read must not hold up the messages behind its own. */
+    if (check.is_due(check.ctx, &m, now, &is_due) != GZ_OK) return put_off(db, &m, now);
+    if (!is_due) return drop_message(db, m.id);
     const enum gz_err e = post_message(w, &m, now, &answer);
     if (e == GZ_OK) {
         alarm_clear(ALARM_MESSAGE_FAILS, "app");
@@ -92,7 +111,6 @@ enum gz_err app_webhook_send_next(const struct app_webhook *w, struct db *db, st
     alarm_raise(ALARM_MESSAGE_FAILS, "app", "phone",
                 "the app's server (app_url) has not taken a message error=%s status=%d",
                 err_name(e), answer.status);
-    const int64_t last = COUNT_OF(retry_pauses_s) - 1;
-    TRY(note_attempt(db, m.id, now.s + retry_pauses_s[m.tries < last ? m.tries : last]));
+    TRY(put_off(db, &m, now));
     return GZ_DENIED;
 }

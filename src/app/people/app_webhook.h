@@ -11,6 +11,13 @@ struct app_webhook {
     struct http_client *http;
 };
 
-/* Makes one attempt at the next due message. GZ_MISSING: none is due. GZ_DENIED: the app has not
- * taken it, which raises an alarm. */
-enum gz_err app_webhook_send_next(const struct app_webhook *w, struct db *db, struct time now);
+/* Asked before each attempt: does the message still have its occasion? */
+struct message_check {
+    enum gz_err (*is_due)(void *ctx, const struct customer_message *m, struct time now, bool *out);
+    void *ctx;
+};
+/* Makes one attempt at the next due message, or drops it if its occasion has gone.
+ * GZ_MISSING: none is due. GZ_DENIED: the app has not taken it, which raises
+ * an alarm. */
+enum gz_err app_webhook_send_next(const struct app_webhook *w, struct db *db,
+                                  struct message_check check, struct time now);

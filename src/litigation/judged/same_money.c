@@ -1,5 +1,6 @@
 #include "litigation/judged/same_money.h"
 
+#include "litigation/party_label.h"
 #include "litigation/same_text.h"
 
 enum same_round { SAME_BY_NUMBER, SAME_BY_AMOUNT, SAME_BY_DAYS, SAME_ROUNDS };
@@ -16,7 +17,7 @@ static bool is_same_money(enum same_round round, const struct told_money *transf
     if (round == SAME_BY_NUMBER)
         return transfer->number.n > 0 && numbers_are_same(transfer->number, repayment->number);
     if (are_known_to_differ(transfer->number, repayment->number) ||
-        are_known_to_differ(transfer->payer, repayment->payer))
+        party_labels_differ(transfer->payer, repayment->payer))
         return false;
     if (later < -SAME_DAYS_BEFORE || transfer->is_self_sent || repayment->is_self_sent)
         return false;

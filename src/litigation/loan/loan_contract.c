@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "litigation/loan/loan_count.h"
+#include "litigation/suit_fact.h"
 
 /* Another record of the contract is an agreement only where one of these differs. */
 static const struct {
@@ -59,11 +60,43 @@ static bool are_same_numbers(struct loan_count *c, struct bytes a, struct bytes 
     return bytes_eq(a, b) || bytes_eq(loan_fold(c, a), loan_fold(c, b));
 }
 
+static bool is_contract_number(struct loan_count *c, enum loan_field field, struct bytes number)
+{
+    return number.n > 0 && are_same_numbers(c, loan_entry_text(&c->contract, field), number);
+}
+
+static bool has_borrower_namesake(struct loan_count *c)
+{
+    const struct loan_entries *parties = &c->of[LOAN_KIND_PARTY];
+    const struct bytes         borrower = loan_entry_text(&c->contract, LOAN_BORROWER_NAME);
+    for (size_t i = 0; i < parties->n; i++) {
+        const struct loan_entry *e = parties->list[i];
+        const struct bytes       id = loan_entry_text(e, LOAN_ID_NUMBER);
+        const struct bytes       code = loan_entry_text(e, LOAN_CREDIT_CODE);
+        if (fact_has_word(BYTES_LIT("共同借款人 保证人 抵押人 出质人"),
+                          loan_entry_text(e, LOAN_ROLE)) &&
+            are_same_numbers(c, loan_entry_text(e, LOAN_NAME), borrower) && id.n + code.n > 0 &&
+            !is_contract_number(c, LOAN_BORROWER_ID_NUMBER, id) &&
+            !is_contract_number(c, LOAN_BORROWER_CREDIT_CODE, code))
+            return true;
+    }
+    return false;
+}
+
+/* A firm's contract has the identity number of its head too, so that number alone does not name the
+ * borrower. */
 bool loan_names_borrower(struct loan_count *c, const struct loan_entry *e)
 {
     const struct bytes name = loan_entry_text(e, LOAN_PARTY_NAME);
+    const struct bytes number = loan_entry_text(e, LOAN_PARTY_NUMBER);
     const struct bytes borrower = loan_entry_text(&c->contract, LOAN_BORROWER_NAME);
-    return name.n == 0 || (borrower.n > 0 && are_same_numbers(c, name, borrower));
+    const bool         has_code = is_contract_number(c, LOAN_BORROWER_CREDIT_CODE, number);
+    const bool         has_id = is_contract_number(c, LOAN_BORROWER_ID_NUMBER, number);
+    if (name.n == 0)
+        return number.n == 0 || has_code ||
+               (has_id && !loan_entry_has(&c->contract, LOAN_BORROWER_CREDIT_CODE));
+    return borrower.n > 0 && are_same_numbers(c, name, borrower) &&
+           (has_code || has_id || !has_borrower_namesake(c));
 }
 
 static bool has_other_borrower(struct loan_count *c, const struct loan_entry *e)

@@ -60,7 +60,8 @@ enum gz_err loan_count_run(const struct loan_question *q, struct buf *memory,
                            loan_count_steps steps, void *out, const char **why);
 enum gz_err loan_read_entries(struct loan_count *c);
 enum gz_err loan_read_contract(struct loan_count *c);
-/* Does the notice or status name the borrower, or nobody? */
+/* Does the notice or status name the borrower, or nobody? A name that he shares with another party
+ * needs his number beside it. */
 bool        loan_names_borrower(struct loan_count *c, const struct loan_entry *e);
 enum gz_err loan_find_notes(struct loan_count *c, size_t max); /* GZ_LIMIT: there are more */
 void        loan_join_records(struct loan_count *c);

@@ -46,7 +46,8 @@ static void hash_entry(struct hasher *h, const struct loan_entry *e)
          left &= left - 1) {
         const enum loan_field field = (enum loan_field)__builtin_ctzll(left);
         const struct bytes    text = loan_entry_text(e, field);
-        if (text.n == 0) continue;
+        /* A released court does not read the party's number, and must find the same digest. */
+        if (text.n == 0 || field == LOAN_PARTY_NUMBER) continue;
         hash_string(h, join, bytes_str(loan_field_name(field)));
         hash_string(h, ":", text);
         join = ",";

@@ -45,6 +45,7 @@ static const struct {
     FIELD(OCCURRED_AT, "occurred_at", AS_DAY),
     FIELD(OVERDUE_SINCE, "overdue_since", AS_DAY),
     FIELD(PARTY_NAME, "party.name", AS_TEXT),
+    FIELD(PARTY_NUMBER, "party.id_number", AS_TEXT),
     FIELD(PENALTY, "penalty", AS_MONEY),
     FIELD(PENALTY_RATE, "penalty_rate", AS_RATE),
     FIELD(PHONE, "phone", AS_TEXT),
@@ -93,10 +94,11 @@ const struct loan_kind_row loan_kinds[LOAN_KINDS] = {
                                  BIT(CHANNEL) | BIT(TRANSACTION_NO) | BIT(OVERDUE_SINCE) |
                                  BIT(REVERSES)},
     [LOAN_KIND_NOTICE] = {"loan.notice", BIT(OCCURRED_AT) | BIT(NOTICE_KIND) | BIT(DELIVERY),
-                          BIT(NOTE_NO) | BIT(DELIVERED_AT) | BIT(OVERDUE_SINCE) | BIT(PARTY_NAME)},
+                          BIT(NOTE_NO) | BIT(DELIVERED_AT) | BIT(OVERDUE_SINCE) | BIT(PARTY_NAME) |
+                              BIT(PARTY_NUMBER)},
     [LOAN_KIND_RATE] = {"loan.rate", BIT(OCCURRED_AT) | BIT(RATE) | BIT(FROM), BIT(NOTE_NO)},
     [LOAN_KIND_STATUS] = {"loan.status", BIT(OCCURRED_AT) | BIT(STATUS),
-                          BIT(NOTE_NO) | BIT(PARTY_NAME)},
+                          BIT(NOTE_NO) | BIT(PARTY_NAME) | BIT(PARTY_NUMBER)},
     [LOAN_KIND_CORRECTION] = {"evidence.correction", BIT(CORRECTS) | BIT(FIELD), BIT(VALUE)},
 };
 

@@ -87,6 +87,11 @@ enum gz_err customer_message_tried(struct db *db, int64_t id, int64_t again_s)
                   again_s, id);
 }
 
+enum gz_err customer_message_remove(struct db *db, int64_t id)
+{
+    return DB_RUN(db, "DELETE FROM customer_message WHERE id = ?", id);
+}
+
 static enum gz_err find_older_message(struct db *db, int64_t before_s)
 {
     DB_QUERY(q, db, "SELECT 1 FROM customer_message WHERE made_s < ? LIMIT 1", before_s);

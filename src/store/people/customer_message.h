@@ -48,6 +48,8 @@ enum gz_err customer_message_find(struct db *db, const uint8_t person[PERSON_HAS
                                   enum customer_message_kind kind);
 /* Counts an attempt. With again_s 0 there is no further one. */
 enum gz_err customer_message_tried(struct db *db, int64_t id, int64_t again_s);
+/* Removes a message whose occasion has gone, so that it is queued anew if the occasion returns. */
+enum gz_err customer_message_remove(struct db *db, int64_t id);
 /* Deletes the messages that are older than 30 days, in its own transaction. */
 enum gz_err customer_messages_expire(struct db *db, struct time now);
 /* Deletes the messages of those who have no other loan. Call it before person_loan_remove. */

@@ -212,7 +212,10 @@ const enter = async (_: Act, { on, voucher }: Values) => {
             <template v-else>{{ fee.suit.borrower }}</template>
           </td>
           <td class="right num">{{ fee.amount ? yuan(fee.amount) : '见法院文书' }}</td>
-          <td v-if="fee.payment_code" class="num code">
+          <td v-if="fee.pay_by">
+            {{ fee.voucher }} <span class="note">缴费期限 {{ day(fee.pay_by) }}</span>
+          </td>
+          <td v-else-if="fee.payment_code" class="num code">
             <span v-for="(digits, i) in fee.payment_code.match(/.{1,4}/g)" :key="i">{{
               digits
             }}</span>

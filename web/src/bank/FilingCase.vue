@@ -162,11 +162,15 @@ const papers = computed(() => {
         <dd class="num">{{ yuan(data.payment.amount) }} 元</dd>
         <dt>待缴金额</dt>
         <dd class="num">{{ yuan(one.fee_open) }} 元</dd>
+        <template v-if="one.fee_sent">
+          <dt>付款</dt>
+          <dd>{{ one.fee_sent }}</dd>
+        </template>
         <template v-if="data.payment.payment_code && one.fee_open !== '0.00'">
           <dt>缴款码</dt>
           <dd class="num code">{{ data.payment.payment_code }}</dd>
         </template>
-        <template v-if="one.due_on && one.stage === 'fee'">
+        <template v-if="one.due_on && (one.stage === 'fee' || one.fee_sent)">
           <dt>截止日期</dt>
           <dd>{{ dayOf(today, one.due_on) }}，{{ left(today, one.due_on) }}</dd>
         </template>

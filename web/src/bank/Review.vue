@@ -43,7 +43,7 @@ const itemOf = (draft: Waiting) => ({
   title: draft.borrower ?? draft.reference,
   due:
     draft.due && daysBetween(session.value!.today, draft.due) <= NEAR_DAYS ? draft.due : undefined,
-  when: yuanOrUnknown(draft.total),
+  when: `起诉金额 ${yuanOrUnknown(draft.total)}`,
   state: draft.marks.length ? kindOf(draft) : undefined,
   says: marksOf(draft),
   draft,
@@ -73,7 +73,7 @@ const motionsOf = (list: Motion[] = []) =>
       key: motion.reference,
       number: motion.reference,
       title: motion.borrower,
-      when: motion.amount && `${yuan(motion.amount)} 元`,
+      when: motion.amount && `申请金额 ${yuan(motion.amount)} 元`,
       amount: motion.amount,
       state: motion.title,
       motion,
@@ -164,7 +164,7 @@ const notYet = computed(() => {
 const together = computed<Act>(() => ({
   key: batch.value.map(keyOf).join(),
   name: `批准${usual.value.n > batch.value.length ? '前' : '这'} ${batch.value.length} 件`,
-  says: `合计 ${sumWords(batch.value.map((draft) => draft.total))}。均无补充内容、更正或待确认的提醒。每件均记录由您批准。`,
+  says: `起诉金额合计 ${sumWords(batch.value.map((draft) => draft.total))}。均无补充内容、更正或待确认的提醒。每件均记录由您批准。`,
   main: !notYet.value,
   not: notYet.value,
 }))

@@ -118,6 +118,7 @@ const COLUMNS: Column<Partial<Duty>>[] = [
   ['事项', (duty) => duty.kind],
   ['当事人', (duty) => duty.who],
   ['合同号', (duty) => duty.contract_no],
+  ['金额类别', (duty) => duty.amount_label],
   ['金额（元）', (duty) => duty.amount, 'money'],
   ['说明', (duty) => duty.says],
   ['处理人', (duty) => duty.owner],

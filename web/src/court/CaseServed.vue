@@ -49,7 +49,7 @@ const next = computed(() => {
     <tbody>
       <tr v-for="p in parties" :key="p.place">
         <td>
-          <b>{{ p.name }}</b>
+          <b>{{ p.label }}</b>
           <p v-if="!p.served_on && p.address" class="soft">{{ p.address }}</p>
           <p v-if="p.domicile || p.domicile_question">
             <Mark v-if="p.domicile_question" tone="warn" plain

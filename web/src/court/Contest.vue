@@ -98,7 +98,7 @@ useKeys({ j: () => move(1), k: () => move(-1), p: openSheet })
             :href="defendantFileAt(data, who, paper.number)"
             target="_blank"
             rel="noopener"
-            >{{ who.name }}（{{ monthDay(paper.came_on) }}，{{
+            >{{ who.label }}（{{ monthDay(paper.came_on) }}，{{
               paper.is_on_paper ? '纸质' : `${paper.by}提交`
             }}{{ paper.is_late ? '，逾期' : '' }}）</a
           >

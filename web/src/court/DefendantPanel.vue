@@ -34,10 +34,10 @@ const fileAt = (paper: number, part?: string) => defendantFileAt(props.one, prop
 </script>
 
 <template>
-  <section class="panel" :aria-label="who.name">
+  <section class="panel" :aria-label="who.label">
     <div class="head">
       <div>
-        <h2>{{ who.name }}</h2>
+        <h2>{{ who.label }}</h2>
         <p class="line">
           <span v-if="who.served_on">{{ monthDay(who.served_on) }}送达</span>
           <Mark v-else tone="warn" plain>起诉状未送达</Mark>

@@ -54,7 +54,7 @@ const setWay = (who: Defendant, step: string, way: keyof typeof WAYS) =>
     <h2>待决定的申请</h2>
     <div v-for="r in requests" :key="r.key" class="request">
       <p>
-        {{ r.who.name }} {{ monthDay(r.paper.came_on) }}
+        {{ r.who.label }} {{ monthDay(r.paper.came_on) }}
         <a :href="defendantFileAt(one, r.who, r.paper.number)" target="_blank" rel="noopener">{{
           r.paper.title
         }}</a>
@@ -71,7 +71,7 @@ const setWay = (who: Defendant, step: string, way: keyof typeof WAYS) =>
       >
     </div>
     <div v-for="w in ways" :key="w.who.place + w.step" class="request">
-      <p>{{ w.who.name }}申请{{ w.label }}改为线下</p>
+      <p>{{ w.who.label }}申请{{ w.label }}改为线下</p>
       <el-button
         v-for="(word, way) in WAYS"
         :key="way"

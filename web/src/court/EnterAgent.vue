@@ -21,7 +21,7 @@ const send = () =>
 <template>
   <Sheet
     name="登记代理人"
-    :title="`登记${who.name}的委托诉讼代理人`"
+    :title="`登记${who.label}的委托诉讼代理人`"
     says="请按授权委托书填写。另一名立案人员审核通过后，代理人方可查看本案。"
     @send="send"
   >

@@ -92,7 +92,7 @@ const send = () =>
 <template>
   <Sheet
     name="录入纸质材料"
-    :title="`录入${who.name}的纸质材料`"
+    :title="`录入${who.label}的纸质材料`"
     says="期限按收到日期计算。录入后即出具回执，不能撤销。"
     @send="send"
   >

@@ -9,7 +9,7 @@ import Sheet from './Sheet.vue'
 /** The day on which the complaint reached one defendant. */
 const props = defineProps<{
   one: SeenCase
-  who: { place: number; name: string; domicile_question?: string }
+  who: { place: number; name: string; label?: string; domicile_question?: string }
 }>()
 const emit = defineEmits<{ close: [] }>()
 const on = ref('')
@@ -27,7 +27,7 @@ const send = () => {
 <template>
   <Sheet
     name="登记送达"
-    :title="`登记起诉状送达${who.name}`"
+    :title="`登记起诉状送达${who.label ?? who.name}`"
     says="该被告的答辩期自送达次日起算。公告送达的，请在公告期满后登记。"
     @send="send"
   >
@@ -37,7 +37,7 @@ const send = () => {
       <DomicileQuestion
         v-if="who.domicile_question"
         v-model="domicile"
-        :name="who.name"
+        :name="who.label ?? who.name"
         :why="who.domicile_question"
       />
     </div>

@@ -90,7 +90,7 @@ useKeys({ Escape: () => emit('close') })
         <DomicileQuestion
           v-if="asked"
           v-model="domicile"
-          :name="asked.name"
+          :name="asked.label"
           :why="asked.domicile_question!"
         />
       </template>

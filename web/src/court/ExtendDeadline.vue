@@ -21,7 +21,7 @@ const send = () => {
 <template>
   <Sheet
     name="延长期限"
-    :title="`延长${who.name}的期限`"
+    :title="`延长${who.label}的期限`"
     says="新的届满日仅适用于该被告，不能早于原届满日。"
     @send="send"
   >

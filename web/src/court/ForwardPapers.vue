@@ -64,12 +64,12 @@ const send = () => {
             <a :href="defendantFileAt(one, who, paper.number)" target="_blank" rel="noopener">{{
               paper.label
             }}</a>
-            <p class="note">{{ who.name }}</p>
+            <p class="note">{{ who.label }}</p>
           </td>
           <td>
             <input
               type="checkbox"
-              :aria-label="`转送原告：${who.name}的${paper.label}`"
+              :aria-label="`转送原告：${who.label}的${paper.label}`"
               :checked="!kept[key]"
               @change="kept[key] = !kept[key]"
             />
@@ -78,7 +78,7 @@ const send = () => {
             <input
               v-if="paper.sharing.is_allowed"
               type="checkbox"
-              :aria-label="`发送其他被告：${who.name}的${paper.label}`"
+              :aria-label="`发送其他被告：${who.label}的${paper.label}`"
               :checked="isShared && !kept[key]"
               :disabled="kept[key]"
               @change="shared[key] = !isShared"

@@ -66,7 +66,7 @@ export const holdForwards = (one: Defendants, papers: Schemas['ForwardOrder']['p
     refusalsIn: (done: Schemas['ForwardDone']) =>
       done.refusals.map(({ place, paper, why }) => {
         const who = one.parties.find((party) => party.place === place)
-        return `${who?.name}的${who?.papers.find((p) => p.number === paper)?.label}：${why}`
+        return `${who?.label}的${who?.papers.find((p) => p.number === paper)?.label}：${why}`
       }),
     before: { url: `/api${defendantsAt(one)}`, says: { changes: one.changes } },
   })

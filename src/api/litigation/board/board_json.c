@@ -10,6 +10,7 @@
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/filing_store.h"
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
@@ -67,15 +68,22 @@ static json_t *place_json(const json_t *rules, const char *pointer)
     return json_string(label == NULL ? pointer : label);
 }
 
+/* Nothing is left to pay, and the court has not confirmed the payment. */
+static bool is_fee_paid(const struct suit_standing *s)
+{
+    return s->fee_sent != NULL && money_fen(s->fee) == 0;
+}
+
 /* --- one -------------------------------------------------------------------------------------- */
 
 struct case_detail {
-    const struct litigation *l;
-    const struct account    *who;
-    const json_t            *rules;
-    const char              *filing; /* the one that is looked at */
-    const char              *kind;   /* what it is, unless the suit itself; "" */
-    json_t                  *defects, *tasks, *papers;
+    const struct litigation    *l;
+    const struct account       *who;
+    const json_t               *rules;
+    const struct suit_standing *standing;
+    const char                 *filing; /* the one that is looked at */
+    const char                 *kind;   /* what it is, unless the suit itself; "" */
+    json_t                     *defects, *tasks, *papers;
 };
 
 static void add_defects(struct case_detail *d, const json_t *list)
@@ -99,8 +107,10 @@ static bool is_fee_on_site(struct db *db, const struct filing_todo *t)
 }
 
 /* The site's numbers are in what the robot has told. */
-static const char *words_of(const struct filing_todo *t, const json_t *detail)
+static const char *words_of(const struct case_detail *d, const struct filing_todo *t,
+                            const json_t *detail)
 {
+    if (t->task == FILING_TASK_FEE && is_fee_paid(d->standing)) return d->standing->fee_sent;
     const json_t *told = json_object_get(json_array_get(detail, 0), "detail");
     const bool    is_robots = t->task == FILING_TASK_DOUBLE || t->task == FILING_TASK_UNCHECKED;
     return is_robots && json_is_string(told) ? json_string_value(told)
@@ -115,7 +125,7 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
         t->detail.n == 0 ? NULL : json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
     if (t->task == FILING_TASK_DEFECTS) add_defects(d, detail);
     json_t *task = json_pack("{s:s, s:s, s:s, s:o, s:b}", "filing", d->filing, "task",
-                             filing_task_name(t->task), "words", words_of(t, detail), "told_on",
+                             filing_task_name(t->task), "words", words_of(d, t, detail), "told_on",
                              json_of_date_or_null(board_day(t->told_ms / 1000)), "can_finish",
                              !filing_task_is_passing(t->task) || is_fee_on_site(d->l->db, t));
     TRY(json_append(d->tasks, task));
@@ -243,6 +253,9 @@ static const char *guide_of_stage(const struct suit_standing *s)
         return "正在向法院查询，不会重复提交。查询结果将在此显示。";
     if (case_progress_is_sending(s->progress)) return "正在提交法院，收件后将出具回执。";
     if (s->progress.stage == STAGE_RECEIVED && s->told == 0) return "待法院审查决定，暂无需操作。";
+    if (is_fee_paid(s) && s->status->site.is_used)
+        return "诉讼费已付待到账。法院网站不通知到账：向法院核实后，请办结该待办。";
+    if (is_fee_paid(s)) return "诉讼费已付待到账。临近截止日期仍未到账的，" FEE_SENT_ADVICE "。";
     if (s->progress.stage == STAGE_FEE && s->status->site.is_used)
         return "请凭缴款码在银行柜面或网银缴费。法院网站不通知到账：缴费后请办结该待办。";
     if (s->progress.stage == STAGE_FEE)
@@ -284,8 +297,12 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     DEFER(json_unref) json_t              *tasks = json_array();
     DEFER(json_unref) json_t              *papers = json_array();
 
-    struct case_detail d = {
-        .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
+    struct case_detail         d = {.l = l,
+                                    .who = who,
+                                    .standing = &c->standing,
+                                    .defects = defects,
+                                    .tasks = tasks,
+                                    .papers = papers};
     const struct court_status *status = c->standing.status;
     const struct suit_filings *filings;
     TRY(case_rules_read(l->db, &rules));

@@ -51,7 +51,7 @@ enum gz_err board_case_read(const struct board_view *v, struct board_case *c)
     if (suit_has_papers_in_hand(c->suit, &c->standing))
         TRY(suit_changes_find(v->l, &c->loaded, &c->changes));
     suit_board_set_known(v->board, c->suit->id, c->brief);
-    suit_standing_take_ruling(&c->standing, c->brief);
+    suit_standing_take_entered(&c->standing, c->brief);
     return GZ_OK;
 }
 

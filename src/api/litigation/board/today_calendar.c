@@ -44,6 +44,7 @@ static json_t *items_json(const struct duty_list *l, struct date day, bool with_
         size_t k = 0;
         if (memcmp(&d->on, &day, sizeof day) != 0 || d->is_waiting) continue;
         while (k < COUNT_OF(suit_days) && strcmp(d->code, suit_days[k].code) != 0) k++;
+        if (d->way == duty_way_named(WAY_FEE_SENT)) k = COUNT_OF(suit_days);
         if (k < COUNT_OF(suit_days)) n[k] += with_court || is_last_day(d);
         if (k < COUNT_OF(suit_days) || !is_last_day(d)) continue;
         if (strcmp(kind, duty_list_text(l, d->text.kind)) != 0) {

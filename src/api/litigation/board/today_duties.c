@@ -93,14 +93,19 @@ static void set_figures(const struct duty_row *r, json_t *row)
     struct money sum = {0};
     struct date  since = r->first->since;
     size_t       at_stake = 0;
+    const char  *label = NULL;
     for (const struct duty *d = r->first; d < r->first + r->n; d++) {
         (void)(money_add(sum, d->amount, &sum) == GZ_OK);
+        if (money_fen(d->amount) != 0) label = d->amount_label;
         at_stake += d->at_stake;
         if (d->since.year != 0 && (since.year == 0 || date_to_days(d->since) < date_to_days(since)))
             since = d->since;
     }
     json_object_set_new(row, "at_stake", json_integer((json_int_t)at_stake));
-    if (money_fen(sum) != 0) json_object_set_new(row, "amount", json_of_money(sum));
+    if (money_fen(sum) != 0) {
+        json_object_set_new(row, "amount", json_of_money(sum));
+        json_object_set_new(row, "amount_label", json_string(label));
+    }
     if (since.year != 0) json_object_set_new(row, "since", json_of_date_or_null(since));
 }
 

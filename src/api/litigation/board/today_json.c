@@ -76,12 +76,13 @@ static json_t *task_link(const struct day_task *t)
 static json_t *task_json(const struct day_task *t)
 {
     json_t *amount = money_fen(t->amount) == 0 ? json_null() : json_of_money(t->amount);
-    return JSON_OBJECT_OF(PUT("kind", day_task_name(t->kind)), PUT("n", t->n),
-                          PUT("due", json_of_date_or_null(t->due)),
-                          PUT("since", json_of_date_or_null(t->since)),
-                          PUT("title", json_sprintf("%zu %s", t->n, day_task_title(t->kind))),
-                          PUT("consequence", day_task_consequence(t->kind)), PUT("amount", amount),
-                          PUT("act", day_task_act(t->kind)), PUT("link", task_link(t)));
+    return JSON_OBJECT_OF(
+        PUT("kind", day_task_name(t->kind)), PUT("n", t->n),
+        PUT("due", json_of_date_or_null(t->due)), PUT("since", json_of_date_or_null(t->since)),
+        PUT("title", json_sprintf("%zu %s", t->n, day_task_title(t->kind))),
+        PUT("consequence", day_task_consequence(t->kind)), PUT("amount", amount),
+        PUT_IF(money_fen(t->amount) != 0, "amount_label", day_task_amount_label(t->kind)),
+        PUT("act", day_task_act(t->kind)), PUT("link", task_link(t)));
 }
 
 static json_t *groups_json(const struct day_list *l)

@@ -9,6 +9,7 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
+#include "app/loan/record_party.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_of.h"
@@ -145,6 +146,17 @@ static enum gz_err add_said(const struct kind_field *field, struct bytes text, s
     return buf_add_str(out, is_sum ? " 元" : field->type == FIELD_RATE ? "%" : "");
 }
 
+static enum gz_err add_field(const struct kind *kind, const struct loan_facts *f,
+                             const struct voucher_record *r, const char *name, struct buf *out)
+{
+    DEFER(pool_fini) struct pool pool = {0};
+    const struct bytes           text = strcmp(name, "party.name") == 0
+                                            ? bytes_str(record_party_label(f, r, &pool))
+                                            : loan_fact(f, r, name);
+    TRY(pool_check(&pool));
+    return add_said(kind_field_named(kind, bytes_str(name)), text, out);
+}
+
 static enum gz_err say_record(const struct kind *kind, const struct loan_facts *f,
                               const struct voucher_record *r, struct buf *out)
 {
@@ -155,8 +167,7 @@ static enum gz_err say_record(const struct kind *kind, const struct loan_facts *
         for (size_t i = 0; bytes_eq(r->kind, bytes_str(b->kind)) && i < COUNT_OF(b->fields) &&
                            b->fields[i] != NULL;
              i++)
-            TRY(add_said(kind_field_named(kind, bytes_str(b->fields[i])),
-                         loan_fact(f, r, b->fields[i]), out));
+            TRY(add_field(kind, f, r, b->fields[i], out));
     return voucher_is_replaced(&f->rows, r) ? buf_add_str(out, "（已被后续记录取代）") : GZ_OK;
 }
 

@@ -21,7 +21,7 @@ static json_t *notice_row_json(const json_t *letter, enum letter_state state, js
                                          [LETTER_REFUSED] = "refused",
                                          [LETTER_RETURNED] = "returned",
                                          [LETTER_ARRIVED] = "arrived"};
-    static const char *const members[] = {"number", "loan", "kind", "to", "borrower"};
+    static const char *const members[] = {"number", "loan", "kind", "to", "to_mark", "borrower"};
     json_t *row = json_pack("{s:s, s:s, s:o}", "label", notice_kind_label(letter_kind(letter)),
                             "state", states[state], "on", since);
     for (size_t i = 0; i < COUNT_OF(members); i++)

@@ -4,14 +4,17 @@
 
 #include "api/litigation/progress/hearing_view.h"
 #include "api/page_act.h"
+#include "app/litigation/board/fee_standing.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/entered_form.h"
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/date_text.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
+#include "litigation/case/case_standing.h"
 
 /* While one stage is composed. It is shown once it has a state or a step. */
 struct stage {
@@ -108,19 +111,20 @@ static void compose_fee(struct stage *g)
     const struct last_day     *row = find_suit_row(g, LAST_DAY_FEE, NULL);
     const struct loan_event   *paid = last_event(g, ON(FEE_PAID));
     if (row == NULL && paid == NULL) return;
-    /* A second fee is that of an appeal, whose sum the suit's status does not have. */
-    const bool is_first = row == NULL || paid == NULL;
-    if (is_first && g->suit->fee.is_known && money_add_grouped(g->suit->fee.sum, &state) == GZ_OK)
+    const struct fee_standing fee = fee_standing_of(g->history, g->suit, &g->s->offer.loan->rows);
+    const bool                is_due = row != NULL && !row->is_paid;
+    const int64_t             sum = row == NULL ? fee.paid : is_due ? fee.open : fee.sent.amount;
+    if (sum > 0 && money_add_grouped(money_of_fen(sum), &state) == GZ_OK)
         (void)buf_add_str(&state, " 元");
-    if (buf_add_str(&state, row != NULL ? "待缴" : "已缴") != GZ_OK ||
-        buf_add_byte(&state, 0) != GZ_OK)
-        return;
+    const char *word = row == NULL ? "已缴" : is_due ? "待缴" : DETAIL_FEE_SENT_WORDS;
+    if (buf_add_str(&state, word) != GZ_OK || buf_add_byte(&state, 0) != GZ_OK) return;
     set_state(g, row != NULL ? "warn" : "ok", (const char *)state.p,
               day_text(row != NULL ? row->last : loan_event_on(paid)).text);
     if (row == NULL) return;
     json_object_set_new(g->shown, "is_last_day", json_true());
-    set_says(g, "逾期未缴的，按撤诉处理。");
-    if (g->s->held != NULL) add_stage_link(g, "查看缴款码", "/filings?case=", "");
+    add_fact(g, "付款", json_string(row->fee_sent), NULL);
+    set_says(g, is_due ? "逾期未缴的，按撤诉处理。" : FEE_SENT_ADVICE "。");
+    if (is_due && g->s->held != NULL) add_stage_link(g, "查看缴款码", "/filings?case=", "");
 }
 
 /* The newest failed service that names this party or nobody. NULL: there is none. */

@@ -58,8 +58,7 @@ const char *course_entry_party(const struct course_source *s, const struct docke
     const struct loan_history *history = s->offer.loan->history;
     const struct held_party   *p = held_suit_party(s->held, entry);
     if (p == NULL) return "";
-    const char *key = loan_history_party(history, bytes_str(p->id_number));
-    if (key == NULL) key = loan_history_party(history, bytes_str(p->name));
+    const char *key = loan_history_party_of(history, bytes_str(p->id_number), bytes_str(p->name));
     return key == NULL ? "" : key;
 }
 

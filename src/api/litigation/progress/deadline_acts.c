@@ -11,6 +11,7 @@
 #include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/suit_fact.h"
@@ -297,11 +298,24 @@ const char *deadline_row_events(const struct deadline_offer *o, const struct las
                                                                          : events_of_row(o, row);
 }
 
+/* The court's status confirms the fee that it names. Any other is confirmed by a receipt. */
+static json_t *acts_of_paid_fee(const struct deadline_offer *o, const struct last_day *row,
+                                const json_t *known)
+{
+    if (loan_history_suit(o->loan->history, row->suit)->fee_sent.amount > 0) return json_array();
+    json_t *acts = deadline_acts_named(o, "fee_paid", known);
+    json_object_update_new(json_array_get(acts, 0),
+                           JSON_OBJECT_OF(PUT("name", "登记法院收据"),
+                                          PUT("says", "法院确认收到该笔诉讼费后，请登记。")));
+    return acts;
+}
+
 json_t *deadline_acts_of_row(const struct deadline_offer *o, const struct last_day *row)
 {
     const struct row_way *way = &row_ways[row->code];
     if (way->events == NULL) return json_array();
     DEFER(json_unref) json_t *known = last_day_members(row);
+    if (row->is_paid) return acts_of_paid_fee(o, row, known);
     if (way->is_banks) json_object_set_new(known, "party", json_string(EVENT_BANK));
     json_t *acts = deadline_acts_named(o, events_of_row(o, row), known);
     /* Released callers expect this act also after the last service, so it is only marked. */

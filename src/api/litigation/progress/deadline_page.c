@@ -70,6 +70,7 @@ static const struct days_step {
     {"enter", "已登记，期限已重新计算。", NULL, enter_event},
     {"take_back", "已撤销，期限已重新计算。", "已撤销。", take_back_event},
     {"asked", "已记录。", NULL, note_court_asked},
+    {"name_party", "已指明当事人，期限已重新计算。", NULL, name_record_party},
     {"waive", "已提交复核。同意前本项照常提醒。", NULL, waive_right},
     {"confirm", "已同意，本项不再提醒。", "已同意，贷款状态已登记。", confirm_waiver},
     {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。", send_back_waiver},
@@ -89,7 +90,7 @@ static enum gz_err post_days(void *ctx, struct page_call *call, json_t **answer)
     if (step == days_steps + COUNT_OF(days_steps))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
-                      "prefer、verify、difference");
+                      "name_party、prefer、verify、difference");
     DEFER(event_entering_fini)
     struct event_entering x = {.by = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
                                .loan = &c.loan,

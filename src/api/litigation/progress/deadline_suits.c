@@ -4,8 +4,10 @@
 
 #include "api/litigation/progress/check_question.h"
 #include "api/page_act.h"
+#include "api/page_form.h"
 #include "app/litigation/history/entered_form.h"
 #include "app/litigation/history/suit_progress.h"
+#include "base/date_text.h"
 #include "host/json_ref.h"
 #include "host/json_object_of.h"
 #include "base/wiped_buf.h"
@@ -61,7 +63,7 @@ static const char *say_of_defendant(const struct questioning *x, const char *fro
     DEFER(wiped_buf_fini) struct buf says = {0};
     const struct history_party      *party = loan_history_party_at(x->loan->history, key);
     x->pool->has_failed |=
-        buf_add_all(&says, front, party->key[0] == 0 ? "被告" : party->name, back) != GZ_OK;
+        buf_add_all(&says, front, party->key[0] == 0 ? "被告" : party->label, back) != GZ_OK;
     return pool_text(x->pool, buf_bytes(&says));
 }
 
@@ -133,6 +135,19 @@ static bool is_frozen_without_suit(const struct loan_deadlines *loan)
            deadline_rows_find(&loan->rows, LAST_DAY_SUE, NULL) == NULL;
 }
 
+static void ask_about_record(struct questioning *x, const struct unclear_record *r)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    x->pool->has_failed |=
+        buf_addf(&says, "%s的“%s”记录写的是“%s”，有多名当事人使用该姓名或名称。%s",
+                 date_in_chinese(r->on).text, r->what, r->name,
+                 r->is_transfer ? "请在“案件进展”中撤销该笔款项，选择付款人后重新登记。"
+                                : "指明前，该记录不影响任何人的期限，也不向客户显示。") != GZ_OK;
+    const struct suit_question q = {"", "请指明当事人", pool_text(x->pool, buf_bytes(&says)), "",
+                                    .unclear = r};
+    POOL_APPEND(x->pool, x->list, &q);
+}
+
 struct suit_questions suit_questions_of(const struct loan_deadlines *loan, struct pool *pool)
 {
     struct questioning x = {loan, .pool = pool};
@@ -150,6 +165,7 @@ struct suit_questions suit_questions_of(const struct loan_deadlines *loan, struc
         ask(&x, "请申请解除保全", "诉讼已结束，" LIFT_FREEZE, "released");
         is_frozen = false;
     }
+    POOL_EACH(record, loan->history->unclear) ask_about_record(&x, record);
     return x.list;
 }
 
@@ -160,12 +176,27 @@ static json_t *link_to_suit(const char *reference, const char *name, const char 
         &(struct page_act){.key = query, .name = name, .to = json_string_value(to)});
 }
 
+static json_t *naming_act(const struct deadline_offer *o, const struct unclear_record *r)
+{
+    DEFER(json_unref) json_t *parties = entered_choices(o->loan->history, ENTERED_PARTY);
+    return page_act_json(&(struct page_act){
+        .key = "name_party",
+        .with = json_pack("{s:s}", "record", r->record),
+        .name = "指明当事人",
+        .says = "原记录不变，另行登记一条更正记录，写明其证件号码或代码。",
+        .fields = FORM_FIELDS({"party", "当事人", TYPED_CHOICE, .options = parties},
+                              {"reason", "信息来源", .hint = "例如：对照回执上的地址和签名。"},
+                              {"proof", "证明材料", TYPED_FILE, .is_optional = true})});
+}
+
 json_t *suit_question_json(const struct deadline_offer *o, const struct suit_question *q)
 {
     DEFER(json_unref)
     json_t *known = JSON_OBJECT_OF(PUT("suit", q->suit), PUT_IF_ANY("party", q->unserved));
     json_t *acts = q->check != NULL ? check_question_acts(o, q->check)
                                     : deadline_acts_named(o, q->events, known);
+    if (q->unclear != NULL && !q->unclear->is_transfer && account_may(o->who, ACT_SUIT_ENTER))
+        json_array_append_new(acts, naming_act(o, q->unclear));
     if (q->unserved != NULL && account_may(o->who, ACT_SUIT_MEND)) {
         json_array_insert_new(acts, 0, link_to_suit(q->suit, "更正地址", "view=parties"));
         json_array_insert_new(acts, 1, link_to_suit(q->suit, "告知法院", "motion=amendment"));

@@ -14,7 +14,8 @@ struct suit_question {
     const char *suit, *title, *says;
     const char *events;   /* those that answer it, separated by blanks */
     const char *unserved; /* the key of a defendant whom papers have not reached; "": unnamed */
-    const struct open_check *check; /* in the place of events */
+    const struct open_check     *check;   /* in the place of events */
+    const struct unclear_record *unclear; /* likewise; the question then has the suit "" */
 };
 struct suit_questions {
     struct suit_question *all;

@@ -6,6 +6,7 @@
 #include "api/page_act.h"
 #include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -99,6 +100,9 @@ static json_t *card_of_row(const struct next_search *x, const struct last_day *r
     if (row->code == LAST_DAY_APPEAL)
         return json_pack("{s:o, s:s, s:i}", "title", title_of_appeal(x), "says",
                          "决定不上诉的也请登记，以停止每日提醒。", "row", place);
+    if (row->fee_sent[0] != 0)
+        return json_pack("{s:s, s:s++, s:i}", "title", row->words->kind, "says", row->fee_sent,
+                         "。", row->is_paid ? FEE_SENT_ADVICE : "请缴纳其余部分", "row", place);
     return json_pack("{s:s, s:s, s:i}", "title", row->words->kind, "says", row->words->todo, "row",
                      place);
 }

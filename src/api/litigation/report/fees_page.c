@@ -17,7 +17,7 @@ enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2 };
 static bool has_open_fee(const void *ctx, const struct suit_figures *f)
 {
     (void)ctx;
-    return f->fee.pay_by.year != 0 || f->fee.sent_on.year != 0 || f->fee.refund_by.year != 0;
+    return f->fee.pay_by.year != 0 || f->fee.refund_by.year != 0;
 }
 
 struct fee_row {
@@ -25,6 +25,8 @@ struct fee_row {
     bool        is_late;
     int64_t     amount;        /* negative: unknown */
     const char *member, *text; /* what else its list tells */
+    const char *voucher;       /* of a payment on its way; else NULL */
+    struct date pay_by;        /* likewise */
 };
 /* The rows of each list, as JSON without the brackets. */
 struct fee_sheet {
@@ -47,36 +49,49 @@ static enum gz_err add_fee_row(const struct reported_suit *s, struct fee_row row
     TRY(buf_add_all(list, ",\"on\":\"", day_text(row.on).text,
                     "\",\"is_late\":", row.is_late ? "true" : "false", ",\"", row.member, "\":"));
     TRY(json_add_string(bytes_str(row.text), list));
+    if (row.voucher != NULL) {
+        TRY(buf_add_all(list, ",\"pay_by\":\"", day_text(row.pay_by).text, "\",\"voucher\":"));
+        TRY(json_add_string(bytes_str(row.voucher), list));
+    }
     return buf_add_byte(list, '}');
 }
 
-static enum gz_err add_payment_row(const struct reported_suit *s, struct date today,
-                                   struct fee_sheet *sheet)
+/* A fee that the court has raised may be in both lists. */
+static enum gz_err add_payment_rows(const struct reported_suit *s, struct date today,
+                                    struct fee_sheet *sheet)
 {
     const struct fee_standing *fee = &s->figures.fee;
-    const bool                 is_due = fee->pay_by.year != 0;
-    const struct date          on = is_due ? fee->pay_by : fee->sent_on;
-    if (on.year == 0) return GZ_OK;
-    const bool is_late = day_number(today) > day_number(on) + (is_due ? 0 : FEE_CREDIT_DAYS);
-    const struct fee_row row = {on, is_late, fee->open == 0 ? -1 : fee->open, "payment_code",
-                                fee->open == 0 ? "" : s->payment_code};
-    return add_fee_row(s, row, is_due ? &sheet->due : &sheet->sent);
+    const int32_t              day = day_number(today), last = day_number(fee->pay_by);
+    const char                *code = fee->open == 0 ? "" : s->payment_code;
+
+    const struct fee_row due = {fee->pay_by, day > last, fee->open == 0 ? -1 : fee->open,
+                                "payment_code", .text = code};
+    if (fee->asked_on.year != 0) TRY(add_fee_row(s, due, &sheet->due));
+    if (fee->sent.on.year == 0) return GZ_OK;
+    const bool is_late = day > day_number(fee->sent.on) + FEE_CREDIT_DAYS || day + 1 >= last;
+    const bool has_sum = fee->sent.amount > 0;
+    const struct fee_row sent = {fee->sent.on,
+                                 is_late,
+                                 has_sum ? fee->sent.amount : -1,
+                                 "payment_code",
+                                 has_sum ? s->payment_code : "",
+                                 s->voucher,
+                                 fee->pay_by};
+    return add_fee_row(s, sent, &sheet->sent);
 }
 
-/* A refund's deadline is known before the decision takes effect, but nothing is due until then. The
- * bank bears the fee of a lost suit, so only the ruling tells whether a part comes back. */
+/* A refund's deadline is known before the decision takes effect, but nothing is due until then. */
 static enum gz_err add_refund_row(const struct reported_suit *s, struct date today,
                                   struct fee_sheet *sheet)
 {
     static const char *const   causes[] = {"judgment", "settlement", "withdrawal", "dismissal"};
     const struct fee_standing *fee = &s->figures.fee;
     if (fee->refund_by.year == 0 || day_number(fee->refund_from) > day_number(today)) return GZ_OK;
-    const int64_t amount = s->figures.stage == STAGE_LOST
-                               ? -1
-                               : fee_expected_refund(fee, s->figures.values[SUIT_FIGURE_CLAIMED]);
+    const int64_t amount = suit_figures_refund(&s->figures, s->figures.values[SUIT_FIGURE_CLAIMED]);
     if (amount == 0) return GZ_OK;
     const bool           is_late = day_number(today) > day_number(fee->refund_by);
-    const struct fee_row row = {fee->refund_by, is_late, amount, "cause", causes[fee->cause]};
+    const struct fee_row row = {fee->refund_by, is_late, amount, "cause",
+                                .text = causes[fee->cause]};
     return add_fee_row(s, row, &sheet->refunds);
 }
 
@@ -106,7 +121,7 @@ static enum gz_err get_fees(void *ctx, struct page_call *call, json_t **answer)
         &(struct report_source){p->board, p->days, &call->permit, today, has_open_fee, NULL},
         &suits));
     for (size_t i = 0; i < suits.n; i++) {
-        TRY(add_payment_row(suits.all[i], today, &sheet));
+        TRY(add_payment_rows(suits.all[i], today, &sheet));
         TRY(add_refund_row(suits.all[i], today, &sheet));
     }
     return reply_fee_sheet(&sheet, call->reply);

@@ -17,13 +17,18 @@ enum { ACT_NAME_SIZE = 512, KEY_DIGEST_SIZE = 8 };
 
 /* --- one form --------------------------------------------------------------------------------- */
 
+static json_t *label_in_draft(const struct next_draft *m, const json_t *d)
+{
+    return defendant_label(json_object_get(m->suit, "defendants"), d);
+}
+
 /* Returns the field for the page, filled in from `known`, which may be NULL. */
 static json_t *offered_field(const struct next_draft *m, struct form_field f, const json_t *known)
 {
     DEFER(json_unref) json_t *names = json_array(), *shown = NULL;
     if (known != NULL) shown = correction_field_shown(&f, json_object_get(known, f.key));
     JSON_EACH(d, json_object_get(m->suit, "defendants"))
-        if (f.type == TYPED_PARTY) json_array_append_new(names, json_string(defendant_name(d)));
+        if (f.type == TYPED_PARTY) json_array_append_new(names, label_in_draft(m, d));
     f.options = names;
     if (json_string_length(shown) > 0) f.known = json_string_value(shown);
     return form_field_json(&f);
@@ -137,11 +142,12 @@ static void offer_plain(const struct next_draft *m, const char *form, json_t *ac
 static void offer_named_fact(const struct next_draft *m, const json_t *d,
                              const struct party_fact *fact, json_t *proposed, json_t *acts)
 {
-    char name[ACT_NAME_SIZE];
-    if (fact == NULL) return;
+    DEFER(json_unref) json_t *label = label_in_draft(m, d);
+    char                      name[ACT_NAME_SIZE];
+    if (fact == NULL || label == NULL) return;
     (void)snprintf(name, sizeof name, "%s%s的%s",
-                   json_path_get(d, fact->member) != NULL ? "更正" : "填写", defendant_name(d),
-                   fact->label);
+                   json_path_get(d, fact->member) != NULL ? "更正" : "填写",
+                   json_string_value(label), fact->label);
     offer_fact_as(m, d, (struct correction_offer){.name = name, .fact = fact},
                   proposed != NULL ? proposed : next_draft_known(m, d, fact->member), acts);
 }
@@ -149,8 +155,10 @@ static void offer_named_fact(const struct next_draft *m, const json_t *d,
 static void offer_named_party(const struct next_draft *m, const json_t *d, const char *form,
                               json_t *acts)
 {
-    const char *who = defendant_name(d);
-    char        name[ACT_NAME_SIZE];
+    DEFER(json_unref) json_t *label = label_in_draft(m, d);
+    const char               *who = json_string_value(label);
+    char                      name[ACT_NAME_SIZE];
+    if (who == NULL) return;
     if (strcmp(form, "guarantee") == 0)
         (void)snprintf(name, sizeof name, "%s%s的保证合同",
                        json_object_get(d, form) != NULL ? "更正" : "填写", who);

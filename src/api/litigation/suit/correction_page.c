@@ -175,9 +175,10 @@ static json_t *standing_of(const json_t *d)
 
 static json_t *sheet_of_defendant(const struct correction_page *p, size_t place)
 {
-    const json_t           *d = json_array_get(json_object_get(p->m.suit, "defendants"), place);
-    const bool              is_heir = json_object_get(d, "stands_for") != NULL;
-    const struct fact_sheet sheet = sheet_new(p, defendant_name(d));
+    const json_t *all = json_object_get(p->m.suit, "defendants"), *d = json_array_get(all, place);
+    DEFER(json_unref) json_t *label = defendant_label(all, d);
+    const bool                is_heir = json_object_get(d, "stands_for") != NULL;
+    const struct fact_sheet   sheet = sheet_new(p, json_string_value(label));
     json_object_set_new(sheet.shown, "says", standing_of(d));
     (void)json_object_set(sheet.shown, "changed", find_told(p, d, "joins"));
     for (const struct party_fact *f = party_facts; f < party_facts + party_facts_n; f++)

@@ -4,6 +4,7 @@
 
 #include "api/litigation/seal_json.h"
 #include "api/page_act.h"
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/motion/kinds/court_file.h"
 #include "base/beijing.h"
 #include "host/json_object_of.h"
@@ -212,6 +213,17 @@ static enum gz_err add_court_paper(void *list, const struct court_paper *p)
     return json_append(list, json_string(name));
 }
 
+/* Staff enter the notice and the payment of a motion's fee among the deadlines of its suit. */
+static enum gz_err set_fee(const struct motion_view *v, struct money fee, json_t *to)
+{
+    TRY(need_basis(v->w, v->basis));
+    const struct sent_fee *sent =
+        &loan_history_suit(v->basis->history, v->w->suit->reference)->fee_sent;
+    if (sent->is_whole && sent->amount == 0)
+        TRY(json_put(to, "fee_sent", json_string(fee_sent_words(sent).text)));
+    return json_put(to, "fee", json_of_money(fee));
+}
+
 static enum gz_err set_outcome(const struct motion_view *v, json_t *to)
 {
     const struct motion      *m = v->m;
@@ -226,7 +238,7 @@ static enum gz_err set_outcome(const struct motion_view *v, json_t *to)
     }
     if (m->handed_in_on.year != 0)
         json_object_set_new(to, "handed_in_on", json_of_date(m->handed_in_on));
-    if (money_fen(fee) > 0) json_object_set_new(to, "fee", json_of_money(fee));
+    if (money_fen(fee) > 0) TRY(set_fee(v, fee, to));
     json_t *more = json_pack("{s:O, s:O, s:O, s:b, s:O*, s:O*}", "story", story, "defects", defects,
                              "court_papers", papers, "has_receipt", m->filing.receipt.n > 0, "note",
                              m->state == m->row.state ? json_object_get(last, "says") : NULL,

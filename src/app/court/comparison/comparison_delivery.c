@@ -13,6 +13,14 @@
 
 enum { TEXT_SIZE = 128 };
 
+static bool is_number_of_another(const struct comparing *c, struct bytes number)
+{
+    const struct bytes id = proved_value(c->proved, c->contract, "borrower.id_number");
+    const struct bytes code = proved_value(c->proved, c->contract, "borrower.credit_code");
+    return number.n > 0 && id.n + code.n > 0 && !numbers_are_same(number, id) &&
+           !numbers_are_same(number, code);
+}
+
 /* A notice that names nobody is the borrower's. A guarantor's copy does not accelerate the loan. */
 static bool is_call_with(const struct comparing *c, const struct voucher_record *r,
                          const char *deliveries)
@@ -22,6 +30,7 @@ static bool is_call_with(const struct comparing *c, const struct voucher_record 
     return proved_is(p, r, "loan.notice") &&
            (to.n == 0 ||
             texts_compare(proved_value(p, c->contract, "borrower.name"), to) != TEXTS_DIFFER) &&
+           !is_number_of_another(c, proved_value(p, r, "party.id_number")) &&
            fact_has_word(BYTES_LIT("宣布提前到期 解除合同"), proved_value(p, r, "notice_kind")) &&
            fact_has_word(bytes_str(deliveries), proved_value(p, r, "delivery"));
 }

@@ -115,24 +115,28 @@ static struct bytes number_of_borrower(const struct comparing *c, const json_t *
                         is_person ? "borrower.id_number" : "borrower.credit_code");
 }
 
-/* The defendant with the borrower's name, else the first one. */
-static size_t find_borrower(const json_t *parties, struct bytes name)
+/* The defendant with the borrower's name and number, else with his name, else the first one. */
+static size_t find_borrower(const struct comparing *c, const json_t *parties, struct bytes name)
 {
-    size_t        i, first = json_array_size(parties);
+    size_t        i, best = json_array_size(parties);
+    int           best_fit = -1;
     const json_t *party;
     json_array_foreach(parties, i, party) {
         if (!json_member_is(party, "role", "defendant")) continue;
-        if (is_same_name(name, party)) return i;
-        if (i < first) first = i;
+        const int fit =
+            is_same_name(name, party) ? 1 + is_same_number(number_of_borrower(c, party), party) : 0;
+        if (fit <= best_fit) continue;
+        best_fit = fit;
+        best = i;
     }
-    return first;
+    return best;
 }
 
 static enum gz_err compare_borrower(const struct comparing *c)
 {
     const json_t      *parties = json_object_get(c->line, "participants");
     const struct bytes name = proved_value(c->proved, c->contract, "borrower.name");
-    const size_t       at = find_borrower(parties, name);
+    const size_t       at = find_borrower(c, parties, name);
     const json_t      *party = json_array_get(parties, at);
     const struct bytes number = number_of_borrower(c, party);
     char               place[NAME_SIZE], filed[PAIR_SIZE], proved[PAIR_SIZE];
@@ -184,7 +188,7 @@ static enum gz_err compare_guarantor(const struct comparing *c, const json_t *pa
     char               what[2 * NAME_SIZE], place[NAME_SIZE];
     struct comparison  row = {.what = what, .at = place};
     if (!is_pleaded && (borrower.n == 0 ||
-                        at == find_borrower(json_object_get(c->line, "participants"), borrower)))
+                        at == find_borrower(c, json_object_get(c->line, "participants"), borrower)))
         return GZ_OK;
     (void)snprintf(what, sizeof what, "%s（%s）", is_pleaded ? "保证人姓名" : "列为被告的依据",
                    label);

@@ -97,6 +97,21 @@ static void add_failed_services(const struct next_rows *r)
     }
 }
 
+/* The case system names a party by name, so it cannot say which of two namesakes was served. */
+static void add_unclear_service(const struct next_rows *r, uint64_t code)
+{
+    const struct docket *docket = &r->c->status.course.docket;
+    bool                 is_unclear = false;
+    DOCKET_EACH(e, docket) is_unclear |= docket_is(e, code) && e->party == 0 && e->has_set_aside;
+    POOL_EACH(party, r->c->line.parties)
+        if (is_unclear && !party->is_dropped && strcmp(party->label, party->name) != 0 &&
+            docket_last(docket, code, party->place) == NULL) {
+            add_step(r, NEXT_CLERK, NO_DAY, "有多名当事人名为%s，请核对办案系统的送达记录后登记",
+                     party->name);
+            return;
+        }
+}
+
 static void add_domiciles(const struct next_rows *r)
 {
     const struct open_case *c = r->c;
@@ -176,6 +191,9 @@ static void add_course(const struct next_rows *r)
     if (c->standing.force.stage == FORCE_UNDECIDED && c->status.course.state == COURT_CONCLUDED)
         return;
     add_failed_services(r);
+    add_unclear_service(r, c->standing.force.stage == FORCE_UNDECIDED
+                               ? DOCKET_BIT(SERVED)
+                               : DOCKET_BIT(DECISION_SERVED));
     if (c->standing.force.stage != FORCE_UNDECIDED) {
         add_force(r);
         return;

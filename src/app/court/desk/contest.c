@@ -102,7 +102,7 @@ static enum gz_err list_issues(struct contest *c)
     for (const struct case_defendant *d = of->defendants; d < of->defendants + of->defendants_n;
          d++)
         if (contest_has_defendant(c, d))
-            add_issue(c, (struct issue){ISSUE_LIABILITY, d->place, .name = d->name});
+            add_issue(c, (struct issue){ISSUE_LIABILITY, d->place, .name = d->participant->label});
     return GZ_OK;
 }
 

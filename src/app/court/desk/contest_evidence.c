@@ -141,10 +141,10 @@ static void add_signer_limits(const struct contest_evidence *e, const struct cas
     const struct bytes           signer = find_signer(&e->proved, bytes_str(d->number));
     const struct identity_checks checks = identity_checks_of(&e->proved.rows, signer);
     if (checks.passed != NULL && !checks.has_failure)
-        ADD_PHRASE(out.proved, "原告存证的记录载明%s%s签约时通过身份核验", d->name,
+        ADD_PHRASE(out.proved, "原告存证的记录载明%s%s签约时通过身份核验", d->participant->label,
                    bytes_eq(signer, bytes_str(d->number)) ? "" : "的签署人");
     else
-        ADD_PHRASE(out.unproved, "是否由%s签署（%s）", d->name,
+        ADD_PHRASE(out.unproved, "是否由%s签署（%s）", d->participant->label,
                    checks.has_failure ? "有未通过的身份核验记录"
                                       : "未读取到其签约时的身份核验记录");
 }

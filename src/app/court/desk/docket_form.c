@@ -3,6 +3,7 @@
 #include <limits.h>
 
 #include "app/court/case_members.h"
+#include "app/docket_roll.h"
 #include "app/form/form.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -291,8 +292,8 @@ static json_t *party_choices(const struct reading *r)
         char room[TEXT_U64_SIZE];
         if (may_be_party(r, i + 1))
             (void)json_array_append_new(choices,
-                                        json_pack("{s:s, s:s}", "value", text_of_u64(i + 1, room),
-                                                  "label", json_member_str(one, "name")));
+                                        json_pack("{s:s, s:o}", "value", text_of_u64(i + 1, room),
+                                                  "label", docket_roll_label(r->c->roll, one)));
     }
     return choices;
 }

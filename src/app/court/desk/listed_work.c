@@ -60,7 +60,7 @@ static json_t *clerk_work_json(const struct party_work *w)
 
 static json_t *word_party_work(const struct party_work *w)
 {
-    const char *name = w->defendant->name;
+    const char *name = w->defendant->participant->label;
     if (w->kind == WORK_DECIDE)
         return json_sprintf("%s%s，待决定", name, party_request_label(w->paper->content.what));
     if (w->kind == WORK_WAY)
@@ -87,9 +87,9 @@ static enum gz_err make_work_row(const struct party_work *w, json_t **row)
         TRY(party_case_head(w->of, row));
         failed |= json_object_update_new(*row, clerk_work_json(w));
         failed |= json_object_update_new(
-            *row,
-            domicile_add_members(&w->of->open, d->place,
-                                 json_pack("{s:i, s:s}", "place", d->place, "name", d->name)));
+            *row, domicile_add_members(
+                      &w->of->open, d->place,
+                      json_pack("{s:i, s:s}", "place", d->place, "name", d->participant->label)));
     }
     return failed == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -25,7 +25,7 @@ void open_case_fini(struct open_case *c)
 
 const char *open_case_name(const struct open_case *c, json_int_t place)
 {
-    return place >= 1 && (size_t)place <= c->line.parties.n ? c->line.parties.all[place - 1].name
+    return place >= 1 && (size_t)place <= c->line.parties.n ? c->line.parties.all[place - 1].label
                                                             : "";
 }
 

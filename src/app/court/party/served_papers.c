@@ -141,10 +141,21 @@ static bool item_mentions(const struct filed_item *item, const char *name)
     return strstr(item->name, name) != NULL || strstr(item->proves, name) != NULL;
 }
 
+static bool is_name_of_two_persons(const struct party_case *c, const char *name)
+{
+    size_t n = 0;
+    for (const struct case_defendant *d = c->defendants; d < c->defendants + c->defendants_n; d++)
+        n += d->participant->is_person && strcmp(d->name, name) == 0;
+    return n > 1;
+}
+
 static bool is_own_by_wording(const struct party_case *c, const struct case_defendant *d,
                               const struct filed_item *item)
 {
     const char *own = person_of_defendant(d);
+    if (is_name_of_two_persons(c, own))
+        return strcmp(d->participant->label, d->name) != 0 &&
+               item_mentions(item, d->participant->label);
     for (size_t i = 0; i < c->defendants_n; i++) {
         const char *other = person_of_defendant(&c->defendants[i]);
         if (strstr(own, other) == NULL && item_mentions(item, other)) return false;
@@ -157,9 +168,10 @@ static bool is_own_by_wording(const struct party_case *c, const struct case_defe
 static struct personal_reader reader_of_defendant(const struct party_case     *c,
                                                   const struct case_defendant *d)
 {
+    const char *head = person_of_defendant(d);
     if (!d->participant->is_person)
         return (struct personal_reader){
-            .names = {bytes_str(d->name), bytes_str(person_of_defendant(d))}};
+            .names = {bytes_str(d->name), bytes_str(is_name_of_two_persons(c, head) ? "" : head)}};
     struct personal_reader reader = {bytes_str(d->number), {bytes_str(d->name)}};
     for (const struct case_defendant *o = c->defendants; o < c->defendants + c->defendants_n; o++)
         if (o != d && strcmp(o->name, d->name) == 0) reader.names[0] = (struct bytes){0};

@@ -80,7 +80,9 @@ static json_t *says_of(const json_t *rules, const struct suit_standing *s)
 static struct date own_deadline(const struct suit_standing *s)
 {
     if (s->ruling != NULL) return (struct date){0};
-    if (s->progress.stage == STAGE_FEE) return s->status->fee.due_by;
+    if (s->progress.stage == STAGE_FEE ||
+        (s->fee_sent != NULL && money_fen(court_status_open_fee(s->status)) > 0))
+        return s->status->fee.due_by;
     const struct date asked = s->status->supplement.due_by;
     return asked.year != 0 || s->progress.delivery == FILING_HELD ? asked : s->change_due;
 }
@@ -90,12 +92,12 @@ json_t *case_row_json(const json_t *rules, const struct case_row *c)
     const struct suit_standing *s = c->standing;
     const char *stage = s->is_filed ? case_stage_name(case_stage_of(s->progress)) : "ready";
 
-    json_t *row = JSON_OBJECT_OF(PUT("reference", c->reference), PUT("batch", s->batch),
-                                 PUT("stage", stage), PUT("says", says_of(rules, s)),
-                                 PUT("total", c->total), PUT("fee_open", s->fee),
-                                 PUT("due_on", json_of_date_or_null(own_deadline(s))),
-                                 PUT("received_on", json_of_date_or_null(s->status->received_on)),
-                                 PUT("review_by", json_of_date_or_null(s->status->accept_by)));
+    json_t *row = JSON_OBJECT_OF(
+        PUT("reference", c->reference), PUT("batch", s->batch), PUT("stage", stage),
+        PUT("says", says_of(rules, s)), PUT("total", c->total), PUT("fee_open", s->fee),
+        PUT_IF_ANY("fee_sent", s->fee_sent), PUT("due_on", json_of_date_or_null(own_deadline(s))),
+        PUT("received_on", json_of_date_or_null(s->status->received_on)),
+        PUT("review_by", json_of_date_or_null(s->status->accept_by)));
     json_object_set_new(row, "has_task", json_boolean(s->told != 0));
     if (!s->is_filed && c->is_changed) {
         json_object_set_new(row, "says", json_string("起草后记录有变更，不能提交"));

@@ -303,7 +303,8 @@ static bool has_undated_task(const struct loan_history *history)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
             suit->effect_due_on.year != 0 || suit->course.unserved_on.year != 0)
             return true;
-    return history->checks.n > 0 || history->unreviewed_on.year != 0;
+    return history->checks.n > 0 || history->unclear_on.year != 0 ||
+           history->unreviewed_on.year != 0;
 }
 
 /* A damaged row leaves *m empty: one loan must not take all others off the page. */
@@ -460,9 +461,28 @@ enum gz_err days_board_each(struct days_board *b, const struct permit *who, stru
         if (d->rows.n + d->ahead.n == 0 && !h->has_undated_task) continue;
         if (who == NULL || loan_is_reached(who, &h->lent_by))
             TRY(visit(ctx, &(struct listed_days){h->id, h->history, d->rows, &h->lent_by, d->ahead,
-                                                 d->owed}));
+                                                 d->owed, (const void *)d->figures.p}));
     }
     return GZ_OK;
+}
+
+const struct suit_figures *listed_days_figures(const struct listed_days *loan, const char *suit)
+{
+    static const struct suit_figures none;
+    for (size_t i = 0; loan->figures != NULL && i < loan->history->suits.n; i++)
+        if (strcmp(loan->history->suits.all[i].reference, suit) == 0) return &loan->figures[i];
+    return &none;
+}
+
+struct known_sum days_board_owed(struct days_board *b, struct date today, int64_t loan_id)
+{
+    DEFER(unlock_days) pthread_mutex_t *held = &b->lock;
+    const int64_t                       day = date_to_days(today);
+    pthread_mutex_lock(held);
+    const size_t at = place_of_loan(b, loan_id);
+    if (at == b->n || b->loans[at]->id != loan_id || !is_counted(b->loans[at], day))
+        return (struct known_sum){0};
+    return b->loans[at]->days[day % DAYS_HELD].owed;
 }
 
 enum gz_err days_board_each_suit(struct days_board *b, const struct permit *who, struct date today,

@@ -38,7 +38,11 @@ struct listed_days {
     const struct loan_branch  *lent_by;
     struct deadline_rows       ahead; /* the other rows that the calendar shows */
     struct known_sum           owed;  /* on the whole loan today (debt_json.h) */
+    const struct suit_figures
+        *figures; /* of each suit of the history; NULL: they are not counted */
 };
+/* All zero for a suit that has none. */
+const struct suit_figures *listed_days_figures(const struct listed_days *loan, const char *suit);
 typedef enum gz_err (*listed_days_visitor)(void *ctx, const struct listed_days *loan);
 /* From any thread; others wait while visit runs. Each loan that he reaches, and that has such rows
  * (also ahead) or a suit whose end is unknown; who NULL: all. */
@@ -63,6 +67,9 @@ typedef enum gz_err (*listed_settlement_visitor)(void *ctx, const struct loan_se
  * ended more than SETTLEMENT_LISTED_DAYS ago are not held. */
 enum gz_err days_board_each_settlement(struct days_board *b, const struct permit *who,
                                        int64_t since, listed_settlement_visitor visit, void *ctx);
+
+/* What is owed on one loan, as days_board_each has just counted it. From any thread. */
+struct known_sum days_board_owed(struct days_board *b, struct date today, int64_t loan_id);
 
 /* What is owed today on each loan, as {loan's id: {"": text, suit's reference: text}}; each text is
  * the JSON of debt_brief_json, and "" stands for the whole loan. Just after a start some loans may

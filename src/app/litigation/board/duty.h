@@ -25,7 +25,7 @@ enum duty_group {
 struct duty_texts {
     size_t kind, who, contract_no, loan; /* loan: its handle */
     size_t suit;                         /* a reference that has a page */
-    size_t todo, loss, hour, where;      /* where: court, room and who goes */
+    size_t todo, loss, hour, where;      /* where: court, room and who goes; or a payment */
 };
 
 /* A date of the year 0 is none. */
@@ -45,8 +45,16 @@ struct duty {
     struct date              on, latest, since;
     size_t                   at_stake;
     struct money             amount;
+    const char              *amount_label; /* static; what the amount is. NULL: there is none */
     struct duty_texts        text;
 };
+
+#define DUTY_DEBT_LABEL "当前欠款"
+static inline void duty_set_amount(struct duty *d, struct money amount, const char *label)
+{
+    d->amount = amount;
+    d->amount_label = label;
+}
 
 /* Does it count for a day of the calendar, or as due? Nothing can be missed any more of a row that
  * is over, and the court's days are not the bank's. */

@@ -64,7 +64,8 @@ static struct duty waiting_duty(const struct day_task *t)
                      .is_waiting = true,
                      .on = t->due,
                      .since = t->since,
-                     .amount = t->amount};
+                     .amount = t->amount,
+                     .amount_label = day_task_amount_label(t->kind)};
     (void)snprintf(d.code, sizeof d.code, "%s", day_task_name(t->kind));
     return d;
 }
@@ -168,7 +169,7 @@ static struct duty dated_duty(const struct duty_list *l, const struct day_row *r
               : left <= WEEK_DAYS              ? DUTIES_WEEK
                                                : DUTIES_MONTH;
     (void)snprintf(d.code, sizeof d.code, "%s", r->row->words->code);
-    d.amount = r->loan->owed.sum;
+    duty_set_amount(&d, r->loan->owed.sum, DUTY_DEBT_LABEL);
     return d;
 }
 
@@ -192,7 +193,7 @@ static enum gz_err keep_who(struct duty_list *l, const struct day_row *r, const 
 {
     DEFER(wiped_buf_fini) struct buf who = {0};
     const char                      *borrower = r->loan->history->borrower;
-    const char                      *party = r->row->party_name;
+    const char                      *party = r->row->party_label;
     const char                      *thing = r->row->thing_name;
     const bool                       is_guarantor =
         r->row->code == LAST_DAY_GUARANTEE || r->row->code == LAST_DAY_GUARANTOR_LIMITATION;
@@ -236,6 +237,7 @@ static enum gz_err keep_words(struct duty_list *l, struct day_row *r)
     TRY(duty_list_keep_text(l, history->id, &t->loan));
     TRY(duty_list_keep_text(l, history->contract_no, &t->contract_no));
     TRY(duty_list_keep_text(l, page_of(r), &t->suit));
+    TRY(duty_list_keep_text(l, r->row->fee_sent, &t->where));
     if (r->duty.group != DUTIES_COURT && r->row->code != LAST_DAY_HEARING) return GZ_OK;
     t->where = l->texts.n;
     const char *court = suit->court;
@@ -309,6 +311,7 @@ static enum gz_err add_docket_task(struct duty_list *l, const struct listed_days
     struct day_row  r = {.loan = loan, .row = &row, .duty = waiting_duty(&t)};
     row.suit = reference;
     r.duty.loan_id = loan->loan_id;
+    if (money_fen(t.amount) == 0) duty_set_amount(&r.duty, loan->owed.sum, DUTY_DEBT_LABEL);
     find_work(l, &r);
     r.duty.way = duty_way_of_docket_task(&r);
     return keep_day_row(l, &r);
@@ -321,6 +324,7 @@ static enum gz_err add_status_review(struct duty_list *l, const struct listed_da
     if (t.since.year == 0 || !account_may(l->who, ACT_SUIT_CONFIRM)) return GZ_OK;
     struct day_row r = {.loan = loan, .row = &last_day_blank, .duty = waiting_duty(&t)};
     r.duty.loan_id = loan->loan_id;
+    duty_set_amount(&r.duty, loan->owed.sum, DUTY_DEBT_LABEL);
     r.duty.is_shared = r.duty.is_mine = true;
     TRY(keep_words(l, &r));
     return duty_list_add(l, &r.duty);
@@ -358,6 +362,7 @@ static enum gz_err add_check(struct duty_list *l, const struct listed_days *loan
     }
     TRY(add_docket_task(l, loan, check->suit, t));
     struct duty *d = duty_list_at(l, duty_list_size(l) - 1);
+    if (money_fen(t.amount) != 0) d->amount_label = "未到账金额";
     if (is_review) {
         d->is_shared = d->is_mine = true;
         d->owner = 0;
@@ -399,7 +404,7 @@ static enum gz_err add_instalment(struct duty_list *l, const struct listed_days 
     row.last = row.latest = date_of_days(open.day);
     row.level = DEADLINE_YELLOW;
     r.duty = dated_duty(l, &r);
-    r.duty.amount = money_of_fen(open.amount);
+    duty_set_amount(&r.duty, money_of_fen(open.amount), "本期应还");
     r.duty.way = duty_way_named(WAY_INSTALMENT);
     find_work(l, &r);
     TRY(keep_day_row(l, &r));
@@ -446,6 +451,8 @@ enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
         TRY(add_instalments(l, loan, suit));
     }
     POOL_EACH(check, loan->history->checks) TRY(add_check(l, loan, check));
+    const struct day_task unclear = {DAY_PARTY_UNCLEAR, .since = loan->history->unclear_on};
+    if (unclear.since.year != 0) TRY(add_docket_task(l, loan, "", unclear));
     return add_status_review(l, loan);
 }
 
@@ -560,6 +567,22 @@ enum gz_err duty_list_end(struct duty_list *l)
         l, &(struct day_task){.kind = DAY_SUE, .n = rest.n, .amount = rest.total});
 }
 
+/* A task about a suit's papers concerns the sum that they claim, and a fee's task its fee. For any
+ * other task of a suit, that claim is out of date. */
+static void set_suit_debts(struct duty_list *l, struct days_board *days)
+{
+    const uint64_t own_sum = DAY_BIT(DAY_FEE) | DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_HAND_IN) |
+                             DAY_BIT(DAY_REDRAFT) | DAY_BIT(DAY_REVISE) | DAY_BIT(DAY_COMPLETE);
+    struct duty_work *works;
+    for (size_t i = duty_list_works(l, &works); i-- > 0;)
+        for (int k = 0; k < __builtin_popcountll(works[i].tasks); k++) {
+            struct duty *d = duty_list_at(l, works[i].first_duty + (size_t)k);
+            if ((own_sum & DAY_BIT(d->task)) == 0)
+                duty_set_amount(d, days_board_owed(days, l->today, d->loan_id).sum,
+                                DUTY_DEBT_LABEL);
+        }
+}
+
 enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct days_board *days,
                            const struct permit *who)
 {
@@ -569,6 +592,7 @@ enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct
     TRY(count_ready(l, &l->ready));
     TRY(suit_board_each(suits, who, &(struct board_look){0}, duty_list_add_suit, l));
     TRY(days_board_each(days, who, l->today, duty_list_add_days, l));
+    set_suit_debts(l, days);
     TRY(duty_list_add_settlements(l, days, who));
     TRY(duty_list_end(l));
     return duty_list_add_procedures(l, who);

@@ -33,6 +33,7 @@ static const struct duty_way named_ways[WAYS] = {
                             .place = PLACE_LETTER, .page = "guarantor"},
     [WAY_SUPPLEMENTED] = {"supplemented", "补正材料已发出，法院尚未确认收件。", "查看进度",
                           .place = PLACE_CASE},
+    [WAY_FEE_SENT] = {"fee_sent", NULL, "核实到账", .place = PLACE_DAYS},
     [WAY_ASK_COURT] = {"ask_court", NULL, "询问法院", .place = PLACE_DAYS},
     [WAY_HEARING] = {"hearing", "未指定出庭人员。", "指定出庭人员", PLACE_COURSE, "/hearings",
                      "开庭"},

@@ -44,6 +44,7 @@ enum duty_way_name {
     WAY_HELD_DEBTOR,
     WAY_HELD_GUARANTOR,
     WAY_SUPPLEMENTED,
+    WAY_FEE_SENT,
     WAY_ASK_COURT,
     WAY_HEARING,
     WAY_ATTENDED,

@@ -2,12 +2,21 @@
 
 #include "app/evidence/enter_record.h"
 #include "app/litigation/history/entered_events.h"
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_value.h"
 #include "store/litigation/loan_news.h"
+
+static void set_sent_fee(const struct sent_fee *sent, json_t *to)
+{
+    if (sent->covered > 0)
+        json_object_set_new(to, "fee_covered", json_of_money(money_of_fen(sent->covered)));
+    if (sent->on.year != 0)
+        json_object_set_new(to, "fee_sent", json_string(fee_sent_words(sent).text));
+}
 
 static enum gz_err find_entered_end(const struct litigation *l, const struct suit *s,
                                     const struct matter *m, json_t *to)
@@ -24,8 +33,10 @@ static enum gz_err find_entered_end(const struct litigation *l, const struct sui
         entered |= UINT64_C(1) << e->kind;
         json_member_set(to, "entered_case_number", bytes_str(e->case_no));
     }
-    if ((entered & (judged | ON_SUIT_ENDS)) == 0) return GZ_OK;
+    if ((entered & (judged | ON_SUIT_ENDS | ON(FEE_PAID))) == 0) return GZ_OK;
     TRY(loan_history_count(l, &f, date_in_beijing(clock_now()), &history));
+    set_sent_fee(&loan_history_suit(history, s->reference)->fee_sent, to);
+    if ((entered & (judged | ON_SUIT_ENDS)) == 0) return GZ_OK;
     const struct loan_event *end = suit_progress_end(history, s->reference);
     if (end == NULL && (entered & judged) != 0)
         end = suit_progress_last(history, s->reference, judged);

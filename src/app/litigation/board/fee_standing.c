@@ -25,20 +25,19 @@ struct fee_standing fee_standing_of(const struct loan_history *h, const struct h
     const struct last_day   *refund = deadline_rows_find(deadlines, LAST_DAY_REFUND, reference);
     const struct loan_event *paid = suit_progress_last(h, reference, ON(FEE_PAID));
     const int64_t asked = money_fen(suit->fee.sum), credited = money_fen(suit->fee_credited.sum);
-    const bool    is_pending =
-        suit_progress_end(h, reference) == NULL && !judgment_is_known(h, reference);
-    /* After a decision, a further notice is about another fee than the one that was paid. */
-    const bool          is_lacking = asked > credited && (is_pending || paid == NULL);
-    struct fee_standing fee = {.paid = paid != NULL && asked > credited ? asked : credited,
-                               .open = is_lacking ? asked - credited : 0,
+    const int64_t covered = suit->fee_sent.covered > credited ? suit->fee_sent.covered : credited;
+    /* Once the fee is confirmed, a further notice is about another fee. */
+    const int64_t open = paid == NULL && asked > covered ? asked - covered : 0;
+    struct fee_standing fee = {.paid = paid != NULL && asked > covered ? asked : covered,
+                               .open = open,
                                .cause = find_refund_cause(h, suit),
                                .awarded =
                                    suit->part == NULL ? -1 : suit->part->terms.given[OWED_FEE]};
     if (payment != NULL) {
-        fee.asked_on = payment->from;
+        fee.sent = suit->fee_sent;
+        fee.sent.voucher = ""; /* the lists keep a standing longer than its history */
         fee.pay_by = payment->last;
-    } else if (is_lacking) {
-        fee.sent_on = loan_event_on(paid);
+        if (!fee.sent.is_whole) fee.asked_on = payment->from;
     }
     if (refund != NULL) {
         fee.refund_from = refund->from;

@@ -7,9 +7,10 @@ enum refund_cause { REFUND_JUDGMENT, REFUND_SETTLEMENT, REFUND_WITHDRAWAL, REFUN
 /* Sums are fen. A date in the year 0 is absent. */
 struct fee_standing {
     int64_t     paid; /* by the court's account, or as staff have entered */
-    int64_t     open; /* what the court still lacks; 0 if it has named no sum, as for an appeal */
-    struct date asked_on, pay_by; /* while the deadline for paying is open */
-    struct date sent_on;          /* staff have entered a payment that the court has not credited */
+    int64_t     open; /* what is left to pay; 0 if the court has named no sum, as for an appeal */
+    struct date asked_on; /* while something is left to pay */
+    struct date pay_by;   /* until the court confirms the whole fee */
+    struct sent_fee sent; /* only with pay_by, and without its voucher */
 
     struct date       refund_from, refund_by; /* while the court's deadline for refunding is open */
     enum refund_cause cause;

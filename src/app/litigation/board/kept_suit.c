@@ -162,7 +162,7 @@ static enum gz_err read_case(const struct kept_suit *s, struct db *db, const jso
     /* Nothing of it is to be sent from here, and its last days are those of the list. */
     if (json_member_flag(brief, "is_at_counter")) return GZ_OK;
     const struct stage_filing filing = suit_stage_filing(&at);
-    suit_standing_take_ruling(&at, brief);
+    suit_standing_take_entered(&at, brief);
     const bool is_in_hand = suit_has_papers_in_hand(&(struct suit){.state = s->head.state}, &at);
     struct case_row row = {s->head.reference, &at, brief, {0}, s->is_changed && is_in_hand};
     if (s->claimed.is_known) row.total = s->claimed.sum;

@@ -12,6 +12,7 @@
 #include "app/litigation/settlement/settlement_check.h"
 #include "app/loan/join_matters.h"
 #include "app/loan/opened_rows.h"
+#include "app/loan/record_party.h"
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -163,7 +164,7 @@ static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handl
     x->may_have_days |= standing != LOAN_IN_ORDER ||
                         loan_answer_find(&c.counted, FINDING_LOAN_NO_PLAN) != NULL ||
                         loan_answer_find(&c.counted, FINDING_LOAN_RECORD) != NULL ||
-                        money_has_hand_entry(&f, &c.counted);
+                        money_has_hand_entry(&f, &c.counted) || loan_has_namesakes(&f);
     return x->may_have_days && !*is_wanted ? take_life(l, &f, &c, x) : GZ_OK;
 }
 
@@ -234,7 +235,7 @@ static bool has_cause_of_days(const struct loan_history *history)
 {
     POOL_EACH(e, history->events)
         if (loan_event_is(e, ON(MISSED) | ON(BANKRUPTCY))) return true;
-    return history->checks.n > 0;
+    return history->checks.n > 0 || history->unclear_on.year != 0;
 }
 
 /* Arrears bear interest, so their history is out of date the next day. */

@@ -83,7 +83,8 @@ static enum gz_err copy_due_rows(void *ctx, const struct listed_days *loan)
                                         .code = row->words->code,
                                         .kind = row->words->kind,
                                         .last = row->last,
-                                        .is_uncounted = row->code == LAST_DAY_CODES};
+                                        .is_uncounted = row->code == LAST_DAY_CODES,
+                                        .advice = row->is_paid ? row->words->todo : NULL};
         (void)snprintf(d.name, sizeof d.name, "%lld %s %s %s %s", (long long)d.loan_id,
                        row->words->code, day_text(row->last).text, deadline_level_name(row->level),
                        row->suit);

@@ -71,7 +71,8 @@ static enum gz_err add_offer_duty(const struct settled_loan *x)
 {
     const struct settlement_offer *o = &x->s->machine.newest;
     const struct account          *who = x->list->who;
-    struct duty                    d = {.way = &offer_way, .amount = o->sum, .is_shared = true};
+    struct duty                    d = {.way = &offer_way, .is_shared = true};
+    duty_set_amount(&d, o->sum, "方案总额");
     d.on = settlement_answer_by(o);
     d.is_mine = settlement_try(x->s, who, SETTLEMENT_AGREE) == STEP_ACCEPTED &&
                 (account_may(who, ACT_SUIT_REVIEW) || money_cmp(o->sum, o->owed) < 0);
@@ -87,7 +88,7 @@ static enum gz_err add_outcome_duties(const struct settled_loan *x)
     struct duty waiver = {.way = &kept_way, .since = since};
     struct duty recall = {.since = date_of_days(s->misjudged.until)};
     if (s->standing.state == TERMS_BROKEN) news = (struct duty){.way = &broken_way, .since = since};
-    waiver.amount = money_of_fen(s->remainder);
+    duty_set_amount(&waiver, money_of_fen(s->remainder), "待减免金额");
     recall.way = s->misjudged.as == TERMS_KEPT ? &unkept_way : &unbroken_way;
     if (s->remainder > 0) TRY(add_settlement_duty(x, waiver, NULL));
     if (s->misjudged.has_sent) TRY(add_settlement_duty(x, recall, NULL));
@@ -101,7 +102,7 @@ static enum gz_err add_settlement_duties(void *list, const struct loan_settlemen
     const struct dated_sum    next = s->standing.next;
     const struct duty         request = {.way = &request_way, .since = s->agreed_on};
     struct duty               instalment = {.way = &instalment_way, .on = date_of_days(next.day)};
-    instalment.amount = money_of_fen(next.amount);
+    duty_set_amount(&instalment, money_of_fen(next.amount), "本期应还");
     if (settlement_has_offer(s) && !s->machine.newest.has_bank_agreed) TRY(add_offer_duty(&x));
     if (s->needs_request) TRY(add_settlement_duty(&x, request, NULL));
     if (settlement_is_running(s) && next.amount > 0)

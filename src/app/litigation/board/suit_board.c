@@ -553,7 +553,9 @@ void suit_board_set_known(struct suit_board *b, int64_t suit_id, json_t *to)
     const struct listed_suit *s = b->suits[suit_id];
     if (s == NULL) return;
     DEFER(json_unref) json_t *brief = kept_suit_brief(&s->kept);
-    (void)json_object_set(to, "entered_end", json_object_get(brief, "entered_end"));
+    static const char *const  entered[] = {"entered_end", "fee_covered", "fee_sent"};
+    for (size_t i = 0; i < COUNT_OF(entered); i++)
+        (void)json_object_set(to, entered[i], json_object_get(brief, entered[i]));
     if (s->kept.is_changed)
         (void)json_object_set(to, "borrower", json_object_get(brief, "borrower"));
 }

@@ -52,7 +52,7 @@ enum gz_err suit_board_unsued(struct suit_board *b, const struct permit *who, st
 enum gz_err suit_board_loan(struct suit_board *b, const struct permit *who, struct bytes id,
                             json_t **out);
 /* Where the records of a suit's loan have changed, sets "borrower" as this list has him; and
- * "entered_end" where it has one (entered_end.h). */
+ * what staff have entered of its end and fee (entered_end.h). */
 void        suit_board_set_known(struct suit_board *b, int64_t suit_id, json_t *to);
 
 /* For whoever has looked before, and wants to know what has changed since. */

@@ -111,7 +111,7 @@ static enum gz_err set_expiry(json_t *row, const struct loan_history *history, s
                              day->code == LAST_DAY_GUARANTOR_LIMITATION;
         if (!expires || day->last.year == 0 || day->state == DEADLINE_HELD) continue;
         json_t *expiry =
-            JSON_OBJECT_OF(PUT("on", day->last), PUT_IF(is_period, "guarantor", day->party_name));
+            JSON_OBJECT_OF(PUT("on", day->last), PUT_IF(is_period, "guarantor", day->party_label));
         return json_put(row, "expiry", expiry);
     }
     return GZ_OK;
@@ -284,7 +284,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     loaded_suit_forget_filings(&loaded);
     TRY(loaded_suit_filings_of(&loaded, STANDING_KINDS, &filings));
     TRY(suit_standing_of(l->db, filings, &at));
-    suit_standing_take_ruling(&at, row);
+    suit_standing_take_entered(&at, row);
     if (filings->n > 0 && json_object_set_new(row, "filed", suit_filed_json(filings, &at)) != 0)
         return GZ_MEMORY;
     if (!is_at_court(filings, row)) TRY(set_suit_expiry(l, &loaded, row));

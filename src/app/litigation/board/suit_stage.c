@@ -63,7 +63,8 @@ static struct case_steps steps_of(const struct loan_history *h, const char *suit
         .is_supplement_due = loan_event_is(supplement, ON(SUPPLEMENT_DUE)),
         .is_accepted = suit_progress_last(h, suit, ON(ACCEPTED)) != NULL,
         .is_fee_open =
-            loan_event_is(suit_progress_last(h, suit, ON(FEE_DUE) | ON(FEE_PAID)), ON(FEE_DUE)),
+            loan_event_is(suit_progress_last(h, suit, ON(FEE_DUE) | ON(FEE_PAID)), ON(FEE_DUE)) &&
+            !loan_history_suit(h, suit)->fee_sent.is_whole,
         .is_served = is_served_on_all(h, suit),
         .hearing_on = hearing == NULL ? (struct date){0} : hearing->until,
         .is_withdrawn = loan_event_is(turn, ON(WITHDRAWN) | ON(DEEMED_WITHDRAWN)),
@@ -103,7 +104,9 @@ static enum gz_err add_debt(const struct loan_history *h, const char *suit, stru
 enum gz_err suit_stage_facts(const struct loan_history *h, const char *reference, struct date day,
                              struct case_bank_facts *out)
 {
-    struct case_bank_facts bank = {.steps = steps_of(h, reference)};
+    struct case_bank_facts bank = {.steps = steps_of(h, reference),
+                                   .is_fee_sent =
+                                       loan_history_suit(h, reference)->fee_sent.is_whole};
     if (bank.steps.is_decided) TRY(add_debt(h, reference, day, &bank));
     *out = bank;
     return GZ_OK;

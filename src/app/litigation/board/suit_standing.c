@@ -5,7 +5,7 @@
 
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/history/entered_form.h"
-#include "host/json_member.h"
+#include "host/json_value.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/motion_row.h"
 #include "store/litigation/sealed_part.h"
@@ -129,8 +129,21 @@ static enum suit_stage stage_after_ruling(enum event_kind ruling)
     return ruling == EVENT_DECIDED || ruling == EVENT_EFFECTIVE ? STAGE_UNRECORDED : STAGE_REJECTED;
 }
 
-void suit_standing_take_ruling(struct suit_standing *s, const json_t *brief)
+static void take_payment(struct suit_standing *s, const json_t *brief)
 {
+    const int64_t covered = money_fen(json_member_money(brief, "fee_covered"));
+    const int64_t asked = money_fen(s->status->fee.amount);
+    s->fee_sent = json_string_value(json_object_get(brief, "fee_sent"));
+    if (covered == 0 || asked - covered >= money_fen(s->fee)) return;
+    s->fee = money_of_fen(asked > covered ? asked - covered : 0);
+    if (asked > covered) return;
+    s->told &= ~(1u << FILING_TASK_FEE);
+    if (s->progress.stage == STAGE_FEE) s->progress.stage = STAGE_SERVICE;
+}
+
+void suit_standing_take_entered(struct suit_standing *s, const json_t *brief)
+{
+    take_payment(s, brief);
     const char                *event = json_member_str(brief, "entered_end");
     const struct entered_form *form = entered_form_of(event);
     if (form == NULL || !s->is_filed || s->progress.stage == STAGE_REJECTED ||

@@ -14,6 +14,16 @@
 #include "host/json_value.h"
 #include "litigation/suit_check.h"
 
+static struct party_mark mark_of_party(const struct correction_act *x)
+{
+    return defendant_mark(json_object_get(x->m.suit, "defendants"), x->party);
+}
+
+static json_t *label_of_party(const struct correction_act *x)
+{
+    return json_sprintf("%s%s", defendant_name(x->party), mark_of_party(x).text);
+}
+
 /* --- a fact ----------------------------------------------------------------------------------- */
 
 /* Checks an identity number or credit code. A wrong check digit sets *is_as_printed, and is
@@ -98,7 +108,8 @@ static enum gz_err keep_fact(struct correction_act *x, const json_t *before, boo
         (struct correction_told){
             f->topic, x->party == NULL ? "D1" : party_row(kind),
             x->party == NULL ? json_string(f->label)
-                             : json_sprintf("被告%s的%s", defendant_name(x->party), f->label),
+                             : json_sprintf("被告%s%s的%s", defendant_name(x->party),
+                                            mark_of_party(x).text, f->label),
             correction_field_shown(x->form.fields, before),
             json_sprintf("%s%s", json_string_value(value), is_as_printed ? "（按原样录入）" : ""),
             correction_slot_of_member(x, f->member)}));
@@ -191,8 +202,10 @@ static enum gz_err add_successor(struct correction_act *x)
     const json_t             *known = next_draft_party(&x->m, correction_typed(x, "number"));
     const char               *other = json_member_str(json_object_get(known, "stands_for"), "name");
     const json_t             *earlier = json_object_get(x->party, "stands_for");
-    const char               *name =
-        earlier != NULL ? json_member_str(earlier, "name") : defendant_name(x->party);
+    DEFER(json_unref) json_t *label = label_of_party(x);
+    if (label == NULL) return GZ_MEMORY;
+    const char *name =
+        earlier != NULL ? json_member_str(earlier, "name") : json_string_value(label);
     TRY(read_defendant(x, &d));
     if (known == x->party)
         return refuse(x->why, GZ_MALFORMED, "该号码为其本人的号码：请填写其债务的承担人");
@@ -219,7 +232,7 @@ static enum gz_err check_may_go(const struct correction_act *x)
 {
     size_t borrowers = 0;
     JSON_EACH(other, json_object_get(x->m.suit, "collateral"))
-        if (strcmp(json_member_str(other, "owner"), defendant_name(x->party)) == 0)
+        if (defendant_is_called(x->party, json_member_bytes(other, "owner")))
             return refuse(x->why, GZ_CONFLICT, "仍在对该被告的担保物主张权利：请先删除该担保物");
     JSON_EACH(other, json_object_get(x->m.suit, "defendants"))
         borrowers += other != x->party && strcmp(json_member_str(other, "role"), "borrower") == 0;
@@ -236,12 +249,12 @@ static enum gz_err leave_out_party(struct correction_act *x)
 {
     TRY(check_may_go(x));
     TRY(correction_set(x, "sued", json_false()));
-    TRY(correction_tell(x,
-                        (struct correction_told){
-                            "party", party_row(json_member_str(x->party, "kind")),
-                            json_sprintf("%s%s", word_of_role(x->party), defendant_name(x->party)),
-                            json_string("列为被告"), json_string("不列为被告"),
-                            correction_slot_of_member(x, "sued")}));
+    TRY(correction_tell(
+        x, (struct correction_told){"party", party_row(json_member_str(x->party, "kind")),
+                                    json_sprintf("%s%s%s", word_of_role(x->party),
+                                                 defendant_name(x->party), mark_of_party(x).text),
+                                    json_string("列为被告"), json_string("不列为被告"),
+                                    correction_slot_of_member(x, "sued")}));
     return correction_place(x, defendant_key(x->party), "sued");
 }
 
@@ -267,8 +280,10 @@ static enum gz_err take_back_party(struct correction_act *x)
 
 static enum gz_err correct_guarantee(struct correction_act *x)
 {
-    const json_t *before = json_object_get(x->party, "guarantee");
-    const char   *name = defendant_name(x->party), *demanded = correction_typed(x, "demanded_on");
+    const json_t             *before = json_object_get(x->party, "guarantee");
+    DEFER(json_unref) json_t *label = label_of_party(x);
+    if (label == NULL) return GZ_MEMORY;
+    const char *name = json_string_value(label), *demanded = correction_typed(x, "demanded_on");
     DEFER(json_unref)
     json_t *g = TYPED_MEMBERS(x, "mode", "title", "signed_on", "months", "max", "demanded_on");
     if (json_object_get(g, "title") == NULL)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/history/loan_debt.h"
 #include "base/date_text.h"
 #include "base/wiped_buf.h"
@@ -17,8 +18,10 @@ const struct last_day last_day_blank = {.code = LAST_DAY_CODES,
                                         .thing = "",
                                         .time = "",
                                         .party_name = "",
+                                        .party_label = "",
                                         .thing_name = "",
-                                        .thing_suit = ""};
+                                        .thing_suit = "",
+                                        .fee_sent = ""};
 
 /* --- words ------------------------------------------------------------------------------------ */
 
@@ -49,13 +52,14 @@ enum gz_err last_day_say(const struct last_day *row, struct buf *out)
 {
     const bool has_party = row->party[0] != 0, has_thing = row->thing[0] != 0;
     if (row->note[0] != 0) {
-        if (has_party) TRY(buf_add_all(out, "保证人", row->party_name, "对"));
+        if (has_party) TRY(buf_add_all(out, "保证人", row->party_label, "对"));
         TRY(buf_add_all(out, "借据", row->note, has_thing ? "项下" : "的"));
     } else if (has_party) {
-        TRY(buf_add_all(out, row->party_name, "的"));
+        TRY(buf_add_all(out, row->party_label, "的"));
     }
     TRY(buf_add_all(out, row->thing_name, has_thing ? "的" : "", row->words->kind, "："));
-    return say_days(row, out);
+    TRY(say_days(row, out));
+    return row->fee_sent[0] == 0 ? GZ_OK : buf_add_all(out, "。", row->fee_sent);
 }
 
 const char *last_day_todo(const struct loan_history *history, const struct last_day *row)
@@ -109,9 +113,10 @@ void deadline_rows_fini(struct deadline_rows *rows)
 /* Returns the bytes that the row's texts take. Unless `to` is NULL, it moves them there. */
 static size_t move_texts(struct last_day *row, char *to)
 {
-    const char **const texts[] = {&row->note, &row->party,      &row->suit,       &row->thing,
-                                  &row->time, &row->party_name, &row->thing_name, &row->thing_suit};
-    size_t             size = 0;
+    const char **const texts[] = {
+        &row->note,       &row->party,       &row->suit,       &row->thing,      &row->time,
+        &row->party_name, &row->party_label, &row->thing_name, &row->thing_suit, &row->fee_sent};
+    size_t size = 0;
     for (size_t i = 0; i < COUNT_OF(texts); i++) {
         const size_t n = strlen(*texts[i]) + 1;
         if (to != NULL) *texts[i] = memcpy(to + size, *texts[i], n);
@@ -190,15 +195,30 @@ static enum gz_err copy_events_as_judged(const struct loan_history *history, str
  * names no suit. That suit's court renews it, though. */
 static void add_names(const struct loan_history *history, struct last_day *row)
 {
-    const char *party = loan_history_party_at(history, row->party)->name;
-    const char *thing = loan_history_thing_name(history, row->thing);
-    row->party_name = row->party[0] != 0 && party[0] != 0 ? party : row->party;
+    const struct history_party *party = loan_history_party_at(history, row->party);
+    const char                 *thing = loan_history_thing_name(history, row->thing);
+    row->party_name = party->name[0] != 0 ? party->name : row->party;
     row->thing_name = row->thing[0] != 0 && thing[0] != 0 ? thing : row->thing;
     if (strcmp(row->party, EVENT_BANK) == 0) row->party_name = "本行";
+    row->party_label = party->label[0] != 0 ? party->label : row->party_name;
     if (row->code != LAST_DAY_RENEW) return;
     POOL_EACH(e, history->events)
         if (e->kind == EVENT_PRESERVED && event_name_is(e->thing, row->thing) && e->suit.n > 0)
             row->thing_suit = event_name_text(e->suit);
+}
+
+static void add_sent_fee(const struct loan_history *history, struct pool *pool,
+                         struct last_day *row)
+{
+    static const struct deadline_wording words = {"fee", "诉讼费已付待到账",
+                                                  .todo = FEE_SENT_ADVICE,
+                                                  .loss = "法院未收到的，可能按撤诉或撤回上诉处理",
+                                                  .law = "交纳办法22; 民诉解释199, 213, 318"};
+    if (row->code != LAST_DAY_FEE) return;
+    const struct sent_fee *sent = &loan_history_suit(history, row->suit)->fee_sent;
+    row->fee_sent = pool_text(pool, bytes_str(fee_sent_words(sent).text));
+    row->is_paid = sent->is_whole;
+    if (row->is_paid) row->words = &words;
 }
 
 static void add_remarks(const struct loan_history *history, struct date day, struct last_day *row)
@@ -234,12 +254,14 @@ enum gz_err deadline_rows_of(const struct loan_history *history, struct date day
                                     .thing = pool_text(pool, r->thing),
                                     .time = pool_text(pool, r->time),
                                     .thing_suit = "",
+                                    .fee_sent = "",
                                     .at_stake = r->at_stake,
                                     .from = r->from,
                                     .last = r->last,
                                     .latest = r->latest,
                                     .is_provisional = r->is_provisional};
         add_names(history, &rows[i]);
+        add_sent_fee(history, pool, &rows[i]);
         add_remarks(history, day, &rows[i]);
     }
     TRY(pool_check(pool));

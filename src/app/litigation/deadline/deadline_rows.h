@@ -15,12 +15,14 @@ struct last_day {
     enum deadline_level            level;
     const struct deadline_wording *words;
     const char                    *note, *party, *suit, *thing, *time;
-    const char                    *party_name, *thing_name;
+    const char                    *party_name, *party_label, *thing_name;
     const char *thing_suit; /* of a renewal: the suit in which its thing was frozen */
+    const char *fee_sent;   /* of a fee: the words of fee_sent_words */
     size_t      at_stake;
     struct date from, last, latest;
     struct date rests_until; /* the court was asked, and is left in peace until then */
     bool        is_provisional;
+    bool        is_paid; /* the whole fee is on its way, and only the court's confirmation lacks */
     bool        waits_for_review; /* somebody has asked to waive it */
 };
 extern const struct last_day last_day_blank;

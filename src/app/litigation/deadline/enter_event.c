@@ -8,6 +8,7 @@
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
+#include "app/loan/record_party.h"
 #include "base/refusal.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
@@ -191,6 +192,12 @@ static enum gz_err check_new(const struct event_entering *x, const struct loan_h
                              const struct entered_entry *old, const struct loan_event *event)
 {
     if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK; /* the number may be new */
+    const char            *suit = event_name_text(event->suit);
+    const struct sent_fee *sent = &loan_history_suit(history, suit)->fee_sent;
+    if (event->kind == EVENT_FEE_PAID && deadline_rows_find(&x->loan->rows, LAST_DAY_FEE, suit))
+        return sent->is_whole && sent->amount > 0 && old == NULL
+                   ? refuse(x->why, GZ_CONFLICT, "该记录已存在：诉讼费已付待到账，以法院确认为准")
+                   : GZ_OK;
     bool is_known = is_entered_already(x->loan, old, event);
     POOL_EACH(known, history->events) is_known |= loan_events_are_equal(known, event);
     return is_known ? refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记") : GZ_OK;
@@ -206,7 +213,7 @@ static enum gz_err check_counted(const struct event_entering *x, const struct lo
     return refuse(x->why, e, "登记该条后将无法计算期限：请核对各项内容");
 }
 
-/* A payment notes the fee that it covers, and a correction keeps that sum (entered_events.c). */
+/* A payment notes the fee that it covers, and a correction keeps that sum (fee_payments.h). */
 static void note_asked_fee(const struct loan_history *history, const struct entered_entry *old,
                            json_t *entry)
 {
@@ -482,4 +489,23 @@ enum gz_err waive_right(struct event_entering *x)
     return record_step(x, (struct recorded_step){.action = "suit_waiver_asked",
                                                  .title = entered_form_of("waived")->title,
                                                  .to = WAIVER_WAITS});
+}
+
+/* --- about a record --------------------------------------------------------------------------- */
+
+enum gz_err name_record_party(struct event_entering *x)
+{
+    const struct loan_history *history = x->loan->history;
+    struct entered_correction  c = {.record = json_member_bytes(x->said, "record"),
+                                    .field = BYTES_LIT(PARTY_NUMBER_FIELD),
+                                    .proof = x->scan};
+    bool                       is_unclear = false;
+    POOL_EACH(one, history->unclear)
+        is_unclear |= !one->is_transfer && event_name_is(c.record, one->record);
+    if (!is_unclear) return refuse(x->why, GZ_CONFLICT, DECIDED_MEANWHILE);
+    TRY(entered_read_naming(history, x->said, &x->entry, x->why));
+    TRY(need_reason(x));
+    c.value = json_member_bytes(x->entry, "party");
+    c.reason = json_member_bytes(x->entry, "reason");
+    return enter_correction(&x->by, &c, x->record, x->why);
 }

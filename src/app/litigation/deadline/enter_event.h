@@ -33,6 +33,9 @@ enum gz_err take_back_event(struct event_entering *x);
 enum gz_err note_court_asked(struct event_entering *x);
 /* The same of a row of the bank, with a `reason`. */
 enum gz_err waive_right(struct event_entering *x);
+/* Says which `party` an unclear `record` (loan_history.h) is about, with a `reason`. This corrects
+ * the record, and leaves no entry. */
+enum gz_err name_record_party(struct event_entering *x);
 /* Asks a reviewer for a sale or write-off: an entry of entered_form_of_status. */
 enum gz_err ask_for_status(struct event_entering *x);
 /* These answer a waiver or a status: `record`; the second with a `reason`. */

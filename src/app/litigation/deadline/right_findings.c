@@ -69,12 +69,13 @@ static enum gz_err ask_last_days(const struct loan_history *history, const json_
     if (asked == NULL) return GZ_MEMORY;
     POOL_EACH(e, history->events)
         if (e->kind != EVENT_WAIVED) event_list_add(&asked->events, *e);
-    JSON_EACH(d, json_object_get(suit, "defendants")) {
+    const json_t *defendants = json_object_get(suit, "defendants");
+    JSON_EACH(d, defendants) {
         const struct history_key own = loan_history_key(bytes_str(defendant_key(d)));
         const char              *key = loan_history_party(history, bytes_str(defendant_key(d)));
         if (key == NULL) key = own.text;
         if (key[0] == 0 || !json_member_is(d, "role", "guarantor")) continue;
-        json_object_set_new(guarantors, key, json_string(defendant_name(d)));
+        json_object_set_new(guarantors, key, defendant_label(defendants, d));
         add_drafted_guarantee(json_object_get(d, "guarantee"), key, day, &asked->events);
     }
     TRY(loan_history_check(asked));

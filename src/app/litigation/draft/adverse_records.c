@@ -1,5 +1,6 @@
 #include "app/litigation/draft/adverse_records.h"
 
+#include "app/loan/record_party.h"
 #include "base/wiped_buf.h"
 #include "document/identity_checks.h"
 #include "host/json_path.h"
@@ -97,7 +98,8 @@ bool notices_are_same(const struct loan_facts *f, const struct voucher_record *a
     static const char *const fields[] = {"notice_no", "party.name", "notice_kind"};
     for (size_t i = 0; i < COUNT_OF(fields); i++)
         if (!bytes_eq(loan_fact(f, a, fields[i]), loan_fact(f, b, fields[i]))) return false;
-    return true;
+    return numbers_are_same(record_party_number(f, a), record_party_number(f, b)) ||
+           !party_name_is_shared(f, loan_fact(f, a, "party.name"));
 }
 
 static bool is_undelivered(const struct loan_facts *f, const struct voucher_record *r)

@@ -15,6 +15,7 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit_findings.h"
+#include "app/loan/record_party.h"
 #include "app/loan/verify_evidence.h"
 #include "base/owned.h"
 #include "base/text.h"
@@ -43,6 +44,7 @@ void evidence_links_free(struct evidence_links **l)
         exhibit_fini(&(*l)->exhibits[i]);
         buf_fini(&(*l)->texts[i]);
     }
+    pool_fini(&(*l)->labels);
     free(*l);
     *l = NULL;
 }
@@ -275,15 +277,18 @@ static const json_t *person_of(const json_t *defendant)
 
 static enum gz_err link_identities(struct linking *x)
 {
-    JSON_EACH(defendant, json_object_get(x->suit, "defendants")) {
+    const json_t *defendants = json_object_get(x->suit, "defendants");
+    JSON_EACH(defendant, defendants) {
         const json_t                *d = defendant, *person = person_of(d);
+        DEFER(json_unref) json_t    *label = defendant_label(defendants, d);
+        const char                  *about = pool_text(&x->out->labels, json_string_bytes(label));
         const struct voucher_record *r =
             person != NULL
                 ? identity_image(x->f, IMAGE_OF_PERSON, json_member_bytes(person, "id_number"))
                 : identity_image(x->f, IMAGE_OF_FIRM, json_member_bytes(d, "credit_code"));
-        TRY(link_record(x, "identity", json_member_bytes(person != NULL ? person : d, "name"), r));
+        TRY(link_record(x, "identity", bytes_str(about), r));
     }
-    return GZ_OK;
+    return pool_check(&x->out->labels);
 }
 
 /* LAW 最高人民法院关于适用民事诉讼法的解释#59: a complaint names a shop's operator. */
@@ -403,7 +408,9 @@ static enum gz_err link_undelivered(struct linking *x)
 
 static bool is_to_sued_guarantor(const struct linking *x, const struct voucher_record *notice)
 {
-    const struct bytes to = loan_fact(x->f, notice, "party.name");
+    const struct bytes number = record_party_number(x->f, notice);
+    const struct bytes name = loan_fact(x->f, notice, "party.name");
+    const struct bytes to = name.n == 0 || party_name_is_shared(x->f, name) ? number : name;
     JSON_EACH(d, json_object_get(x->suit, "defendants"))
         if (to.n > 0 && json_member_is(d, "role", "guarantor") &&
             (texts_compare(bytes_str(defendant_name(d)), to) != TEXTS_DIFFER ||

@@ -7,6 +7,7 @@
 #include "app/litigation/suit_findings.h"
 #include "app/loan/loan_claim.h"
 #include "document/font.h"
+#include "litigation/pool.h"
 
 enum { EVIDENCE_LINKS_MAX = 400, EVIDENCE_EXHIBITS_MAX = 110 };
 
@@ -26,6 +27,7 @@ struct evidence_links {
     struct evidence_link list[EVIDENCE_LINKS_MAX];
     struct exhibit       exhibits[EVIDENCE_EXHIBITS_MAX];
     struct buf           texts[EVIDENCE_EXHIBITS_MAX]; /* the exhibits' records point here */
+    struct pool          labels; /* of the defendants whom the links are about */
 };
 void evidence_links_free(struct evidence_links **l); /* for DEFER */
 

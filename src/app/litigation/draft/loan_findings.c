@@ -2,27 +2,31 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/suit/suit_corrections.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "litigation/same_text.h"
 
 /* --- who is sued no more ---------------------------------------------------------------------- */
 
-static bool is_defendant(const json_t *suit, struct bytes name)
+/* The number, if the record has one, tells namesakes apart. */
+static bool is_defendant(const json_t *suit, struct bytes name, struct bytes number)
 {
-    JSON_EACH(d, json_object_get(suit, "defendants")) {
-        const json_t *named =
-            json_object_get(d, "name") != NULL ? d : json_object_get(d, "operator");
-        if (texts_compare(name, json_member_bytes(named, "name")) != TEXTS_DIFFER) return true;
-    }
+    JSON_EACH(d, json_object_get(suit, "defendants"))
+        if (number.n > 0 ? numbers_are_same(number, bytes_str(defendant_key(d)))
+                         : texts_compare(name, bytes_str(defendant_name(d))) != TEXTS_DIFFER)
+            return true;
     return false;
 }
 
-/* A name that no party has may be a slip for one who is sued. */
-static bool is_sued_no_more(const struct loan_answer *a, const json_t *suit, struct bytes name)
+/* A name or a number that no party has may be a slip for one who is sued. */
+static bool is_sued_no_more(const struct loan_answer *a, const json_t *suit, struct bytes name,
+                            struct bytes number)
 {
     for (size_t i = 0; suit != NULL && i < a->parties_n; i++)
-        if (texts_compare(name, a->parties[i].name) == TEXTS_SAME) return !is_defendant(suit, name);
+        if (number.n > 0 ? numbers_are_same(number, a->parties[i].number)
+                         : texts_compare(name, a->parties[i].name) == TEXTS_SAME)
+            return !is_defendant(suit, name, number);
     return false;
 }
 
@@ -33,7 +37,8 @@ static bool find_stricken_party(const struct loan_answer *a, const struct loan_f
     for (size_t i = 0; i < found->records_n; i++) {
         struct bytes own = loan_entry_text(found->records[i], LOAN_PARTY_NAME);
         if (own.n == 0) own = loan_entry_text(a->contract, LOAN_BORROWER_NAME);
-        if (is_sued_no_more(a, suit, own)) continue;
+        if (is_sued_no_more(a, suit, own, loan_entry_text(found->records[i], LOAN_PARTY_NUMBER)))
+            continue;
         if (own.n > 0) *name = own;
         return true;
     }

@@ -14,14 +14,28 @@ enum { NAMES_MAX = 100 }; /* in a list of an event */
 
 /* --- the history's names for parties, notes and things ---------------------------------------- */
 
-/* Sets the defendant's `key`. His number is tried first, because two parties may have one name. One
- * whom no record knows, such as an heir, becomes a new party. */
-static void name_defendant(struct loan_history *history, struct held_party *defendant)
+static bool is_listed_by_number(const struct loan_history *history, const struct held_roll *roll,
+                                const char *key)
+{
+    POOL_EACH(other, *roll)
+        if (other->role == HELD_DEFENDANT &&
+            loan_history_party(history, bytes_str(other->id_number)) == key)
+            return true;
+    return false;
+}
+
+/* Sets the defendant's `key`. An unknown number may be a corrected one, so the name is tried too,
+ * unless the roll has that party already. One whom no record knows, such as an heir, becomes a new
+ * party. */
+static void name_defendant(struct loan_history *history, const struct held_roll *roll,
+                           struct held_party *defendant)
 {
     const struct bytes number = bytes_str(defendant->id_number);
     const struct bytes name = bytes_str(defendant->name);
-    const char        *key = loan_history_party(history, number);
-    if (key == NULL) key = loan_history_party(history, name);
+    const char        *key = loan_history_party_of(history, number, name);
+    if (key != NULL && key != loan_history_party(history, number) &&
+        is_listed_by_number(history, roll, key))
+        key = NULL;
     if (key == NULL) {
         const struct history_key own = loan_history_key(number.n > 0 ? number : name);
         if (own.text[0] == 0) return;
@@ -121,7 +135,7 @@ static enum gz_err add_held_suit(struct held_suit *held, const char *court_name,
 {
     POOL_EACH(roll, held->rolls)
         for (size_t i = 0; i < roll->n && i < NAMES_MAX; i++)
-            if (roll->all[i].role == HELD_DEFENDANT) name_defendant(history, &roll->all[i]);
+            if (roll->all[i].role == HELD_DEFENDANT) name_defendant(history, roll, &roll->all[i]);
     held->notes = claimed_notes(held);
     held->things = claimed_things(history, held);
     TRY(pool_check(&held->pool));

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/evidence/enter_record.h"
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/history/history_json.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
@@ -52,6 +53,9 @@ static struct entered_entry decode_record(const struct voucher_record *r,
         .members = members};
     e.review = entered_review_of(e.form);
     (void)(money_decode(voucher_recorded(r, BYTES_LIT("difference")), &e.difference) == GZ_OK);
+    e.voucher = bytes_starts(bytes_str(e.reason), BYTES_LIT(FEE_VOUCHER_FRONT))
+                    ? e.reason + strlen(FEE_VOUCHER_FRONT)
+                    : "";
     e.fee_asked.is_known =
         money_decode(voucher_recorded(r, BYTES_LIT("fee_asked")), &e.fee_asked.sum) == GZ_OK;
     list->pool.has_failed |= json_array_append_new(list->texts, members) != 0;
@@ -85,6 +89,7 @@ static enum gz_err take_record(const struct voucher_record *r, struct entered_en
         earlier->state = ENTERED_REPLACED;
         e.first = earlier->first;
         if (e.scan[0] == 0) e.scan = earlier->scan;
+        if (e.voucher[0] == 0) e.voucher = earlier->voucher;
     }
     if (e.form == NULL) return GZ_OK;
     POOL_APPEND(&list->pool, *list, &e);
@@ -128,11 +133,14 @@ enum gz_err entered_events_read(struct db *db, const struct loan_facts *f,
 
 /* --- into a history --------------------------------------------------------------------------- */
 
+#define OF_FEES (ON(FEE_DUE) | ON(FEE_PAID))
+
 /* Staff may enter the steps of one day in any order. Returns the place at which the event stands
  * before those of its suit and day that can only follow it. */
 static size_t place_among(const struct event_list *events, const struct loan_event *e)
 {
     const uint64_t later = e->kind == EVENT_FILED             ? UINT64_MAX
+                           : loan_event_is(e, OF_FEES)        ? ON_SUIT_ENDS | ON(EFFECTIVE)
                            : e->kind == EVENT_DECIDED         ? ON(DECISION_SERVED) | ON(APPEALED)
                            : e->kind == EVENT_DECISION_SERVED ? ON(APPEALED)
                                                               : 0;
@@ -159,19 +167,29 @@ static void note_suit(const json_t *entry, struct loan_history *history)
     if (number.n > 0) suit->case_number = pool_text(&history->pool, number);
 }
 
-/* An entered payment covers the fee that the court asked for at that time. Once the court asks for
- * more, as after an amendment, the fee is only partly paid and its deadline is open again. */
-static bool is_outgrown_payment(const struct entered_entry *e, const struct loan_history *history)
+static bool is_about_fee(const struct entered_entry *e)
 {
-    return e->fee_asked.is_known &&
-           money_cmp(e->fee_asked.sum, loan_history_suit(history, e->suit)->fee.sum) < 0;
+    return e->kind == EVENT_FEE_DUE || e->kind == EVENT_FEE_PAID;
+}
+
+/* Returns whether the notice or payment becomes an event. */
+static bool take_fee_entry(const struct entered_entry *e, struct loan_history *history)
+{
+    struct history_suit *suit = loan_history_add_suit(history, e->suit);
+    if (suit == NULL) return false;
+    if (e->kind == EVENT_FEE_DUE) {
+        fee_notice_take(suit);
+        return true;
+    }
+    const char *voucher = pool_text(&history->pool, bytes_str(e->voucher));
+    return fee_payment_take(history, &(struct fee_payment){e->on, voucher, e->fee_asked}, suit);
 }
 
 static enum gz_err raise_domicile(const struct loan_event *entered, struct loan_history *history)
 {
     DEFER(wiped_buf_fini) struct buf says = {0};
     TRY(buf_add_all(&says, "法院登记",
-                    loan_history_party_at(history, event_name_text(entered->party))->name,
+                    loan_history_party_at(history, event_name_text(entered->party))->label,
                     "在内地有住所，与本行的登记不同。"));
     open_check_add(history,
                    (struct open_check){CHECK_DOMICILE, pool_text(&history->pool, entered->suit),
@@ -211,7 +229,24 @@ static enum gz_err join_entry(const struct entered_entry *recorded, struct loan_
     const bool         is_remark = event.kind == EVENT_ASKED || recorded->state == ENTERED_WAITS;
     struct event_list *list = is_remark ? &history->remarks : &history->events;
     note_suit(entry, history);
+    if (loan_event_is(&event, OF_FEES) && !take_fee_entry(recorded, history)) return GZ_OK;
     event_list_insert(list, place_among(list, &event), event);
+    return GZ_OK;
+}
+
+/* What a payment means depends on the other events, so the entries about fees come last, by day. */
+static enum gz_err join_fee_entries(const struct entered_entries *entries,
+                                    struct loan_history          *history)
+{
+    for (int32_t day = 0, next; day != INT32_MAX; day = next) {
+        next = INT32_MAX;
+        POOL_EACH(e, *entries) {
+            const int32_t own = day_number(e->on);
+            if (e->state != ENTERED_COUNTS || !is_about_fee(e)) continue;
+            if (own == day) TRY(join_entry(e, history));
+            else if (own > day && own < next) next = own;
+        }
+    }
     return GZ_OK;
 }
 
@@ -222,10 +257,10 @@ enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
     TRY(entered_events_read(db, f, &entries));
     POOL_EACH(e, entries) {
         const bool waits = e->state == ENTERED_WAITS;
-        if ((!waits && e->state != ENTERED_COUNTS) || is_outgrown_payment(e, history)) continue;
+        if ((!waits && e->state != ENTERED_COUNTS) || is_about_fee(e)) continue;
         if (e->review != REVIEW_NONE) join_review(e, history);
         else if (e->status == NULL) TRY(join_entry(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }
-    return GZ_OK;
+    return join_fee_entries(&entries, history);
 }

@@ -12,7 +12,7 @@
 #include "host/json_value.h"
 
 #define BETWEEN "、"
-enum { DAYS_MAX = 1200, NUMBER_END = 4 };
+enum { DAYS_MAX = 1200 };
 
 // clang-format off
 const struct entered_form entered_forms[] = {
@@ -176,21 +176,11 @@ bool entered_next_place(struct bytes *rest, struct entered_place *out)
 
 /* --- names and keys --------------------------------------------------------------------------- */
 
-static size_t count_namesakes(const struct loan_history *history, const char *name)
-{
-    size_t n = 0;
-    POOL_EACH(party, history->parties) n += strcmp(party->name, name) == 0;
-    return n;
-}
-
 json_t *entered_party_words(const struct loan_history *history, const char *key)
 {
-    const char *name = loan_history_party_at(history, key)->name;
-    if (name[0] == 0) return json_string(strcmp(key, "bank") == 0 ? ENTERED_BANK : "其他当事人");
-    json_t *told = count_namesakes(history, name) == 1 || strlen(key) < NUMBER_END
-                       ? NULL
-                       : json_sprintf("%s（尾号%s）", name, key + strlen(key) - NUMBER_END);
-    return told == NULL ? json_string(name) : told;
+    const char *label = loan_history_party_at(history, key)->label;
+    if (label[0] != 0) return json_string(label);
+    return json_string(strcmp(key, "bank") == 0 ? ENTERED_BANK : "其他当事人");
 }
 
 static json_t *key_words(const struct loan_history *history, enum entered_type type,
@@ -241,9 +231,7 @@ static json_t *key_named(const struct loan_history *history, enum entered_type t
         if (json_equal(json_array_get(keys, i), name) || json_equal(json_array_get(names, i), name))
             return json_incref(json_array_get(keys, i));
     const struct bytes text = bytes_str(json_string_value(name));
-    const bool         is_ambiguous = count_namesakes(history, json_string_value(name)) > 0;
-    return type != ENTERED_PARTY || is_ambiguous ? NULL
-                                                 : json_string(loan_history_party(history, text));
+    return type == ENTERED_PARTY ? json_string(loan_history_party(history, text)) : NULL;
 }
 
 static json_t *split_names(const char *text)
@@ -369,6 +357,17 @@ enum gz_err entered_read_reason(const json_t *typed, json_t *entry, struct buf *
 {
     DEFER(form_fini) struct form form = {.body = typed, .takes_numbers = true};
     return finish_with_reason(&form, entry, why);
+}
+
+enum gz_err entered_read_naming(const struct loan_history *history, const json_t *typed,
+                                json_t **out, struct buf *why)
+{
+    struct member_reading        x = {history, {entered_member_of("party"), .label = "当事人"}};
+    DEFER(form_fini) struct form form = {.body = typed, .takes_numbers = true, .ctx = &x};
+    DEFER(json_unref) json_t    *entry = json_object();
+    read_member(&form, &x.at);
+    TRY(finish_with_reason(&form, entry, why));
+    return json_keep(out, json_incref(entry));
 }
 
 static enum gz_err read_entry(const struct loan_history *history, struct form given, json_t **out,

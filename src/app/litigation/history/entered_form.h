@@ -76,6 +76,9 @@ enum gz_err entered_read(const struct loan_history *history, const json_t *typed
  * the loan, for example because a party that it names was corrected away. */
 enum gz_err entered_read_stored(const struct loan_history *history, const json_t *stored,
                                 json_t **out, struct buf *why);
+/* Only a `party`, which becomes his key, and a `reason`. */
+enum gz_err entered_read_naming(const struct loan_history *history, const json_t *typed,
+                                json_t **out, struct buf *why);
 /* Its `reason` alone, where there is one. */
 enum gz_err entered_read_reason(const json_t *typed, json_t *entry, struct buf *why);
 /* The event of an entry that entered_read has returned. Its names are copied into the pool. */

@@ -217,7 +217,7 @@ static enum gz_err compare_day(struct compared_entry *x, const struct event_list
     if (party[0] != 0)
         TRY(buf_add_all(&x->differences,
                         strcmp(party, EVENT_BANK) == 0 ? "本行"
-                                                       : loan_history_party_at(x->h, party)->name,
+                                                       : loan_history_party_at(x->h, party)->label,
                         "的"));
     return say_two_days(x, step->day_name, reported->on, entered->on);
 }

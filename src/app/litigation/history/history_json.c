@@ -41,6 +41,7 @@ static const struct kept_member loan_members[] = {
     OWN(loan_history, borrower, TEXT), OWN(loan_history, day, DATE),
     OWN(loan_history, is_counted, FLAG), OWN(loan_history, doubt, TEXT),
     OWN(loan_history, look_again, DATE), OWN(loan_history, unreviewed_on, DATE),
+    OWN(loan_history, unclear_on, DATE),
     OWN(loan_history, open_day, SMALL), OWN(loan_history, plan.standing.state, SMALL),
     OWN(loan_history, plan.standing.since, SMALL), OWN(loan_history, plan.notes, NAMES),
     {0}};
@@ -70,6 +71,9 @@ static const struct kept_member suit_members[] = {
     OWN(history_suit, enforce_from, DATE), OWN(history_suit, effect_due_on, DATE),
     OWN(history_suit, difference, SUM), OWN(history_suit, are_days_overruled, FLAG),
     OWN(history_suit, costs, NUMBER), OWN(history_suit, payment_code, TEXT),
+    OWN(history_suit, fee_sent.covered, NUMBER), OWN(history_suit, fee_sent.on, DATE),
+    OWN(history_suit, fee_sent.voucher, TEXT), OWN(history_suit, fee_sent.amount, NUMBER),
+    OWN(history_suit, fee_sent.is_whole, FLAG),
     OWN(history_suit, fee_credited, SUM), OWN(history_suit, recovered, NUMBER), {0}};
 // clang-format on
 
@@ -245,6 +249,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
     decode_events(json_object_get(json, "events"), &h->events);
     decode_events(json_object_get(json, "remarks"), &h->remarks);
     DECODE_LIST(h, parties, party_members, json);
+    loan_history_label_parties(h);
     DECODE_LIST(h, things, thing_members, json);
     DECODE_LIST(h, checks, check_members, json);
     DECODE_LIST(h, notes, note_members, json);

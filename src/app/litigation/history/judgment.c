@@ -229,9 +229,8 @@ static void mark_gone_parties(const struct loan_facts *f, const struct loan_answ
         if (e->kind != LOAN_KIND_STATUS || e->use != LOAN_USE_COUNTS ||
             !(loan_entry_says(e, LOAN_STATUS, "死亡") || loan_entry_says(e, LOAN_STATUS, "注销")))
             continue;
-        const struct bytes name = loan_fact(f, &f->rows.records[e->place], "party.name");
-        const char        *key =
-            loan_history_party(history, name.n > 0 ? name : bytes_str(history->borrower));
+        const char *key = loan_history_party_of_record(history, f, &f->rows.records[e->place]);
+        if (key != NULL && key[0] == 0) key = loan_history_borrower(history);
         POOL_EACH(party, history->parties)
             if (party->key == key) party->gone_on = date_of_days(e->day);
     }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/history/judgment_entries.h"
+#include "app/loan/record_party.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/judged/same_money.h"
@@ -55,7 +56,7 @@ static struct received_money money_of_repayment(const struct judged_loan  *loan,
     struct received_money m = {.on = date_of_days(e->day),
                                .amount = repaid_fen(e),
                                .way = channel.n == 0 ? "还款" : pool_text(pool, channel),
-                               .payer = pool_text(pool, loan_fact(loan->facts, r, "party.name")),
+                               .payer = record_party_label(loan->facts, r, pool),
                                .number = pool_text(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
                                .record = pool_text(pool, r->id),
                                .principal = loan_entry_number(e, LOAN_PRINCIPAL),

@@ -17,7 +17,7 @@ static int64_t lesser_of(int64_t a, int64_t b)
  * borrower. 0: none has. */
 static int32_t find_bankruptcy(const struct loan_history *h, const char *party)
 {
-    const char *borrower = loan_history_party(h, bytes_str(h->borrower));
+    const char *borrower = loan_history_borrower(h);
     int32_t     first = 0;
     if (borrower == NULL) borrower = "";
     POOL_EACH(e, h->events)

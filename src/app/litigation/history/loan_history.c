@@ -16,7 +16,6 @@
 #include "host/host.h"
 #include "litigation/input_value.h"
 #include "litigation/loan/loan_course.h"
-#include "litigation/same_text.h"
 #include "store/evidence/matter.h"
 
 enum {
@@ -26,8 +25,8 @@ enum {
 
 /* --- the type --------------------------------------------------------------------------------- */
 
-static const struct history_suit no_suit = {"", "", "",
-                                            "", "", .course = {.room = "", .judge = ""}};
+static const struct history_suit no_suit = {
+    "", "", "", "", "", .fee_sent.voucher = "", .course = {.room = "", .judge = ""}};
 
 struct loan_history *loan_history_new(void)
 {
@@ -74,7 +73,7 @@ struct history_suit *loan_history_add_suit(struct loan_history *h, const char *r
 
 const struct history_party *loan_history_party_at(const struct loan_history *h, const char *key)
 {
-    static const struct history_party nobody = {.key = "", .name = ""};
+    static const struct history_party nobody = {.key = "", .name = "", .label = ""};
     POOL_EACH(party, h->parties)
         if (strcmp(party->key, key) == 0) return party;
     return &nobody;
@@ -109,42 +108,23 @@ struct history_key loan_history_key(struct bytes text)
     return key;
 }
 
-static bool is_same_name(struct bytes own, struct bytes said)
-{
-    return own.n > 0 && (numbers_are_same(own, said) || texts_compare(own, said) == TEXTS_SAME);
-}
-
-/* A party who has the name now goes before one who once had it. */
-const char *loan_history_party(const struct loan_history *h, struct bytes name_or_number)
-{
-    if (name_or_number.n == 0) return NULL;
-    POOL_EACH(party, h->parties)
-        if (is_same_name(bytes_str(party->key), name_or_number) ||
-            is_same_name(bytes_str(party->name), name_or_number))
-            return party->key;
-    POOL_EACH(party, h->parties)
-        POOL_EACH(name, party->known_as)
-            if (is_same_name(*name, name_or_number)) return party->key;
-    return NULL;
-}
-
 /* --- what the records say --------------------------------------------------------------------- */
 
-/* Leaves out an event that names a stranger, or lies outside the years that can be counted. */
+/* Leaves out an event that names a stranger or one of two namesakes, or that lies outside the years
+ * that can be counted. */
 static void add_recorded_event(const struct loan_facts *f, const struct loan_turn *t,
                                struct loan_history *h)
 {
-    const struct bytes name = t->entry == NULL
-                                  ? (struct bytes){0}
-                                  : loan_fact(f, &f->rows.records[t->entry->place], "party.name");
+    const char *party = t->entry == NULL
+                            ? ""
+                            : loan_history_party_of_record(h, f, &f->rows.records[t->entry->place]);
 
-    const char              *party = loan_history_party(h, name);
     const struct history_key note = loan_history_key(t->note);
-    if ((name.n > 0 && party == NULL) || !input_date_fits(date_of_days(t->on))) return;
+    if (party == NULL || !input_date_fits(date_of_days(t->on))) return;
     struct loan_event e = {.kind = t->kind,
                            .on = date_of_days(t->on),
                            .note = bytes_str(note.text),
-                           .party = bytes_str(party == NULL ? "" : party),
+                           .party = bytes_str(party),
                            .is_sure = t->kind == EVENT_DEMAND && t->is_sure};
     if (t->until != 0) e.until = date_of_days(t->until);
     event_list_add(&h->events, e);
@@ -267,6 +247,7 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     TRY(add_contract_sums(q, a, h));
     TRY(add_recorded_events(l, f, open, q, h));
     TRY(docket_events_add(l, f->matter_id, open, h));
+    loan_history_label_parties(h);
     TRY(entered_events_add(l->db, f, h));
     TRY(governing_days_choose(h));
     TRY(docket_add_counter_costs(l, h));
@@ -276,6 +257,7 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     judgments_count_recoveries(f, a, h);
     TRY(agreed_plan_add(l, f, a, h));
     TRY(money_checks_add(f, q, a, h));
+    loan_history_find_unclear(h, f, a);
     TRY(loan_history_check(h));
     *out = h;
     h = NULL;

@@ -3,21 +3,15 @@
  * Texts are "" when unknown, never NULL. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/history/agreed_plan.h"
+#include "app/litigation/history/fee_payments.h"
 #include "app/litigation/history/governing_days.h"
 #include "app/litigation/history/history_key.h"
+#include "app/litigation/history/history_party.h"
 #include "app/litigation/history/open_check.h"
 #include "app/litigation/litigation.h"
 #include "app/litigation/suit/loaded_suit.h"
 #include "litigation/suit_course.h"
 
-struct history_party {
-    const char       *key, *name; /* the key is an event's `party` */
-    bool              is_guarantor;
-    enum event_choice mode;        /* of his guarantee */
-    struct date       unproved_on; /* his last demand, if it is not known to have arrived */
-    struct date       gone_on;     /* he died, or it was deregistered; set once a suit is decided */
-    struct name_list  known_as;    /* his other and earlier names and numbers */
-};
 struct history_note {
     const char      *key;     /* an event's `note` */
     struct loan_sums overdue; /* by the contract on the history's day, less that day's payments */
@@ -32,6 +26,7 @@ struct history_suit {
     const char          *state; /* the court's own code; "": no court has reported on the suit */
     const char          *payment_code;      /* of the court fee */
     struct known_sum     fee, fee_credited; /* what the court asks for, and what it has received */
+    struct sent_fee      fee_sent;
     int64_t              recovered; /* since it was filed, in fen; money counts for one suit only */
     int64_t              costs;     /* that its complaint claims (实现债权的费用), in fen */
     struct suit_course   course;
@@ -68,6 +63,7 @@ struct loan_history {
     struct date        unreviewed_on; /* the day of a sale or write-off that awaits a reviewer */
     int32_t            open_day;      /* instalments before it have passed (terms_standing.h) */
     struct agreed_plan plan;
+    struct date        unclear_on; /* the day of the earliest record in `unclear` */
     struct event_list  events;
     struct event_list  remarks; /* questions to a court, and waivers that await review */
     struct open_checks checks;
@@ -84,6 +80,10 @@ struct loan_history {
         struct history_suit *all; /* the oldest first */
         size_t               n;
     } suits;
+    struct {
+        struct unclear_record *all; /* the cache does not keep them */
+        size_t                 n;
+    } unclear;
     struct pool pool; /* holds all but the events */
 };
 struct loan_history *loan_history_new(void); /* empty; NULL if there is no memory */
@@ -115,6 +115,3 @@ const struct history_party *loan_history_party_at(const struct loan_history *h, 
 const char                 *loan_history_thing_name(const struct loan_history *h, const char *key);
 /* Finds the suit, or adds an empty one. NULL if there is no memory. */
 struct history_suit        *loan_history_add_suit(struct loan_history *h, const char *reference);
-
-/* The key of the party who has, or had, this name or number. NULL: there is none. */
-const char *loan_history_party(const struct loan_history *h, struct bytes name_or_number);

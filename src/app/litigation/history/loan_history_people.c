@@ -161,11 +161,12 @@ static void add_contract_borrower(const struct people_making *x)
     const struct bytes code = loan_fact(x->f, r, "borrower.credit_code");
     const bool         is_person =
         code.n == 0 || bytes_eq(loan_fact(x->f, r, "borrower.kind"), BYTES_LIT("小微企业主"));
-    const struct bytes number = is_person ? loan_fact(x->f, r, "borrower.id_number") : code;
-    const char        *key = loan_history_party(x->history, name);
-    if (key == NULL) key = loan_history_party(x->history, number);
+    const struct bytes    number = is_person ? loan_fact(x->f, r, "borrower.id_number") : code;
+    const char           *key = loan_history_party_of(x->history, number, name);
     struct history_party *party = key == NULL ? NULL : find_party(x->history, key);
-    if (party == NULL) {
+    const bool            is_namesake = party != NULL && party->is_guarantor && number.n > 0 &&
+                             loan_history_party(x->history, number) != key;
+    if (party == NULL || is_namesake) {
         const struct history_party first = new_party(&x->history->pool, number, name);
         if (first.key[0] == 0) return;
         POOL_APPEND(&x->history->pool, x->history->parties, &first);

@@ -102,7 +102,7 @@ static void ask_liable(const struct loan_history *history, const char *reference
         if (!is_still_sued(history, reference, party->key)) continue;
         const json_t     *d = defendant_of_party(history, suit, party->key);
         const char       *max = json_string_value(json_path_get(d, "guarantee/max"));
-        struct sued_party one = {party->key, party->name,
+        struct sued_party one = {party->key, party->label,
                                  json_member_is(d, "role", "owner") ? LIABLE_THING : LIABLE_DEBTOR,
                                  max == NULL ? NULL : pool_text(pool, bytes_str(max))};
         if (party->is_guarantor)

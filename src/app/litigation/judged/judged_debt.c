@@ -31,7 +31,7 @@ static enum gz_err add_liable(const struct loan_history *history, struct judged_
         TRY(loan_debt_on(history, (struct debt_scope){d->suit->reference, given->key}, d->day,
                          &own));
         const struct judged_party one = {.judged = *given,
-                                         .name = party->name,
+                                         .name = party->label,
                                          .is_less = is_less_liable(&d->asked, given),
                                          .has_paid_some = own.limit_left < own.limit,
                                          .limit_left = own.limit_left,

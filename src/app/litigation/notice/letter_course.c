@@ -1,6 +1,7 @@
 #include "app/litigation/notice/letter_course.h"
 
 #include "app/litigation/notice/letter_text.h"
+#include "app/loan/record_party.h"
 #include "host/json_value.h"
 #include "litigation/loan/loan_field.h"
 #include "litigation/same_text.h"
@@ -23,11 +24,13 @@ static enum letter_state state_of_delivery(struct bytes delivery)
 static bool notice_fits_letter(const struct loan_facts *f, const struct voucher_record *r,
                                const json_t *letter)
 {
-    const struct bytes name = loan_fact(f, r, "party.name");
+    const struct bytes name = loan_fact(f, r, "party.name"), number = record_party_number(f, r);
     const bool is_call = bytes_eq(loan_fact(f, r, "notice_kind"), BYTES_LIT("宣布提前到期"));
     if (letter_kind(letter) == NOTICE_CALL && !is_call) return false;
-    if (name.n == 0) return json_member_flag(letter, "is_borrower");
-    return texts_compare(json_member_bytes(letter, "to"), name) == TEXTS_SAME;
+    if (numbers_are_same(json_member_bytes(letter, "party"), number) && number.n > 0) return true;
+    if (name.n == 0) return number.n == 0 && json_member_flag(letter, "is_borrower");
+    return texts_compare(json_member_bytes(letter, "to"), name) == TEXTS_SAME &&
+           !party_name_is_shared(f, name);
 }
 
 struct date notice_record_day(const struct loan_facts *f, const struct voucher_record *r)

@@ -42,7 +42,7 @@ bool letter_is_about_row(const json_t *letter, const struct last_day *row)
     if (!kind_for_row(row, &kind) || kind != letter_kind(letter)) return false;
     if (kind == NOTICE_CALL) return json_member_flag(letter, "is_borrower");
     return kind == NOTICE_DEMAND || json_member_is(letter, "party", row->party) ||
-           json_member_is(letter, "to", row->party_name);
+           json_member_is(letter, "to", row->party_label);
 }
 
 /* Rows come by their last day. Of several notes the first that can still be saved counts. Returns
@@ -128,7 +128,8 @@ enum gz_err letter_effect_to_come(const struct loan_history *history, const json
                                   struct date today, struct date *due, struct buf *out)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0}, later = {0};
-    const char             *key = loan_history_party(history, json_member_bytes(letter, "to"));
+    const char             *key = loan_history_party_of(history, json_member_bytes(letter, "party"),
+                                                        json_member_bytes(letter, "to"));
     const struct loan_event demand = {EVENT_DEMAND, today,
                                       .party = bytes_str(key == NULL ? "" : key), .is_sure = true};
     enum notice_kind        kind;

@@ -10,6 +10,7 @@
 #include "app/litigation/suit/suit_corrections.h"
 #include "app/litigation/suit/suit_parties.h"
 #include "app/loan/loan_stranger.h"
+#include "app/loan/record_party.h"
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
 #include "host/json_object_of.h"
@@ -42,8 +43,9 @@ static bool is_contracts_borrower(const struct letter_loan *loan, const json_t *
     const struct bytes key = bytes_str(defendant_key(party));
     const struct bytes code = contract_fact(loan, "borrower.credit_code");
     if (strcmp(json_member_str(party, "role"), "borrower") != 0) return false;
-    return texts_compare(contract_fact(loan, "borrower.name"), bytes_str(defendant_name(party))) ==
-               TEXTS_SAME ||
+    const struct bytes name = bytes_str(defendant_name(party));
+    return (texts_compare(contract_fact(loan, "borrower.name"), name) == TEXTS_SAME &&
+            !party_name_is_shared(&loan->facts, name)) ||
            numbers_are_same(key, code.n > 0 ? code : contract_fact(loan, "borrower.id_number"));
 }
 
@@ -127,9 +129,9 @@ static bool has_principal_to_call(const struct letter_loan *loan)
 static struct loan_debt debt_of_party(const struct letter_loan *loan, const json_t *party)
 {
     const struct loan_history *h = loan->history;
-    struct debt_scope scope = {.party = loan_history_party(h, bytes_str(defendant_key(party)))};
+    struct debt_scope scope = {.party = loan_history_party_of(h, bytes_str(defendant_key(party)),
+                                                              bytes_str(defendant_name(party)))};
     struct loan_debt  d;
-    if (scope.party == NULL) scope.party = loan_history_party(h, bytes_str(defendant_name(party)));
     if (party != NULL && scope.party == NULL) scope.party = ""; /* whom no decision names */
     return loan_debt_to_demand(h, scope, loan->today, &d) == GZ_OK ? d : (struct loan_debt){0};
 }
@@ -350,6 +352,7 @@ enum gz_err letter_compose(const struct letter_loan *loan, const struct letter_o
     const struct loan_facts   *f = &loan->facts;
     const struct loan_debt     debt = debt_of_party(loan, order->party);
     const char                *doubt = doubt_about_figures(loan, &debt);
+    const struct party_mark    mark = defendant_mark(loan->parties, order->party);
     struct notice_facts        facts = facts_without_figures(loan, order);
     set_suit_facts(loan->history, &debt, &facts);
     if (doubt == NULL)
@@ -361,7 +364,7 @@ enum gz_err letter_compose(const struct letter_loan *loan, const struct letter_o
         PUT("number", order->number), PUT("kind", notice_kind_name(order->kind)),
         PUT("on", facts.on), PUT("loan", f->matter), PUT("contract_no", facts.contract_no),
         PUT("borrower", facts.borrower), PUT("to", facts.name),
-        PUT("party", defendant_key(order->party)),
+        PUT("party", defendant_key(order->party)), PUT_IF(mark.text[0] != 0, "to_mark", mark.text),
         PUT("is_borrower", is_contracts_borrower(loan, order->party)),
         PUT("address", order->address), PUT("phone", json_member_str(order->party, "phone")),
         PUT("amount", doubt == NULL ? facts.total : facts.amount), PUT_IF_ANY("doubt", doubt),

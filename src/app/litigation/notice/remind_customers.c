@@ -1,6 +1,7 @@
 #include "app/litigation/notice/remind_customers.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "app/litigation/filing/served_suit.h"
 #include "app/litigation/history/loan_debt.h"
@@ -8,15 +9,26 @@
 #include "app/litigation/settlement/settlement_plan.h"
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
+#include "app/loan/party_kind.h"
+#include "app/loan/record_party.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
+#include "litigation/suit_fact.h"
+#include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
-#include "store/people/customer_message.h"
+#include "store/evidence/search.h"
+#include "store/litigation/suit.h"
 
 enum { REMIND_DAYS = 3, SERVICE_NEWS_DAYS = 15, SETTLEMENT_NEWS_DAYS = 7 };
 
+struct message_search {
+    const struct customer_message *wanted;
+    bool                           is_found;
+};
+
 struct reminded_person {
     const struct litigation *l;
+    struct message_search   *search; /* NULL: the messages are queued */
     const struct loan_facts *facts;
     struct loan_person       me;
     struct time              now;
@@ -42,6 +54,12 @@ static enum gz_err queue_message(const struct reminded_person *p, struct occasio
     (void)snprintf(m.link, sizeof m.link, "/phone/%s/%s", o.page, o.id);
     (void)snprintf(m.once, sizeof m.once, "%s %s %lld", o.id, date_encode(o.last, day),
                    (long long)o.number);
+    if (p->search != NULL) {
+        const struct customer_message *wanted = p->search->wanted;
+        p->search->is_found |= wanted->kind == m.kind && strcmp(wanted->once, m.once) == 0 &&
+                               memcmp(wanted->person, m.person, sizeof m.person) == 0;
+        return GZ_OK;
+    }
     DB_BEGIN(p->l->db);
     TRY(customer_message_put(p->l->db, &m));
     return db_commit(p->l->db);
@@ -95,6 +113,24 @@ static enum gz_err tell_plan_outcome(const struct reminded_person *p,
                                               s->agreed.number + (s->changes << 32)});
 }
 
+/* Whether he has died, or he or his firm is deregistered or bankrupt. A status that may mean a
+ * namesake counts until staff say whom it means, since a missing reminder does less harm. */
+static bool is_beyond_reminders(const struct reminded_person *p)
+{
+    const struct loan_facts *f = p->facts;
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        if (!record_holds(f, r, "loan.status") ||
+            !fact_has_word(BYTES_LIT("死亡 注销 破产受理"), loan_fact(f, r, "status")))
+            continue;
+        const enum record_naming naming = record_names_person(f, r, &p->me);
+        if (naming == NAMES_NOBODY ? party_kind_of(f, p->me.party).is_main
+                                   : naming != NAMES_ANOTHER)
+            return true;
+    }
+    return false;
+}
+
 /* An agreed plan replaces the contract's instalments, and so do a judgment and a 调解书. */
 static enum gz_err remind_of_payment(const struct reminded_person *p,
                                      const struct served_suit     *suit)
@@ -110,6 +146,7 @@ static enum gz_err remind_of_payment(const struct reminded_person *p,
         TRY(queue_message(p, (struct occasion){MESSAGE_OFFER, "settlements", f->matter,
                                                settlement_answer_by(offer), offer->number}));
     TRY(tell_settlement_outcome(p, &s));
+    if (is_beyond_reminders(p)) return GZ_OK;
     TRY(loan_history_count(p->l, f, p->today, &history));
     const struct terms_standing *plan = &history->plan.standing;
     TRY(tell_plan_outcome(p, &s, plan->state));
@@ -138,19 +175,50 @@ static enum gz_err remind_person(const struct reminded_person *p)
     return is_borrower && !loan_stranger_is_among(p->facts) ? remind_of_payment(p, &suit) : GZ_OK;
 }
 
-enum gz_err remind_customers(const struct litigation *l, int64_t loan_id, struct time now)
+/* A payment counts as soon as it is recorded, before the courts have cosigned it. */
+static enum gz_err remind_people(const struct litigation *l, int64_t loan_id, struct time now,
+                                 struct message_search *search)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    struct reminded_person                   p = {l, &f, .now = now, .today = date_in_beijing(now)};
-    struct matter                            m;
-    const char                              *why;
-    enum gz_err                              failure = GZ_OK;
+    struct reminded_person p = {l, search, &f, .now = now, .today = date_in_beijing(now)};
+    struct matter          m;
+    const char            *why;
+    enum gz_err            failure = GZ_OK;
     TRY(matter_get_id(l->db, loan_id, &m));
-    TRY(loan_facts_read(l->bank, l->db, false, bytes_str(m.handle), &f, &why));
+    TRY(loan_facts_read_all(l->bank, l->db, false, bytes_str(m.handle), &f, &why));
     for (size_t i = 0; i < f.rows.records_n; i++) {
         if (!loan_person_of(&f, &f.rows.records[i], &p.me)) continue;
         const enum gz_err e = remind_person(&p);
         if (e != GZ_OK) failure = e;
     }
     return failure;
+}
+
+enum gz_err remind_customers(const struct litigation *l, int64_t loan_id, struct time now)
+{
+    return remind_people(l, loan_id, now, NULL);
+}
+
+/* A link ends with a suit's reference or a loan's handle. */
+static enum gz_err find_loan_of_link(struct db *db, const char *link, int64_t *out)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    const char                  *last = strrchr(link, '/');
+    if (last == NULL) return GZ_MISSING;
+    const enum gz_err e = suit_get(db, bytes_str(last + 1), &s);
+    if (e == GZ_MISSING) return search_matter(db, bytes_str(last + 1), out);
+    return e == GZ_OK ? joined_matter_loan(db, s.matter_id, out) : e;
+}
+
+enum gz_err customer_message_is_due(const struct litigation *l, const struct customer_message *m,
+                                    struct time now, bool *out)
+{
+    struct message_search search = {m, false};
+    int64_t               loan_id = 0;
+    *out = m->kind > MESSAGE_OFFER && m->kind != MESSAGE_SETTLEMENT_CHANGED;
+    if (*out) return GZ_OK;
+    enum gz_err e = find_loan_of_link(l->db, m->link, &loan_id);
+    if (e == GZ_OK) e = remind_people(l, loan_id, now, &search);
+    *out = search.is_found;
+    return *out || e == GZ_MISSING || e == GZ_ERASED ? GZ_OK : e;
 }

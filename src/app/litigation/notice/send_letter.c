@@ -5,6 +5,7 @@
 
 #include "app/evidence/enter_record.h"
 #include "app/litigation/notice/letter_text.h"
+#include "app/loan/record_party.h"
 #include "base/beijing.h"
 #include "base/content_type.h"
 #include "base/date_text.h"
@@ -51,7 +52,7 @@ static enum notice_row row_that_left(const json_t *fields)
 }
 
 /* What follows from the letter and its channel. The claim knows the borrower by the contract's name
- * alone, and takes a notice without a name for his. */
+ * alone, and takes a notice that names nobody for his. */
 static void describe_letter(const json_t *letter, json_t *fields)
 {
     const struct bytes to = json_member_bytes(letter, "to");
@@ -64,8 +65,11 @@ static void describe_letter(const json_t *letter, json_t *fields)
     json_member_set(fields, "notice_kind",
                     bytes_str(letter_kind(letter) == NOTICE_CALL ? "宣布提前到期" : kind));
     if (!json_member_flag(letter, "is_borrower") ||
-        bytes_eq(to, json_member_bytes(letter, "borrower")))
+        bytes_eq(to, json_member_bytes(letter, "borrower"))) {
+        const struct bytes key = json_member_bytes(letter, "party");
         json_member_set(fields, "party.name", to);
+        if (!bytes_eq(key, to)) json_member_set(fields, PARTY_NUMBER_FIELD, key);
+    }
     if (letter_kind(letter) == NOTICE_CALL || json_object_get(letter, "doubt") == NULL)
         json_member_set(fields, "amount", json_member_bytes(letter, "amount"));
 }

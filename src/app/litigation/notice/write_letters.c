@@ -116,7 +116,7 @@ static bool is_letter_for(const struct letters_asked *asked, const json_t *party
     const char *role = asked->kind == NOTICE_GUARANTOR ? "guarantor" : "borrower";
     return strcmp(json_member_str(party, "role"), role) == 0 &&
            (asked->party[0] == 0 || strcmp(asked->party, defendant_key(party)) == 0 ||
-            strcmp(asked->party, defendant_name(party)) == 0 ||
+            defendant_is_called(party, bytes_str(asked->party)) ||
             strcmp(asked->party, json_member_str(party, "credit_code")) == 0);
 }
 

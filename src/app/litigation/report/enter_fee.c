@@ -1,6 +1,7 @@
 #include "app/litigation/report/enter_fee.h"
 
 #include "app/litigation/board/fee_standing.h"
+#include "app/litigation/history/fee_payments.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
@@ -13,7 +14,9 @@ static enum gz_err check_fee_entry(const struct loan_deadlines *loan, const stru
     const struct fee_standing fee =
         fee_standing_of(loan->history, loan_history_suit(loan->history, entry->suit), &loan->rows);
     const struct date from = entry->is_refund ? fee.refund_from : fee.asked_on;
-    if (from.year == 0) TRY(buf_add_str(why, "本笔已登记，或已无需办理：请刷新页面"));
+    if (from.year == 0 && !entry->is_refund && fee.paid > 0 && fee.sent.on.year == 0)
+        TRY(buf_add_str(why, "法院已收到本笔诉讼费，或案件已结束，已无需办理：请刷新页面"));
+    else if (from.year == 0) TRY(buf_add_str(why, "本笔已登记，或已无需办理：请刷新页面"));
     else if (!entry->is_refund && entry->seen != fee.open)
         TRY(buf_add_str(why, "应缴金额已变化：请按最新金额核对"));
     else if (day_number(entry->on) < day_number(from))
@@ -35,10 +38,10 @@ enum gz_err enter_fee(const struct litigation *l, const struct record_entering *
     TRY(e);
     TRY(check_fee_entry(&loan, entry, why));
     DEFER(json_unref)
-    json_t *event =
-        json_pack("{s:s, s:s, s:o, s:s+}", "event",
-                  event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name, "suit",
-                  entry->suit, "on", json_of_date(entry->on), "reason", "凭证号：", entry->voucher);
+    json_t *event = json_pack("{s:s, s:s, s:o, s:s+}", "event",
+                              event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name,
+                              "suit", entry->suit, "on", json_of_date(entry->on), "reason",
+                              FEE_VOUCHER_FRONT, entry->voucher);
     if (event == NULL) return GZ_MEMORY;
     DEFER(event_entering_fini)
     struct event_entering x = {.by = *by, .loan = &loan, .said = event, .why = why};

@@ -12,6 +12,7 @@ struct report_group {
 /* Texts are "" when unknown. */
 struct reported_suit {
     const char         *reference, *loan, *borrower, *contract_no, *case_number, *payment_code;
+    const char         *voucher;    /* of a fee that is on its way */
     bool                is_entered; /* it was never drafted here, so it has no page */
     struct report_group groups[REPORT_AXES];
     struct suit_figures figures;

@@ -109,13 +109,35 @@ const char *defendant_key(const json_t *defendant)
     return defendant_name(defendant);
 }
 
+struct party_mark defendant_mark(const json_t *defendants, const json_t *defendant)
+{
+    struct party_naming own = {bytes_str(defendant_name(defendant)),
+                               bytes_str(defendant_key(defendant)), 0};
+    JSON_EACH(other, defendants)
+        party_naming_compare(&own, bytes_str(defendant_name(other)),
+                             bytes_str(defendant_key(other)));
+    return party_mark_of(&own);
+}
+
+json_t *defendant_label(const json_t *defendants, const json_t *defendant)
+{
+    return json_sprintf("%s%s", defendant_name(defendant),
+                        defendant_mark(defendants, defendant).text);
+}
+
+bool defendant_is_called(const json_t *defendant, struct bytes text)
+{
+    const struct bytes name = bytes_str(defendant_name(defendant));
+    return bytes_eq(name, text) ||
+           party_label_fits(text, name, bytes_str(defendant_key(defendant)));
+}
+
 /* Returns true if key is an earlier number of d. A step may also use the name, if d had no number
  * when the step was stored. */
 static bool had_key(const struct loan_facts *f, const json_t *d, struct bytes key)
 {
     return corrected_suit_had_number(f, d, "credit_code", key) ||
-           corrected_suit_had_number(f, d, "id_number", key) ||
-           bytes_eq(bytes_str(defendant_name(d)), key);
+           corrected_suit_had_number(f, d, "id_number", key) || defendant_is_called(d, key);
 }
 
 size_t defendant_find(const struct loan_facts *f, const json_t *defendants, const char *key)
@@ -124,9 +146,13 @@ size_t defendant_find(const struct loan_facts *f, const json_t *defendants, cons
     size_t        i;
     json_array_foreach(defendants, i, d)
         if (numbers_are_same(bytes_str(defendant_key(d)), bytes_str(key))) return i;
-    json_array_foreach(defendants, i, d)
-        if (key[0] != 0 && had_key(f, d, bytes_str(key))) return i;
-    return json_array_size(defendants);
+    size_t found = 0, n = 0;
+    json_array_foreach(defendants, i, d) {
+        if (key[0] == 0 || !had_key(f, d, bytes_str(key))) continue;
+        found = i;
+        n++;
+    }
+    return n == 1 ? found : json_array_size(defendants);
 }
 
 /* --- steps ------------------------------------------------------------------------------------ */
@@ -137,16 +163,14 @@ static const char *naming_member(const char *list)
     return strcmp(list, "collateral") == 0 ? "owner" : "about";
 }
 
-/* Applies an "add" or "drop" step to the list. If party is not NULL, the item gets its current
- * name. */
-static enum gz_err change_list(json_t *list, const json_t *step, const json_t *party)
+/* Applies an "add" or "drop" step to the list. If label is not NULL, the item names its party by
+ * it. */
+static enum gz_err change_list(json_t *list, const json_t *step, json_t *label)
 {
     const json_t *added = json_object_get(step, "add");
     DEFER(json_unref)
     json_t *item = json_deep_copy(added != NULL ? added : json_object_get(step, "drop"));
-    if (party != NULL)
-        json_object_set_new(item, naming_member(json_member_str(step, "list")),
-                            json_string(defendant_name(party)));
+    if (label != NULL) json_object_set(item, naming_member(json_member_str(step, "list")), label);
     if (added != NULL) return json_array_append(list, item) == 0 ? GZ_OK : GZ_MEMORY;
     size_t at = 0;
     while (at < json_array_size(list) && !json_equal(json_array_get(list, at), item)) at++;
@@ -176,10 +200,6 @@ static enum gz_err set_member(json_t *suit, json_t *party, const json_t *step)
 {
     const char *member = json_member_str(step, "member");
     json_t     *value = json_object_get(step, "value"), *owner = party != NULL ? party : suit;
-    if (party != NULL && strcmp(member, "name") == 0) {
-        rename_in_list(suit, "collateral", defendant_name(party), value);
-        rename_in_list(suit, "evidence", defendant_name(party), value);
-    }
     if (value == NULL) (void)json_object_del(owner, member);
     /* The path is blocked if the settings put a non-object there. The suit's checks report that. */
     const enum gz_err e =
@@ -209,7 +229,8 @@ static enum gz_err take_step(const struct loan_facts *f, const json_t *step, jso
     if (list[0] != 0) {
         if (!json_is_array(json_object_get(suit, list)))
             json_object_set_new(suit, list, json_array());
-        return change_list(json_object_get(suit, list), step, party);
+        DEFER(json_unref) json_t *label = party == NULL ? NULL : defendant_label(defendants, party);
+        return change_list(json_object_get(suit, list), step, label);
     }
     char        place[128];
     const char *member = json_member_str(step, "member");
@@ -219,11 +240,29 @@ static enum gz_err take_step(const struct loan_facts *f, const json_t *step, jso
     return set_member(suit, party, step);
 }
 
+/* A step may change a defendant's label: by his name, by his number, or by adding a namesake. */
+static enum gz_err take_step_with_labels(const struct loan_facts *f, const json_t *step,
+                                         json_t *seq, json_t *suit, json_t *places)
+{
+    DEFER(json_unref) json_t *before = json_array();
+    const json_t             *defendants = json_object_get(suit, "defendants");
+    JSON_EACH(d, defendants) TRY(json_append(before, defendant_label(defendants, d)));
+    TRY(take_step(f, step, seq, suit, places));
+    for (size_t i = 0; i < json_array_size(before); i++) {
+        const json_t             *old = json_array_get(before, i);
+        DEFER(json_unref) json_t *now = defendant_label(defendants, json_array_get(defendants, i));
+        if (json_string_length(old) == 0 || json_equal(old, now)) continue;
+        rename_in_list(suit, "collateral", json_string_value(old), now);
+        rename_in_list(suit, "evidence", json_string_value(old), now);
+    }
+    return GZ_OK;
+}
+
 enum gz_err suit_corrections_apply(const struct loan_facts *f, const json_t *corrections,
                                    json_t *suit, json_t *places)
 {
     JSON_EACH(correction, corrections)
         JSON_EACH(step, json_object_get(correction, "steps"))
-            TRY(take_step(f, step, json_object_get(correction, "seq"), suit, places));
+            TRY(take_step_with_labels(f, step, json_object_get(correction, "seq"), suit, places));
     return GZ_OK;
 }

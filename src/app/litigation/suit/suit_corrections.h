@@ -15,6 +15,7 @@
 #include <jansson.h>
 
 #include "app/loan/loan_facts.h"
+#include "litigation/party_label.h"
 #include "store/people/account.h"
 
 /* Call these two outside a transaction and outside the key gate. Reading returns a new array,
@@ -44,3 +45,9 @@ const char *defendant_name(const json_t *defendant);
 /* Returns the index of the defendant who has this key, or had it before a record was corrected.
  * Returns the list's size if there is none. */
 size_t      defendant_find(const struct loan_facts *f, const json_t *defendants, const char *key);
+/* The defendant's mark and label (party_label.h) among the defendants. The label is a new
+ * reference. Evidence, collateral and successors name a defendant by it. */
+struct party_mark defendant_mark(const json_t *defendants, const json_t *defendant);
+json_t           *defendant_label(const json_t *defendants, const json_t *defendant);
+/* Whether the text is his label or his name. The name may be a namesake's too. */
+bool              defendant_is_called(const json_t *defendant, struct bytes text);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/suit/suit_corrections.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/party_kind.h"
 #include "base/text.h"
@@ -140,18 +141,19 @@ json_t *suit_defendants(const struct loan_facts *f)
     return list;
 }
 
+/* A successor who names only what two defendants are called replaces neither of them. */
 static bool has_successor(const json_t *list, const json_t *d)
 {
-    const json_t *name = json_object_get(d, "name");
-    if (name == NULL) name = json_object_get(json_object_get(d, "operator"), "name");
+    const struct bytes name = bytes_str(defendant_name(d));
+    bool               has_namesake = false, is_named = false;
+    if (name.n == 0 || json_object_get(d, "stands_for") != NULL) return false;
     JSON_EACH(other, list) {
-        const json_t *of = json_object_get(json_object_get(other, "stands_for"), "name");
-        if (name != NULL && of != NULL && json_object_get(d, "stands_for") == NULL &&
-            texts_compare(bytes_str(json_string_value(name)), bytes_str(json_string_value(of))) ==
-                TEXTS_SAME)
-            return true;
+        const struct bytes of = json_member_bytes(json_object_get(other, "stands_for"), "name");
+        if (party_label_fits(of, name, bytes_str(defendant_key(d)))) return true;
+        is_named |= texts_compare(name, of) == TEXTS_SAME;
+        has_namesake |= other != d && of.n == 0 && defendant_is_called(other, name);
     }
-    return false;
+    return is_named && !has_namesake;
 }
 
 void suit_defendants_succeed(json_t *list)

@@ -129,9 +129,8 @@ static void visit_loans(listed_days_visitor visit, void *ctx)
         if (w.lives[n] == NULL) continue;
         DEFER(deadline_rows_fini)
         struct deadline_rows rows = rows_of_loan(n, is_listed), ahead = rows_of_loan(n, is_ahead);
-        assert_ok(
-            visit(ctx, &(struct listed_days){
-                           n, w.lives[n], rows, &lent_by, ahead, {true, money_of_fen(100000)}}));
+        assert_ok(visit(ctx, &(struct listed_days){n, w.lives[n], rows, &lent_by, ahead,
+                                                   .owed = {true, money_of_fen(100000)}}));
     }
 }
 
@@ -281,6 +280,7 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
                "month hearing 1000.00 09:00 /suits/S1?view=course\n"
                "court service 1000.00 - /suits/S1?right=service\n",
                "group", "code", "amount", "hour", "to");
+    CHECK_PAGE(&w.yu, SHOW_MINE, "待缴诉讼费\n当前欠款\n当前欠款\n", "amount_label");
     const char *says = page_lines(&w.yu, SHOW_MINE, (const char *[]){"says", NULL});
     assert_non_null(strstr(
         says,

@@ -71,7 +71,12 @@ const look = computed(() => (props.duty.group === 'due' && !props.isMember ? 'pr
         </h3>
         <p v-if="!isMember || duty.at_stake || duty.hour">{{ duty.says }}</p>
       </div>
-      <span class="sum num">{{ duty.amount ? yuan(duty.amount) + ' 元' : '' }}</span>
+      <span class="sum num">
+        <template v-if="duty.amount">
+          <span class="note label">{{ duty.amount_label }}</span>
+          {{ yuan(duty.amount) }} 元
+        </template>
+      </span>
       <RouterLink v-if="duty.to" v-slot="{ href, navigate }" :to="duty.to" custom>
         <el-button
           tag="a"
@@ -174,7 +179,8 @@ h3 .note {
 .rest {
   color: var(--ink-2);
 }
-.date {
+.date,
+.label {
   display: block;
 }
 .rest {

@@ -58,7 +58,8 @@ const fromCourt = computed(() => {
       {{ motion.state === 'returned' ? `${motion.story[0]?.by}要求：` : '' }}{{ motion.note }}
     </p>
     <p v-for="defect in motion.defects" :key="defect" class="urgent">{{ defect }}</p>
-    <p v-if="motion.fee" class="soon">法院尚未收到本项费用 {{ yuan(motion.fee) }} 元。</p>
+    <p v-if="motion.fee_sent">本项费用{{ motion.fee_sent }}。请勿重复付款。</p>
+    <p v-else-if="motion.fee" class="soon">法院尚未收到本项费用 {{ yuan(motion.fee) }} 元。</p>
     <p v-if="motion.is_for_counter" class="soft">
       本申请不支持在线提交：批准后请打印盖章，提交至法院窗口，再登记收件凭证。
     </p>

@@ -60,7 +60,7 @@ const lines = computed(() =>
   <div v-else class="stack">
     <section class="panel about no-print" aria-label="通知详情">
       <div class="name">
-        <h2>{{ data.label }}，{{ data.to }}</h2>
+        <h2>{{ data.label }}，{{ data.to }}{{ data.to_mark }}</h2>
         <Mark v-if="markOf(data).tone" :tone="markOf(data).tone!">{{ markOf(data).state }}</Mark>
         <Due v-if="data.due" :on="data.due" long />
       </div>

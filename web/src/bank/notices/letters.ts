@@ -52,7 +52,7 @@ const whenOf = ({ state, on }: Row) => {
 
 export const itemOf = (row: Row): Item => ({
   key: row.number,
-  title: row.to,
+  title: row.to + (row.to_mark ?? ''),
   due: row.due,
   when: whenOf(row),
   ...(row.state === 'written' ? { state: row.label } : { ...MARKS[row.state], says: row.label }),

@@ -26,10 +26,10 @@ export const FEE_LISTS = {
     name: '已付待到账',
     day: '付款日',
     sum: '诉讼费（元）',
-    detail: '缴款码',
+    detail: '凭证号',
     state: '等待法院确认',
     late: '请向法院核实',
-    says: '到账以法院的记录为准。付款两天后仍未到账的，请向法院核实，不要重复付款。',
+    says: '到账以法院的记录为准。付款两天后或临近缴费期限仍未到账的，请向法院核实，不要重复付款。',
   },
   refunds: {
     name: '待退费',
@@ -42,7 +42,8 @@ export const FEE_LISTS = {
   },
 }
 
-export const detailOf = (fee: Partial<Fee>) => (fee.cause ? CAUSES[fee.cause] : fee.payment_code)
+export const detailOf = (fee: Partial<Fee>) =>
+  fee.cause ? CAUSES[fee.cause] : (fee.voucher ?? fee.payment_code)
 export const totalOf = (fees: Fee[]): string | undefined =>
   fees.some((fee) => fee.amount) ? sumOf(fees.map((fee) => fee.amount ?? '0.00')) : undefined
 export const describeFees = (fees: Fee[]): string => {

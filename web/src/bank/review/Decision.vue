@@ -89,7 +89,7 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
         <div>
           <h2>{{ draft.borrower }}</h2>
           <p class="soft facts">
-            <span>{{ kindOf(draft) }}，{{ yuanOrUnknown(draft.total) }}</span>
+            <span>{{ kindOf(draft) }}，起诉金额 {{ yuanOrUnknown(draft.total) }}</span>
             <span>{{ draft.court }}</span>
             <span>{{ draft.drafted_by }}起草，第 {{ draft.version }} 版</span>
             <OpenGrievance :loan="shown?.page.id" />

@@ -1,6 +1,7 @@
 /* 变更诉讼请求. LAW 民事诉讼法#54 民诉解释#232 */
 #include <stdlib.h>
 
+#include "app/docket_roll.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/draft/check_suit.h"
 #include "app/litigation/motion/kinds/changed_contacts.h"
@@ -245,6 +246,14 @@ static void add_figures(struct motion_writing *d, const json_t *line)
     }
 }
 
+static bool is_party_of_row(const struct motion_writing *d, const json_t *party,
+                            const struct last_day *row)
+{
+    const char *key = loan_history_party_of(d->m->history, json_member_bytes(party, "id_number"),
+                                            json_member_bytes(party, "name"));
+    return key != NULL && strcmp(key, row->party) == 0;
+}
+
 /* Nothing has kept a right against somebody whom the suit did not name. */
 static enum gz_err tell_joined_rights(struct motion_writing *d, const json_t *joined)
 {
@@ -252,9 +261,17 @@ static enum gz_err tell_joined_rights(struct motion_writing *d, const json_t *jo
     TRY(deadline_rows_of(d->m->history, d->m->today, NULL, &rows));
     POOL_EACH(row, rows)
         JSON_EACH(party, joined)
-            if (row->party[0] != 0 && json_member_is(party, "name", row->party_name))
+            if (row->party[0] != 0 && is_party_of_row(d, party, row))
                 motion_add_notice(d, motion_say_right("追加前，", row));
     return GZ_OK;
+}
+
+/* Copies the participants, each with his label as his name. */
+static json_t *label_participants(const json_t *participants)
+{
+    json_t *list = json_deep_copy(participants);
+    JSON_EACH(one, list) json_object_set_new(one, "name", docket_roll_label(participants, one));
+    return list;
 }
 
 /* They are held against whom the court has, since an earlier amendment may still be refused. Sets
@@ -266,12 +283,15 @@ static void amend_parties(struct motion_writing *d, json_t *line, json_t *facts)
     DEFER(json_unref) json_t *had = json_pack("{s:O}", "participants", held);
     if (!has_other_parties(had, line) && !has_other_parties(d->file.claim, line)) return;
     DEFER(json_unref) json_t *sued = participants_sued(participants);
-    DEFER(json_unref) json_t *dropped = defendants_beyond(held, sued);
+    DEFER(json_unref) json_t *before = label_participants(held);
+    DEFER(json_unref) json_t *after = label_participants(sued);
+    DEFER(json_unref) json_t *dropped = defendants_beyond(before, sued);
     DEFER(json_unref) json_t *names = motion_join(dropped, "name", "、");
     json_object_set_new(facts, "joined", defendants_beyond(sued, held));
     json_object_set(facts, "dropped", dropped);
     motion_set_line(d, "participants", json_incref(participants));
-    motion_add_figure(d, "被告", motion_join(held, "name", "、"), motion_join(sued, "name", "、"));
+    motion_add_figure(d, "被告", motion_join(before, "name", "、"),
+                      motion_join(after, "name", "、"));
     if (json_array_size(dropped) > 0)
         motion_add_notice(
             d, json_sprintf(
@@ -295,7 +315,9 @@ static void add_notices(struct motion_writing *d, const struct recounted_suit *r
     if (hearing != NULL && motion_day_is_past(d, hearing->until))
         motion_add_notice(
             d, json_string("本案已开庭：增加请求须在法庭辩论结束前提出（民诉解释第232条）。"));
-    if (order != 0 && motion_last_event(d, ON(FEE_PAID)) != NULL)
+    const bool is_paid = motion_last_event(d, ON(FEE_PAID)) != NULL ||
+                         loan_history_suit(d->m->history, d->m->suit->reference)->fee_sent.is_whole;
+    if (order != 0 && is_paid)
         motion_add_notice(d, json_string(order > 0
                                              ? "请求金额增加，法院将通知补交诉讼费。"
                                              : "法庭调查终结前减少请求的，多交的诉讼费可以退还。"));

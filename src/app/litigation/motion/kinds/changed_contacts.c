@@ -1,5 +1,6 @@
 #include "app/litigation/motion/kinds/changed_contacts.h"
 
+#include "app/docket_roll.h"
 #include "app/litigation/suit/suit_corrections.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -23,7 +24,8 @@ static json_t *add_change(json_t *list, json_t *what, struct bytes before, struc
     return json_array_append(list, change) == 0 ? change : NULL;
 }
 
-static void add_of_participant(json_t *list, const json_t *before, const json_t *now)
+static void add_of_participant(json_t *list, const json_t *before, const json_t *now,
+                               const json_t *label)
 {
     static const char *const members[][2] = {{"address", "住所"}, {"phone", "联系电话"}};
     if (!json_member_is(now, "role", "defendant") ||
@@ -31,7 +33,7 @@ static void add_of_participant(json_t *list, const json_t *before, const json_t 
                           json_member_bytes(now, "id_number")))
         return;
     for (size_t i = 0; i < COUNT_OF(members); i++)
-        (void)add_change(list, json_sprintf("%s的%s", json_member_str(now, "name"), members[i][1]),
+        (void)add_change(list, json_sprintf("%s的%s", json_string_value(label), members[i][1]),
                          json_member_bytes(before, members[i][0]),
                          json_member_bytes(now, members[i][0]));
 }
@@ -47,9 +49,10 @@ static struct bytes told_service_address(const struct court_file *file, const ch
                         : (struct bytes){(const uint8_t *)last, strcspn(last, "\n")};
 }
 
-static void add_of_service(json_t *list, const struct court_file *file, const json_t *defendant)
+static void add_of_service(json_t *list, const struct court_file *file, const json_t *defendant,
+                           struct party_mark mark)
 {
-    json_t      *what = json_sprintf("%s的送达地址", defendant_name(defendant));
+    json_t      *what = json_sprintf("%s%s的送达地址", defendant_name(defendant), mark.text);
     struct bytes before = told_service_address(file, json_string_value(what));
     JSON_EACH(sent, json_object_get(file->sent, "defendants"))
         if (before.n == 0 && strcmp(defendant_key(sent), defendant_key(defendant)) == 0)
@@ -63,11 +66,15 @@ static void add_of_service(json_t *list, const struct court_file *file, const js
 
 json_t *changed_contacts_find(const struct court_file *file, const json_t *suit, const json_t *line)
 {
-    json_t *list = json_array();
-    JSON_EACH(now, json_object_get(line, "participants"))
+    json_t       *list = json_array();
+    const json_t *roll = json_object_get(line, "participants");
+    const json_t *defendants = json_object_get(suit, "defendants");
+    JSON_EACH(now, roll) {
+        DEFER(json_unref) json_t *label = docket_roll_label(roll, now);
         JSON_EACH(before, json_object_get(file->claim, "participants"))
-            add_of_participant(list, before, now);
-    JSON_EACH(now, json_object_get(suit, "defendants")) add_of_service(list, file, now);
+            if (label != NULL) add_of_participant(list, before, now, label);
+    }
+    JSON_EACH(now, defendants) add_of_service(list, file, now, defendant_mark(defendants, now));
     return list;
 }
 

@@ -2,6 +2,7 @@
  * LAW 民事诉讼法#71, #130 */
 #include <stdio.h>
 
+#include "app/docket_roll.h"
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/paper_seals.h"
@@ -48,7 +49,10 @@ static enum gz_err name_paper(const struct motion_writing *d, const struct filin
     const json_t                          *files = json_object_get(stored, "files");
     TRY(held_suit_read(d->m->loaded, &held));
     const struct held_party *party = held_suit_party(&held, f.entry);
-    const char              *who = party == NULL ? "" : party->name;
+    const json_t            *roll = held_suit_roll(&held, f.entry)->stored;
+    DEFER(json_unref)
+    json_t     *label = docket_roll_label(roll, json_array_get(roll, (size_t)f.entry->party - 1));
+    const char *who = party == NULL || label == NULL ? "" : json_string_value(label);
     if (forwarded_response_kind(f) == RESPONSE_REPLY) {
         *out = json_sprintf("被告%s提出的管辖权异议", who);
         return GZ_OK;

@@ -31,12 +31,12 @@ static bool is_all_paid(const struct loan_history *history)
 /* LAW 诉讼费用交纳办法#15 */
 static json_t *say_fee(const struct motion_writing *d)
 {
-    const int64_t paid =
-        money_fen(loan_history_suit(d->m->history, d->m->suit->reference)->fee.sum);
-    const int64_t claimed = money_fen(json_member_money(d->file.claim, "amount"));
+    const struct history_suit *suit = loan_history_suit(d->m->history, d->m->suit->reference);
+    const int64_t              paid = money_fen(suit->fee.sum);
+    const int64_t              claimed = money_fen(json_member_money(d->file.claim, "amount"));
     if (motion_last_event(d, ON(ACCEPTED)) == NULL)
         return json_string("尚未立案，无需交纳诉讼费。");
-    if (motion_last_event(d, ON(FEE_PAID)) == NULL)
+    if (motion_last_event(d, ON(FEE_PAID)) == NULL && !suit->fee_sent.is_whole)
         return json_string("诉讼费尚未交纳：撤诉的减半交纳，以法院裁定为准。");
     if (paid == 0 || claimed == 0) return json_string("撤诉的诉讼费减半交纳，多交的可以申请退回。");
     const int64_t back = paid - (int64_t)court_fee_of(claimed).half;

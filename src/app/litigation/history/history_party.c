@@ -1,0 +1,122 @@
+#include "app/litigation/history/history_party.h"
+
+#include "app/litigation/history/judgment_entries.h"
+#include "app/litigation/history/loan_history.h"
+#include "app/loan/record_party.h"
+#include "litigation/party_label.h"
+#include "litigation/same_text.h"
+
+static bool is_same_name(struct bytes own, struct bytes said)
+{
+    return own.n > 0 && (numbers_are_same(own, said) || texts_compare(own, said) == TEXTS_SAME);
+}
+
+static bool is_called(const struct history_party *party, struct bytes text)
+{
+    const struct bytes key = bytes_str(party->key), name = bytes_str(party->name);
+    return is_same_name(key, text) || is_same_name(name, text) || party_label_fits(text, name, key);
+}
+
+static bool was_called(const struct history_party *party, struct bytes text)
+{
+    POOL_EACH(former, party->known_as)
+        if (is_same_name(*former, text) || party_label_fits(text, *former, bytes_str(party->key)) ||
+            party_label_fits(text, bytes_str(party->name), *former))
+            return true;
+    return false;
+}
+
+struct party_matches {
+    size_t      n;
+    const char *key, *debtor; /* of the first match, and of the first who is no guarantor */
+};
+
+/* A party who has the name now goes before one who once had it. */
+static struct party_matches match_parties(const struct loan_history *h, struct bytes text)
+{
+    struct party_matches m = {0};
+    for (int round = 0; round < 2 && text.n > 0 && m.n == 0; round++)
+        POOL_EACH(party, h->parties) {
+            if (!(round == 0 ? is_called : was_called)(party, text)) continue;
+            if (m.n++ == 0) m.key = party->key;
+            if (m.debtor == NULL && !party->is_guarantor) m.debtor = party->key;
+        }
+    return m;
+}
+
+const char *loan_history_party(const struct loan_history *h, struct bytes text)
+{
+    const struct party_matches m = match_parties(h, text);
+    return m.n == 1 ? m.key : NULL;
+}
+
+const char *loan_history_party_of(const struct loan_history *h, struct bytes number,
+                                  struct bytes name)
+{
+    POOL_EACH(party, h->parties)
+        if (event_name_is(number, party->key)) return party->key;
+    const char *key = loan_history_party(h, number);
+    return key != NULL ? key : loan_history_party(h, name);
+}
+
+const char *loan_history_borrower(const struct loan_history *h)
+{
+    const struct party_matches m = match_parties(h, bytes_str(h->borrower));
+    return m.debtor != NULL ? m.debtor : m.key;
+}
+
+const char *loan_history_party_of_record(const struct loan_history *h, const struct loan_facts *f,
+                                         const struct voucher_record *r)
+{
+    const struct bytes number = record_party_number(f, r), name = loan_fact(f, r, "party.name");
+    if (number.n == 0 && name.n == 0) return "";
+    return loan_history_party_of(h, number, party_name_is_shared(f, name) ? BYTES_LIT("") : name);
+}
+
+void loan_history_label_parties(struct loan_history *h)
+{
+    POOL_EACH(party, h->parties) {
+        struct party_naming own = {bytes_str(party->name), bytes_str(party->key), 0};
+        POOL_EACH(other, h->parties)
+            party_naming_compare(&own, bytes_str(other->name), bytes_str(other->key));
+        party->label = own.tail == 0 ? party->name : party_label_of(&own, &h->pool);
+    }
+}
+
+static void add_unclear(struct loan_history *h, struct unclear_record one)
+{
+    POOL_APPEND(&h->pool, h->unclear, &one);
+    if (h->unclear_on.year == 0 || day_number(one.on) < day_number(h->unclear_on))
+        h->unclear_on = one.on;
+}
+
+/* Leaves out what has no effect whoever is meant, such as a call that nobody answered. */
+static bool depends_on_party(const struct loan_entry *e)
+{
+    if (e->use != LOAN_USE_COUNTS && e->use != LOAN_USE_NOT_YET && e->use != LOAN_USE_STRAY)
+        return false;
+    if (e->kind == LOAN_KIND_STATUS)
+        return loan_entry_says(e, LOAN_STATUS, "破产受理") ||
+               loan_entry_says(e, LOAN_STATUS, "死亡") || loan_entry_says(e, LOAN_STATUS, "注销");
+    return e->kind == LOAN_KIND_REPAYMENT ||
+           (e->kind == LOAN_KIND_NOTICE && !loan_entry_says(e, LOAN_DELIVERY, "无人接听"));
+}
+
+void loan_history_find_unclear(struct loan_history *h, const struct loan_facts *f,
+                               const struct loan_answer *a)
+{
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        const struct voucher_record *r = &f->rows.records[e->place];
+        if (!depends_on_party(e) || loan_history_party_of_record(h, f, r) != NULL) continue;
+        const struct bytes name = loan_fact(f, r, "party.name");
+        if (match_parties(h, name).n < 2 && !party_name_is_shared(f, name)) continue;
+        add_unclear(h, (struct unclear_record){
+                           pool_text(&h->pool, r->id), pool_text(&h->pool, r->kind_label),
+                           pool_text(&h->pool, name), .on = date_of_days(e->day)});
+    }
+    POOL_EACH(suit, h->suits)
+        POOL_EACH(e, suit->entries)
+            if (judged_entry_counts(e, ENTRY_IS_TRANSFER) &&
+                match_parties(h, bytes_str(e->party)).n > 1)
+                add_unclear(h, (struct unclear_record){e->record, "执行款", e->party, e->on, true});
+}

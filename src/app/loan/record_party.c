@@ -1,0 +1,130 @@
+#include "app/loan/record_party.h"
+
+#include "app/loan/party_kind.h"
+#include "litigation/party_label.h"
+#include "litigation/same_text.h"
+#include "litigation/suit_fact.h"
+
+#define EACH_RECORD(r, f)                                                                          \
+    for (const struct voucher_record *(r) = (f)->rows.records;                                     \
+         (r) < (f)->rows.records + (f)->rows.records_n; (r)++)
+
+static bool is_same_name(struct bytes own, struct bytes name)
+{
+    return name.n > 0 && texts_compare(own, name) == TEXTS_SAME;
+}
+
+/* The number of the party in r, if he has this name; else empty. */
+static struct bytes number_under_name(const struct loan_facts *f, const struct voucher_record *r,
+                                      struct bytes name)
+{
+    if (!record_holds(f, r, "loan.party")) return (struct bytes){0};
+    const struct party_kind kind = party_kind_of(f, r);
+    if (kind.role == NULL) return (struct bytes){0};
+    if (strcmp(kind.kind, "trader") == 0 && is_same_name(loan_fact(f, r, "person.name"), name))
+        return loan_fact(f, r, "id_number");
+    return is_same_name(loan_fact(f, r, "name"), name) ? party_number(f, r) : (struct bytes){0};
+}
+
+bool party_name_is_shared(const struct loan_facts *f, struct bytes name)
+{
+    struct bytes first = {0};
+    if (name.n == 0) return false;
+    EACH_RECORD(r, f)
+    {
+        const struct bytes number = number_under_name(f, r, name);
+        if (first.n == 0) first = number;
+        else if (number.n > 0 && !numbers_are_same(first, number)) return true;
+    }
+    return false;
+}
+
+bool loan_has_namesakes(const struct loan_facts *f)
+{
+    EACH_RECORD(r, f)
+    if (record_holds(f, r, "loan.party") && party_name_is_shared(f, loan_fact(f, r, "name")))
+        return true;
+    return false;
+}
+
+/* A notice that accelerates the loan changes the claim, which a court recalculates from each record
+ * alone. So such a notice needs a number of its own. */
+struct bytes record_party_number(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const struct bytes name = loan_fact(f, r, "party.name"), letter = loan_fact(f, r, "notice_no");
+    struct bytes       number = loan_fact(f, r, PARTY_NUMBER_FIELD);
+    if (number.n > 0 || letter.n == 0 || !party_name_is_shared(f, name) ||
+        fact_has_word(BYTES_LIT("宣布提前到期 解除合同"), loan_fact(f, r, "notice_kind")))
+        return number;
+    EACH_RECORD(other, f)
+    {
+        if (!record_holds(f, other, "loan.notice") ||
+            !bytes_eq(loan_fact(f, other, "notice_no"), letter) ||
+            !is_same_name(loan_fact(f, other, "party.name"), name))
+            continue;
+        const struct bytes its = loan_fact(f, other, PARTY_NUMBER_FIELD);
+        if (number.n == 0) number = its;
+        else if (its.n > 0 && !numbers_are_same(number, its)) return (struct bytes){0};
+    }
+    return number;
+}
+
+const char *record_party_label(const struct loan_facts *f, const struct voucher_record *r,
+                               struct pool *pool)
+{
+    struct party_naming own = {loan_fact(f, r, "party.name"), record_party_number(f, r), 0};
+    if (own.number.n == 0) return party_label_of(&own, pool);
+    EACH_RECORD(party, f)
+    if (record_holds(f, party, "loan.party") &&
+        numbers_are_same(party_number(f, party), own.number))
+        own.name = loan_fact(f, party, "name");
+    EACH_RECORD(party, f)
+    if (record_holds(f, party, "loan.party"))
+        party_naming_compare(&own, loan_fact(f, party, "name"), party_number(f, party));
+    return party_label_of(&own, pool);
+}
+
+static bool is_given_number(const void *number, struct bytes value)
+{
+    return numbers_are_same(*(const struct bytes *)number, value);
+}
+
+static bool has_had_number(const struct loan_facts *f, const struct voucher_record *party,
+                           const char *field, struct bytes number)
+{
+    return numbers_are_same(loan_fact(f, party, field), number) ||
+           loan_fact_was(f, party, field, is_given_number, &number);
+}
+
+/* The head of a firm is no party himself, so a party who has his name goes before him. */
+static bool is_name_of_head(const struct loan_facts *f, const struct loan_person *me,
+                            struct bytes name)
+{
+    if (me->id_number.n == 0 || !is_same_name(loan_fact(f, me->party, "person.name"), name))
+        return false;
+    bool is_anothers = false;
+    EACH_RECORD(r, f)
+    {
+        const struct bytes number = number_under_name(f, r, name);
+        if (numbers_are_same(number, me->id_number)) return true;
+        is_anothers |= number.n > 0;
+    }
+    return !is_anothers;
+}
+
+enum record_naming record_names_person(const struct loan_facts *f, const struct voucher_record *r,
+                                       const struct loan_person *me)
+{
+    const struct bytes number = record_party_number(f, r), name = loan_fact(f, r, "party.name");
+    if (number.n > 0) {
+        const bool is_firm = strcmp(party_kind_of(f, me->party).kind, "person") != 0;
+        return (me->id_number.n > 0 && has_had_number(f, me->party, "id_number", number)) ||
+                       (is_firm && has_had_number(f, me->party, "credit_code", number))
+                   ? NAMES_PERSON
+                   : NAMES_ANOTHER;
+    }
+    if (name.n == 0) return NAMES_NOBODY;
+    if (!is_same_name(loan_fact(f, me->party, "name"), name) && !is_name_of_head(f, me, name))
+        return NAMES_ANOTHER;
+    return party_name_is_shared(f, name) ? NAMES_PERSON_OR_NAMESAKE : NAMES_PERSON;
+}
