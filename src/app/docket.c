@@ -103,7 +103,7 @@ enum gz_err docket_decode(const json_t *status, struct docket *out)
     }
     *out = (struct docket){.entries = all + n, .all = all, .all_n = n};
     for (size_t i = 0; i < n; i++)
-        if (!all[i].is_struck && all[i].code != DOCKET_STRUCK) out->entries[out->n++] = all[i];
+        if (!all[i].is_struck && all[i].code != DOCKET_STRUCK) docket_add(out, &all[i]);
     return GZ_OK;
 }
 

@@ -85,6 +85,52 @@ bool docket_begins_enforcement(const struct docket_entry *e)
     return e->code == DOCKET_ENFORCEMENT && e->by != BY_FILER;
 }
 
+/* The step's position in the course of a trial, or 0 if it may happen at any time. */
+static int rank_of_step(const struct docket_entry *e)
+{
+    static const enum docket_code course[] = {
+        DOCKET_HEARING,       DOCKET_DECISION,         DOCKET_DECISION_SERVED, DOCKET_APPEAL,
+        DOCKET_APPEAL_SERVED, DOCKET_APPEAL_DECISION,  DOCKET_FINAL_SERVED,    DOCKET_EFFECTIVE,
+        DOCKET_ENFORCEMENT,   DOCKET_ENFORCEMENT_ENDED};
+    if (e->on.year == 0 || (e->code == DOCKET_DECISION && !docket_decides(e)) ||
+        (e->code == DOCKET_ENFORCEMENT && !docket_begins_enforcement(e)) ||
+        (e->code == DOCKET_HEARING && e->when_day.year == 0))
+        return 0;
+    for (size_t i = 0; i < COUNT_OF(course); i++)
+        if (course[i] == e->code) return (int)i + 1;
+    return 0;
+}
+
+/* `before` has the codes of the ranked steps that precede `other`. A second decision or enforcement
+ * begins a new round, so a step of the same day that repeats an earlier one stays behind. */
+static bool has_overtaken(const struct docket_entry *other, const struct docket_entry *e,
+                          uint64_t before)
+{
+    const int64_t day = date_to_days(e->code == DOCKET_HEARING ? e->when_day : e->on);
+    const int64_t lead = date_to_days(other->on) - day;
+    if (docket_is(other, before & (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT))))
+        return lead > 0;
+    return rank_of_step(e) < rank_of_step(other) &&
+           (lead > 0 || (lead == 0 && !docket_is(e, before)));
+}
+
+void docket_add(struct docket *d, const struct docket_entry *e)
+{
+    size_t   place = rank_of_step(e) == 0 ? d->n : 0;
+    uint64_t before = 0;
+    for (; place < d->n; place++) {
+        const struct docket_entry *other = &d->entries[place];
+        const bool                 is_ranked = rank_of_step(other) != 0;
+        if (is_ranked && has_overtaken(other, e, before)) break;
+        /* A service that follows a ruling of the same day may be that ruling's. */
+        if (is_ranked || (other->code == DOCKET_DECISION &&
+                          date_to_days(other->at_day) == date_to_days(e->at_day)))
+            before |= UINT64_C(1) << other->code;
+    }
+    memmove(&d->entries[place + 1], &d->entries[place], (d->n++ - place) * sizeof *e);
+    d->entries[place] = *e;
+}
+
 bool docket_hearing_replaces(const struct docket_entry *later, const struct docket_entry *earlier)
 {
     return later->at_day.year != 0 && earlier->when_day.year != 0 &&

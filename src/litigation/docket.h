@@ -31,7 +31,7 @@ struct docket_entry {
 };
 
 struct docket {
-    struct docket_entry *entries; /* those that count: neither strikes nor struck entries */
+    struct docket_entry *entries; /* those that count, ordered by docket_add: none is struck */
     size_t               n;
     struct docket_entry *all; /* the whole stored array, for lists that show corrections too */
     size_t               all_n;
@@ -41,6 +41,9 @@ struct docket {
     for (const struct docket_entry *e = (docket)->n == 0 ? NULL : (docket)->entries; e != NULL;    \
          e = e + 1 < (docket)->entries + (docket)->n ? e + 1 : NULL)
 
+/* Appends an entry to `entries`, which has room for it. A step that is reported after a step that
+ * follows from it, such as a decision after its service, goes before that step. */
+void                       docket_add(struct docket *d, const struct docket_entry *e);
 /* Whether the entry's code is in a set of DOCKET_BIT()s. False if e is NULL. */
 bool                       docket_is(const struct docket_entry *e, uint64_t codes);
 /* The newest entry that counts and has one of these codes; with a party other than 0, the newest

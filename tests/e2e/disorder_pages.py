@@ -29,6 +29,7 @@ def dig(page, *path):
 class PartyFacts:
     """What one borrower or guarantor is shown."""
     pay: object = ABSENT  # the one line of the phone's first page
+    other_lines: dict = field(default_factory=dict)  # {page: line}
     overdue_days: int = 0
     first_page_days: dict = field(default_factory=dict)  # {page: {code: day}}
     sees: dict = field(default_factory=lambda: defaultdict(set))  # {paper: pages}
@@ -192,9 +193,12 @@ class Reader:
             facts.add_sum(facts.debts, f"{page}, home", dig(loan, "judged", "owed"))
             if "judged" not in loan and life.story != "judgment":
                 shown = phone.ask(f"loans/{loan['id']}")
+                own.other_lines["loan"] = shown.get("pay", ABSENT)
                 facts.add_sum(facts.debts, f"{page}, loan", dig(shown, "owed", "today", "total"))
             if party == BORROWER and life.news("agree_plan"):
-                self.read_plan(facts, page, phone.ask(f"settlements/{loan['id']}")["terms"])
+                shown = phone.ask(f"settlements/{loan['id']}")
+                own.other_lines["plan"] = shown.get("pay", ABSENT)
+                self.read_plan(facts, page, shown["terms"])
             if life.story == "namesakes":
                 records = phone.ask(f"loans/{loan['id']}/records")["records"]
                 own.letters = sum(record["kind"] == "loan.notice" for record in records)
@@ -202,6 +206,7 @@ class Reader:
         for suit in home["suits"]:
             standing = suit.get("standing") or {}
             own.sees["complaint"].add("phone")
+            own.other_lines["suit"] = suit.get("pay", ABSENT)
             if standing.get("has_decision"):
                 own.sees["decision"].add("phone")
             facts.add_sum(facts.debts, f"{page}, suit", dig(standing, "owed", "today"))

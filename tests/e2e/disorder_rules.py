@@ -80,6 +80,8 @@ def right_lines(life, party):
             {"judged", "unknown", None}, life.debts, None)
     if state in ("decided", "judged"):
         return {"overdue", "whole", "judged", "unknown", None}, None, None
+    if life.has_gap:  # the core system's balance contradicts the payments that the bank knows
+        return {"whole", "unknown"}, None, None
     if party != BORROWER:
         return {"overdue", "whole", None}, life.debts, None
     return {"whole"} if state == "broken" else {"overdue", "whole"}, life.debts, None
@@ -88,6 +90,11 @@ def right_lines(life, party):
 def one_line(life, facts):
     for party, own in facts.parties.items():
         page, (kinds, sums, day) = f"phone of the {party}", right_lines(life, party)
+        for other, line in own.other_lines.items():
+            if line != own.pay:
+                yield f"{page}, {other}", "another line than on the first page", line, own.pay
+        if isinstance(own.pay, dict) and not own.pay["account"]:
+            yield page, "no account to pay into", own.pay, "the sub-branch's"
         if own.pay == ABSENT:
             yield "phone", "no line says what to pay", ABSENT, kinds
         elif (own.pay and own.pay["kind"]) not in kinds:

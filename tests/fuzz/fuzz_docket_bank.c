@@ -51,7 +51,7 @@ static void read_for_staff(const struct held_suit *held, const struct docket *do
 static void read_for_defendant(struct held_suit *held, const struct case_course *course,
                                unsigned place)
 {
-    DEFER(json_unref) json_t *days = NULL;
+    struct party_days         days;
     const struct party_places places = {UINT64_C(1) << place, DEFENDANTS};
     struct case_standing      all;
     if (case_standing_on(&(struct case_facts){.course = course, .defendant = &places}, today,
@@ -61,7 +61,7 @@ static void read_for_defendant(struct held_suit *held, const struct case_course 
     require(date_is_real(standing.served_on) && date_is_real(standing.answer_by.date));
     require(date_to_days(standing.served_on) < date_to_days(standing.answer_by.date));
     require(standing.stage != PARTY_MAY_APPEAL || date_is_real(standing.appeal_by));
-    require(party_days_of(held, places.his, standing.stage, today, &days) == GZ_OK);
+    require(party_days_of(held, places.his, &standing, today, &days) == GZ_OK);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

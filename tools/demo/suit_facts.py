@@ -27,7 +27,9 @@ PLAINTIFF = {
 
 def branches() -> list[dict[str, Any]]:
     return [{"lender": LENDER, "sub_branch": name, "form": "2025-07", "court": court,
-             "mediation": "暂不确定", "plaintiff": PLAINTIFF} for name, court in COURTS.items()]
+             "mediation": "暂不确定", "plaintiff": PLAINTIFF,
+             "account": {"name": f"{LENDER}贷款回收专户", "number": "3799990100000000668",
+                         "bank": f"{LENDER}营业部"}} for name, court in COURTS.items()]
 
 
 def texts() -> list[dict[str, Any]]:

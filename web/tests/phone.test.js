@@ -92,7 +92,7 @@ test('who was not served reads of service, and nothing of whether there is a sui
   assert.match(overdue, /还没有收到法院送达/)
   assert.equal(await page.locator('#first .mark').count(), 0)
   await checkPage(page, 'phone-home-not-served')
-  const paid = { overdue_days: 0, reaches_today: true, is_drawn: true, left: '5.00' }
+  const paid = { overdue_days: 0, reaches_today: true, is_drawn: true, left: '5.00', pay: null }
   assert.match(await homeWith(page, withLoan(paid)), /没有逾期[^]*[^还]没有收到法院送达/)
   await checkPage(page, 'phone-home-fine')
   assert.match(await homeWith(page, withLoan({ ...paid, next_due: null })), /没有要还的/)
@@ -158,6 +158,11 @@ const judgedAs = (part, more = {}) => ({
   },
   owed: part === 'none' ? null : { today: '9100.00', tomorrow: '9103.50', delay: '0.00' },
 })
+const payOf = (pay_ground, kind, amount, by, more) => ({
+  pay_ground,
+  pay: { kind, amount, by, account: { tail: '7731' }, ...more },
+})
+const JUDGED_PAY = payOf('judgment', 'judged', '9100.00', null)
 const PAID_UP = { today: '0.00', tomorrow: '0.00', delay: '0.00' }
 const HEARING = {
   at: '2031-01-20T14:30:00.000+08:00',
@@ -230,20 +235,10 @@ const STAGES = [
     judgedAs('debtor', { pay_by: '2020-04-07' }),
     /4月7日已经过了[^]*万分之一点七五/,
   ],
-  ['enforced', 'enforced', judgedAs('debtor'), /法院正在强制执行[^]*今天还清需要 9,100.00 元/],
-  [
-    'paused',
-    'enforcement_ended',
-    { ...judgedAs('debtor'), result: 'none' },
-    /不是还清了[^]*9,100.00/,
-  ],
+  ['enforced', 'enforced', judgedAs('debtor'), /法院正在强制执行/],
+  ['paused', 'enforcement_ended', { ...judgedAs('debtor'), result: 'none' }, /不是还清了/],
   ['withdrawn', 'withdrawn', { since: '2031-03-02' }, /银行撤诉了\s+法院 3月2日准许/],
-  [
-    'mediated',
-    'mediated',
-    judgedAs('debtor', { pay_by: '2031-03-31' }),
-    /调解约定还 9,000.00 元[^]*下一笔/,
-  ],
+  ['mediated', 'mediated', judgedAs('debtor', { pay_by: '2031-03-31' }), /调解约定还 9,000.00 元/],
 ]
 const standingOf = (suit, stage, more) => ({
   ...suit.standing,
@@ -275,7 +270,9 @@ test('the first screen follows the stage', async () => {
   await openSuit(page)
   for (const [name, stage, more, wanted] of STAGES) {
     await homeWith(page, ({ suits: [suit] }) => ({
-      suits: [{ ...suit, role: 'borrower', standing: standingOf(suit, stage, more) }],
+      suits: [
+        { ...suit, ...JUDGED_PAY, role: 'borrower', standing: standingOf(suit, stage, more) },
+      ],
     }))
     const words = await page.innerText('#first')
     assert.match(words, wanted)
@@ -297,6 +294,31 @@ test('the first screen follows the stage', async () => {
   await page.context().close()
 })
 
+test('one line says how much to pay, by when, and into which account', async () => {
+  const page = await openPhone(sued, 360)
+  await openSuit(page)
+  const lines = [
+    [
+      'plan',
+      payOf('plan', 'instalment', '3000.00', '2031-01-20', { after_breach: '9600.00' }),
+      /下一次：2031年1月20日还 3,000.00 元[^]*如果[^]*9,600.00 元[^]*尾号 7731/,
+    ],
+    ['broken', payOf('plan_broken', 'whole', '9600.00', null), /已经终止[^]*今天要还 9,600.00 元/],
+    [
+      'judged',
+      payOf('judgment', 'judged', '9100.00', '2031-04-07', { account: null }),
+      /最晚 2031年4月7日还 9,100.00 元[^]*还到哪个账户，请拨 95533/,
+    ],
+    ['kept', { pay_ground: 'plan_kept', pay: null }, /不用再还/],
+  ]
+  for (const [name, line, wanted] of lines) {
+    const words = await homeWith(page, withLoan(line))
+    assert.match(await page.innerText('main > section >> nth=0'), wanted)
+    if (name === 'plan' || name === 'kept') assert.doesNotMatch(words, /逾期 \d+ 天|还欠本金/)
+    await checkPage(page, `phone-pay-${name}`)
+  }
+})
+
 test('the suit’s page has payments and amendments, and no claim beside a judgment', async () => {
   const page = await openPhone(sued)
   await openSuit(page)
@@ -306,7 +328,7 @@ test('the suit’s page has payments and amendments, and no claim beside a judgm
   const suit = JSON.parse((await ask(page, path)).text)
   const suitWith = async (name, stage, more) => {
     await page.unroute(`**${path}`)
-    const json = { ...suit, standing: standingOf(suit, stage, more) }
+    const json = { ...suit, ...JUDGED_PAY, standing: standingOf(suit, stage, more) }
     await page.route(`**${path}`, (route) => route.fulfill({ json }))
     await page.reload()
     await page.waitForSelector('.head')
@@ -317,7 +339,7 @@ test('the suit’s page has payments and amendments, and no claim beside a judgm
   const open = { hearing: MOVED, amendments: [AMENDED], payments: PAYMENTS, preserved: [FROZEN] }
   assert.match(
     await suitWith('amended', 'hearing', open),
-    /3月3日收到\s+1,000.00\s+今天还清需要\s+9,600.00\s+明天是 9,603.50 元[^]*原来\s+9,500.00\s+改为\s+8,500.00/,
+    /3月3日收到\s+1,000.00\s+整笔欠款今天还清需要\s+9,600.00\s+明天是 9,603.50 元[^]*原来\s+9,500.00\s+改为\s+8,500.00/,
   )
   const judged = await suitWith('judged', 'may_appeal', {
     ...judgedAs('debtor'),

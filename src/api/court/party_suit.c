@@ -6,10 +6,12 @@
 #include "app/court/party/party_file.h"
 #include "app/court/party/served_papers.h"
 #include "app/court/party/shared_papers.h"
+#include "app/litigation/filing/party_days.h"
 #include "app/loan/loan_claim.h"
 #include "host/json_object_of.h"
 #include "host/json_ref.h"
 #include "litigation/input_value.h"
+#include "litigation/loan_event.h"
 
 static json_t *load_rules(const struct court *c, struct date today)
 {
@@ -127,6 +129,35 @@ static json_t *his_hearing_json(const struct party_standing *at)
                      e->room, "judge", e->judge);
 }
 
+/* The court records no terms of a 调解书. Without a period to pay, its day is unknown. */
+static bool is_pay_day_unknown(const struct party_case *c)
+{
+    const struct docket_entry *decision = c->open.status.course.decision;
+    const struct case_force   *force = &c->open.standing.force;
+    return decision != NULL && decision->result == RESULT_MEDIATION &&
+           day_number(force->until) <= day_number(force->on);
+}
+
+/* The court also knows the papers that it has not passed on, and the extensions that it has
+ * granted. */
+static enum gz_err count_his_days(const struct party_case *c, const struct case_defendant *d,
+                                  struct party_days *out)
+{
+    const enum gz_err e = party_days_at_court(&c->open.status, c->open.line.roll, d->place,
+                                              &d->standing, c->open.today, out);
+    if (e != GZ_MALFORMED) TRY(e);
+    if (d->step.state != DEFENDANT_SERVED)
+        out->of[LAST_DAY_ANSWER] = out->of[LAST_DAY_JURISDICTION] = (struct working_day){0};
+    for (size_t i = 0; i < d->papers_n; i++)
+        if (d->papers[i].step.kind == PARTY_PAPER_CHALLENGE)
+            out->of[LAST_DAY_JURISDICTION] = (struct working_day){0};
+    if (d->step.state != DEFENDANT_CLOSED &&
+        day_number(d->step.proof_by) >= day_number(c->open.today))
+        out->of[LAST_DAY_PROOF].date = d->step.proof_by;
+    if (is_pay_day_unknown(c)) out->of[LAST_DAY_PERFORM] = (struct working_day){0};
+    return GZ_OK;
+}
+
 static json_t *his_judgment_json(const struct party_case *c, const struct case_defendant *d)
 {
     const struct docket_entry *e = served_decision(c, d);
@@ -142,7 +173,9 @@ static json_t *his_judgment_json(const struct party_case *c, const struct case_d
                      "text", e->text, "sm3", json_object_get(json_array_get(files, 0), "sm3"),
                      "appeal_by", may_appeal ? json_of_date(appeal_by) : NULL, "force_on",
                      is_in_force ? json_of_date_if_any(force->on) : NULL, "pay_by",
-                     is_in_force && docket_decides(e) ? json_of_date_if_any(force->until) : NULL);
+                     is_in_force && docket_decides(e) && !is_pay_day_unknown(c)
+                         ? json_of_date_if_any(force->until)
+                         : NULL);
 }
 
 static json_t *place_json(const struct case_defendant *d)
@@ -192,7 +225,9 @@ static enum gz_err served_suit_json(const struct party_case *c, const struct cas
 {
     DEFER(json_unref) json_t *draft = NULL, *defendants = json_array(), *agents = json_array();
     const struct filed_suit   filed = party_case_filed(c, d->place);
+    struct party_days         days = {0};
     TRY(party_draft_read(c, d->place, &draft));
+    TRY(count_his_days(c, d, &days));
     for (size_t i = 0; i < c->defendants_n; i++)
         (void)json_array_append_new(defendants, place_json(&c->defendants[i]));
     for (size_t i = 0; i < d->agents_n; i++)
@@ -202,7 +237,7 @@ static enum gz_err served_suit_json(const struct party_case *c, const struct cas
         PUT_IF_ANY("borrower", json_member_shared(c->open.line.elements, "borrower")),
         PUT("role", filed_suit_role(&filed)), PUT("defendants", json_incref(defendants)),
         PUT("claim", filed_claim_json(&c->open.line)), PUT("served_on", d->standing.served_on),
-        PUT("answer_by", d->step.answer_by),
+        PUT("answer_by", d->step.answer_by), PUT("last_days", party_days_json(&days)),
         PUT_IF_ANY("proof_by", json_of_date_if_any(d->step.proof_by)),
         PUT("stage", party_stage_name(d->standing.stage)),
         PUT_IF_ANY("hearing", his_hearing_json(&d->standing)),

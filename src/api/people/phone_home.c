@@ -60,15 +60,11 @@ static json_t *suit_json(const struct phone_suit *p)
         PUT("guarantee", phone_guarantee_json(p)));
 }
 
-/* The one about this loan, where there is one; f moves into p. */
-static enum gz_err add_suit(struct home *h, struct loan_facts *f, const struct loan_person *me,
-                            struct phone_suit *p)
+static enum gz_err add_suit(struct home *h, const struct phone_suit *p)
 {
-    TRY(court_news_add_loan(h->s->db, f->matter_id, &h->news));
-    const enum gz_err e = phone_suit_of(h->s, h->now, f, me, p);
-    if (e == GZ_MISSING) return GZ_OK;
-    TRY(e);
-    return json_array_append_new(h->suits, suit_json(p)) == 0 ? GZ_OK : GZ_CORRUPT;
+    if (p->served.suit == NULL) return GZ_OK;
+    json_t *row = suit_json(p);
+    return json_array_append_new(h->suits, row) == 0 ? phone_add_pay(p, row) : GZ_CORRUPT;
 }
 
 static json_t *loan_json(const struct home *h, const struct my_loan *l, const char *role,
@@ -89,35 +85,46 @@ static bool is_judged_on_merits(const struct party_standing *at)
            at->stage != PARTY_DISMISSED;
 }
 
+static enum gz_err add_loan_row(struct home *h, const struct phone_suit *p)
+{
+    const struct loan_facts *f = &p->facts;
+    const struct my_loan_ask ask = {f, suit_settings_terms(h->s->suit_settings, f), h->today,
+                                    p->pay.settled};
+    struct my_loan           loan;
+    TRY(my_loan_count(&ask, &loan));
+    json_t *row = loan_json(h, &loan, phone_role_name(p->me.role), debtor_json(f, &p->me));
+    TRY(json_append(h->loans, row));
+    TRY(json_put(row, "id", json_string(f->matter)));
+    TRY(phone_add_pay(p, row));
+    if (phone_may_settle(f, &p->me))
+        TRY(phone_add_settlement(h->s, f, loan.overdue_since.year != 0, row));
+    if (p->served.suit != NULL) TRY(json_put(row, "suit", json_string(p->served.reference)));
+    if (!is_judged_on_merits(&p->served.standing)) return GZ_OK;
+    /* After a decision the principal in the bank's books is no longer what he owes. */
+    json_t *judged = json_pack("{s:O?}", "owed", json_path_get(p->debt, "owed/today"));
+    return json_put(row, "judged", judged);
+}
+
 static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZE],
                             int64_t matter_id)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(phone_suit_fini) struct phone_suit p = {0};
     struct loan_person                       me;
-    struct my_loan                           loan;
     struct matter                            m;
     const char                              *why;
     TRY(matter_get_id(h->s->db, matter_id, &m));
     TRY(loan_facts_read(h->s->bank, h->s->db, false, bytes_str(m.handle), &f, &why));
     const enum gz_err e = customer_find_party(h->s->bank, h->s->db, &f, person, &me);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e; /* corrected since */
-    if (loan_stranger_is_among(&f)) { /* its figures may be another's; a suit is his once served */
-        h->unread++;
-        return add_suit(h, &f, &me, &p);
-    }
-    TRY(my_loan_read(&f, suit_settings_terms(h->s->suit_settings, &f), h->today, &loan));
-    json_t *row = loan_json(h, &loan, phone_role_name(me.role), debtor_json(&f, &me));
-    TRY(json_append(h->loans, row));
-    TRY(json_put(row, "id", json_string(f.matter)));
-    if (phone_may_settle(&f, &me))
-        TRY(phone_add_settlement(h->s, &f, loan.overdue_since.year != 0, row));
-    TRY(add_suit(h, &f, &me, &p));
-    if (p.served.suit != NULL) json_object_set_new(row, "suit", json_string(p.served.reference));
-    if (!is_judged_on_merits(&p.served.standing)) return GZ_OK;
-    /* After a decision the principal in the bank's books is no longer what he owes. */
-    json_t *judged = json_pack("{s:O?}", "owed", json_path_get(p.debt, "owed/today"));
-    return json_put(row, "judged", judged);
+    TRY(court_news_add_loan(h->s->db, matter_id, &h->news));
+    TRY(phone_suit_of(h->s, h->now, &f, &me, &p));
+    TRY(add_suit(h, &p));
+    /* With a stranger among the parties, the figures may be another person's. */
+    const bool has_stranger = loan_stranger_is_among(&p.facts);
+    if (!has_stranger) TRY(add_loan_row(h, &p));
+    h->unread += has_stranger || p.is_unread;
+    return GZ_OK;
 }
 
 /* --- all of them ------------------------------------------------------------------------------ */

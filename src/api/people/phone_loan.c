@@ -8,11 +8,9 @@
 #include "app/loan/my_loan.h"
 #include "app/people/customer_loans.h"
 #include "base/beijing.h"
+#include "host/json_object_of.h"
 #include "host/json_ref.h"
-#include "host/json_value.h"
 #include "store/evidence/search.h"
-
-enum { ACCOUNT_TAIL = 4 };
 
 void phone_loan_fini(struct phone_loan *l)
 {
@@ -55,29 +53,34 @@ static json_t *sums_json(struct loan_sums s)
         "total", json_of_money(money_of_fen(loan_sums_total(s))));
 }
 
-/* A note that is repaid or accelerated has no further instalments. */
-static void add_plan_rows(const struct loan_note *n, int64_t today, json_t *plan)
+/* A past instalment has the sums that were planned, and a coming one what is left to pay. */
+static void add_plan_rows(const struct loan_answer *a, const struct loan_note *n,
+                          const struct party_pay *pay, struct date today, json_t *plan)
 {
-    const bool is_over = n->called_on <= today || history_on(&n->repaid, LOAN_NEVER) >= n->drawn;
     for (const struct loan_instalment *row = n->rows; row < n->rows + n->rows_n; row++) {
-        const bool is_coming = row->moved >= today;
-        if (n->plans_n == 0 || row->was_early || (is_coming && is_over)) continue;
-        const struct loan_sums sums = {.principal = row->principal, .interest = row->interest};
-        const int32_t          day = is_coming && row->due < today ? row->moved : row->due;
-        json_array_append_new(plan, json_pack("{s:o, s:o}", "on", json_of_date(date_of_days(day)),
-                                              "sums", sums_json(sums)));
+        struct coming_instalment shown = {.on = date_of_days(row->due),
+                                          {.principal = row->principal, .interest = row->interest}};
+        if (n->plans_n == 0 || row->was_early) continue;
+        if (row->moved >= day_number(today)) {
+            shown = my_loan_coming(a, n, row, today);
+            if (shown.on.year == 0 || name_list_has(pay->replaced, n->no)) continue;
+        }
+        json_array_append_new(
+            plan, JSON_OBJECT_OF(PUT("on", shown.on), PUT("sums", sums_json(shown.sums)),
+                                 PUT_IF(shown.is_recounted, "is_recounted", json_true())));
     }
 }
 
-static enum gz_err add_notes(const struct loan_answer *a, int64_t today, json_t *loan)
+static enum gz_err add_notes(const struct loan_answer *a, const struct party_pay *pay,
+                             struct date today, json_t *loan)
 {
     json_t *plan = json_array(), *payments = json_array();
     int64_t drawn = 0;
     bool    is_called = false;
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
         drawn += n->drawn;
-        is_called |= n->called_on <= today;
-        add_plan_rows(n, today, plan);
+        is_called |= n->called_on <= day_number(today);
+        add_plan_rows(a, n, pay, today, plan);
         for (size_t i = 0; i < n->payments_n; i++) {
             const struct loan_entry *e = n->payments[i];
             json_array_append_new(payments, json_pack("{s:o, s:o, s:b}", "on",
@@ -92,55 +95,52 @@ static enum gz_err add_notes(const struct loan_answer *a, int64_t today, json_t 
 }
 
 /* The contract alone gives this sum, because the costs of a suit would tell of it before service.
- * There is none once a court has decided, or the debt is sold. */
-static enum gz_err add_overdue_sum(const struct phone_loan *l, struct date today, json_t *loan)
+ * There is none while a plan runs, once a court has decided, or if the debt is sold. */
+static enum gz_err add_overdue_sum(const struct phone_suit *p, struct my_loan_ask ask, json_t *loan)
 {
-    const struct phone_view *v = &l->view;
-    const struct litigation  reader = {.bank = v->bank, .db = v->db, .settings = v->suit_settings};
-    const json_t            *terms = suit_settings_terms(v->suit_settings, &l->facts);
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    struct loan_debt                              debt;
-    struct loan_sums                              now, next;
-    TRY(loan_history_count(&reader, &l->facts, today, &history));
-    TRY(loan_debt_on(history, (struct debt_scope){0}, today, &debt));
-    if (debt.basis != DEBT_CONTRACT || debt.is_sold || debt.is_doubtful) return GZ_OK;
-    enum gz_err e = my_loan_arrears(&l->facts, terms, today, &now);
-    if (e == GZ_OK)
-        e = my_loan_arrears(&l->facts, terms, date_of_days(date_to_days(today) + 1), &next);
+    struct loan_debt debt;
+    struct loan_sums now, next;
+    if (p->history == NULL || p->pay.line.ground == GROUND_PLAN) return GZ_OK;
+    TRY(loan_debt_on(p->history, (struct debt_scope){0}, ask.day, &debt));
+    if (debt.basis != DEBT_CONTRACT || debt.is_sold || debt.is_doubtful || debt.is_enforced)
+        return GZ_OK;
+    enum gz_err e = my_loan_arrears(&ask, &now);
+    ask.day = date_of_days(date_to_days(ask.day) + 1);
+    if (e == GZ_OK) e = my_loan_arrears(&ask, &next);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     json_t *owed = json_pack("{s:o, s:o}", "today", sums_json(now), "tomorrow",
                              json_of_money(money_of_fen(loan_sums_total(next))));
     return json_put(loan, "owed", owed);
 }
 
-static json_t *contract_json(const struct phone_loan *l)
+static json_t *contract_json(const struct phone_suit *p)
 {
-    const struct loan_facts     *f = &l->facts;
+    const struct loan_facts     *f = &p->facts;
     const struct voucher_record *r = loan_first_contract(f);
-    const struct bytes           account = loan_fact(f, r, "repay.account");
-    const bool has_account = phone_may_settle(f, &l->me) && account.n >= ACCOUNT_TAIL;
-    return json_pack("{s:o, s:o, s:o, s:o, s:o?}", "record", json_of_bytes_or_null(r->id), "number",
+    return json_pack("{s:o, s:o, s:o, s:o, s:o}", "record", json_of_bytes_or_null(r->id), "number",
                      json_of_bytes_or_null(loan_fact(f, r, "contract_no")), "rate",
                      json_of_bytes_or_null(loan_fact(f, r, "rate")), "branch",
                      json_of_bytes_or_null(loan_fact(f, r, "sub_branch")), "account_tail",
-                     has_account ? json_of_bytes_or_null(
-                                       bytes_slice(account, account.n - ACCOUNT_TAIL, account.n))
-                                 : NULL);
+                     json_of_bytes_or_null(party_account_tail(f, &p->me)));
 }
 
 enum gz_err phone_get_loan(void *site, struct page_call *call, json_t **answer)
 {
     DEFER(phone_loan_fini) struct phone_loan l = {0};
+    DEFER(phone_suit_fini) struct phone_suit p = {0};
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     const struct date                        today = date_in_beijing(call->now);
     struct my_loan                           brief;
     TRY(phone_loan_open(site, call, RECORDS_PUBLISHED, &l));
-    const json_t *terms = suit_settings_terms(l.view.suit_settings, &l.facts);
-    TRY(my_loan_read(&l.facts, terms, today, &brief));
-    TRY(loan_claim_count(&l.facts, terms, date_of_days(date_to_days(today) + 1), &claim));
-    DEFER(json_unref) json_t *loan = json_pack("{s:o}", "contract", contract_json(&l));
-    TRY(add_notes(&claim.counted, date_to_days(today), loan));
-    if (brief.reaches_today && brief.overdue_since.year != 0) TRY(add_overdue_sum(&l, today, loan));
+    TRY(phone_suit_of(&l.view, call->now, &l.facts, &l.me, &p));
+    const struct my_loan_ask ask = {&p.facts, suit_settings_terms(l.view.suit_settings, &p.facts),
+                                    today, p.pay.settled};
+    TRY(my_loan_count(&ask, &brief));
+    TRY(loan_claim_count(&p.facts, ask.terms, date_of_days(date_to_days(today) + 1), &claim));
+    DEFER(json_unref) json_t *loan = json_pack("{s:o}", "contract", contract_json(&p));
+    TRY(add_notes(&claim.counted, &p.pay, today, loan));
+    TRY(phone_add_pay(&p, loan));
+    if (brief.reaches_today && brief.overdue_since.year != 0) TRY(add_overdue_sum(&p, ask, loan));
     *answer = json_incref(loan);
     return GZ_OK;
 }

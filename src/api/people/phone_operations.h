@@ -1,7 +1,7 @@
 /* The operations of phone_site.h, and what they share. */
 #pragma once
 #include "api/people/phone_site.h"
-#include "app/litigation/filing/served_suit.h"
+#include "app/litigation/filing/party_pay.h"
 #include "app/loan/loan_people.h"
 
 /* What one call reads with. */
@@ -11,19 +11,24 @@ struct phone_view {
     const json_t      *suit_settings; /* NULL: there are none */
 };
 
-/* How somebody stands in a suit. */
+/* How somebody stands with a loan, and in its suit if one was served on him. */
 struct phone_suit {
-    struct served_suit served;
-    struct loan_facts  facts;
-    struct loan_person me;
-    struct court_news  news;
-    json_t            *debt; /* party_debt.h */
+    struct served_suit   served;    /* its `suit` is NULL if there is none */
+    bool                 is_unread; /* a court's status cannot be read, so nobody knows */
+    struct loan_facts    facts;
+    struct loan_person   me;
+    struct loan_history *history; /* NULL: it cannot be counted */
+    struct party_pay     pay;
+    struct court_news    news; /* only with a suit, as the next */
+    json_t              *debt; /* party_debt.h */
 };
 void phone_suit_fini(struct phone_suit *s); /* for DEFER */
 
-/* GZ_MISSING: none was served on him. facts move into out. */
+/* facts move into *out, which starts as {0}. */
 enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct loan_facts *facts,
                           const struct loan_person *me, struct phone_suit *out);
+/* Sets `pay`, `pay_ground` and, under a 调解书, `instalments` in a page's answer. */
+enum gz_err phone_add_pay(const struct phone_suit *p, json_t *answer);
 /* Who he is by his account. */
 enum gz_err phone_person(const struct account *who, uint8_t out[PERSON_HASH_SIZE]);
 /* The court has not ended it: something can still be said. */

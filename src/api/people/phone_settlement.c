@@ -30,27 +30,30 @@ enum gz_err phone_add_settlement(const struct phone_view *v, const struct loan_f
 
 struct own_loan {
     struct litigation *l;
-    struct loan_facts  facts;
-    struct loan_person me;
+    struct phone_suit  own;
 };
 
 static void own_loan_fini(struct own_loan *o)
 {
-    loan_facts_fini(&o->facts);
+    phone_suit_fini(&o->own);
     litigation_give(&o->l);
 }
 
 static enum gz_err read_own_loan(const struct page_call *call, struct own_loan *o)
 {
-    uint8_t     person[PERSON_HASH_SIZE];
-    int64_t     loan_id;
-    const char *why;
+    const struct phone_view                  view = {o->l->bank, o->l->db, o->l->settings};
+    DEFER(loan_facts_fini) struct loan_facts facts = {0};
+    struct loan_person                       me;
+    uint8_t                                  person[PERSON_HASH_SIZE];
+    int64_t                                  loan_id;
+    const char                              *why;
     TRY(phone_person(&call->who, person));
     TRY(search_matter(o->l->db, call->names[0], &loan_id));
     TRY(person_loan_check(o->l->db, person, loan_id));
-    TRY(loan_facts_read(o->l->bank, o->l->db, false, call->names[0], &o->facts, &why));
-    if (!loan_person_find(o->l->bank, &o->facts, person, &o->me)) return GZ_MISSING;
-    return phone_may_settle(&o->facts, &o->me) ? GZ_OK : GZ_MISSING;
+    TRY(loan_facts_read(o->l->bank, o->l->db, false, call->names[0], &facts, &why));
+    if (!loan_person_find(o->l->bank, &facts, person, &me) || !phone_may_settle(&facts, &me))
+        return GZ_MISSING;
+    return phone_suit_of(&view, call->now, &facts, &me, &o->own);
 }
 
 /* Another person's loan gets the same answer as one that does not exist. */
@@ -77,33 +80,20 @@ static json_t *ended_offer_json(const struct loan_settlement *s)
 }
 
 /* The debt under a decision would tell the borrower what it says before it is served. */
-static enum gz_err find_phone_obstacle(struct own_loan *o, const struct checked_settlement *c,
-                                       const char **out)
+static const char *find_phone_obstacle(const struct phone_suit         *p,
+                                       const struct checked_settlement *c)
 {
-    DEFER(served_suit_fini) struct served_suit served = {0};
-    struct served_person                       who = {.today = c->today};
-    who.id_number = o->me.id_number;
-    who.credit_code = loan_fact(&o->facts, o->me.party, "credit_code");
-    who.sued_as = "borrower";
-    *out = settlement_obstacle(c, true);
-    if (c->debt.basis == DEBT_CONTRACT || c->s.machine.state == SETTLEMENT_KEPT) return GZ_OK;
-    const enum gz_err e = served_suit_find(o->l->bank, o->l->db, c->s.loan_id, &who, &served);
-    if (!served.standing.has_decision) *out = SETTLEMENT_ASK_BRANCH;
-    return e == GZ_MISSING ? GZ_OK : e;
+    const bool may_know = c->debt.basis == DEBT_CONTRACT ||
+                          p->pay.line.ground == GROUND_PLAN_KEPT || p->served.standing.has_decision;
+    return may_know ? settlement_obstacle(c, true) : SETTLEMENT_ASK_BRANCH;
 }
 
 /* He is told only of the repayments that his own answer claims. */
 static enum gz_err add_own_claims(const struct own_loan *o, const struct checked_settlement *c,
                                   json_t *answer)
 {
-    DEFER(served_suit_fini) struct served_suit served = {0};
-    DEFER(wiped_buf_fini) struct buf           says = {0};
-    struct served_person                       who = served_person_of(&o->facts, &o->me);
-    if (c->claims.n == 0) return GZ_OK;
-    who.today = c->today;
-    const enum gz_err e = served_suit_find(o->l->bank, o->l->db, c->s.loan_id, &who, &served);
-    if (e != GZ_MISSING) TRY(e);
-    TRY(claimed_payments_tell_customer(c->claims, served.places, &says));
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    TRY(claimed_payments_tell_customer(c->claims, o->own.served.places, &says));
     return says.n == 0 ? GZ_OK : json_put(answer, "claims", json_of_bytes(buf_bytes(&says)));
 }
 
@@ -111,22 +101,21 @@ enum gz_err phone_get_settlement(void *site, struct page_call *call, json_t **an
 {
     DEFER(own_loan_fini) struct own_loan                     o = {0};
     DEFER(checked_settlement_fini) struct checked_settlement c = {0};
-    const char                                              *obstacle;
     TRY(open_own_loan(site, call, &o));
-    TRY(settlement_check(o.l, o.facts.matter_id, &c));
-    TRY(find_phone_obstacle(&o, &c, &obstacle));
+    TRY(settlement_check(o.l, o.own.facts.matter_id, &c));
+    const char *obstacle = find_phone_obstacle(&o.own, &c);
     *answer = json_pack("{s:o, s:o*, s:s*, s:o*}", "terms", settlement_terms_json(&c.s), "owed",
                         obstacle != NULL ? NULL : json_of_money(money_of_fen(c.debt.sums.total)),
                         "obstacle", obstacle, "ended", ended_offer_json(&c.s));
-    return *answer == NULL ? GZ_MEMORY : add_own_claims(&o, &c, *answer);
+    TRY(*answer == NULL ? GZ_MEMORY : phone_add_pay(&o.own, *answer));
+    return add_own_claims(&o, &c, *answer);
 }
 
 static enum gz_err check_may_propose(struct own_loan *o, struct buf *why)
 {
     DEFER(checked_settlement_fini) struct checked_settlement c = {0};
-    const char                                              *obstacle;
-    TRY(settlement_check(o->l, o->facts.matter_id, &c));
-    TRY(find_phone_obstacle(o, &c, &obstacle));
+    TRY(settlement_check(o->l, o->own.facts.matter_id, &c));
+    const char *obstacle = find_phone_obstacle(&o->own, &c);
     if (obstacle == NULL) return GZ_OK;
     return refuse(why, GZ_CONFLICT, obstacle);
 }
@@ -150,9 +139,10 @@ enum gz_err phone_post_settlement(void *site, struct page_call *call, json_t **a
     if (call->permit.act == ACT_SETTLEMENT_PROPOSE) TRY(check_may_propose(&o, &call->why));
     /* A borrower belongs to no sub-branch, and has just been found among the loan's parties. */
     const struct permit       permit = account_permit(&call->who, ACT_PHONE_READ);
-    struct settlement_request r = {o.facts.matter_id, &call->who, &permit,
-                                   loan_fact(&o.facts, o.me.party, "person.name"), call->body};
-    if (r.customer.n == 0) r.customer = loan_fact(&o.facts, o.me.party, "name");
+    struct settlement_request r = {o.own.facts.matter_id, &call->who, &permit,
+                                   loan_fact(&o.own.facts, o.own.me.party, "person.name"),
+                                   call->body};
+    if (r.customer.n == 0) r.customer = loan_fact(&o.own.facts, o.own.me.party, "name");
     if (r.customer.n == 0) r.customer = BYTES_LIT("借款人");
     return settlement_act(o.l, &r, answer, &call->why);
 }

@@ -98,7 +98,9 @@ static enum gz_err open_suit(const struct phone_view *s, const uint8_t person[PE
     TRY(matter_get_id(s->db, matter_id, &m));
     TRY(loan_facts_read(s->bank, s->db, false, bytes_str(m.handle), &facts, &why));
     TRY(customer_find_party(s->bank, s->db, &facts, person, &me));
-    return phone_suit_of(s, now, &facts, &me, out);
+    TRY(phone_suit_of(s, now, &facts, &me, out));
+    if (out->is_unread) return GZ_CORRUPT;
+    return out->served.suit == NULL ? GZ_MISSING : GZ_OK;
 }
 
 /* Another's suit, one that is not served and one that is not there are refused alike. */

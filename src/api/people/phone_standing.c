@@ -22,17 +22,16 @@ static json_t *hearing_json(const struct party_standing *at)
                      json_of_bytes_or_null(bytes_str(at->entry->judge)), "before", before);
 }
 
-/* Who is freed, or has paid, has no day for paying. */
+/* The day for paying is the one that the line rests on. */
 static json_t *last_days_json(const struct phone_suit *p)
 {
-    const json_t *judged = json_object_get(p->debt, "judged");
-    const bool    is_quit = json_member_is(judged, "part", "none") ||
-                         json_member_is(judged, "limit_left", "0.00") ||
-                         json_member_is(json_object_get(p->debt, "owed"), "today", "0.00");
-    json_t *list = json_array();
-    JSON_EACH(day, p->served.last_days)
-        if (!is_quit || !json_member_is(day, "code", "perform")) json_array_append(list, day);
-    return list;
+    struct party_days   days = p->served.last_days;
+    struct working_day *perform = &days.of[LAST_DAY_PERFORM];
+    const int32_t       day = day_number(p->pay.perform_by);
+    if (p->history != NULL && day != day_number(perform->date))
+        *perform = (struct working_day){
+            .date = day >= day_number(p->history->day) ? p->pay.perform_by : (struct date){0}};
+    return party_days_json(&days);
 }
 
 static json_t *earlier_json(const struct served_suit *s)
@@ -62,6 +61,7 @@ json_t *phone_standing_json(const struct phone_suit *p)
     const struct served_suit    *s = &p->served;
     const struct party_standing *at = &s->standing;
     const struct docket_entry    since = at->entry != NULL ? *at->entry : docket_entry_decode(NULL);
+    const bool                   is_counted = since.until.year != 0 && p->pay.perform_by.year != 0;
     const char *judgment = at->has_decision && at->judgment != NULL ? at->judgment->text : "";
     DEFER(json_unref)
     json_t *all = JSON_OBJECT_OF(
@@ -70,7 +70,7 @@ json_t *phone_standing_json(const struct phone_suit *p)
         PUT("served_on", at->has_one_day ? json_of_date(at->served_on) : json_null()),
         PUT("may_answer", at->may_answer), PUT("hearing", hearing_json(at)),
         PUT("appeal_by", json_of_date_or_null(at->appeal_by)),
-        PUT("until", json_of_date_or_null(since.until)),
+        PUT("until", json_of_date_or_null(is_counted ? p->pay.perform_by : since.until)),
         PUT("result", json_of_bytes_or_null(bytes_str(since.result_name))),
         PUT("judgment", json_of_bytes_or_null(bytes_str(judgment))),
         PUT("is_decided", at->is_decided), PUT("has_decision", at->has_decision),

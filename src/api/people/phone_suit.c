@@ -4,7 +4,6 @@
 #include "api/people/phone_operations.h"
 #include "app/litigation/filing/party_debt.h"
 #include "app/litigation/filing/served_papers.h"
-#include "app/litigation/history/loan_settlement.h"
 #include "app/litigation/suit/suit_evidence.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
@@ -16,6 +15,8 @@ void phone_suit_fini(struct phone_suit *s)
 {
     served_suit_fini(&s->served);
     loan_facts_fini(&s->facts);
+    loan_history_free(&s->history);
+    party_pay_fini(&s->pay);
     json_decref(s->debt);
     *s = (struct phone_suit){0};
 }
@@ -33,23 +34,28 @@ static bool is_filled_and_equal(struct bytes a, struct bytes b)
     return a.n > 0 && bytes_eq(a, b);
 }
 
+/* A history that cannot be counted must not hide the suit and its last days. */
 enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct loan_facts *facts,
                           const struct loan_person *me, struct phone_suit *out)
 {
-    DEFER(served_suit_fini) struct served_suit served = {0};
-    struct served_person                       who = served_person_of(facts, me);
-    struct court_news                          news;
-    json_t                                    *debt = NULL;
     const struct litigation l = {.bank = s->bank, .db = s->db, .settings = s->suit_settings};
-    who.today = date_in_beijing(now);
-    TRY(served_suit_find(s->bank, s->db, facts->matter_id, &who, &served));
-    TRY(court_news_get(s->db, now, &news));
-    TRY(court_news_add_loan(s->db, facts->matter_id, &news));
-    TRY(party_debt_read(&l, facts, &served, who.today, &debt));
-    *out = (struct phone_suit){served, *facts, *me, news, debt};
-    served = (struct served_suit){0};
+    struct served_person    who = served_person_of(facts, me);
+    *out = (struct phone_suit){.facts = *facts, .me = *me};
     *facts = (struct loan_facts){0};
-    return GZ_OK;
+    who.today = date_in_beijing(now);
+    enum gz_err e = loan_history_count(&l, &out->facts, who.today, &out->history);
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    who.history = out->history;
+    e = served_suit_find(s->bank, s->db, out->facts.matter_id, &who, &out->served);
+    out->is_unread = e == GZ_CORRUPT;
+    if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);
+    const struct party_loan loan = {s->suit_settings, &out->facts, &out->me,
+                                    out->is_unread ? NULL : out->history, &out->served};
+    TRY(party_pay_count(&loan, &out->pay));
+    if (out->served.suit == NULL) return GZ_OK;
+    TRY(court_news_get(s->db, now, &out->news));
+    TRY(court_news_add_loan(s->db, out->facts.matter_id, &out->news));
+    return party_debt_read(&l, &loan, &out->debt);
 }
 
 bool phone_suit_is_open(const struct served_suit *s)
@@ -272,23 +278,10 @@ static json_t *evidence_json(const struct phone_view *s, const struct phone_suit
     return list;
 }
 
-/* *out gets the suit's members about a settlement. It stays NULL for a guarantor. */
-static enum gz_err read_suit_settlement(const struct phone_view *v, const struct phone_suit *p,
-                                        json_t **out)
-{
-    DEFER(loan_settlement_fini) struct loan_settlement s = {0};
-    if (!phone_may_settle(&p->facts, &p->me)) return GZ_OK;
-    TRY(loan_settlement_read(v->bank, v->db, p->facts.matter_id, &s));
-    const bool is_kept = s.machine.state == SETTLEMENT_KEPT && !s.is_mediated;
-    *out = json_pack("{s:s, s:b}", "settlement", p->facts.matter, "has_plan",
-                     settlement_is_running(&s) || is_kept);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
-}
-
 enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit *p, json_t **answer)
 {
-    DEFER(json_unref) json_t *settlement = NULL;
-    TRY(read_suit_settlement(s, p, &settlement));
+    const bool may_settle = phone_may_settle(&p->facts, &p->me);
+    const bool has_plan = p->history != NULL && agreed_plan_protects(&p->history->plan);
     const struct served_suit *v = &p->served;
     const json_t             *plaintiff = json_object_get(v->suit, "plaintiff");
     const json_t             *service = json_object_get(plaintiff, "service");
@@ -307,8 +300,9 @@ enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit 
         PUT("news", json_member_shared(v->news, "steps")), PUT("claim", json_incref(claim)),
         PUT("evidence", evidence_json(s, p)), PUT("standing", phone_standing_json(p)),
         PUT("court_news", phone_court_news_json(&p->news)),
-        PUT("guarantee", phone_guarantee_json(p)));
-    json_object_set_new(*answer, "has_decision_paper", json_boolean(served_decision_has_paper(v)));
-    json_object_update(*answer, settlement);
-    return *answer == NULL ? GZ_CORRUPT : GZ_OK;
+        PUT("guarantee", phone_guarantee_json(p)),
+        PUT("has_decision_paper", served_decision_has_paper(v)),
+        PUT_IF(may_settle, "settlement", p->facts.matter),
+        PUT_IF(may_settle, "has_plan", has_plan));
+    return *answer == NULL ? GZ_CORRUPT : phone_add_pay(p, *answer);
 }

@@ -1,5 +1,7 @@
 #include "app/loan/my_loan.h"
 
+#include <stdlib.h>
+
 #include "app/loan/loan_claim.h"
 #include "litigation/loan/loan_count.h"
 
@@ -10,14 +12,54 @@ static void take_earlier(struct date *day, int32_t other)
         *day = date_of_days(other);
 }
 
-/* The day of the plan, for which he has the money ready; once that is past, the day to which it has
- * moved. */
-static int32_t next_due_of(const struct loan_note *n, int64_t today)
+static int64_t at_least_zero(int64_t amount)
 {
-    for (const struct loan_instalment *row = n->rows; row < n->rows + n->rows_n; row++)
-        if (!row->was_early && row->moved >= today)
-            return row->due >= today ? row->due : row->moved;
-    return LOAN_NEVER;
+    return amount > 0 ? amount : 0;
+}
+
+static int64_t lacking_of(int64_t lacking, int64_t due)
+{
+    return lacking < due ? at_least_zero(lacking) : due;
+}
+
+/* Repayments go to the earliest instalments, as they do when arrears are counted. The plan's own
+ * interest stands where ours differs only by rounding, or by a rate that was not recorded. The day
+ * is the plan's, and once that is past, the one to which it has moved. */
+struct coming_instalment my_loan_coming(const struct loan_answer *a, const struct loan_note *n,
+                                        const struct loan_instalment *row, struct date today)
+{
+    const int64_t day = date_to_days(today);
+    if (row->was_early || row->moved < day || n->called_on <= day ||
+        history_on(&n->repaid, LOAN_NEVER) >= n->drawn)
+        return (struct coming_instalment){0};
+    const struct note_arrears then = note_arrears_on(n, LOAN_NEVER, row->moved);
+    struct loan_sums          left = {.principal = lacking_of(then.principal, row->principal),
+                                      .interest = lacking_of(then.interest, row->interest_due)};
+    if (then.since == LOAN_NEVER) return (struct coming_instalment){0};
+    const bool is_prepaid = then.principal < row->principal;
+    if (left.interest == row->interest_due &&
+        (llabs(row->interest_due - row->interest) <= LOAN_LITTLE_FEN ||
+         (!is_prepaid && loan_answer_find(a, FINDING_LOAN_RATE) != NULL)))
+        left.interest = row->interest;
+    if (loan_sums_total(left) == 0) return (struct coming_instalment){0};
+    return (struct coming_instalment){date_of_days(row->due >= day ? row->due : row->moved), left,
+                                      left.principal != row->principal ||
+                                          left.interest != row->interest};
+}
+
+static void take_next_instalment(const struct loan_answer *a, const struct loan_note *n,
+                                 struct date today, struct my_loan *out)
+{
+    struct coming_instalment next = {0};
+    for (size_t i = 0; i < n->rows_n && next.on.year == 0; i++)
+        next = my_loan_coming(a, n, &n->rows[i], today);
+    if (next.on.year == 0) return;
+    const int64_t lead =
+        out->next_due.year == 0 ? 1 : date_to_days(out->next_due) - date_to_days(next.on);
+    if (lead < 0) return;
+    out->next_due = next.on;
+    out->next_sum =
+        money_of_fen(loan_sums_total(next.sums) + (lead == 0 ? money_fen(out->next_sum) : 0));
 }
 
 static bool note_reaches_today(const struct loan_note *n, int64_t left)
@@ -40,37 +82,40 @@ static bool has_doubtful_records(const struct loan_answer *a)
     return false;
 }
 
-static void add_note(const struct loan_answer *a, const struct loan_note *n, int64_t today,
+static void add_note(const struct loan_answer *a, const struct loan_note *n, struct date today,
                      struct my_loan *out)
 {
     const int64_t left = n->drawn - history_on(&n->repaid, LOAN_NEVER);
     out->reaches_today &= note_reaches_today(n, left);
-    take_earlier(&out->borrowed_on, n->drawn_on);
     if (a->standing == LOAN_IN_DEFAULT) take_earlier(&out->overdue_since, n->overdue_since);
     if (left <= 0) return;
     out->left = money_of_fen(money_fen(out->left) + left);
-    take_earlier(&out->next_due, next_due_of(n, today));
+    take_next_instalment(a, n, today, out);
 }
 
 enum gz_err my_loan_read(const struct loan_facts *f, const json_t *terms, struct date today,
                          struct my_loan *out)
 {
+    return my_loan_count(&(struct my_loan_ask){f, terms, .day = today}, out);
+}
+
+enum gz_err my_loan_count(const struct my_loan_ask *ask, struct my_loan *out)
+{
+    const struct loan_facts                 *f = ask->facts;
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     const struct loan_answer                *a = &claim.counted;
-    TRY(loan_claim_count(f, terms, date_of_days(date_to_days(today) + 1), &claim));
+    TRY(loan_claim_count(f, ask->terms, date_of_days(date_to_days(ask->day) + 1), &claim));
     if (loan_answer_find(a, FINDING_LOAN_RECORD) != NULL) return GZ_MALFORMED;
     if (a->contract == NULL) return GZ_MISSING;
     struct my_loan loan = {.is_drawn = a->notes_n > 0,
                            .reaches_today = f->rows.unpublished == 0 && !has_doubtful_records(a)};
-    for (size_t i = 0; i < a->notes_n; i++) add_note(a, &a->notes[i], date_to_days(today), &loan);
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        take_earlier(&loan.borrowed_on, n->drawn_on);
+        if (!name_list_has(ask->without, n->no)) add_note(a, n, ask->day, &loan);
+    }
     if (!loan.is_drawn) loan.borrowed_on = date_of_days(a->contract->day);
     *out = loan;
     return GZ_OK;
-}
-
-static int64_t at_least_zero(int64_t amount)
-{
-    return amount > 0 ? amount : 0;
 }
 
 /* n is counted to the end of the day and `morning` to its beginning, because the day of payment
@@ -93,19 +138,18 @@ static struct loan_sums arrears_of_note(const struct loan_note   *n,
         at_least_zero(claimed.compound - paid.compound)};
 }
 
-enum gz_err my_loan_arrears(const struct loan_facts *f, const json_t *terms, struct date day,
-                            struct loan_sums *out)
+enum gz_err my_loan_arrears(const struct my_loan_ask *ask, struct loan_sums *out)
 {
     DEFER(loan_claim_fini) struct loan_claim morning = {0}, evening = {0};
-    TRY(loan_claim_count(f, terms, day, &morning));
-    TRY(loan_claim_count(f, terms, date_of_days(date_to_days(day) + 1), &evening));
+    const int32_t                            day = day_number(ask->day);
+    TRY(loan_claim_count(ask->facts, ask->terms, ask->day, &morning));
+    TRY(loan_claim_count(ask->facts, ask->terms, date_of_days(day + 1), &evening));
     *out = (struct loan_sums){0};
     for (size_t i = 0; i < evening.counted.notes_n; i++) {
         const struct loan_note *n = &evening.counted.notes[i];
-        if (n->overdue_since == LOAN_NEVER) continue;
+        if (n->overdue_since == LOAN_NEVER || name_list_has(ask->without, n->no)) continue;
         if (loan_sums_total(n->claimed) == 0) return GZ_MISSING;
-        *out =
-            loan_sums_add(*out, arrears_of_note(n, &morning.counted, (int32_t)date_to_days(day)));
+        *out = loan_sums_add(*out, arrears_of_note(n, &morning.counted, day));
     }
     return loan_sums_total(*out) > 0 ? GZ_OK : GZ_MISSING;
 }

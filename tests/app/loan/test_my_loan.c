@@ -18,7 +18,7 @@ struct loan_told {
     uint64_t    unpublished;
 };
 
-static bool reaches_today(struct loan_told told)
+static struct my_loan read_loan(struct loan_told told)
 {
     struct voucher_field drawn[] = {FIELD("occurred_at", "2026-01-05"),
                                     FIELD("amount", "100.00"),
@@ -43,7 +43,12 @@ static bool reaches_today(struct loan_told told)
     struct my_loan          loan;
     assert_ok(my_loan_read(&f, NULL, (struct date){2026, 3, 2}, &loan));
     assert_int_equal(loan.overdue_since.year, 0);
-    return loan.reaches_today;
+    return loan;
+}
+
+static bool reaches_today(struct loan_told told)
+{
+    return read_loan(told).reaches_today;
 }
 
 static void an_open_note_needs_its_plan_and_no_word_against_it(void **state)
@@ -64,10 +69,18 @@ static void a_repaid_note_needs_a_balance_of_zero(void **state)
     assert_false(reaches_today((struct loan_told){"100.00", "10.00", true, 0}));
 }
 
+static void the_next_instalment_leaves_out_what_was_prepaid(void **state)
+{
+    (void)state;
+    assert_int_equal(money_fen(read_loan((struct loan_told){"40.00", "60.00", true, 0}).next_sum),
+                     6000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_open_note_needs_its_plan_and_no_word_against_it),
+        cmocka_unit_test(the_next_instalment_leaves_out_what_was_prepaid),
         cmocka_unit_test(a_repaid_note_needs_a_balance_of_zero)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { longDate, yuan } from '../common/format'
 import Action from './Action.vue'
 import Deadline from './Deadline.vue'
+import LastDays from './LastDays.vue'
 import Outcome from './Outcome.vue'
 import Row from './Row.vue'
 import Seats from './Seats.vue'
@@ -53,6 +54,7 @@ const sentSummary = computed(() => {
         </p>
         <p v-else class="small">一页一个问题，可以停下来以后再答。不答复，法院也会继续审理。</p>
       </template>
+      <LastDays />
     </div>
   </section>
   <Seats />

@@ -4,6 +4,7 @@ import { longDate } from '../common/format'
 import { Kept } from '../common/Kept'
 import Deadline from './Deadline.vue'
 import Download from './Download.vue'
+import LastDays from './LastDays.vue'
 import { seatUrl, served, suit, who } from './suit'
 import { OUTCOMES } from './words'
 
@@ -44,7 +45,11 @@ const text = computed(() => {
         <p>上诉要填写上诉状，签名后交到或寄到{{ suit.court.name }}。过了这天就不能上诉。</p>
         <Download :url="seatUrl('forms/appeal')" name="民事上诉状">下载上诉状</Download>
       </template>
+      <LastDays />
     </div>
-    <p v-else class="body">详情以法院送给您的文书为准。有疑问请拨 12368。</p>
+    <div v-else class="body">
+      <p>详情以法院送给您的文书为准。有疑问请拨 12368。</p>
+      <LastDays />
+    </div>
   </section>
 </template>

@@ -7,9 +7,11 @@ import { session } from '../common/session'
 import { phone } from './client'
 import { getHome } from './home-answer'
 import NoNews from './NoNews.vue'
+import { payWordsOf } from './pay'
+import PayLine from './PayLine.vue'
 import Stage from './Stage.vue'
 import State from './State.vue'
-import { BANK_PHONE, type MyLoan } from './words'
+import { BANK_PHONE, isUnderPlan, leadsOverSuit, showsPrincipal, type MyLoan } from './words'
 
 const { data: home, error, reload } = useLoad(getHome)
 const today = computed(() => session.value?.today ?? '')
@@ -18,18 +20,34 @@ const today = computed(() => session.value?.today ?? '')
 const isUnsure = computed(
   () => !home.value?.court_news.is_current || home.value.unread > 0 || home.value.is_behind,
 )
+const isOverdue = (loan: MyLoan): boolean =>
+  loan.overdue_days > 0 && !isUnderPlan(loan) && loan.pay_ground !== 'settled'
 /** Who owes nothing that is due is not frightened by a question about suits. */
 const isFine = computed(() => {
   const h = home.value
   if (!h || h.suits.length || h.unread || h.is_behind) return false
-  return h.loans.length > 0 && h.loans.every((loan) => loan.reaches_today && !loan.overdue_days)
+  return h.loans.length > 0 && h.loans.every((loan) => loan.reaches_today && !isOverdue(loan))
 })
-const nextDue = computed(() => home.value?.loans.flatMap((loan) => loan.next_due ?? []).sort()[0])
-const nextLoan = computed(() => home.value?.loans.find((loan) => loan.next_due === nextDue.value))
-const overdue = computed(() => home.value?.loans.find((loan) => loan.overdue_days && !loan.suit))
+/** The loans that have a line, the most urgent first. A suit's own card says who is freed. */
+const paying = computed(() =>
+  (home.value?.loans ?? [])
+    .filter((loan) => payWordsOf(loan.pay, loan.pay_ground, today.value))
+    .filter((loan) => !loan.suit || loan.pay_ground !== 'freed')
+    .sort((a, b) => (a.pay?.by ?? 'z').localeCompare(b.pay?.by ?? 'z')),
+)
+const cards = computed(() => {
+  if (isFine.value) return ['pay']
+  const leads = !home.value?.suits.length || paying.value.some(leadsOverSuit)
+  return leads ? ['pay', 'suits'] : ['suits', 'pay']
+})
 
 const stateOf = (loan: MyLoan): { tone: Tone; word: string; clock?: boolean } => {
-  if (loan.judged) return { tone: 'wait', word: '法院已有结果' }
+  if (loan.pay_ground === 'plan') return { tone: 'wait', word: '按方案还款中' }
+  if (loan.pay_ground === 'plan_kept') return { tone: 'ok', word: '方案已经还完' }
+  if (loan.pay_ground === 'plan_broken') return { tone: 'bad', word: '方案已经终止' }
+  if (loan.judged || /^(judgment|mediation|enforced|freed)/.test(loan.pay_ground))
+    return { tone: 'wait', word: '法院已有结果' }
+  if (loan.pay_ground === 'settled') return { tone: 'wait', word: '没有要还的' }
   if (loan.overdue_days > 0) return { tone: 'bad', word: `逾期 ${loan.overdue_days} 天` }
   if (!loan.reaches_today) return { tone: 'wait', word: '记录还不全，请咨询支行' }
   if (!loan.is_drawn) return { tone: 'wait', word: '还没有用款' }
@@ -44,6 +62,11 @@ const whoseOf = (loan: MyLoan): string => {
 }
 /** 2026-06-08 → 2026年6月 */
 const monthOf = (iso: string): string => `${iso.slice(0, 4)}年${+iso.slice(5, 7)}月`
+
+const labelOf = (loan: MyLoan): string =>
+  [home.value!.loans.length > 1 && `${monthOf(loan.borrowed_on)}的贷款`, whoseOf(loan)]
+    .filter(Boolean)
+    .join('，')
 
 const settlements = computed(() =>
   (home.value?.loans ?? []).flatMap(({ settlement, borrowed_on }) => {
@@ -63,44 +86,48 @@ const signOut = async () => {
 <template>
   <State v-if="!home" :error="error" @again="reload" />
   <template v-else>
-    <section v-if="isFine" id="first" class="card first">
-      <p class="asks">我要做什么？</p>
-      <h2 class="answer">
-        {{ nextDue ? `下一次还款是 ${dayOf(today, nextDue)}` : '现在没有要还的' }}
-      </h2>
-      <p>按银行到今天的记录，没有逾期。</p>
-      <RouterLink v-if="nextLoan" class="button" :to="`/loans/${nextLoan.id}`"
-        >查看要还多少</RouterLink
-      >
-    </section>
-    <section v-else id="first" class="card first">
-      <p class="asks">有人起诉我吗？</p>
-      <template v-if="home.suits.length">
-        <div v-for="s in home.suits" :key="s.reference" class="suit">
-          <Stage :facts="s" />
-          <RouterLink class="button" :to="`/suits/${s.reference}`"
-            >查看起诉内容和应对办法</RouterLink
+    <template v-for="card in cards" :key="card">
+      <section v-if="card === 'suits'" id="first" class="card first">
+        <p class="asks">有人起诉我吗？</p>
+        <template v-if="home.suits.length">
+          <div v-for="s in home.suits" :key="s.reference" class="suit">
+            <Stage :facts="s" />
+            <RouterLink class="button" :to="`/suits/${s.reference}`"
+              >查看起诉内容和应对办法</RouterLink
+            >
+          </div>
+          <p v-if="isUnsure" class="partial" role="status">
+            <b>现在查不到新消息。</b><NoNews :news="home.court_news" />
+          </p>
+        </template>
+        <template v-else-if="isUnsure">
+          <h2 class="answer">现在查不到新消息</h2>
+          <p><NoNews :news="home.court_news" /></p>
+        </template>
+        <template v-else>
+          <h2 class="answer">还没有收到法院送达</h2>
+          <p>
+            法院把起诉状送给您以后，这里会显示。如有疑问，请拨 <a href="tel:12368">12368</a> 咨询。
+          </p>
+          <a v-if="!paying.length" class="button quiet" href="tel:12368">拨 12368</a>
+        </template>
+      </section>
+      <section v-else-if="paying.length" :id="isFine ? 'first' : 'pay'" class="card">
+        <PayLine v-for="loan in paying" :key="loan.id" :of="loan" :label="labelOf(loan)">
+          <RouterLink
+            v-if="loan.pay"
+            class="button"
+            :class="{ quiet: loan.suit }"
+            :to="`/loans/${loan.id}`"
+            >查看要还多少</RouterLink
           >
-        </div>
-        <p v-if="isUnsure" class="partial" role="status">
-          <b>现在查不到新消息。</b><NoNews :news="home.court_news" />
-        </p>
-      </template>
-      <template v-else-if="isUnsure">
-        <h2 class="answer">现在查不到新消息</h2>
-        <p><NoNews :news="home.court_news" /></p>
-      </template>
-      <template v-else>
-        <h2 class="answer">还没有收到法院送达</h2>
-        <p>
-          法院把起诉状送给您以后，这里会显示。如有疑问，请拨 <a href="tel:12368">12368</a> 咨询。
-        </p>
-        <a v-if="!overdue" class="button quiet" href="tel:12368">拨 12368</a>
-      </template>
-      <RouterLink v-if="overdue && !home.suits.length" class="button" :to="`/loans/${overdue.id}`"
-        >查看要还多少</RouterLink
-      >
-    </section>
+        </PayLine>
+      </section>
+      <section v-else-if="isFine" id="first" class="card first">
+        <h2 class="answer">现在没有要还的</h2>
+        <p>按银行到今天的记录，没有逾期。</p>
+      </section>
+    </template>
 
     <section v-if="home.has_warning" class="card">
       <RouterLink class="link" to="/exit"
@@ -137,13 +164,7 @@ const signOut = async () => {
                   stateOf(loan).word
                 }}</Mark>
               </span>
-              <span v-if="loan.judged" class="sum"
-                ><b v-if="loan.judged.owed" class="num">{{ yuan(loan.judged.owed) }}</b
-                ><i class="small">{{
-                  loan.judged.owed ? '按法院文书还欠（元）' : '以法院文书为准'
-                }}</i></span
-              >
-              <span v-else class="sum"
+              <span v-if="showsPrincipal(loan)" class="sum"
                 ><b class="num">{{ yuan(loan.left) }}</b
                 ><i class="small">还欠本金（元）</i></span
               >
@@ -212,6 +233,9 @@ const signOut = async () => {
 .asks {
   color: var(--ink-2);
 }
+.pay + .pay {
+  border-top: 1px solid var(--line);
+}
 .suit + .suit {
   margin-top: 16px;
   padding-top: 14px;
@@ -221,6 +245,7 @@ const signOut = async () => {
 .partial {
   margin: 4px 16px 14px;
 }
+.pay .button,
 .first .button,
 .first .partial {
   margin: 14px 0 0;

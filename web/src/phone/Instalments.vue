@@ -26,7 +26,9 @@ const partsOf = ({ sums }: Row) =>
       <li v-for="(row, i) in withAll ? rows : rows.slice(0, shown)" :key="i">
         <span>{{ longDate(row.on) }}{{ row.is_remitted ? '银行减免' : '' }}</span>
         <b class="num">{{ yuan(row.sums.total) }} 元</b>
-        <p class="small">{{ partsOf(row) }}</p>
+        <p class="small">
+          {{ partsOf(row) }}{{ row.is_recounted ? '（按已经还的钱和现在的利率重新算过）' : '' }}
+        </p>
       </li>
     </ul>
     <button

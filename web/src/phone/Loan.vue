@@ -2,14 +2,16 @@
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { taken } from '../common/client'
-import { dayOf, longDate, yuan } from '../common/format'
-import { Kept } from '../common/Kept'
+import { longDate, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
 import { phone } from './client'
 import Instalments from './Instalments.vue'
+import Mediated from './Mediated.vue'
+import { payWordsOf } from './pay'
+import PayLine from './PayLine.vue'
 import State from './State.vue'
-import { BANK_PHONE, fenOf, PART_NAMES, yuanOfFen } from './words'
+import { BANK_PHONE, PART_NAMES, showsPrincipal } from './words'
 
 const id = String(useRoute().params.loan)
 const {
@@ -29,24 +31,19 @@ const {
 const today = computed(() => session.value?.today ?? '')
 const byDay = <T extends { on: string }>(rows: T[] = []) =>
   [...rows].sort((a, b) => a.on.localeCompare(b.on))
-const hasAgreedPlan = computed(() =>
-  /^(agreed|changing|kept)$/.test(loan.value?.settlement?.state ?? ''),
-)
-const isReplaced = computed(() => !!loan.value?.judged || hasAgreedPlan.value)
 const coming = computed(() =>
-  isReplaced.value
-    ? []
-    : byDay(loan.value?.plan).filter(
-        (row) => row.on >= today.value && !(owed.value && row.on === today.value),
-      ),
+  byDay(loan.value?.plan).filter(
+    (row) => row.on >= today.value && !(loan.value?.owed && row.on === today.value),
+  ),
 )
 const past = computed(() =>
   byDay(loan.value?.plan)
     .filter((row) => row.on < today.value)
     .reverse(),
 )
+const isGuarantor = computed(() => /^(guarantor|pledger)$/.test(loan.value?.role ?? ''))
 const payments = computed(() => byDay(loan.value?.payments).reverse())
-const owed = computed(() => (isReplaced.value ? undefined : loan.value?.owed))
+const owed = computed(() => (loan.value?.pay?.amount ? loan.value.owed : undefined))
 const owedParts = computed(() =>
   PART_NAMES.flatMap(([key, name]) => {
     const sum = key === 'costs' ? undefined : owed.value?.today[key]
@@ -54,27 +51,13 @@ const owedParts = computed(() =>
   }),
 )
 
-const headline = computed((): [answer: string, says: string] => {
+/** Of a loan on which nothing is asked of this person. */
+const quiet = computed((): string | undefined => {
   const l = loan.value!
-  if (hasAgreedPlan.value) return ['以说好的还款方案为准', '日期和金额都在方案里。']
-  if (l.judged) return ['法院已有结果', '要不要还、还多少，请看诉讼详情。']
-  if (owed.value)
-    return [
-      `今天要还 ${yuan(owed.value.today.total)} 元`,
-      `${l.overdue_days ? `已经逾期 ${l.overdue_days} 天` : '今天是还款日'}。明天是 ${yuan(owed.value.tomorrow)} 元。`,
-    ]
-  const unsure = '今天要还多少，这里暂时算不准，请打电话问银行。'
-  if (l.overdue_days) return [`已经逾期 ${l.overdue_days} 天`, unsure]
-  if (!l.reaches_today) return ['记录还不全', unsure]
-  if (!l.is_drawn) return ['还没有用款', '现在没有要还的。']
-  const next = coming.value[0]?.on
-  if (!next)
-    return [l.left === '0.00' ? '本金已经还清' : '现在没有逾期', '这是按银行到今天的记录。']
-  const fen = coming.value.reduce((n, row) => n + (row.on === next ? fenOf(row.sums.total) : 0), 0)
-  return [
-    `下一次：${dayOf(today.value, next)}还 ${yuanOfFen(fen)} 元`,
-    '这是还款计划上的金额。按银行到今天的记录，没有逾期。',
-  ]
+  if (payWordsOf(l.pay, l.pay_ground, today.value)) return undefined
+  if (!l.reaches_today) return '记录还不全'
+  if (!l.is_drawn) return '还没有用款'
+  return l.left === '0.00' ? '本金已经还清' : '现在没有逾期'
 })
 </script>
 
@@ -82,15 +65,16 @@ const headline = computed((): [answer: string, says: string] => {
   <State v-if="!loan" :error="error" @again="reload" />
   <template v-else>
     <section id="first" class="card">
-      <h2 class="answer">
-        <Kept>{{ headline[0] }}</Kept>
-      </h2>
-      <div class="body">
-        <p>
-          <Kept>{{ headline[1] }}</Kept>
+      <template v-if="quiet">
+        <h2 class="answer">{{ quiet }}</h2>
+        <p class="body">
+          {{ loan.reaches_today ? '这是按银行到今天的记录。' : '请打电话问银行。' }}
         </p>
-        <p v-if="loan.role === 'guarantor' || loan.role === 'pledger'" class="partial">
-          这是{{ loan.debtor ?? '别人' }}的贷款，您是担保人。这里是整笔贷款的金额，不一定都由您还。
+      </template>
+      <PayLine v-else :of="loan" />
+      <div v-if="isGuarantor || (owed && loan.is_called)" class="body">
+        <p v-if="isGuarantor" class="partial">
+          这是{{ loan.debtor ?? '别人' }}的贷款，您是担保人。下面是整笔贷款的金额，不一定都由您还。
         </p>
         <p v-if="owed && loan.is_called">银行已经通知提前还清（提前到期）。</p>
       </div>
@@ -100,10 +84,16 @@ const headline = computed((): [answer: string, says: string] => {
         </li>
         <li>
           <p class="small">
-            这是银行按合同算的、已经到期的本金和利息，不含其他费用。
-            <template v-if="loan.standing?.owed && loan.standing.owed.today !== owed.today.total">
-              按银行起诉要求的算，今天是 {{ yuan(loan.standing.owed.today) }} 元。
-            </template>
+            {{
+              loan.overdue_days ? `已经逾期 ${loan.overdue_days} 天。` : ''
+            }}这些是已经到期的本金和利息，一共 {{ yuan(owed.today.total) }} 元，明天是
+            {{ yuan(owed.tomorrow) }} 元。{{
+              loan.pay?.kind === 'whole' &&
+              !loan.pay.is_limited &&
+              loan.pay.amount !== owed.today.total
+                ? '上面的金额还包括没有到期的部分或者费用。'
+                : ''
+            }}
           </p>
         </li>
       </ul>
@@ -119,12 +109,11 @@ const headline = computed((): [answer: string, says: string] => {
       </RouterLink>
     </section>
 
-    <section v-if="loan.left !== '0.00' || loan.overdue_days" class="card">
-      <h2>到哪里还</h2>
+    <Mediated :of="loan" />
+
+    <section v-if="loan.pay" class="card">
+      <h2>到支行还</h2>
       <div class="body">
-        <p v-if="loan.contract.account_tail">
-          把钱存进尾号 <b>{{ loan.contract.account_tail }}</b> 的还款账户。
-        </p>
         <p>
           可以带身份证到{{ loan.contract.branch ?? '贷款的支行' }}，说“还贷款”。不要转账给个人。
         </p>
@@ -150,7 +139,7 @@ const headline = computed((): [answer: string, says: string] => {
         <li>
           <span>一共借了</span><span class="num">{{ yuan(loan.drawn) }} 元</span>
         </li>
-        <li v-if="!loan.judged">
+        <li v-if="showsPrincipal(loan)">
           <span>还欠本金</span><span class="num">{{ yuan(loan.left) }} 元</span>
         </li>
         <li v-if="loan.contract.rate">

@@ -7,6 +7,8 @@ import { dayOf, left, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
 import { phone } from './client'
+import Mediated from './Mediated.vue'
+import PayLine from './PayLine.vue'
 import Plan from './Plan.vue'
 import State from './State.vue'
 
@@ -19,7 +21,6 @@ const { data, error, reload } = useLoad(() =>
 const today = computed(() => session.value?.today ?? '')
 const offer = computed(() => data.value?.terms.offer)
 const agreed = computed(() => data.value?.terms.agreed)
-const next = computed(() => agreed.value?.plan.instalments.find((part) => part.left !== '0.00'))
 
 const ENDED = {
   bank: '银行没有同意上一个方案',
@@ -121,23 +122,26 @@ const back = () => Promise.all([go(''), reload()])
       </button>
     </section>
 
+    <section v-if="data.pay || data.pay_ground !== 'contract'" class="card">
+      <PayLine :of="data" />
+    </section>
+    <Mediated :of="data" />
+
     <section v-if="agreed" class="card offer">
-      <template v-if="data.terms.state === 'broken'">
-        <h2 tabindex="-1">有一期没有按时还足，方案已经终止</h2>
-        <p>银行可以起诉或者继续诉讼。如果您已经还了，请带上回单联系贷款的支行。</p>
-      </template>
-      <template v-else-if="next">
-        <h2 tabindex="-1">
-          说好了：下一次在 {{ dayOf(today, next.on) }}还 {{ yuan(next.left) }} 元
-        </h2>
-        <p>按时还，银行不会为这笔贷款提起新的诉讼。还款到账以后，这里一般第二天显示。</p>
-      </template>
-      <h2 v-else tabindex="-1">方案里的钱已经还完</h2>
+      <h2 tabindex="-1">
+        {{ data.terms.state === 'broken' ? '已经终止的方案' : '说好的还款方案' }}
+      </h2>
+      <p v-if="data.terms.state === 'broken'">
+        银行可以起诉或者继续诉讼。如果您已经还了，请带上回单联系贷款的支行。
+      </p>
+      <p v-else-if="data.pay_ground === 'plan'">
+        按时还，银行不会为这笔贷款提起新的诉讼。还款日是休息日的，顺延到下一个工作日。还款到账以后，这里一般第二天显示。
+      </p>
       <Plan :plan="agreed.plan" :is-open="!offer" />
     </section>
 
     <section class="card offer">
-      <template v-if="data.terms.state === 'mediated'">
+      <template v-if="data.terms.state === 'mediated' && data.pay">
         <h2 tabindex="-1">请按法院的调解书还款</h2>
       </template>
       <template v-else-if="data.ended">

@@ -2,14 +2,18 @@
 import { computed } from 'vue'
 import { longDate, yuan } from '../common/format'
 import { Kept } from '../common/Kept'
-import { isUndecided } from './stage'
 import { isFinal, isPaidUp, isPartly, paperOf, remittedWords } from './sums'
-import type { Standing } from './words'
+import { isUnderPlan, type Paying, type Standing } from './words'
 
 /** What was paid since the suit, and what it takes to pay it off today and tomorrow. */
-const props = defineProps<{ standing: Standing }>()
-const owed = computed(() => (isPaidUp(props.standing) ? null : props.standing.owed))
-const isUncounted = computed(() => !props.standing.owed && isUndecided(props.standing))
+const props = defineProps<{ standing: Standing; paying: Paying }>()
+/** Under a plan, the line itself says what would be owed after a breach. */
+const owed = computed(() =>
+  isPaidUp(props.standing) || isUnderPlan(props.paying) || !props.paying.pay
+    ? null
+    : props.standing.owed,
+)
+const isWhole = computed(() => owed.value?.today !== props.paying.pay?.amount)
 
 const note = computed(() => {
   const s = props.standing
@@ -26,7 +30,7 @@ const note = computed(() => {
 </script>
 
 <template>
-  <section v-if="owed || isUncounted || standing.payments.length" id="owed" class="card">
+  <section v-if="owed || standing.payments.length" id="owed" class="card">
     <h2>{{ standing.payments.length ? '起诉以后还的钱' : '现在还清要多少' }}</h2>
     <ul class="parts">
       <li v-for="(p, i) in standing.payments" :key="i">
@@ -34,15 +38,13 @@ const note = computed(() => {
         ><b class="num">{{ yuan(p.amount) }}</b>
       </li>
       <li v-if="owed" :class="{ all: true, first: !standing.payments.length }">
-        <span>今天还清需要</span><b class="num">{{ yuan(owed.today) }}</b>
+        <span>{{ isWhole ? '整笔欠款' : '' }}今天还清需要</span
+        ><b class="num">{{ yuan(owed.today) }}</b>
         <p class="small">
           <Kept>明天是 {{ yuan(owed.tomorrow) }} 元。{{ note }}</Kept>
         </p>
       </li>
-      <li v-if="isUncounted">
-        <p>今天要还多少，这里暂时算不准，请咨询贷款的支行。</p>
-      </li>
-      <li v-if="owed || isUncounted">
+      <li v-if="owed">
         <p class="small">
           您还了钱而这里没有显示的，请带回单到支行查询，并告诉法院。不要转账给个人。
         </p>

@@ -11,13 +11,25 @@ import { resultOf } from './checked'
 import { phone } from './client'
 import EvidenceMark from './EvidenceMark.vue'
 import FileButton from './FileButton.vue'
+import Mediated from './Mediated.vue'
 import NoNews from './NoNews.vue'
 import Owed from './Owed.vue'
+import PayLine from './PayLine.vue'
 import { isUndecided, nextOf } from './stage'
 import Stage from './Stage.vue'
 import State from './State.vue'
 import { isFreed, preservedWords } from './sums'
-import { aboutOf, isRoutineAnnex, nameOf, newsOf, partsOf, payerOf, type Suit } from './words'
+import {
+  aboutOf,
+  isRoutineAnnex,
+  isUnderPlan,
+  leadsOverSuit,
+  nameOf,
+  newsOf,
+  partsOf,
+  payerOf,
+  type Suit,
+} from './words'
 
 const Steps = defineAsyncComponent(() => import('./Steps.vue'))
 const SHOWN = 4
@@ -30,7 +42,9 @@ const {
 } = useLoad(() => taken(phone.GET('/phone/api/suits/{reference}', { params })))
 const isOpen = computed(() => !!suit.value && isUndecided(suit.value.standing))
 /** Beside a judgment the complaint's sum would be taken for what he has to pay. */
-const withClaim = computed(() => !!suit.value && !suit.value.standing.has_decision)
+const withClaim = computed(
+  () => !!suit.value && !suit.value.standing.has_decision && suit.value.pay_ground !== 'plan_kept',
+)
 const withSteps = ref(false)
 const withAll = ref(false)
 
@@ -82,6 +96,7 @@ const print = () => window.print()
 <template>
   <State v-if="!suit" :error="error" @again="reload" />
   <template v-else>
+    <section v-if="leadsOverSuit(suit)" id="pay" class="card"><PayLine :of="suit" /></section>
     <section class="card head">
       <Stage :facts="factsOf(suit)" />
       <p v-if="!suit.court_news.is_current" class="partial" role="status">
@@ -141,11 +156,7 @@ const print = () => window.print()
         ><span>到法院的页面查看</span></a
       >
       <RouterLink v-if="suit.has_plan" class="link" :to="`/settlements/${suit.settlement}`"
-        ><span
-          >查看说好的还款方案<i class="small"
-            >请按方案还款。本页的金额没有算上方案里的分期和减免</i
-          ></span
-        ></RouterLink
+        ><span>查看说好的还款方案</span></RouterLink
       >
       <RouterLink
         v-else-if="suit.settlement && isOpen"
@@ -163,12 +174,20 @@ const print = () => window.print()
       </ul>
     </section>
 
-    <Owed v-if="!isFreed(suit.standing)" :standing="suit.standing" />
+    <section v-if="!leadsOverSuit(suit) && suit.pay" id="pay" class="card">
+      <PayLine :of="suit" />
+    </section>
+    <Mediated :of="suit" />
+    <Owed v-if="!isFreed(suit.standing)" :standing="suit.standing" :paying="suit" />
     <Amended v-if="withClaim && suit.standing.amendments.length" :standing="suit.standing" />
 
     <section v-if="withClaim" class="card">
       <h2>
-        {{ isOpen && !suit.standing.amendments.length ? '这笔钱是怎么算的' : '银行起诉要求还的钱' }}
+        {{
+          isOpen && !suit.standing.amendments.length && !isUnderPlan(suit)
+            ? '这笔钱是怎么算的'
+            : '银行起诉要求还的钱'
+        }}
       </h2>
       <ul class="parts">
         <li v-for="p in partsOf(suit.claim)" :key="p.name">
@@ -194,7 +213,7 @@ const print = () => window.print()
     <section v-if="isOpen" class="card">
       <h2>您可以怎么做</h2>
       <ul class="ways">
-        <li>
+        <li v-if="!isUnderPlan(suit)">
           <b>认可欠款，但一次还不清</b>和银行谈分期，<template v-if="suit.plaintiff_phone"
             >拨 <a :href="`tel:${suit.plaintiff_phone}`">{{ suit.plaintiff_phone }}</a></template
           ><template v-else>咨询贷款的支行</template>。也可以请法院调解。
@@ -204,7 +223,7 @@ const print = () => window.print()
             objectBy(suit)
           }}交到法院，地址在下面。{{ partyPage ? '也可以点本页上面的按钮，在网上答复。' : '' }}
         </li>
-        <li>
+        <li v-if="!isUnderPlan(suit)">
           <b>现在就还清</b
           >到支行还款，保留回单，请银行撤诉。法院准许撤诉以前，您仍然需要答复法院、到庭。
         </li>

@@ -1,6 +1,22 @@
 import { dayOf, left, monthDay } from '../common/format'
-import { askedWords, isFinal, isFreed, isPaidUp, isQuit, judgedWords, owedWords } from './sums'
-import { guaranteeWords, payerOf, suedWords, type MySuit, type Standing } from './words'
+import {
+  askedWords,
+  isFinal,
+  isFreed,
+  isPaidUp,
+  isQuit,
+  judgedWords,
+  owedWords,
+  paperOf,
+} from './sums'
+import {
+  guaranteeWords,
+  isUnderPlan,
+  payerOf,
+  suedWords,
+  type MySuit,
+  type Standing,
+} from './words'
 
 /** What must not be missed, with its day. */
 export interface Must {
@@ -19,7 +35,7 @@ export interface Stage {
 /** What the words are made of; the first screen and the suit's page both have it. */
 export type Facts = Pick<
   MySuit,
-  'standing' | 'answer_by' | 'has_one_day' | 'role' | 'debtor' | 'guarantee'
+  'standing' | 'answer_by' | 'has_one_day' | 'role' | 'debtor' | 'guarantee' | 'pay' | 'pay_ground'
 >
 type Words = [answer: string, ...says: string[]]
 
@@ -47,19 +63,10 @@ const DUTIES: Record<LastDay['code'], string> = {
   answer: '请在这天以前书面答复法院（答辩）',
   jurisdiction: '认为不该由这家法院审理，请在这天以前提出（管辖权异议）',
   jurisdiction_appeal: '对由哪家法院审理的裁定不服，请在这天以前上诉',
+  proof: '有证据的，请在这天以前交到法院（举证期限）',
   appeal: '如果不服，请在这天以前上诉',
   appeal_answer: '有人上诉了。您如果有意见，请在这天以前书面答复法院',
   perform: '请在这天以前还',
-}
-
-/** An older court does not say whom it has served. Then the list has no row of his, and the day
- * holds for all. Of a settlement the day is that of the first instalment that is not paid. */
-const lastDaysOf = (f: Facts): Pick<LastDay, 'code' | 'last'>[] => {
-  const { last_days, may_answer, stage, judged } = f.standing
-  if (stage === 'mediated' && judged?.pay_by && !isFreed(f.standing) && !isQuit(f.standing))
-    return [{ code: 'perform', last: judged.pay_by }]
-  const isUnlisted = may_answer && f.has_one_day && !last_days.some((d) => d.code === 'answer')
-  return isUnlisted ? [{ code: 'answer', last: f.answer_by }, ...last_days] : last_days
 }
 
 const mustsOf = (f: Facts, today: string): Must[] => {
@@ -76,14 +83,15 @@ const mustsOf = (f: Facts, today: string): Must[] => {
     musts.push({ ...must, on: `${must.on} ${hearing.at.slice(11, 16)}`, where })
   }
   // Answer and objection mostly end on one day, and one box for both is easier to read.
-  const days = lastDaysOf(f)
+  const days = f.standing.last_days
   const dayOfCode = (code: LastDay['code']) => days.find((d) => d.code === code)?.last
   const isOneDay = dayOfCode('answer') === dayOfCode('jurisdiction')
   for (const { code, last } of days) {
     if (code === 'jurisdiction' && isOneDay) continue
-    const isAgreed = code === 'perform' && stage === 'mediated'
-    const duty = code === 'perform' ? `判决要${payerOf(f)}还的，${DUTIES[code]}` : DUTIES[code]
-    const must = by(isAgreed ? `调解书要还的下一笔，${DUTIES.perform}` : duty, last)
+    if (code === 'perform' && last === f.pay?.by) continue // the line has it
+    const paper = paperOf(f.standing)
+    const duty = code === 'perform' ? `${paper}要${payerOf(f)}还的，${DUTIES[code]}` : DUTIES[code]
+    const must = by(duty, last)
     if (code === 'answer' && isOneDay) must.where = '认为不该由这家法院审理，也请在这天以前提出'
     musts.push(must)
   }
@@ -105,7 +113,8 @@ const hearingWords = ({ hearing, stage }: Standing, today: string): Words => {
 const openWords = (f: Facts, today: string): Words => {
   const s = f.standing
   const sued = `银行${suedWords(f)}`
-  const part = f.guarantee ? guaranteeWords(f.guarantee, f.debtor ?? '借款人') : ''
+  const part =
+    f.guarantee && !isUnderPlan(f) ? guaranteeWords(f.guarantee, f.debtor ?? '借款人') : ''
   const toAnswer =
     s.may_answer && !f.has_one_day
       ? `从收到起诉状的第二天起，请在 ${s.answer_days} 天以内书面答复法院。`
@@ -113,9 +122,10 @@ const openWords = (f: Facts, today: string): Words => {
   const served = servedWords(s)
   const again = s.earlier ? '这是银行新起诉的案件，您以前交给法院的答复不会转过来。' : ''
   const paid = isPaidUp(s) ? owedWords(s) : ''
+  const planned = isUnderPlan(f) ? '有了还款方案，法院结案以前，答复和开庭仍然照旧。' : ''
   const goesOn = s.is_withdrawal_asked
     ? `${paid}银行已经申请撤诉。法院准许以前，答复和开庭照旧。`
-    : paid && `${paid}法院准许撤诉以前，诉讼没有结束；诉讼费等费用可能还要付。`
+    : planned || (paid && `${paid}法院准许撤诉以前，诉讼没有结束；诉讼费等费用可能还要付。`)
   if (s.stage === 'served') return [sued, part, askedWords(s) + served + toAnswer, again, goesOn]
   if (s.stage === 'waiting') {
     const late = '书面答复的期限过了，开庭时您仍然可以到场说明。'
@@ -130,15 +140,17 @@ const appellantsOf = (s: Standing): string =>
   s.appealed_by.map((who) => APPELLANTS[who]).join('和') || '有人'
 
 /** The day for paying stands in a box while it runs (民事诉讼法 264). */
-const delayWords = (s: Standing, today: string, who: string): string => {
-  if (isQuit(s)) return ''
+const delayWords = (f: Facts, today: string, who: string): string => {
+  const s = f.standing
+  if (isQuit(s) || isUnderPlan(f) || !f.pay) return ''
   const by = s.judged?.pay_by ?? s.until
   const follows = '每天另加万分之一点七五的利息，银行可以申请强制执行。'
   if (!s.judged && (!by || by >= today)) return `如果判决要${who}还，过了期限不还，${follows}`
   if (!by || by >= today) return `过了期限不还，${follows}`
   // After a bankruptcy nothing is added any more.
   const grows = !s.judged || s.owed?.today !== s.owed?.tomorrow
-  return `还款的期限 ${monthDay(by)}已经过了。${grows ? `没有还的，${follows}` : ''}`
+  const past = by === f.pay.by ? '' : `还款的期限 ${monthDay(by)}已经过了。`
+  return `${past}${grows ? `没有还的，${follows}` : ''}`
 }
 
 /** Whatever then happens to the others does not frighten him. */
@@ -173,7 +185,7 @@ const decidedWords = (f: Facts, today: string): Words => {
       '法院已经判决',
       judged || unserved,
       `按法院的记录，${who}已经不能上诉；有疑问请咨询法院。`,
-      isFinal(s) ? owedWords(s) + delayWords(s, today, who) : '',
+      isFinal(s) ? owedWords(s) + delayWords(f, today, who) : '',
     ],
     appealed: [
       `${appellantsOf(s)}上诉了，判决还没有生效`,
@@ -184,9 +196,11 @@ const decidedWords = (f: Facts, today: string): Words => {
     mediated: [
       '已经在法院达成调解',
       s.judged ? judged : '',
-      isPaidUp(s) ? owedWords(s) : '请按调解书写的日期和金额还款。不按时还，银行可以申请强制执行。',
+      isPaidUp(s) || f.pay?.kind !== 'unknown'
+        ? owedWords(s)
+        : '请按调解书写的日期和金额还款。不按时还，银行可以申请强制执行。',
     ],
-    in_force: ['裁判已经生效', judged, owedWords(s), delayWords(s, today, who)],
+    in_force: ['裁判已经生效', judged, owedWords(s), delayWords(f, today, who)],
     enforced: [
       '法院正在强制执行',
       s.judged?.part === 'debtor' ? '' : judged,

@@ -62,12 +62,11 @@ export const remittedWords = ({ judged }: Standing): string =>
 export const isPartly = ({ judged }: Standing): boolean =>
   !!judged && (!!judged.limit || judged.part === 'general' || judged.part === 'thing')
 
-/** The sum of today, in one sentence. */
+/** Whether all is paid. What is still owed stands in the line (pay.ts). */
 export const owedWords = (s: Standing): string => {
   if (!s.owed) return ''
-  if (isPaidUp(s)) return `按银行的记录，${s.judged ? `${paperOf(s)}要还的` : '逾期的钱'}已经付清。`
-  const whole = isPartly(s) ? '整笔欠款' : ''
-  return `按银行的记录，${whole}今天还清需要 ${yuan(s.owed.today)} 元。${remittedWords(s)}`
+  if (!isPaidUp(s)) return remittedWords(s)
+  return `按银行的记录，${s.judged ? `${paperOf(s)}要还的` : '逾期的钱'}已经付清。`
 }
 
 const FROZEN: Record<string, [how: string, what: string]> = {

@@ -7,12 +7,25 @@ export type MySuit = Schemas['MySuit']
 export type Standing = Schemas['Standing']
 export type CourtNews = Schemas['CourtNews']
 export type Suit = Schemas['Suit']
+export type Pay = NonNullable<Schemas['PayLine']>
+export type PayGround = Schemas['PayGround']
+export type Paying = Pick<MyLoan, 'pay' | 'pay_ground' | 'instalments'>
 export type Claim = Schemas['PhoneClaim']
 export type Item = Schemas['PhoneEvidence']
 
 export const BANK_PHONE = '95533'
 export const fenOf = (amount: string): number => Number(amount.replace('.', ''))
 export const yuanOfFen = (fen: number): string => yuan((fen / 100).toFixed(2))
+
+/** An agreed plan has taken the place of what a suit or a judgment asks. */
+export const isUnderPlan = ({ pay_ground }: Paying): boolean =>
+  pay_ground === 'plan' || pay_ground === 'plan_kept'
+/** Beside a plan or a decision, the principal in the bank's books would be taken for the debt. */
+export const showsPrincipal = (loan: MyLoan): boolean =>
+  !loan.judged && /^(contract|claim|plan_broken|secondary|thing)$/.test(loan.pay_ground)
+/** Where only the contract or a claim speaks, a defendant reads first about his suit. */
+export const leadsOverSuit = ({ pay, pay_ground }: Paying): boolean =>
+  /^(plan|mediation)/.test(pay_ground) || (pay?.kind === 'judged' && !!pay.by)
 
 /** What kinds of evidence are called, and what the bank wants to show with them. */
 const KINDS: Record<string, [name: string, aim: string]> = {

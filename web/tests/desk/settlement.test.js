@@ -63,5 +63,5 @@ test('the reviewer agrees from the to-do list, and both sides see the plan', asy
   assert.equal(await plan.locator('tbody tr').count(), 7)
   await checkPage(feng, 'settlement-panel')
   await phone.reload()
-  await heading(phone, /说好了.*5,000.00 元/)
+  await heading(phone, /下一次.*5,000.00 元/)
 })

@@ -46,6 +46,7 @@ const march = async (phone) => {
   )
   console.log(`first screen: ${total(sizes)} bytes`)
   assert.ok(total(sizes) > 30_000 && total(sizes) < FIRST_SCREEN_MAX)
+  assert.deepEqual(fenIn(await phone.innerText('#first h2')), [story.due])
   await look(phone, 'home')
   await tap(phone, '查看要还多少')
   await sees(phone, /下一次：3月21日/)

@@ -5,8 +5,8 @@
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/docket_events.h"
 #include "base/wiped_buf.h"
-#include "host/json_ref.h"
 #include "host/json_object_of.h"
+#include "litigation/input_value.h"
 
 #define HIS_KEY "his/"
 
@@ -51,24 +51,66 @@ static bool is_waived(const struct deadline_rows *rows, const struct last_day *r
     return row->code == LAST_DAY_JURISDICTION;
 }
 
-enum gz_err party_days_of(struct held_suit *held, uint64_t his, enum party_stage stage,
-                          struct date today, json_t **out)
+/* The court may set the day for evidence for all parties or for one. */
+static struct working_day proof_day_of(const struct docket *d, uint64_t his, struct date today)
+{
+    struct date until = {0};
+    DOCKET_EACH(e, d)
+        if (e->code == DOCKET_PROOF_DUE && (e->party == 0 || docket_names_party(e, his)))
+            until = e->until;
+    if (until.year == 0 || !input_date_fits(until)) return (struct working_day){0};
+    const struct working_day last = working_day_from(until);
+    return day_number(last.date) < day_number(today) ? (struct working_day){0} : last;
+}
+
+enum gz_err party_days_of(struct held_suit *held, uint64_t his, const struct party_standing *at,
+                          struct date today, struct party_days *out)
 {
     DEFER(loan_history_free) struct loan_history  *course = loan_history_new();
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
-    DEFER(json_unref) json_t                      *days = json_array();
-    bool                                           is_told[LAST_DAY_CODES] = {0};
     TRY(give_keys(held, his));
     TRY(course == NULL ? GZ_MEMORY : docket_events_add_held(held, COURSE_FOR_PARTY, course));
     TRY(deadline_rows_of(course, today, NULL, &rows));
-    POOL_EACH(row, rows) {
-        if (!is_for_him(row, stage) || is_waived(&rows, row) || is_told[row->code]) continue;
-        is_told[row->code] = true;
-        json_t *day = JSON_OBJECT_OF(PUT("code", row->words->code),
-                                     PUT("last", json_of_date_or_null(row->last)),
-                                     PUT("is_provisional", row->is_provisional));
-        TRY(json_append(days, day));
+    *out = (struct party_days){0};
+    POOL_EACH(row, rows)
+        if (is_for_him(row, at->stage) && !is_waived(&rows, row) &&
+            out->of[row->code].date.year == 0)
+            out->of[row->code] = (struct working_day){row->last, row->is_provisional};
+    /* The list has the statutory period for answering, and a judge may have extended it. */
+    struct working_day *answer = &out->of[LAST_DAY_ANSWER];
+    if (answer->date.year != 0 ? day_number(answer->date) < day_number(at->answer_by.date)
+                               : at->may_answer && at->has_one_day)
+        *answer = at->answer_by;
+    if (at->stage <= PARTY_HEARD)
+        out->of[LAST_DAY_PROOF] = proof_day_of(&held->status.course.docket, his, today);
+    return GZ_OK;
+}
+
+enum gz_err party_days_at_court(const struct court_status *status, json_t *roll, int place,
+                                const struct party_standing *at, struct date today,
+                                struct party_days *out)
+{
+    DEFER(held_suit_fini)
+    struct held_suit held = {.reference = "suit", .received_on = status->received_on};
+    TRY(court_status_decode(status->stored, roll, &held.status));
+    TRY(held_suit_add_roll(&held, "", json_incref(roll)));
+    return party_days_of(&held, UINT64_C(1) << place, at, today, out);
+}
+
+json_t *party_days_json(const struct party_days *days)
+{
+    json_t *list = json_array();
+    int32_t listed[LAST_DAY_CODES];
+    for (size_t code = 0, n = 0; code < LAST_DAY_CODES; code++) {
+        const struct working_day last = days->of[code];
+        size_t                   place = 0;
+        if (last.date.year == 0) continue;
+        for (size_t i = 0; i < n; i++) place += listed[i] <= day_number(last.date);
+        listed[n++] = day_number(last.date);
+        json_array_insert_new(list, place,
+                              JSON_OBJECT_OF(PUT("code", deadline_wording(code)->code),
+                                             PUT("last", last.date),
+                                             PUT("is_provisional", last.is_provisional)));
     }
-    *out = json_incref(days);
-    return days == NULL ? GZ_MEMORY : GZ_OK;
+    return list;
 }

@@ -44,33 +44,31 @@ static bool is_claim_standing(const struct party_standing *at)
     return !at->is_decided && at->stage != PARTY_CONCLUDED;
 }
 
-static enum gz_err count_suit_debt(const struct litigation *l, const struct loan_facts *f,
-                                   const char *suit, struct date day, struct loan_debt *out)
+static enum gz_err add_contract_sums(const struct litigation *l, const struct party_loan *of,
+                                     json_t *debt)
 {
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    TRY(loan_history_count(l, f, day, &history));
-    return loan_debt_on(history, (struct debt_scope){.suit = suit}, day, out);
-}
-
-static enum gz_err add_contract_sums(const struct litigation *l, const struct loan_facts *f,
-                                     const struct served_suit *s, struct date today, json_t *debt)
-{
-    DEFER(loan_claim_fini) struct loan_claim records = {0};
-    const json_t                            *terms = suit_settings_terms(l->settings, f);
-    struct my_loan                           loan;
-    struct loan_debt                         now, next;
-    struct date                              cutoff;
+    const struct loan_facts                      *f = of->facts;
+    const struct served_suit                     *s = of->served;
+    const struct date                             today = of->history->day;
+    const struct debt_scope                       scope = {.suit = s->reference};
+    DEFER(loan_history_free) struct loan_history *tomorrow = NULL;
+    DEFER(loan_claim_fini) struct loan_claim      records = {0};
+    const json_t                                 *terms = suit_settings_terms(l->settings, f);
+    struct my_loan                                loan;
+    struct loan_debt                              now, next;
+    struct date                                   cutoff;
     if (loan_stranger_is_among(f)) return GZ_OK;
     TRY(date_decode(json_member_bytes(json_object_get(s->suit, "claim"), "cutoff"), &cutoff));
     TRY(loan_claim_count(f, terms, date_after(today), &records));
     list_payments(&records.counted, s->suit, cutoff, json_object_get(debt, "payments"));
     if (!is_claim_standing(&s->standing)) return GZ_OK;
     TRY(my_loan_read(f, terms, today, &loan));
-    TRY(count_suit_debt(l, f, s->reference, today, &now));
-    TRY(count_suit_debt(l, f, s->reference, date_after(today), &next));
+    TRY(loan_history_count(l, f, date_after(today), &tomorrow));
+    TRY(loan_debt_on(of->history, scope, today, &now));
+    TRY(loan_debt_on(tomorrow, scope, tomorrow->day, &next));
     /* If the loan is overdue and yet nothing is owed, something prevents the count. */
-    if (!loan.reaches_today || now.basis != DEBT_CONTRACT || now.is_all_sold ||
-        (next.sums.total == 0 && loan.overdue_since.year != 0))
+    if (!loan.reaches_today || now.basis != DEBT_CONTRACT || now.is_all_sold || now.is_enforced ||
+        (next.sums.total == 0 && loan.overdue_since.year != 0 && !now.is_plan_kept))
         return GZ_OK;
     json_t *owed =
         json_pack("{s:o, s:o, s:s}", "today", json_of_money(money_of_fen(now.sums.total)),
@@ -86,9 +84,9 @@ static const struct judged_party *find_his_part(const struct party_judgment *j)
 {
     const struct judged_party *his = NULL;
     size_t                     named = 0;
-    JSON_EACH(key, j->keys)
+    for (size_t i = 0; i < j->keys.n; i++)
         POOL_EACH(row, j->today->liable) {
-            if (!json_is_string(key) || strcmp(row->judged.key, json_string_value(key)) != 0 ||
+            if (strcmp(row->judged.key, j->keys.all[i]) != 0 ||
                 row->judged.liability == LIABLE_UNNAMED)
                 continue;
             if (his == NULL || row->judged.liability > his->judged.liability) his = row;
@@ -96,7 +94,7 @@ static const struct judged_party *find_his_part(const struct party_judgment *j)
             break;
         }
     const bool is_freed = his != NULL && his->judged.liability == LIABLE_NONE;
-    return is_freed && named < json_array_size(j->keys) ? NULL : his;
+    return is_freed && named < j->keys.n ? NULL : his;
 }
 
 /* The court's word that all is paid goes before the bank's books, which may lag. */
@@ -157,27 +155,22 @@ enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_
     return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 
-static enum gz_err add_judged_sums(const struct litigation *l, const struct served_suit *s,
-                                   struct date today, json_t *debt)
+static enum gz_err add_judged_sums(const struct litigation *l, const struct party_loan *of,
+                                   json_t *debt)
 {
-    DEFER(suit_fini) struct suit                  suit = {0};
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    DEFER(judged_debt_fini) struct judged_debt    now = {0};
-    DEFER(json_unref) json_t                     *keys = json_array();
-    struct loan_debt                              next;
+    const struct served_suit                  *s = of->served;
+    const struct date                          today = of->history->day;
+    DEFER(suit_fini) struct suit               suit = {0};
+    DEFER(judged_debt_fini) struct judged_debt now = {0};
+    struct loan_debt                           next;
     TRY(suit_get(l->db, bytes_str(s->reference), &suit));
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_of(l->bank, l->db, &suit);
-    TRY(loan_history_of_suit(l, &loaded, NULL, today, &history));
-    TRY(judged_debt_read(l, &loaded, history, today, &now));
-    TRY(loan_debt_on(history, (struct debt_scope){.suit = suit.reference}, date_after(today),
+    TRY(judged_debt_read(l, &loaded, of->history, today, &now));
+    TRY(loan_debt_on(of->history, (struct debt_scope){.suit = suit.reference}, date_after(today),
                      &next));
-    JSON_EACH(number, s->numbers) {
-        const char *text = json_string_value(number);
-        const char *key = text == NULL ? NULL : loan_history_party(history, bytes_str(text));
-        json_array_append_new(keys, key == NULL ? json_null() : json_string(key));
-    }
-    TRY(party_debt_judge(&(struct party_judgment){&now, money_of_fen(next.sums.total), keys},
-                         &s->standing, debt));
+    const struct party_judgment j = {&now, money_of_fen(next.sums.total),
+                                     party_keys_of(of, s->reference)};
+    TRY(party_debt_judge(&j, &s->standing, debt));
     /* The bank does not see what is paid to the buyer of a debt. */
     return !next.is_all_sold || json_object_set(debt, "owed", json_null()) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -192,16 +185,16 @@ static enum gz_err pass_over_uncounted(enum gz_err e)
     return GZ_OK;
 }
 
-enum gz_err party_debt_read(const struct litigation *l, const struct loan_facts *f,
-                            const struct served_suit *s, struct date today, json_t **out)
+enum gz_err party_debt_read(const struct litigation *l, const struct party_loan *loan, json_t **out)
 {
-    DEFER(json_unref) json_t *debt = json_pack("{s:[], s:n, s:n}", "payments", "owed", "judged");
-    const enum party_stage    stage = s->standing.stage;
-    const bool is_withdrawn = stage == PARTY_WITHDRAWN || stage == PARTY_DEEMED_WITHDRAWN;
+    DEFER(json_unref) json_t    *debt = json_pack("{s:[], s:n, s:n}", "payments", "owed", "judged");
+    const struct party_standing *at = &loan->served->standing;
+    const bool is_withdrawn = at->stage == PARTY_WITHDRAWN || at->stage == PARTY_DEEMED_WITHDRAWN;
     if (debt == NULL) return GZ_MEMORY;
-    if (stage != PARTY_DROPPED) TRY(pass_over_uncounted(add_contract_sums(l, f, s, today, debt)));
-    if (s->standing.has_decision && !is_withdrawn)
-        TRY(pass_over_uncounted(add_judged_sums(l, s, today, debt)));
+    if (loan->history != NULL && at->stage != PARTY_DROPPED)
+        TRY(pass_over_uncounted(add_contract_sums(l, loan, debt)));
+    if (loan->history != NULL && at->has_decision && !is_withdrawn)
+        TRY(pass_over_uncounted(add_judged_sums(l, loan, debt)));
     *out = json_incref(debt);
     return GZ_OK;
 }

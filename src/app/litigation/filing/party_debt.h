@@ -9,19 +9,18 @@
  *              as in judged_debt.h. null: he does not have the decision, it is not entered,
  *              or does not name him */
 #pragma once
-#include "app/litigation/filing/served_suit.h"
+#include "app/litigation/filing/party_pay.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/litigation.h"
-#include "app/loan/loan_facts.h"
 
 /* Outside of a transaction and of the key gate. *out: a new reference. */
-enum gz_err party_debt_read(const struct litigation *l, const struct loan_facts *f,
-                            const struct served_suit *s, struct date today, json_t **out);
+enum gz_err party_debt_read(const struct litigation *l, const struct party_loan *loan,
+                            json_t **out);
 
 struct party_judgment {
     const struct judged_debt *today;
     struct money              tomorrow; /* what the whole judgment comes to then */
-    const json_t             *keys;     /* his, in the loan's history */
+    struct party_keys         keys;
 };
 /* Sets the members of debt by them, as far as he may be told. */
 enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_standing *at,

@@ -3,8 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/filing/party_days.h"
+#include "app/litigation/filing/party_docket.h"
 #include "app/litigation/filing/party_news.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
@@ -19,10 +20,7 @@ enum { NEWS_AGE_MS_MAX = 24 * 3600 * 1000 };
 void served_suit_fini(struct served_suit *s)
 {
     json_decref(s->suit);
-
-    json_decref(s->last_days);
     json_decref(s->news);
-    json_decref(s->numbers);
     held_suit_fini(&s->held);
     *s = (struct served_suit){0};
 }
@@ -171,29 +169,6 @@ static bool find_places(const struct suit_at_court *at, const json_t *suit,
     return is_against;
 }
 
-static json_t *numbers_of_places(const struct held_roll *roll, uint64_t his)
-{
-    json_t *numbers = json_array();
-    for (size_t i = 0; i < roll->n && i < PARTY_PLACE_MAX; i++)
-        if ((his >> (i + 1) & 1) != 0)
-            json_array_append_new(numbers, json_string(roll->all[i].id_number));
-    return numbers;
-}
-
-/* The list has the statutory periods, and a judge may have extended the one for answering. */
-static void extend_answer_day(json_t *last_days, struct working_day answer_by)
-{
-    char text[DATE_TEXT_SIZE];
-    (void)date_encode(answer_by.date, text);
-    JSON_EACH(day, last_days) {
-        if (!json_member_is(day, "code", "answer") ||
-            strcmp(json_member_str(day, "last"), text) >= 0)
-            continue;
-        json_member_set(day, "last", bytes_str(text));
-        (void)json_object_set_new(day, "is_provisional", json_boolean(answer_by.is_provisional));
-    }
-}
-
 /* out has its suit and standing. */
 static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, uint64_t his,
                                 struct served_suit *out)
@@ -206,12 +181,18 @@ static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, 
     POOL_EACH(f, *at->filings) TRY(add_request(at, f, &file.requests));
     TRY(party_news_of(&file, &out->standing, &out->news));
     out->places = his;
-    out->numbers = numbers_of_places(held_suit_roll(&at->held, NULL), his);
-    TRY(party_days_of(&at->held, his, out->standing.stage, x->who->today, &out->last_days));
-    extend_answer_day(out->last_days, out->standing.answer_by);
+    TRY(party_days_of(&at->held, his, &out->standing, x->who->today, &out->last_days));
     out->held = at->held;
     at->held = (struct held_suit){0};
     return GZ_OK;
+}
+
+static bool is_anybody_served(const struct suit_at_court *at, const struct suit *s)
+{
+    const struct loan_history *history = at->search->who->history;
+    const struct docket       *docket = &at->filings->first_instance->status.course.docket;
+    return docket_last(docket, DOCKET_BIT(SERVED), 0) != NULL ||
+           (history != NULL && suit_progress_last(history, s->reference, ON(SERVED)) != NULL);
 }
 
 /* The first that fits is the newest. */
@@ -226,17 +207,17 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
 
     if (x->out->earlier_served_on.year != 0) return GZ_OK;
     TRY(read_filings(&at));
-    if (docket_last(&at.filings->first_instance->status.course.docket, DOCKET_BIT(SERVED), 0) ==
-        NULL)
-        return GZ_OK;
-    TRY(held_suit_read(&at.suit, &at.held));
+    if (!is_anybody_served(&at, s)) return GZ_OK;
+    enum gz_err e = held_suit_read(&at.suit, &at.held);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (x->who->history != NULL) TRY(party_docket_complete(&at.held, x->who->history));
 
     TRY(read_suit_text(&at, s, &suit));
     TRY(add_if_joined(&at, suit));
     if (!find_places(&at, suit, &places)) return GZ_OK;
 
     const struct case_facts facts = {.course = &at.held.status.course, .defendant = &places};
-    const enum gz_err       e = case_standing_on(&facts, x->who->today, &standing);
+    e = case_standing_on(&facts, x->who->today, &standing);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : GZ_CORRUPT;
     if (x->out->suit != NULL) {
         x->out->earlier_served_on = standing.party.served_on;

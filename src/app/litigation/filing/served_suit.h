@@ -1,9 +1,11 @@
-/* A suit as a defendant may see it: once the court has served it on him, as its status says. */
+/* A suit as a defendant may see it: once it has been served on him (party_docket.h). */
 #pragma once
 #include <jansson.h>
 
 #include "app/bank.h"
 #include "app/docket.h"
+#include "app/litigation/filing/party_days.h"
+#include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/loan/loan_people.h"
 #include "store/litigation/filing.h"
@@ -14,6 +16,7 @@ struct served_person {
     struct bytes id_number, credit_code; /* his own, and that of his firm or shop; may be empty */
     struct date  today;
     const char  *sued_as; /* borrower, guarantor or owner, where an amendment has joined him */
+    const struct loan_history *history; /* for staff's entries; NULL: the docket alone counts */
 };
 /* The caller sets `today`. */
 struct served_person served_person_of(const struct loan_facts *f, const struct loan_person *me);
@@ -25,11 +28,10 @@ struct served_suit {
     char                  reference[SUIT_REFERENCE_MAX + 1];
     json_t               *suit; /* what it says; owned */
     struct held_suit      held;
-    struct party_standing standing;  /* its entries are those of held */
-    json_t               *last_days; /* party_days.h; owned, as the next two */
-    json_t               *news;      /* party_news.h */
-    json_t               *numbers;   /* by which the suit names him and his firm or shop */
-    uint64_t              places;    /* his, as in struct party_places */
+    struct party_standing standing; /* its entries are those of held */
+    struct party_days     last_days;
+    json_t               *news;   /* party_news.h; owned */
+    uint64_t              places; /* his, as in struct party_places */
     /* Of the suit about this loan that was served on him before it. Year 0: there is none. */
     struct date           earlier_served_on;
     enum party_stage      earlier_stage;

@@ -211,6 +211,10 @@ static void add_guarantee(const struct people_making *x, const json_t *d,
     const json_t *terms = json_object_get(d, "guarantee");
     if (json_member_is(terms, "mode", "joint")) party->mode = MODE_JOINT;
     if (json_member_is(terms, "mode", "general")) party->mode = MODE_GENERAL;
+    struct bytes max = json_member_bytes(terms, "max");
+    struct money limit;
+    if (max.n == 0) max = recorded_term(x->f, d, "guarantee.max");
+    if (money_decode(max, &limit) == GZ_OK) party->limit = money_fen(limit);
     struct loan_event demand = {.kind = EVENT_DEMAND, .party = bytes_str(party->key)};
     struct loan_event e = {.kind = EVENT_GUARANTEE,
                            .on = x->since,
@@ -218,8 +222,7 @@ static void add_guarantee(const struct people_making *x, const json_t *d,
                            .choice = party->mode,
                            .is_each =
                                bytes_eq(recorded_term(x->f, d, "guarantee.each"), BYTES_LIT("是")),
-                           .is_max = json_member_bytes(terms, "max").n > 0 ||
-                                     recorded_term(x->f, d, "guarantee.max").n > 0};
+                           .is_max = max.n > 0};
     set_guarantee_months(x->f, d, &e);
     event_list_add(&x->history->events, e);
     if (input_date_decode(json_member_bytes(terms, "demanded_on"), &demand.on))

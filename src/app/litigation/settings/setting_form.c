@@ -22,6 +22,8 @@ const struct setting_form setting_forms[] = {
     {"agents", "代理人", "branches", "最多两名。如需删除某一代理人，请清空其各项信息。"},
     {"court", "法院", "branches", "该支行的贷款均向此法院起诉。"},
     {"terms", "计息规则", "branches", "合同记录未载明的，按此处设置计算；保存后将重新计算欠款。"},
+    {"account", "收款账户", "branches",
+     "本行接收还款的账户，选填。手机页面向担保人、有裁判的借款人和未记录还款账号的借款人显示。"},
     {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。"},
 };
 const size_t setting_forms_n = COUNT_OF(setting_forms);
@@ -71,6 +73,9 @@ const struct setting_field setting_fields[] = {
     TERM("allocation", "还款顺序", "费用利息本金、先本后息、逾期90天后先本后息", "费用利息本金"),
     TERM("compound_rule", "复利", "计收、不计收", "计收，并提醒复核人"),
     TERM("day_base", "计息年天数", "360、365", "根据还款计划判断，无法判断时按 360"),
+    FIELD("account", "account/name", "户名", TEXT, .need = SETTING_TOGETHER),
+    FIELD("account", "account/number", "账号", ACCOUNT, .need = SETTING_TOGETHER),
+    FIELD("account", "account/bank", "开户行", TEXT, .need = SETTING_TOGETHER),
     FIELD("text", "contract/title", "合同名称", TEXT),
     FIELD("text", "contract/revolving", "是循环额度", TRUTH, .choices = "是、否"),
     FIELD("text", "contract/clauses/rate", "利率条款", TEXT),
@@ -181,6 +186,7 @@ static enum gz_err read_setting(struct form_value *v)
     enum cell_defect                 what;
     field.type = type == SETTING_ID_NUMBER     ? FIELD_ID_NUMBER
                  : type == SETTING_CREDIT_CODE ? FIELD_CREDIT_CODE
+                 : type == SETTING_ACCOUNT     ? FIELD_ACCOUNT
                                                : FIELD_TEXT;
     TRY(buf_reserve(&room, 12 * text.n + CONVERSION_ROOM + VALUE_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};

@@ -1,5 +1,5 @@
 /* The forms in which the settings for suits are shown and changed. A value is named by its path in
- * a row of the settings. Except for the terms, it has the same path in a suit. */
+ * a row of the settings. Except for terms and account, it has the same path in a suit. */
 #pragma once
 #include <jansson.h>
 
@@ -20,6 +20,7 @@ enum setting_type {
     SETTING_ID_NUMBER,
     SETTING_CREDIT_CODE,
     SETTING_DAYS,
+    SETTING_ACCOUNT,
 };
 enum setting_need {
     SETTING_NEEDED,

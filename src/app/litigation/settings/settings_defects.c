@@ -22,7 +22,7 @@ struct members {
 };
 static const struct members of_file = {.own = {"branches", "texts", "matters", "lpr"}};
 static const struct members of_rows[] = {
-    {{"lender", "sub_branch", "terms"}, &suit_group, "form court mediation plaintiff"},
+    {{"lender", "sub_branch", "terms", "account"}, &suit_group, "form court mediation plaintiff"},
     {{"template_id", "template_version"}, &suit_group, "contract"},
     {{"contract_no", "costs", "evidence"}, &suit_group, NULL},
 };

@@ -10,6 +10,7 @@
 #include "base/folded_number.h"
 #include "base/refusal.h"
 #include "host/host.h"
+#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_value.h"
 #include "host/typed_json.h"
@@ -159,6 +160,19 @@ json_t *suit_settings_branch(const json_t *settings, const struct loan_facts *f)
 json_t *suit_settings_terms(const json_t *settings, const struct loan_facts *f)
 {
     return json_object_get(suit_settings_branch(settings, f), "terms");
+}
+
+struct branch_account suit_settings_account(const json_t *settings, const struct loan_facts *f)
+{
+    static const char *const paths[] = {"account/name", "account/number", "account/bank",
+                                        "plaintiff/service/phone"};
+    const json_t            *row = suit_settings_branch(settings, f);
+    struct bytes             said[COUNT_OF(paths)];
+    for (size_t i = 0; i < COUNT_OF(paths); i++) {
+        const char *text = json_string_value(json_path_get(row, paths[i]));
+        said[i] = bytes_str(text == NULL ? "" : text);
+    }
+    return (struct branch_account){said[0], said[0].n > 0 ? said[1] : said[0], said[2], said[3]};
 }
 
 static json_t *all_terms(const json_t *settings)

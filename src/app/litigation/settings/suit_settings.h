@@ -18,6 +18,10 @@ bool        suit_settings_decode_lpr(const json_t *row, struct lpr_quote *out);
 json_t     *suit_settings_branch(const json_t *settings, const struct loan_facts *f);
 /* The terms of that row, which apply where the contract's record is silent. NULL if it has none. */
 json_t     *suit_settings_terms(const json_t *settings, const struct loan_facts *f);
+/* That row's account for repayments, and its telephone. Without a name, the number is empty too. */
+struct branch_account {
+    struct bytes name, number, bank, phone;
+} suit_settings_account(const json_t *settings, const struct loan_facts *f);
 /* Returns a new array of everything in the settings that decides which terms a loan gets. */
 json_t     *suit_settings_whose_terms(const json_t *settings);
 /* keep_terms adds the terms of all rows and the settings' version to `kept`, the calculation stored

@@ -263,7 +263,9 @@ static void check_phone(struct life *l)
     DEFER(json_unref) json_t                  *debt = NULL;
     const struct served_person                 who = {.id_number = BYTES_LIT(LIN), .today = l->day};
     assert_ok(served_suit_find(l->x->l.bank, l->x->l.db, l->facts.matter_id, &who, &served));
-    assert_ok(party_debt_read(&l->x->l, &l->facts, &served, l->day, &debt));
+    const struct loan_person me = {PERSON_BORROWER, .id_number = who.id_number};
+    const struct party_loan  loan = {l->x->l.settings, &l->facts, &me, l->history, &served};
+    assert_ok(party_debt_read(&l->x->l, &loan, &debt));
     const char *told = text_in(debt, "owed/today");
     if (told[0] != 0 || l->given > 0) expect_same(l, BY_PHONE, told);
 }
@@ -282,6 +284,9 @@ static void check_phone_home(struct life *l)
     EXPECT(l, json_array_size(json_object_get(home, "loans")) == 1);
     EXPECT(l, (json_path_get(home, "loans/0/judged") != NULL) == l->is_decided);
     if (l->is_decided) expect_same(l, BY_PHONE_HOME, text_in(home, "loans/0/judged/owed"));
+    const char *kind = text_in(home, "loans/0/pay/kind");
+    if (strcmp(kind, "judged") == 0 || strcmp(kind, "whole") == 0)
+        expect_same(l, BY_PHONE_HOME, text_in(home, "loans/0/pay/amount"));
 }
 
 /* The text of the printed 还款明细 without blanks and commas. */

@@ -2,6 +2,7 @@
 #include "app/litigation/filing/party_days.h"
 
 #include "app/litigation/filing/party_fixture.h"
+#include "app/litigation/suit/held_suit.h"
 #include "held_fixture.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -29,12 +30,14 @@ static void assert_days(const char *entries, uint64_t his, const char *today, co
                    "{'role':'defendant','id_number':'B'}]}],'status':{'state':'accepted',"
                    "'fee':{'amount':'9.00'},'docket':[{'code':'accepted','at':'2026-02-03'}%s]}}",
                    entries);
-    DEFER(json_unref) json_t *held = json_quoted(text), *days = NULL;
+    DEFER(json_unref) json_t *held = json_quoted(text);
+    struct party_days         counted;
     assert_ok(date_decode(bytes_str(today), &day));
     assert_ok(read_party(json_object_get(held, "status"), his, day, &at, NULL));
     DEFER(held_suit_fini) struct held_suit suit = {0};
     assert_ok(held_of_json(held, &suit));
-    assert_ok(party_days_of(&suit, his, at.stage, day, &days));
+    assert_ok(party_days_of(&suit, his, &at, day, &counted));
+    DEFER(json_unref) json_t *days = party_days_json(&counted);
     text[0] = 0;
     for (size_t i = 0; i < json_array_size(days); i++) {
         const json_t *row = json_array_get(days, i);
@@ -53,6 +56,8 @@ static void each_has_his_own_days_and_nobody_elses(void **state)
     assert_days(SERVED, FIRST, "2026-03-03", "answer 03-11;jurisdiction 03-11;");
     assert_days(SERVED, SECOND, "2026-03-03", "answer 03-17;jurisdiction 03-17;");
     assert_days(SERVED, FIRST, "2026-03-12", "");
+    assert_days(SERVED ENTRY("proof_due", "03-03", ",'until':'2026-03-13'"), SECOND, "2026-03-03",
+                "proof 03-13;answer 03-17;jurisdiction 03-17;");
     assert_days(SERVED, FIRST | SECOND, "2026-03-03", "answer 03-11;jurisdiction 03-11;");
     assert_days(SERVED TO("defence", "03-03", 2), FIRST, "2026-03-03", "");
     assert_days(SERVED TO("defence", "03-03", 2), SECOND, "2026-03-03",

@@ -2,10 +2,10 @@
  * bank (e2e/served_people.py). */
 #include "app/litigation/filing/party_debt.h"
 
+#include "check.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "quoted_json.h"
 
 static struct judged_party liable[] = {
     {{"shop", .liability = LIABLE_DEBTOR}, .name = "甲"},
@@ -44,38 +44,38 @@ static void each_reads_his_own_part_and_no_more(void **state)
 {
     static const struct {
         const struct judged_debt *debt;
-        const char               *keys;
+        struct party_keys         keys;
         bool                      has_decision;
         const char               *end, *told; /* end: of the enforcement */
     } rows[] = {
-        {&entered, "['shop']", true, "", "debtor - 90.00 85.00 85.10 9.00"},
-        {&entered, "['joint']", true, "", "joint 50.00 90.00 85.00 85.10 9.00"},
-        {&entered, "['free']", true, "", "none - 90.00 - - -"},
-        {&entered, "['quit']", true, "", "joint 9.00 90.00 - - 9.00"},
-        {&entered, "['bankrupt']", true, "", "joint - 90.00 - - 9.00"},
-        {&entered, "['free','shop']", true, "", "debtor - 90.00 85.00 85.10 9.00"},
+        {&entered, {{"shop"}, 1}, true, "", "debtor - 90.00 85.00 85.10 9.00"},
+        {&entered, {{"joint"}, 1}, true, "", "joint 50.00 90.00 85.00 85.10 9.00"},
+        {&entered, {{"free"}, 1}, true, "", "none - 90.00 - - -"},
+        {&entered, {{"quit"}, 1}, true, "", "joint 9.00 90.00 - - 9.00"},
+        {&entered, {{"bankrupt"}, 1}, true, "", "joint - 90.00 - - 9.00"},
+        {&entered, {{"free", "shop"}, 2}, true, "", "debtor - 90.00 85.00 85.10 9.00"},
         /* He is not told that he is free if the judgment has not reached him, is not entered, or is
          * silent on him or on his shop */
-        {&entered, "['free']", false, "", "- - - - - -"},
-        {&not_entered, "['free']", true, "", "- - - - - -"},
-        {&entered, "['heir']", true, "", "- - - - - -"},
-        {&entered, "['free',null]", true, "", "- - - - - -"},
-        {&entered, "[]", true, "", "- - - - - -"},
-        {&entered, "['shop']", true, "none", "debtor - 90.00 85.00 85.10 9.00"},
-        {&entered, "['shop']", true, "paid", "debtor - 90.00 - - 9.00"},
+        {&entered, {{"free"}, 1}, false, "", "- - - - - -"},
+        {&not_entered, {{"free"}, 1}, true, "", "- - - - - -"},
+        {&entered, {{"heir"}, 1}, true, "", "- - - - - -"},
+        {&entered, {{"free", ""}, 2}, true, "", "- - - - - -"},
+        {&entered, {.n = 0}, true, "", "- - - - - -"},
+        {&entered, {{"shop"}, 1}, true, "none", "debtor - 90.00 85.00 85.10 9.00"},
+        {&entered, {{"shop"}, 1}, true, "paid", "debtor - 90.00 - - 9.00"},
     };
     const struct money tomorrow = money_of_fen(8510);
     (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(json_unref)
-        json_t                     *keys = json_quoted(rows[i].keys), *debt = json_object();
+        json_t                     *debt = json_object();
         const struct docket_entry   entry = {.result = docket_result_of(rows[i].end)};
         const struct party_standing at = {.stage = rows[i].end[0] == 0 ? PARTY_IN_FORCE
                                                                        : PARTY_ENFORCEMENT_ENDED,
                                           .entry = &entry,
                                           .has_decision = rows[i].has_decision};
-        assert_ok(
-            party_debt_judge(&(struct party_judgment){rows[i].debt, tomorrow, keys}, &at, debt));
+        assert_ok(party_debt_judge(&(struct party_judgment){rows[i].debt, tomorrow, rows[i].keys},
+                                   &at, debt));
         assert_sums(debt, rows[i].told);
         /* Names, leads and who has paid are all the text here that is not ASCII. */
         char *all = json_dumps(debt, JSON_ENSURE_ASCII);

@@ -111,6 +111,28 @@ static void his_days_to_appeal_are_his_own(void **state)
          "2026-05-13", "past_appeal");
 }
 
+static void a_step_that_is_reported_late_takes_its_place(void **state)
+{
+#define HAND(day)  ENTRY("decision_served", day, ",'party':3")
+#define EFFECT     ENTRY("effective", "2026-06-01", "")
+#define ENFORCE(d) ENTRY("enforcement", d, "")
+#define END        ENTRY("enforcement_ended", "2026-07-01", "")
+    (void)state;
+    TOLD("accepted", SERVED_BOTH HAND("2026-05-11") DECISION, FIRST, "2026-05-13",
+         "may_appeal, appeal 2026-05-26");
+    TOLD("accepted", SERVED_BOTH HAND("2026-05-06") DECISION, FIRST, "2026-05-13",
+         "may_appeal, appeal 2026-05-21");
+    TOLD("accepted", SERVED_BOTH HAND("2026-05-05") DECISION, FIRST, "2026-05-13", "judged");
+    TOLD("accepted", SERVED_BOTH DECISION HEARING, FIRST, "2026-05-13", "judged");
+    TOLD("accepted", SERVED_BOTH EFFECT DECISION, FIRST, "2026-06-02", "in_force");
+    TOLD("accepted", HANDED END ENFORCE("2026-07-01") EFFECT, FIRST, "2026-07-02",
+         "enforcement_ended");
+    TOLD("accepted", HANDED ENFORCE("2026-07-01") END ENFORCE("2026-07-01"), FIRST, "2026-07-02",
+         "enforced");
+    TOLD("accepted", HANDED ENFORCE("2026-06-20") ENFORCE("2026-08-03") END, FIRST, "2026-08-04",
+         "enforced");
+}
+
 static void a_concluded_suit_goes_on(void **state)
 {
 #define IN_FORCE HANDED ENTRY("effective", "2026-05-20", "")
@@ -209,6 +231,7 @@ int main(void)
         cmocka_unit_test(entries_without_a_party_count_once_all_are_served),
         cmocka_unit_test(a_hearing_is_ahead_until_its_day_is_over),
         cmocka_unit_test(his_days_to_appeal_are_his_own),
+        cmocka_unit_test(a_step_that_is_reported_late_takes_its_place),
         cmocka_unit_test(a_concluded_suit_goes_on),
         cmocka_unit_test(he_reads_a_decision_only_once_he_has_it),
         cmocka_unit_test(a_moved_hearing_and_a_withdrawal_keep_their_days),

@@ -1,0 +1,111 @@
+#include "app/litigation/filing/party_docket.h"
+
+#include <string.h>
+
+#include "app/litigation/history/judgment.h"
+#include "base/beijing.h"
+
+static const enum docket_code code_of_event[EVENT_UNKNOWN + 1] = {
+    [EVENT_SERVED] = DOCKET_SERVED,
+    [EVENT_JURISDICTION_RULED] = DOCKET_JURISDICTION_RULED,
+    [EVENT_DECIDED] = DOCKET_DECISION,
+    [EVENT_DECISION_SERVED] = DOCKET_DECISION_SERVED,
+    [EVENT_APPEALED] = DOCKET_APPEAL,
+    [EVENT_APPEAL_SERVED] = DOCKET_APPEAL_SERVED,
+    [EVENT_FINAL_SERVED] = DOCKET_FINAL_SERVED,
+    [EVENT_EFFECTIVE] = DOCKET_EFFECTIVE,
+    [EVENT_ENFORCEMENT_ENDED] = DOCKET_ENFORCEMENT_ENDED};
+
+/* 0: the event names nobody. -1: its party is not in the suit. */
+static int place_of_party(const struct held_suit *held, const struct loan_history *h,
+                          struct bytes key)
+{
+    const struct held_roll *roll = held_suit_roll(held, NULL);
+    for (size_t i = 0; key.n > 0 && i < roll->n; i++) {
+        const struct held_party *p = &roll->all[i];
+        const char              *own =
+            p->role == HELD_BANK ? EVENT_BANK : loan_history_party(h, bytes_str(p->id_number));
+        if (own != NULL && event_name_is(key, own)) return (int)i + 1;
+    }
+    return key.n == 0 ? 0 : -1;
+}
+
+/* It has no stored form, and so no papers. */
+static struct docket_entry new_entry(enum docket_code code, struct date on,
+                                     const struct loan_history *h)
+{
+    struct docket_entry e = docket_entry_decode(NULL);
+    e.code = code;
+    e.code_name = docket_code_name(code);
+    e.at = beijing_midnight(date_of_days(day_number(h->day) + 1));
+    e.has_at = true;
+    e.on = e.at_day = on;
+    e.index = SIZE_MAX;
+    return e;
+}
+
+static struct docket_entry entry_of_event(const struct loan_event *event, int place,
+                                          const struct loan_history *h)
+{
+    static const char *const results[EVENT_CHOICES] = {
+        [HOW_PAID] = "paid", [HOW_NONE] = "none", [HOW_WITHDRAWN] = "withdrawn"};
+    struct docket_entry e = new_entry(code_of_event[event->kind], event->on, h);
+    if (results[event->choice] != NULL) e.result_name = results[event->choice];
+    e.result = docket_result_of(e.result_name);
+    e.party = place;
+    e.until = event->until;
+    return e;
+}
+
+/* The entry of the event's day, or else the newest of its kind. NULL: the court has none. */
+static struct docket_entry *find_same_step(const struct docket *d, const struct loan_event *event,
+                                           int place)
+{
+    struct docket_entry *found = NULL;
+    for (struct docket_entry *e = d->entries; e < d->entries + d->n; e++) {
+        if (e->code != code_of_event[event->kind] || e->party != place) continue;
+        if (day_number(e->on) == loan_event_day(event)) return e;
+        found = e;
+    }
+    return found;
+}
+
+/* Staff may have entered a decision's service or effect without the decision itself. */
+static void add_missing_decision(struct docket *d, const struct loan_history *h, const char *suit)
+{
+    const struct judgment j = judgment_of(h, suit);
+    struct docket_entry   e = new_entry(DOCKET_DECISION, j.on, h);
+    e.result = j.paper == DECIDED_BY_SETTLEMENT ? RESULT_MEDIATION : RESULT_JUDGMENT;
+    if (j.on.year != 0 && case_course_find_decision(d) == NULL) docket_add(d, &e);
+}
+
+enum gz_err party_docket_complete(struct held_suit *held, const struct loan_history *history)
+{
+    struct docket *d = &held->status.course.docket;
+    size_t         entered = 0;
+    POOL_EACH(e, history->events)
+        entered += e->record != NULL && code_of_event[e->kind] != DOCKET_OTHER &&
+                   event_name_is(e->suit, held->reference);
+    const bool has_overruled = history->checks.preferred.n > 0;
+    if (entered == 0 && !has_overruled) return GZ_OK;
+    struct docket_entry *room = pool_alloc(&held->pool, (d->n + entered + 1) * sizeof *room);
+    if (room == NULL) return GZ_MEMORY;
+    d->entries = memcpy(room, d->entries, d->n * sizeof *room);
+    POOL_EACH(e, history->events) {
+        const int place = place_of_party(held, history, e->party);
+        if (code_of_event[e->kind] == DOCKET_OTHER || e->kind == EVENT_DECIDED || place < 0 ||
+            !event_name_is(e->suit, held->reference))
+            continue;
+        const struct docket_entry own = entry_of_event(e, place, history);
+        struct docket_entry      *reported = find_same_step(d, e, place);
+        if (e->record != NULL) {
+            docket_add(d, &own);
+        } else if (reported != NULL && has_overruled) {
+            reported->on = reported->when_day = e->on;
+            reported->until = e->until;
+        }
+    }
+    add_missing_decision(d, history, held->reference);
+    held->status.course.decision = case_course_find_decision(d);
+    return GZ_OK;
+}

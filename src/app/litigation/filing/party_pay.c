@@ -1,0 +1,248 @@
+#include "app/litigation/filing/party_pay.h"
+
+#include <string.h>
+
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/loan/loan_stranger.h"
+#include "host/host.h"
+
+enum { ACCOUNT_TAIL = 4 };
+
+void party_pay_fini(struct party_pay *p)
+{
+    pool_fini(&p->pool);
+    *p = (struct party_pay){0};
+}
+
+/* --- who he is -------------------------------------------------------------------------------- */
+
+static bool speaks_for_borrower(const struct loan_person *me)
+{
+    return me->role == PERSON_BORROWER || me->role == PERSON_OWNER;
+}
+
+static bool is_served_with(const struct party_loan *l, const char *suit)
+{
+    return suit != NULL && l->served->suit != NULL && strcmp(l->served->reference, suit) == 0;
+}
+
+struct party_keys party_keys_of(const struct party_loan *l, const char *suit)
+{
+    const struct served_person who = served_person_of(l->facts, l->me);
+    const struct held_roll    *roll = held_suit_roll(&l->served->held, NULL);
+    const struct bytes         numbers[] = {who.credit_code, who.id_number};
+    struct party_keys          keys = {0};
+    if (!is_served_with(l, suit)) {
+        for (size_t i = 0; i < COUNT_OF(numbers); i++)
+            if ((keys.all[keys.n] = loan_history_party(l->history, numbers[i])) != NULL) keys.n++;
+        return keys;
+    }
+    for (size_t i = 0; i < roll->n && i < PARTY_PLACE_MAX && keys.n < COUNT_OF(keys.all); i++) {
+        if ((l->served->places >> (i + 1) & 1) == 0) continue;
+        const char *key = loan_history_party(l->history, bytes_str(roll->all[i].id_number));
+        keys.all[keys.n++] = key == NULL ? "" : key;
+    }
+    return keys;
+}
+
+static struct pay_person person_by_contract(const struct party_loan *l)
+{
+    struct pay_person       who = {LIABLE_DEBTOR, .today = l->history->day};
+    const struct party_keys keys = party_keys_of(l, NULL);
+    if (speaks_for_borrower(l->me)) return who;
+    who.liability = l->me->role == PERSON_GUARANTOR ? LIABLE_JOINT : LIABLE_THING;
+    for (size_t i = 0; i < keys.n; i++) {
+        const struct history_party *party = loan_history_party_at(l->history, keys.all[i]);
+        if (!party->is_guarantor) continue;
+        who.liability = party->mode == MODE_GENERAL ? LIABLE_GENERAL : LIABLE_JOINT;
+        who.limit = party->limit;
+        break;
+    }
+    return who;
+}
+
+/* --- the facts of a case ---------------------------------------------------------------------- */
+
+static enum gz_err count_own_share(const struct party_loan *l, const char *suit,
+                                   struct loan_debt *out)
+{
+    const struct party_keys keys = party_keys_of(l, suit);
+    bool                    is_silent = false;
+    *out = (struct loan_debt){0};
+    for (size_t i = 0; i < keys.n; i++) {
+        struct loan_debt one;
+        TRY(loan_debt_on(l->history, (struct debt_scope){suit, keys.all[i]}, l->history->day,
+                         &one));
+        is_silent |= one.liability == LIABLE_UNNAMED;
+        if (one.liability > out->liability) *out = one;
+    }
+    /* He is freed only if the operative part names all that he is in the suit. */
+    if (is_silent && out->liability == LIABLE_NONE) *out = (struct loan_debt){0};
+    return GZ_OK;
+}
+
+/* Of a suit that was filed on paper, only staff's entries tell. */
+static bool has_entered_decision(const struct party_loan *l, const char *suit)
+{
+    const struct party_keys  keys = party_keys_of(l, suit);
+    const struct loan_event *filed = suit_progress_last(l->history, suit, ON(FILED));
+    const enum event_kind    service =
+        judgment_of(l->history, suit).is_second ? EVENT_FINAL_SERVED : EVENT_DECISION_SERVED;
+    for (size_t i = 0; filed != NULL && i < keys.n; i++) {
+        if (!name_list_has(filed->parties, bytes_str(keys.all[i]))) continue;
+        POOL_EACH(e, l->history->events)
+            if (event_name_is(e->suit, suit) &&
+                (e->kind == EVENT_EFFECTIVE ||
+                 (e->kind == service && event_name_is(e->party, keys.all[i]))))
+                return true;
+    }
+    return false;
+}
+
+static bool is_decided(const struct loan_history *h, const struct history_suit *suit)
+{
+    return suit->is_end_unknown || judgment_is_known(h, suit->reference);
+}
+
+static enum gz_err gather_case(const struct party_loan *l, const char *suit, struct pay_case *c)
+{
+    const struct loan_history   *h = l->history;
+    const struct party_standing *at = &l->served->standing;
+    const struct history_suit   *held = suit == NULL ? NULL : loan_history_suit(h, suit);
+    c->plan = h->plan.standing;
+    c->is_served = is_served_with(l, suit) && at->stage != PARTY_DROPPED;
+    c->is_decided = held != NULL && is_decided(h, held);
+    TRY(loan_debt_on(h, (struct debt_scope){.suit = c->is_served || c->is_decided ? suit : NULL},
+                     h->day, &c->debt));
+    if (!c->is_decided) return GZ_OK;
+    c->has_decision = is_served_with(l, suit) ? at->has_decision : has_entered_decision(l, suit);
+    c->decided_on = judgment_of(h, suit).on;
+    if (!c->has_decision || held->part == NULL) return GZ_OK;
+    c->terms = agreed_plan_of_part(h, held->part, NULL);
+    POOL_EACH(e, h->events)
+        c->has_no_assets |= e->choice == HOW_NONE && event_name_is(e->suit, suit);
+    return count_own_share(l, suit, &c->own);
+}
+
+/* --- the loan's other notes ------------------------------------------------------------------- */
+
+static bool is_claimed_by(const struct loan_history *h, const char *suit, struct bytes note)
+{
+    const struct loan_event *filed = suit_progress_last(h, suit, ON(FILED));
+    return filed == NULL || filed->notes.n == 0 || name_list_has(filed->notes, note);
+}
+
+/* Whether the case's line, or an earlier decision or plan, speaks for the note. */
+static bool is_covered(const struct loan_history *h, const struct pay_line *line,
+                       const struct history_note *note, bool is_served)
+{
+    const struct bytes key = bytes_str(note->key);
+    POOL_EACH(suit, h->suits)
+        if (is_decided(h, suit) && is_claimed_by(h, suit->reference, key)) return true;
+    if (agreed_plan_protects(&h->plan) && name_list_has(h->plan.notes, key)) return true;
+    if (line->ground == GROUND_SOLD) return true;
+    if (line->ground == GROUND_CONTRACT || agreed_plan_protects(&h->plan)) return false;
+    return loan_sums_total(note->overdue) > 0 &&
+           (!is_served || is_claimed_by(h, loan_debt_suit(h), key));
+}
+
+/* A second decided suit, or a note that was sold, has a sum that this line cannot tell. */
+static enum gz_err count_other_notes(const struct party_loan *l, const struct pay_case *c,
+                                     struct name_list covered, struct pay_line *out)
+{
+    const struct loan_history *h = l->history;
+    const struct pay_person    who = person_by_contract(l);
+    const struct my_loan_ask   ask = {l->facts, suit_settings_terms(l->settings, l->facts), h->day,
+                                      covered};
+    struct loan_debt           all;
+    struct my_loan             loan;
+    struct loan_sums           arrears = {0};
+    size_t                     decided = 0;
+    TRY(loan_debt_on(h, (struct debt_scope){0}, h->day, &all));
+    POOL_EACH(suit, h->suits) decided += is_decided(h, suit);
+    *out = (struct pay_line){
+        .kind = decided > 1 && all.sums.total > c->debt.sums.total ? PAY_UNKNOWN : PAY_NOTHING};
+    if (out->kind == PAY_UNKNOWN || (covered.n > 0 && covered.n == h->notes.n)) return GZ_OK;
+    TRY(my_loan_count(&ask, &loan));
+    if (loan.overdue_since.year != 0 && !all.is_sold && !all.is_doubtful) {
+        const enum gz_err e = my_loan_arrears(&ask, &arrears);
+        if (e != GZ_MISSING) TRY(e);
+    }
+    *out = pay_line_of_contract(&who, &loan, loan_sums_total(arrears));
+    return GZ_OK;
+}
+
+static enum gz_err count_line(const struct party_loan *l, struct party_pay *out)
+{
+    const struct loan_history *h = l->history;
+    const char                *suit = loan_debt_suit(h);
+    const struct pay_person    who = person_by_contract(l);
+    struct pay_case            c = {0};
+    struct my_loan             loan = {0};
+    struct name_list           covered = {0};
+    struct pay_line            other;
+    TRY(gather_case(l, suit, &c));
+    if (!c.is_decided && (c.is_served || c.plan.state != TERMS_NONE))
+        TRY(my_loan_read(l->facts, suit_settings_terms(l->settings, l->facts), h->day, &loan));
+    c.is_sure = loan.reaches_today;
+    out->line = pay_line_of_case(&who, &c);
+    out->perform_by = pay_line_perform_day(&out->line, &c);
+    if (out->line.ground == GROUND_MEDIATION_BROKEN ||
+        (out->line.ground == GROUND_MEDIATION && c.terms.state != TERMS_NONE))
+        out->mediation = loan_history_suit(h, suit)->part;
+    POOL_EACH(note, h->notes) {
+        const struct bytes key = bytes_str(note->key);
+        if (is_covered(h, &out->line, note, c.is_served)) POOL_APPEND(&out->pool, covered, &key);
+        if (agreed_plan_has_settled(&h->plan, note->key, h->day))
+            POOL_APPEND(&out->pool, out->settled, &key);
+    }
+    if (out->line.ground != GROUND_CONTRACT) out->replaced = covered;
+    TRY(count_other_notes(l, &c, covered, &other));
+    const bool is_silent = out->line.kind == PAY_NOTHING &&
+                           (out->line.ground == GROUND_CONTRACT || other.kind != PAY_NOTHING);
+    if (is_silent) out->line = other;
+    else out->line.has_more = other.kind != PAY_NOTHING;
+    return pool_check(&out->pool);
+}
+
+/* --- the account ------------------------------------------------------------------------------ */
+
+struct bytes party_account_tail(const struct loan_facts *f, const struct loan_person *me)
+{
+    const struct bytes account = loan_fact(f, loan_first_contract(f), "repay.account");
+    if (!speaks_for_borrower(me) || account.n < ACCOUNT_TAIL || loan_stranger_is_among(f))
+        return (struct bytes){0};
+    return bytes_slice(account, account.n - ACCOUNT_TAIL, account.n);
+}
+
+/* After a decision the bank's own account goes first, because the borrower's may be frozen. */
+static struct pay_account account_of_line(const struct party_loan *l, const struct pay_line *line)
+{
+    const struct branch_account bank = suit_settings_account(l->settings, l->facts);
+    const struct bytes          tail = party_account_tail(l->facts, l->me);
+    const bool is_judged = line->kind == PAY_JUDGED || line->ground == GROUND_JUDGMENT ||
+                           line->ground == GROUND_MEDIATION ||
+                           line->ground == GROUND_MEDIATION_BROKEN;
+    if (line->ground == GROUND_SOLD) return (struct pay_account){.phone = bank.phone};
+    if (bank.number.n == 0 || (tail.n > 0 && !is_judged))
+        return (struct pay_account){.own_tail = tail, .phone = bank.phone};
+    return (struct pay_account){
+        .name = bank.name,
+        .number = bank.number,
+        .bank = bank.bank,
+        .contract_no = loan_fact(l->facts, loan_first_contract(l->facts), "contract_no"),
+        .phone = bank.phone};
+}
+
+enum gz_err party_pay_count(const struct party_loan *loan, struct party_pay *out)
+{
+    const bool        is_blind = loan->history == NULL || loan_stranger_is_among(loan->facts);
+    const enum gz_err e = is_blind ? GZ_MISSING : count_line(loan, out);
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK) out->line = (struct pay_line){.kind = PAY_UNKNOWN};
+    if (e != GZ_OK && e != GZ_MISSING)
+        log_line(LOG_WARNING, "phone", "a sum cannot be told: %s", err_name(e));
+    if (!loan_stranger_is_among(loan->facts)) out->account = account_of_line(loan, &out->line);
+    return GZ_OK;
+}
