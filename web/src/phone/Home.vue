@@ -119,7 +119,7 @@ const signOut = async () => {
             class="button"
             :class="{ quiet: loan.suit }"
             :to="`/loans/${loan.id}`"
-            >查看要还多少</RouterLink
+            >查看贷款详情</RouterLink
           >
         </PayLine>
       </section>

@@ -174,7 +174,7 @@ const print = () => window.print()
       </ul>
     </section>
 
-    <section v-if="!leadsOverSuit(suit) && suit.pay" id="pay" class="card">
+    <section v-if="!leadsOverSuit(suit) && suit.pay" id="pay" class="card no-print">
       <PayLine :of="suit" />
     </section>
     <Mediated :of="suit" />

@@ -48,7 +48,7 @@ const march = async (phone) => {
   assert.ok(total(sizes) > 30_000 && total(sizes) < FIRST_SCREEN_MAX)
   assert.deepEqual(fenIn(await phone.innerText('#first h2')), [story.due])
   await look(phone, 'home')
-  await tap(phone, '查看要还多少')
+  await tap(phone, '查看贷款详情')
   await sees(phone, /下一次：3月21日/)
   assert.deepEqual(fenIn(await phone.innerText('#first h2')), [story.due])
   await look(phone, 'loan')
