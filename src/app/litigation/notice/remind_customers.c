@@ -164,12 +164,22 @@ static enum gz_err remind_of_payment(const struct reminded_person *p,
     return remind_of_day(p, MESSAGE_INSTALMENT, "suits", suit->reference, debt.pay_by);
 }
 
+/* The days are those of the phone's pages. Only a loan with a suit needs its history for that. */
+static enum gz_err find_served_suit(const struct reminded_person *p, struct served_suit *out)
+{
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    DEFER(suit_fini) struct suit                  any = {0};
+    struct served_person                          who = served_person_of(p->facts, &p->me);
+    TRY(suit_of_matter(p->l->db, p->facts->matter_id, &any));
+    if (loan_history_count(p->l, p->facts, p->today, &history) == GZ_OK) who.history = history;
+    who.today = p->today;
+    return served_suit_find(p->l->bank, p->l->db, p->facts->matter_id, &who, out);
+}
+
 static enum gz_err remind_person(const struct reminded_person *p)
 {
     DEFER(served_suit_fini) struct served_suit suit = {0};
-    struct served_person                       who = served_person_of(p->facts, &p->me);
-    who.today = p->today;
-    const enum gz_err e = served_suit_find(p->l->bank, p->l->db, p->facts->matter_id, &who, &suit);
+    const enum gz_err                          e = find_served_suit(p, &suit);
     if (e != GZ_MISSING) TRY(e == GZ_OK ? remind_of_suit(p, &suit) : e);
     const bool is_borrower = p->me.role == PERSON_BORROWER || p->me.role == PERSON_OWNER;
     return is_borrower && !loan_stranger_is_among(p->facts) ? remind_of_payment(p, &suit) : GZ_OK;
