@@ -43,7 +43,7 @@ const cards = computed(() => {
 
 const stateOf = (loan: MyLoan): { tone: Tone; word: string; clock?: boolean } => {
   if (loan.pay_ground === 'plan') return { tone: 'wait', word: '按方案还款中' }
-  if (loan.pay_ground === 'plan_kept') return { tone: 'ok', word: '方案已经还完' }
+  if (loan.pay_ground === 'plan_kept') return { tone: 'wait', word: '方案已经还完' }
   if (loan.pay_ground === 'plan_broken') return { tone: 'bad', word: '方案已经终止' }
   if (loan.judged || /^(judgment|mediation|enforced|freed)/.test(loan.pay_ground))
     return { tone: 'wait', word: '法院已有结果' }
