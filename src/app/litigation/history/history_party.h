@@ -10,7 +10,7 @@ struct history_party {
     const char       *label;      /* what pages call him (party_label.h) */
     bool              is_guarantor;
     enum event_choice mode;        /* of his guarantee */
-    int64_t limit; /* its maximum in fen; 0: none. The cache does not keep it */
+    int64_t           limit;       /* its maximum in fen; 0: none. The cache does not keep it */
     struct date       unproved_on; /* his last demand, if it is not known to have arrived */
     struct date       gone_on;     /* he died, or it was deregistered; set once a suit is decided */
     struct name_list  known_as;    /* his other and earlier names and numbers */
