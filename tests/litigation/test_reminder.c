@@ -140,10 +140,10 @@ static void what_comes_behind_a_message_waits_by_its_level(void **state)
 static void assert_digest(size_t size_max, const char *wanted)
 {
     struct reminder_line lines[] = {
-        {"c", "", "guarantee", "保证期间", {2026, 10, 20}, REMINDER_UNSEEN, false},
-        {"a", "", "limitation", "诉讼时效", {2026, 9, 1}, REMINDER_UNSEEN, false},
-        {"d", "S-2", "appeal", "上诉", {2026, 10, 8}, REMINDER_EVE, false},
-        {"b", "S-1", "fee", "缴费", {2026, 9, 30}, REMINDER_LAST_CALL, false}};
+        {"c", "", "guarantee", "保证期间", {2026, 10, 20}, REMINDER_UNSEEN, false, NULL},
+        {"a", "", "limitation", "诉讼时效", {2026, 9, 1}, REMINDER_UNSEEN, false, NULL},
+        {"d", "S-2", "appeal", "上诉", {2026, 10, 8}, REMINDER_EVE, false, NULL},
+        {"b", "S-1", "fee", "缴费", {2026, 9, 30}, REMINDER_LAST_CALL, false, NULL}};
     const struct reminder_digest d = {"https://b", {2026, 9, 30}, lines, COUNT_OF(lines), size_max};
     DEFER(buf_fini) struct buf   subject = {0}, text = {0};
     assert_ok(reminder_digest_write(&d, &subject, &text));
