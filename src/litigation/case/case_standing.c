@@ -101,8 +101,8 @@ static enum suit_stage stage_of_steps(const struct case_steps      *s,
     if (s->is_rejected) return STAGE_REJECTED;
     const bool is_enforced = s->enforcement == ENFORCEMENT_PAID;
     /* The court sees no payments. For the bank only money ends a case. */
-    if (bank == NULL ? is_enforced
-                     : bank->debt == CASE_DEBT_PAID && (!s->is_on_appeal || is_enforced))
+    if (bank == NULL && is_enforced) return STAGE_ENFORCED;
+    if (bank != NULL && bank->debt == CASE_DEBT_PAID && (!s->is_on_appeal || is_enforced))
         return STAGE_PAID;
     if (bank != NULL && bank->is_sold && !s->is_on_appeal) return STAGE_SOLD;
     if (s->enforcement == ENFORCEMENT_RUNNING || (is_enforced && bank->debt != CASE_DEBT_DENIED))

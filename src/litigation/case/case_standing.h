@@ -23,6 +23,7 @@
     X(ENFORCEABLE, "enforceable", "待申请执行", "warn")                                            \
     X(ENFORCING, "enforcing", "执行中", "info")                                                    \
     X(SUSPENDED, "suspended", "终本", "warn")                                                      \
+    X(ENFORCED, "paid", "执行完毕", "info") /* at the court, which sees no payments */             \
     X(PAID, "paid", "已结清", "ok")                                                                \
     X(DROPPED, "dropped", "已放弃", "wait")                                                        \
     X(WITHDRAWN, "withdrawn", "已撤诉", "wait")                                                    \

@@ -177,7 +177,7 @@ static void the_court_sees_each_stage_of_its_docket(void **state)
          {"concluded", IN_FORCE STEP("03-30", "enforcement", ",'by':'filer'"), "已生效"},
          {"concluded", ENFORCED, "执行中"},
          {"concluded", ENFORCED STEP("03-31", "enforcement_ended", ",'result':'none'"), "终本"},
-         {"concluded", ENFORCED STEP("03-31", "enforcement_ended", ",'result':'paid'"), "已结清"},
+         {"concluded", ENFORCED STEP("03-31", "enforcement_ended", ",'result':'paid'"), "执行完毕"},
          {"concluded", BEGUN, "结果待登记"},
          {"deemed_withdrawn", BEGUN, "已撤诉"},
          {"accepted", BEGUN STEP("03-02", "dismissed", ""), "已退回或驳回"}};
