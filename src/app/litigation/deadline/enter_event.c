@@ -30,9 +30,10 @@ void event_entering_fini(struct event_entering *x)
 struct recorded_step {
     const struct event_entering   *x;
     const char                    *action, *title;
-    struct waiver                  waiver; /* state 0: it is new */
-    enum waiver_state              to;     /* 0: the step concerns no waiver */
-    const struct entered_addition *also;   /* a record that the step brings about, or NULL */
+    struct waiver                  waiver;     /* state 0: it is new */
+    enum waiver_state              to;         /* 0: the step concerns no waiver */
+    const struct entered_addition *also;       /* a record that the step brings about, or NULL */
+    const char                    *court_days; /* of the check that the step answers, or NULL */
 };
 
 static enum gz_err store_step(void *ctx, const char *record)
@@ -71,6 +72,8 @@ static enum gz_err record_step(struct event_entering *x, struct recorded_step st
             fields, "party.name",
             entered_party_words(x->loan->history, json_member_str(x->entry, "party")));
     json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
+    if (step.court_days != NULL)
+        json_object_set_new(fields, "court_days", json_string(step.court_days));
     /* Whoever reads a loan's records is not shown their files. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
     step.x = x;
@@ -392,9 +395,10 @@ static enum gz_err begin_review(struct event_entering *x, enum entered_review re
 }
 
 static enum gz_err record_review(struct event_entering *x, enum entered_review review,
-                                 const char *action)
+                                 const struct open_check *c, const char *action)
 {
     return record_step(x, (struct recorded_step){.action = action,
+                                                 .court_days = c->court_days,
                                                  .title = entered_form_of_review(review)->title});
 }
 
@@ -406,28 +410,31 @@ static const struct open_check *find_check(const struct event_entering *x, enum 
 
 enum gz_err prefer_entry(struct event_entering *x)
 {
-    TRY(begin_review(x, REVIEW_PREFERRED, find_check(x, CHECK_DAYS)));
+    const struct open_check *c = find_check(x, CHECK_DAYS);
+    TRY(begin_review(x, REVIEW_PREFERRED, c));
     TRY(need_reason(x));
     if (x->scan.n == 0)
         return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：请上传载明该日期的文书");
-    return record_review(x, REVIEW_PREFERRED, "suit_entry_preferred");
+    return record_review(x, REVIEW_PREFERRED, c, "suit_entry_preferred");
 }
 
 enum gz_err verify_entry(struct event_entering *x)
 {
-    const struct open_check *settled = find_check(x, CHECK_SETTLED);
-    TRY(begin_review(x, REVIEW_VERIFIED, settled != NULL ? settled : find_check(x, CHECK_ENDED)));
-    return record_review(x, REVIEW_VERIFIED, "hand_entry_verified");
+    const struct open_check *c = find_check(x, CHECK_SETTLED);
+    if (c == NULL) c = find_check(x, CHECK_ENDED);
+    TRY(begin_review(x, REVIEW_VERIFIED, c));
+    return record_review(x, REVIEW_VERIFIED, c, "hand_entry_verified");
 }
 
 enum gz_err confirm_difference(struct event_entering *x)
 {
-    TRY(begin_review(x, REVIEW_DIFFERENCE, find_check(x, CHECK_AWAITED)));
+    const struct open_check *c = find_check(x, CHECK_AWAITED);
+    TRY(begin_review(x, REVIEW_DIFFERENCE, c));
     TRY(need_reason(x));
     const char *seen = json_member_str(x->said, "difference");
     if (seen[0] != 0 && !json_member_is(x->entry, "difference", seen))
         return refuse(x->why, GZ_CONFLICT, "差额已有变化：请刷新页面");
-    return record_review(x, REVIEW_DIFFERENCE, "enforcement_difference_confirmed");
+    return record_review(x, REVIEW_DIFFERENCE, c, "enforcement_difference_confirmed");
 }
 
 /* --- about a row ------------------------------------------------------------------------------ */

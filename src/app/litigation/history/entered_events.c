@@ -50,6 +50,7 @@ static struct entered_entry decode_record(const struct voucher_record *r,
         .code = json_member_str(members, "code"),
         .case_no = json_member_str(members, "case_no"),
         .about = pool_text(&list->pool, voucher_recorded(r, BYTES_LIT("about"))),
+        .court_days = pool_text(&list->pool, voucher_recorded(r, BYTES_LIT("court_days"))),
         .members = members};
     e.review = entered_review_of(e.form);
     (void)(money_decode(voucher_recorded(r, BYTES_LIT("difference")), &e.difference) == GZ_OK);
@@ -200,9 +201,11 @@ static enum gz_err raise_domicile(const struct loan_event *entered, struct loan_
 
 static void join_review(const struct entered_entry *e, struct loan_history *history)
 {
-    const struct bytes about = bytes_str(pool_text(&history->pool, bytes_str(e->about)));
+    const struct preference chosen = {pool_text(&history->pool, bytes_str(e->about)),
+                                      pool_text(&history->pool, bytes_str(e->court_days))};
+    const struct bytes      about = bytes_str(chosen.record);
     if (e->review == REVIEW_PREFERRED)
-        POOL_APPEND(&history->pool, history->checks.preferred, &about);
+        POOL_APPEND(&history->pool, history->checks.preferred, &chosen);
     if (e->review == REVIEW_VERIFIED) POOL_APPEND(&history->pool, history->checks.verified, &about);
     POOL_EACH(suit, history->suits)
         if (e->review == REVIEW_DIFFERENCE && strcmp(suit->reference, e->suit) == 0)

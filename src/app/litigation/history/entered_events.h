@@ -30,6 +30,7 @@ struct entered_entry {
     struct known_sum fee_asked;  /* what the court asked for when a payment was entered */
     const char      *about;      /* the record that a review answers */
     struct money     difference; /* that a review confirms */
+    const char      *court_days; /* that a review overrules (open_check.h) */
     const char      *voucher;    /* of a payment by accounting; a correction keeps it */
     const char      *answered_by /* NULL: nobody has taken back or reviewed it */, *answer_reason;
     const json_t    *members; /* the answers to its form (entered_form.h) */

@@ -1,9 +1,12 @@
 #include "app/litigation/history/governing_days.h"
 
+#include <stdio.h>
+
 #include "app/litigation/history/judgment.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/date_text.h"
 #include "base/wiped_buf.h"
+#include "litigation/suit_fact.h"
 #include "litigation/working_day.h"
 
 #define ON_NEW_TRIAL (ON(APPEAL_ACCEPTED) | ON(FINAL_SERVED) | ON(RETRIAL_ASKED))
@@ -39,16 +42,29 @@ static void compared_entry_fini(struct compared_entry *x)
     wiped_buf_fini(&x->differences);
 }
 
-static bool is_preferred(const struct compared_entry *x)
+/* A choice does not hold against a day that the court has corrected since. */
+static bool is_preferred(const struct compared_entry *x, struct day_text reported)
 {
-    return name_list_has(x->h->checks.preferred, bytes_str(x->record));
+    POOL_EACH(chosen, x->h->checks.preferred)
+        if (strcmp(chosen->record, x->record) == 0 && reported.text[0] != 0 &&
+            fact_has_word(bytes_str(chosen->court_days), bytes_str(reported.text)))
+            return true;
+    return false;
 }
 
-static void raise_differences(const struct compared_entry *x, struct date since)
+/* `reported` is the day of the court's event about the same step, if there is one. */
+static void raise_differences(const struct compared_entry *x, struct date entered,
+                              struct date reported)
 {
+    char words[2 * DATE_TEXT_SIZE];
     if (x->differences.n == 0) return;
+    (void)snprintf(words, sizeof words, "%s %s", reported.year == 0 ? "-" : day_text(reported).text,
+                   x->suit->reported.word.text[0] == 0 ? "-" : x->suit->reported.word.text);
+    const bool is_later = day_number(reported) > day_number(entered);
     open_check_add(x->h,
-                   (struct open_check){CHECK_DAYS, x->suit->reference, x->record, .since = since},
+                   (struct open_check){CHECK_DAYS, x->suit->reference, x->record,
+                                       .since = is_later ? reported : entered,
+                                       .court_days = pool_text(&x->h->pool, bytes_str(words))},
                    buf_bytes(&x->differences));
 }
 
@@ -113,6 +129,12 @@ static const struct loan_event *find_reported(const struct event_list    *told,
 
 /* --- the time to pay -------------------------------------------------------------------------- */
 
+static struct date last_day_to_pay(struct date effective_on, int days)
+{
+    return days == 0 ? effective_on
+                     : working_day_from(date_of_days(day_number(effective_on) + days)).date;
+}
+
 /* The docket has no days for a decision of the second instance. */
 static struct reported_time find_reported_time(const struct loan_history *h,
                                                const struct history_suit *suit)
@@ -131,13 +153,11 @@ static struct reported_time find_reported_time(const struct loan_history *h,
         t.effective_on = e->on;
         t.pay_by = e->until;
     }
+    t.word = day_text(t.pay_by);
+    if (t.has_days && (t.pay_by.year == 0 ||
+                       day_number(t.pay_by) == day_number(last_day_to_pay(t.effective_on, t.days))))
+        (void)snprintf(t.word.text, sizeof t.word.text, "%hd", (short)t.days);
     return t;
-}
-
-static struct date last_day_to_pay(struct date effective_on, int days)
-{
-    return days == 0 ? effective_on
-                     : working_day_from(date_of_days(day_number(effective_on) + days)).date;
 }
 
 /* A reviewer has found the court's time to pay wrong. */
@@ -159,7 +179,7 @@ static enum gz_err compare_days(struct compared_entry *x, int days, bool *counts
         (!t.has_days && !has_last_day) || (t.has_days && t.days == days) ||
         (has_last_day && day_number(last_day_to_pay(t.effective_on, days)) == day_number(t.pay_by));
     if (*counts) return GZ_OK;
-    *counts = is_preferred(x);
+    *counts = is_preferred(x, t.word);
     if (*counts) {
         set_aside_reported_time(x);
         return GZ_OK;
@@ -186,7 +206,7 @@ static enum gz_err compare_last_day(struct compared_entry *x, struct date entere
     const struct reported_time t = x->suit->reported;
     const struct date          reported =
         t.pay_by.year == 0 && t.has_days ? last_day_to_pay(t.effective_on, t.days) : t.pay_by;
-    if (is_preferred(x)) {
+    if (is_preferred(x, t.word)) {
         x->suit->reported = (struct reported_time){0};
         kept->until = entered;
     } else if (reported.year == 0) {
@@ -206,7 +226,7 @@ static enum gz_err compare_day(struct compared_entry *x, const struct event_list
 {
     const char *party = event_name_text(entered->party);
     if (loan_event_day(entered) == loan_event_day(reported)) return GZ_OK;
-    if (is_preferred(x)) {
+    if (is_preferred(x, day_text(reported->on))) {
         POOL_EACH(e, *told)
             if (is_reported(e) && is_same_step(told, x->suit, step, e, entered))
                 x->h->events.all[e - told->all].on = entered->on;
@@ -256,8 +276,7 @@ static enum gz_err govern_entry(struct loan_history *h, const struct event_list 
         }
         h->events.all[entered - told->all].kind = EVENT_UNKNOWN;
     }
-    const bool is_later = loan_event_day(reported) > loan_event_day(entered);
-    raise_differences(&x, is_later ? reported->on : entered->on);
+    raise_differences(&x, entered->on, loan_event_on(reported));
     return GZ_OK;
 }
 
@@ -295,7 +314,7 @@ enum gz_err governing_days_of_part(struct loan_history *h, struct history_suit *
     bool                                             counts = true;
     if (entry->part->days >= 0) TRY(compare_days(&x, entry->part->days, &counts));
     suit->are_days_overruled = !counts;
-    raise_differences(&x, entry->on);
+    raise_differences(&x, entry->on, (struct date){0});
     return GZ_OK;
 }
 

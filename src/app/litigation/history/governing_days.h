@@ -1,7 +1,8 @@
 /* Decides between the court's docket and staff's entries on service, the day of effect and the time
  * to pay. The docket governs. An entry counts where the court has reported nothing, or where a
- * reviewer has let it govern; otherwise a difference is a CHECK_DAYS. The history's events then
- * have only the governing values, so no reader has to choose. */
+ * reviewer has let it govern against what the court says now; otherwise a difference is a
+ * CHECK_DAYS. The history's events then have only the governing values, so no reader has to choose.
+ */
 #pragma once
 #include "litigation/loan_event.h"
 
@@ -11,9 +12,11 @@ struct loan_history;
 
 /* What the court has reported of the time to pay the decision that holds. */
 struct reported_time {
-    bool        has_days;
-    int         days;
-    struct date effective_on, pay_by;
+    bool            has_days;
+    int             days;
+    struct date     effective_on, pay_by;
+    /* The days, or the last day if it does not follow from them. A reviewer's choice names it. */
+    struct day_text word;
 };
 
 /* Call this once the history has the events of the docket and of staff, and the reviewers' acts. */

@@ -21,13 +21,24 @@ struct open_check {
     const char      *says;          /* whole sentences with the days or sums in question */
     struct date      since;
     struct known_sum amount; /* of CHECK_AWAITED: what has not arrived */
+    /* Of CHECK_DAYS: what the court has reported, as words between blanks. Otherwise NULL. The
+     * cache of lists does not keep it. */
+    const char      *court_days;
+};
+/* A reviewer has let the record govern against these words of a check. */
+struct preference {
+    const char *record, *court_days;
 };
 struct open_checks {
     struct open_check *all;
     size_t             n;
     /* The records that a reviewer has let govern, and those that he has verified. The cache of
      * lists does not keep them. */
-    struct name_list   preferred, verified;
+    struct {
+        struct preference *all;
+        size_t             n;
+    } preferred;
+    struct name_list verified;
 };
 
 static inline bool open_check_is_for_reviewer(const struct open_check *c)

@@ -87,6 +87,11 @@ static void the_docket_governs_until_a_reviewer_prefers_the_entry(void **state)
     assert_ok(try_act(&d, &reviewer, prefer_entry, ABOUT_LAST));
     assert_pay_by(&d, "2025-06-05");
     assert_checks(&d, "");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("effective", "06-02", "")));
+    read_debt(&d);
+    assert_string_equal(day_text(d.debt.counted.effective_on).text, "2025-06-02");
+    assert_int_equal(d.history->checks.n, 1);
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
     assert_ok(try_act(&d, &reviewer, take_back_event, ABOUT_LAST));
     assert_pay_by(&d, "2025-06-13");
 }
