@@ -41,10 +41,14 @@ static struct settlement_words describe_settlement(const struct loan_settlement 
             by_state[s->machine.state].state, "warn",
             s->misjudged.as == TERMS_BROKEN
                 ? "还款记录迟到，借款人并未违约。期间已发出通知或向法院提交材料：请撤回或更正。"
-                : "还款被冲正，方案并未履行完毕。期间已向法院提交申请：请撤回或更正。"};
+                : "还款被冲正，方案并未履行完毕：请冲正已入账的减免，撤回已向法院提交的申请。"};
     if (s->remainder > 0)
         return (struct settlement_words){
             "已履行", "ok", "借款人和保证人均无欠款：请在核心系统减免余额；案件未结的，申请撤诉。"};
+    if (settlement_is_running(s) && s->standing.total > money_fen(s->agreed.sum))
+        return (struct settlement_words){
+            "履行中", "warn",
+            "方案已扣除的一笔还款被冲正，该金额并入末期：请告知借款人，或提出新方案。"};
     if (s->needs_request)
         return (struct settlement_words){"履行中", "info", "案件在审理中：请向法院申请调解书。"};
     return by_state[s->machine.state];

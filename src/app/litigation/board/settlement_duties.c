@@ -25,9 +25,9 @@ static const struct duty_way kept_way =
 static const struct duty_way unbroken_way = SETTLEMENT_WAY(
     "unbroken", "还款记录迟到，借款人并未违约，但已发出通知或向法院提交材料：请撤回或更正。",
     "查看和解", "撤回误发材料");
-static const struct duty_way unkept_way =
-    SETTLEMENT_WAY("unkept", "还款被冲正，方案并未履行完毕，但已向法院提交申请：请撤回或更正。",
-                   "查看和解", "撤回误发材料");
+static const struct duty_way unkept_way = SETTLEMENT_WAY(
+    "unkept", "还款被冲正，方案并未履行完毕：请冲正已入账的减免，撤回已向法院提交的申请。",
+    "查看和解", "撤回减免或申请");
 static const struct duty_way refused_way =
     SETTLEMENT_WAY("refused", "还款方案被拒绝或已过答复期限。", "查看和解", "和解未达成");
 

@@ -86,7 +86,7 @@ static enum gz_err add_debt(const struct loan_history *h, const char *suit, stru
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     bank->steps.is_in_force = debt.is_in_force;
     bank->steps.is_on_appeal &= !debt.is_in_force;
-    bank->pay_by = debt.pay_by;
+    bank->pay_by = debt.awaits_files ? day : debt.pay_by;
     bank->is_sold = debt.is_all_sold;
     if (debt.is_enforced)
         bank->debt = loan_debt_is_awaited(&debt) ? CASE_DEBT_OPEN : CASE_DEBT_PAID;

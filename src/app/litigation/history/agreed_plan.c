@@ -66,22 +66,23 @@ static int64_t paid_through(struct dated_sums paid, int32_t day)
     return sum;
 }
 
-/* A plan divides the debt as it was known at the offer. Every payment that this debt did not allow
- * for counts towards the plan, also an earlier one whose record came late. */
-static struct dated_sums payments_of_plan(const struct planned_loan    *x,
-                                          const struct loan_settlement *s)
+/* A plan divides the debt as it was known at the offer. Returns the fen that this debt did not
+ * allow for although they were paid by then. It is negative after a reversal of such a payment. */
+static int64_t paid_unknown_to_offer(struct dated_sums all, const struct loan_settlement *s)
 {
-    const struct dated_sums   all = collect_payments(x);
     const int32_t             made_on = day_number(s->agreed.made_on);
-    struct dated_sums         paid = {0};
     const struct offer_basis *basis = &s->agreed_basis;
-    const int64_t             known =
-        basis->has_paid ? basis->paid : paid_through(all, made_on - 1) + basis->paid_that_day;
-    const int64_t early = paid_through(all, made_on) - known;
-    if (early > 0) add_on_day(&paid, (struct dated_sum){made_on, early}, x->pool);
-    POOL_EACH(one, all)
-        if (one->day > made_on) POOL_APPEND(x->pool, paid, one);
-    return paid;
+    if (basis->has_paid) return paid_through(all, made_on) - basis->paid;
+    const int64_t that_day = paid_through(all, made_on) - paid_through(all, made_on - 1);
+    return that_day > basis->paid_that_day ? that_day - basis->paid_that_day : 0;
+}
+
+static bool has_waiver_since(const struct planned_loan *x, struct date day)
+{
+    const struct judged_loan loan = {x->facts, x->counted, x->notes, day_number(day)};
+    for (size_t i = 0; i < x->counted->entries_n; i++)
+        if (judgment_money_waived(&loan, &x->counted->entries[i]) > 0) return true;
+    return false;
 }
 
 /* --- notes ------------------------------------------------------------------------------------ */
@@ -114,11 +115,11 @@ struct offer_basis agreed_plan_basis(const struct loan_facts *f, const struct lo
                                      const struct loan_history *h, struct pool *pool)
 {
     struct planned_loan x = {f, a, h, .pool = pool};
-    bool has_arrears = false; /* A judgment may be unpaid although the books have none. */
-    POOL_EACH(note, h->notes) has_arrears |= loan_sums_total(note->overdue) > 0;
     POOL_EACH(note, h->notes) {
         const struct bytes key = bytes_str(pool_text(pool, bytes_str(note->key)));
-        if (!has_arrears || loan_sums_total(note->overdue) > 0) POOL_APPEND(pool, x.notes, &key);
+        /* A judgment may be unpaid although the books have no arrears. */
+        if (loan_sums_total(note->overdue) > 0 || loan_debt_is_decided(h, note->key))
+            POOL_APPEND(pool, x.notes, &key);
     }
     const struct dated_sums paid = collect_payments(&x);
     const int64_t           all = paid_through(paid, OWED_NEVER);
@@ -148,22 +149,60 @@ static int32_t day_of_paying_off(const struct loan_history *h)
 
 /* --- the standing ----------------------------------------------------------------------------- */
 
-/* A borrower who has paid off the whole debt owes no further instalment, even if the plan's total
- * is higher. */
-static struct terms_standing judge_plan(const struct planned_loan    *x,
-                                        const struct loan_settlement *s, bool is_debt_gone)
+/* An earlier payment whose record came late counts towards the plan, and one that was reversed is
+ * added to its last instalment. A borrower who has paid off the whole debt owes no further
+ * instalment, even if the plan's total is higher. */
+static void judge_plan(const struct loan_facts *f, const struct loan_answer *a,
+                       struct loan_settlement *s, bool is_debt_gone, struct loan_history *h)
 {
-    const struct loan_history *h = x->history;
-    struct dated_sum           days[OWED_INSTALMENTS_MAX];
-    const struct owed_terms    terms = settlement_offer_terms(&s->agreed, days);
-    struct dated_sums          paid = payments_of_plan(x, s);
-    const int64_t              cash = paid_through(paid, OWED_NEVER);
-    const int32_t              paid_off_on = is_debt_gone ? day_of_paying_off(h) : 0;
+    h->plan.number = s->agreed.number;
+    h->plan.notes = notes_of_plan(h, s, &h->pool);
+    const struct planned_loan     x = {f, a, h, h->plan.notes, &s->pool};
+    const struct dated_sums       all = collect_payments(&x);
+    const int32_t                 made_on = day_number(s->agreed.made_on);
+    const int64_t                 early = paid_unknown_to_offer(all, s);
+    struct settlement_instalment  room[OWED_INSTALMENTS_MAX];
+    const struct settlement_offer due = settlement_offer_raised(&s->agreed, -early, room);
+    struct dated_sum              days[OWED_INSTALMENTS_MAX];
+    const struct owed_terms       terms = settlement_offer_terms(&due, days);
+    struct dated_sums             paid = {0};
+    if (early > 0) add_on_day(&paid, (struct dated_sum){made_on, early}, x.pool);
+    POOL_EACH(one, all)
+        if (one->day > made_on) POOL_APPEND(x.pool, paid, one);
+    const int64_t cash = paid_through(paid, OWED_NEVER);
+    const int32_t paid_off_on = is_debt_gone ? day_of_paying_off(h) : 0;
     if (paid_off_on != 0)
-        add_on_day(&paid, (struct dated_sum){paid_off_on, money_fen(s->agreed.sum)}, x->pool);
-    struct terms_standing standing = terms_standing_on(&terms, paid.all, paid.n, h->open_day, NULL);
-    standing.paid = cash;
-    return standing;
+        add_on_day(&paid, (struct dated_sum){paid_off_on, money_fen(due.sum)}, x.pool);
+    h->plan.standing = terms_standing_on(&terms, paid.all, paid.n, h->open_day, NULL);
+    h->plan.standing.paid = cash;
+    h->plan.has_waiver = has_waiver_since(&x, s->agreed.made_on);
+}
+
+/* The newest plan governs, unless the one before it was kept by the day of its agreement. */
+static void judge_plans(const struct loan_facts *f, const struct loan_answer *a,
+                        struct loan_settlement *s, bool is_debt_gone, struct loan_history *h)
+{
+    if (s->other.offer.number != 0) {
+        if (s->other.offer.number < s->agreed.number) settlement_swap_plans(s);
+        judge_plan(f, a, s, is_debt_gone, h);
+        if (h->plan.standing.state == TERMS_KEPT &&
+            h->plan.standing.since <= day_number(s->other.agreed_on))
+            return;
+        settlement_swap_plans(s);
+    }
+    judge_plan(f, a, s, is_debt_gone, h);
+}
+
+/* Whether a 调解书 has followed the plan. Other notes may have another basis. */
+static bool is_plan_mediated(const struct loan_history *h, const struct loan_settlement *s,
+                             enum debt_basis basis)
+{
+    const int32_t from = day_number(s->agreed_on) + s->was_mediated;
+    POOL_EACH(suit, h->suits)
+        if (suit->part != NULL && suit->part->paper == DECIDED_BY_SETTLEMENT &&
+            day_number(judgment_of(h, suit->reference).on) >= from)
+            return true;
+    return basis == DEBT_SETTLEMENT && !s->was_mediated;
 }
 
 static void settle_kept_notes(struct loan_history *h)
@@ -195,16 +234,7 @@ static void suspend_enforcement(struct loan_history *h)
     }
 }
 
-/* Yesterday's instalment of a 调解书 may still be in the night's files. */
-static void await_files(struct loan_history *h)
-{
-    POOL_EACH(suit, h->suits)
-        if (suit->part != NULL && suit->part->terms.instalments_n > 0 &&
-            day_number(suit->enforce_from) == h->open_day + 1 && h->open_day < day_number(h->day))
-            suit->enforce_from = date_of_days(day_number(h->day) + 1);
-}
-
-static int32_t open_day_of(const struct bank *bank, struct date day)
+int32_t agreed_plan_open_day(const struct bank *bank, struct date day)
 {
     const struct time now = clock_now();
     const bool        is_today = day_number(date_in_beijing(now)) == day_number(day);
@@ -216,17 +246,12 @@ enum gz_err agreed_plan_add(const struct litigation *l, const struct loan_facts 
 {
     DEFER(loan_settlement_fini) struct loan_settlement s = {0};
     struct loan_debt                                   debt = {0};
-    h->open_day = open_day_of(l->bank, h->day);
-    await_files(h);
     TRY(loan_settlement_read(l->bank, l->db, f->matter_id, &s));
     if (s.agreed.number == 0) return GZ_OK;
     const enum gz_err e = loan_debt_on(h, (struct debt_scope){0}, h->day, &debt);
     if (e != GZ_CORRUPT) TRY(e);
-    h->plan.number = s.agreed.number;
-    h->plan.is_mediated = debt.basis == DEBT_SETTLEMENT && !s.was_mediated;
-    h->plan.notes = notes_of_plan(h, &s, &h->pool);
-    const struct planned_loan x = {f, a, h, h->plan.notes, &s.pool};
-    h->plan.standing = judge_plan(&x, &s, debt.basis != DEBT_UNKNOWN && debt.sums.total == 0);
+    judge_plans(f, a, &s, debt.basis != DEBT_UNKNOWN && debt.sums.total == 0, h);
+    h->plan.is_mediated = is_plan_mediated(h, &s, debt.basis);
     if (h->plan.is_mediated)
         h->plan.standing = (struct terms_standing){.paid = h->plan.standing.paid};
     if (h->plan.standing.state == TERMS_KEPT) settle_kept_notes(h);
@@ -244,18 +269,19 @@ struct terms_standing agreed_plan_of_part(const struct loan_history   *h,
                              each);
 }
 
-/* Of running terms, the day on which a payment is due or was missed; else OWED_NEVER. */
-static int32_t day_at_stake(struct terms_standing s)
+/* The day of the next instalment that has not passed; OWED_NEVER if there is none. */
+static int32_t day_at_stake(struct terms_standing s, int32_t open_day)
 {
-    return s.state == TERMS_RUNNING ? s.first_short_day : OWED_NEVER;
+    if (s.state == TERMS_RUNNING) return s.first_short_day;
+    return s.next_place != 0 && s.next.day >= open_day ? s.next.day : OWED_NEVER;
 }
 
 struct date agreed_plan_next_test(const struct loan_history *h)
 {
-    int32_t first = day_at_stake(h->plan.standing);
+    int32_t first = day_at_stake(h->plan.standing, h->open_day);
     POOL_EACH(suit, h->suits) {
         if (suit->part == NULL) continue;
-        const int32_t day = day_at_stake(agreed_plan_of_part(h, suit->part, NULL));
+        const int32_t day = day_at_stake(agreed_plan_of_part(h, suit->part, NULL), h->open_day);
         if (day < first) first = day;
     }
     return first == OWED_NEVER ? (struct date){0} : date_of_days(first + 1);

@@ -14,12 +14,15 @@ struct agreed_plan {
     struct terms_standing standing;
     int64_t               number; /* of the agreed offer; 0: there is none */
     bool                  is_mediated;
-    struct name_list      notes; /* that the plan is about */
+    bool             has_waiver; /* the books have waived something on its notes since the offer */
+    struct name_list notes;      /* that the plan is about */
     /* What the core system still shows on the notes of a kept plan, and has to waive. */
-    int64_t               remainder;
+    int64_t          remainder;
 };
 
-/* Sets h->plan, and h->open_day. The history has everything else, and a is the loan's claim. The
+/* Instalments before the result have passed on this day (settlement_open_day). */
+int32_t     agreed_plan_open_day(const struct bank *bank, struct date day);
+/* Sets h->plan. The history has everything else, and a is the loan's claim. The
  * notes of a kept plan get EVENT_SETTLED, and no judgment is enforceable while a plan runs. */
 enum gz_err agreed_plan_add(const struct litigation *l, const struct loan_facts *f,
                             const struct loan_answer *a, struct loan_history *h);

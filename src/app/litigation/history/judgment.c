@@ -160,7 +160,7 @@ static enum gz_err note_payment_state(struct loan_history *history, struct histo
                !is_enforcement_waived(history, suit->reference) &&
                suit_progress_last(history, suit->reference,
                                   ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) == NULL) {
-        suit->enforce_from = date_of_days(day_number(debt.pay_by) + 1);
+        suit->enforce_from = loan_debt_enforce_from(&debt);
     }
     return GZ_OK;
 }

@@ -46,6 +46,11 @@ int64_t judgment_money_repaid(const struct judged_loan *loan, const struct loan_
                                                                                    : 0;
 }
 
+int64_t judgment_money_waived(const struct judged_loan *loan, const struct loan_entry *e)
+{
+    return is_sued_repayment(loan, e) ? repaid_fen(e) - judgment_money_repaid(loan, e) : 0;
+}
+
 static struct received_money money_of_repayment(const struct judged_loan  *loan,
                                                 const struct loan_entry   *e,
                                                 const struct history_suit *suit, struct pool *pool)

@@ -33,5 +33,7 @@ void    judgment_money_add(const struct judged_loan *loan, struct history_suit *
                            struct pool *pool);
 /* The fen that this entry of the loan repays on the sued notes; 0 for any other entry. */
 int64_t judgment_money_repaid(const struct judged_loan *loan, const struct loan_entry *e);
+/* The same for the fen that it waives (减免). */
+int64_t judgment_money_waived(const struct judged_loan *loan, const struct loan_entry *e);
 /* The fen of this money that the bank's books have. */
 int64_t judgment_money_booked(const struct received_money *m);

@@ -52,6 +52,24 @@ static bool is_count_estimated(const struct owed_terms *t, const struct owed_deb
            (sums->left[OWED_LATE] > 0 && judged_rate_is_estimate(&t->late.rate, day));
 }
 
+/* Yesterday's instalment may still be in the night's files, and until they are due it counts as
+ * today's. Returns whether that is so; the terms then borrow `room`. */
+static bool await_files(const struct loan_history *h, const struct operative_part *part,
+                        struct owed_terms *terms, struct dated_sum room[OWED_INSTALMENTS_MAX])
+{
+    if (h->open_day != day_number(h->day) - 1) return false;
+    const struct terms_standing s = agreed_plan_of_part(h, part, NULL);
+    if (s.first_short_day != h->open_day && (terms->is_accelerated || s.next.day != h->open_day))
+        return false;
+    assert(terms->instalments_n <= OWED_INSTALMENTS_MAX);
+    for (size_t i = 0; i < terms->instalments_n; i++) {
+        room[i] = terms->instalments[i];
+        if (room[i].day == h->open_day) room[i].day++;
+    }
+    terms->instalments = room;
+    return true;
+}
+
 /* Counts when the decision takes effect, and what is owed under its operative part. Interest stops
  * with the borrower's bankruptcy, and for a party also with his own. */
 static enum gz_err count_decision(const struct loan_history *h, struct debt_scope scope,
@@ -77,11 +95,15 @@ static enum gz_err count_decision(const struct loan_history *h, struct debt_scop
     if (part == NULL) return GZ_OK;
     if (part->is_unreadable) return GZ_CORRUPT;
     struct owed_terms terms = part->terms;
+    struct dated_sum  room[OWED_INSTALMENTS_MAX];
+    d->awaits_files = d->is_in_force && day_number(day) == day_number(h->day) &&
+                      await_files(h, part, &terms, room);
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
     terms.pay_by = d->is_in_force ? day_number(d->pay_by) : OWED_NEVER;
     terms.interest_until = d->interest_until = last_day_of_interest(part, force);
     d->basis = part->paper == DECIDED_BY_SETTLEMENT ? DEBT_SETTLEMENT : DEBT_JUDGMENT;
     d->sums = owed_debt_on(&terms, part->recoveries.all, part->recoveries.n, day_number(day));
+    if (d->awaits_files) d->sums.pay_by = h->open_day;
     d->is_estimate = is_count_estimated(&terms, &d->sums, day_number(day));
     if (d->is_in_force) d->pay_by = date_of_days(d->sums.pay_by);
     return GZ_OK;
@@ -214,6 +236,11 @@ static bool is_note_decided(const struct loan_history *h, const char *note,
             suit_claims_note(h, suit->reference, note))
             return true;
     return false;
+}
+
+bool loan_debt_is_decided(const struct loan_history *h, const char *note)
+{
+    return is_note_decided(h, note, NULL);
 }
 
 /* Whether later decisions cover all of the suit's notes, so that counting it would double them. */

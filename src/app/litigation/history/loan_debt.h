@@ -38,6 +38,8 @@ struct loan_debt {
     /* The rest describes a decided suit; of several, the one counted last. */
     struct date effective_on, pay_by; /* may lie ahead while nobody has appealed; year 0: unknown */
     bool        is_in_force;
+    bool
+        awaits_files; /* pay_by was yesterday, and has not passed until the night's files are due */
     int32_t     interest_until; /* the last day of general interest, since 1970; 0: none */
     /* Enforcement is complete (执行完毕), and the money that has arrived does not cover the debt.
      * Nobody is asked to pay. `unaccounted` is what lacks, also once a reviewer has confirmed it.
@@ -55,6 +57,14 @@ static inline bool loan_debt_is_awaited(const struct loan_debt *d)
     return d->is_enforced && d->sums.paid_on == OWED_NEVER;
 }
 
+/* The first day on which the decision can be enforced. pay_by must be known. */
+static inline struct date loan_debt_enforce_from(const struct loan_debt *d)
+{
+    return date_of_days(day_number(d->pay_by) + 1 + d->awaits_files);
+}
+
+/* Whether a decided or concluded suit claims the note. */
+bool        loan_debt_is_decided(const struct loan_history *h, const char *note);
 /* The reference of the newest suit that is decided or concluded; if none is, that of the newest
  * pending one. NULL: no court has a suit about this loan. */
 const char *loan_debt_suit(const struct loan_history *h);

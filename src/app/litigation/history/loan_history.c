@@ -244,6 +244,7 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     h->contract_no = pool_text(&h->pool, text_of_loan(f, "contract_no"));
     h->borrower = pool_text(&h->pool, text_of_loan(f, "borrower.name"));
     h->day = q->day;
+    h->open_day = agreed_plan_open_day(l->bank, h->day);
     TRY(add_contract_sums(q, a, h));
     TRY(add_recorded_events(l, f, open, q, h));
     TRY(docket_events_add(l, f->matter_id, open, h));

@@ -29,6 +29,33 @@ struct owed_terms settlement_offer_terms(const struct settlement_offer *o, struc
     return t;
 }
 
+struct settlement_offer settlement_offer_raised(const struct settlement_offer *o, int64_t more,
+                                                struct settlement_instalment *room)
+{
+    struct settlement_offer raised = *o;
+    if (more <= 0 || o->plan_n == 0 || o->plan_n > OWED_INSTALMENTS_MAX) return raised;
+    raised.plan = memcpy(room, o->plan, o->plan_n * sizeof *room);
+    room[o->plan_n - 1].amount = money_of_fen(money_fen(room[o->plan_n - 1].amount) + more);
+    raised.sum = money_of_fen(money_fen(o->sum) + more);
+    raised.owed = money_of_fen(money_fen(o->owed) + more);
+    return raised;
+}
+
+struct settlement_offer settlement_plan_due(const struct loan_settlement *s,
+                                            struct settlement_instalment *room)
+{
+    return settlement_offer_raised(&s->agreed, s->standing.total - money_fen(s->agreed.sum), room);
+}
+
+void settlement_swap_plans(struct loan_settlement *s)
+{
+    const struct other_plan other = s->other;
+    s->other = (struct other_plan){s->agreed, s->agreed_basis, s->agreed_on};
+    s->agreed = other.offer;
+    s->agreed_basis = other.basis;
+    s->agreed_on = other.agreed_on;
+}
+
 struct terms_standing settlement_offer_progress(const struct settlement_offer *o, int64_t paid,
                                                 struct instalment_standing *each)
 {
@@ -154,7 +181,7 @@ static void decode_moves(const json_t *list, struct loan_settlement *s)
     }
 }
 
-#define RESULTS "[i, i, I, I, I, i, I, I, b]"
+#define RESULTS "[i, i, I, I, I, i, I, I, b, I]"
 
 static json_t *encode_settlement(const struct loan_settlement *s)
 {
@@ -163,17 +190,18 @@ static json_t *encode_settlement(const struct loan_settlement *s)
         PUT("newest", encode_offer(&s->machine.newest, &s->newest_basis)),
         PUT("agreed", encode_offer(&s->agreed, &s->agreed_basis)),
         PUT("agreed_on", (json_int_t)date_to_days(s->agreed_on)), PUT("officer", s->officer),
-        PUT("approver", s->approver), PUT("customer", s->customer),
-        PUT("was_mediated", s->was_mediated), PUT("has_news", s->has_news),
-        PUT("moves", encode_moves(s)), PUT("handle", s->handle), PUT("borrower", s->borrower),
-        PUT("contract_no", s->contract_no), PUT("suit", s->suit),
+        PUT("other", encode_offer(&s->other.offer, &s->other.basis)),
+        PUT("other_on", (json_int_t)day_number(s->other.agreed_on)), PUT("approver", s->approver),
+        PUT("customer", s->customer), PUT("was_mediated", s->was_mediated),
+        PUT("has_news", s->has_news), PUT("moves", encode_moves(s)), PUT("handle", s->handle),
+        PUT("borrower", s->borrower), PUT("contract_no", s->contract_no), PUT("suit", s->suit),
         PUT("paid", (json_int_t)s->standing.paid), PUT("needs_request", s->needs_request),
         PUT("is_mediated", s->is_mediated), PUT("claims", s->claims),
         PUT("results",
             json_pack(RESULTS, s->standing.state, s->standing.since, (json_int_t)s->remainder,
                       (json_int_t)s->changes, (json_int_t)s->changed_day, s->misjudged.as,
                       (json_int_t)s->misjudged.from, (json_int_t)s->misjudged.until,
-                      s->misjudged.has_sent)));
+                      s->misjudged.has_sent, (json_int_t)s->standing.total)));
 }
 
 /* An earlier version stored the outcome of a plan as a state and a move. */
@@ -193,15 +221,20 @@ static void take_stored_outcome(struct loan_settlement *s)
 
 static void decode_results(json_t *stored, int64_t paid, struct loan_settlement *s)
 {
-    json_int_t remainder, changes, day, from, until;
-    int        state, as, has_sent;
-    s->standing = settlement_offer_progress(&s->agreed, paid, NULL);
-    if (json_unpack(stored, RESULTS, &state, &s->standing.since, &remainder, &changes, &day, &as,
-                    &from, &until, &has_sent) != 0) {
+    json_int_t                   remainder, changes, day, from, until, total = 0;
+    int                          state, since, as, has_sent;
+    struct settlement_instalment room[OWED_INSTALMENTS_MAX];
+    const bool is_stored = json_unpack(stored, RESULTS, &state, &since, &remainder, &changes, &day,
+                                       &as, &from, &until, &has_sent, &total) == 0;
+    s->standing.total = total;
+    const struct settlement_offer due = settlement_plan_due(s, room);
+    s->standing = settlement_offer_progress(&due, paid, NULL);
+    if (!is_stored) {
         take_stored_outcome(s);
         return;
     }
     s->standing.state = (enum terms_state)state;
+    s->standing.since = since;
     s->remainder = remainder;
     s->changes = changes;
     s->changed_day = day;
@@ -216,6 +249,8 @@ static enum gz_err decode_settlement(const json_t *stored, struct loan_settlemen
     s->agreed = decode_offer(json_object_get(stored, "agreed"), pool, &s->agreed_basis);
     if (settlement_holds(s->machine.state)) s->machine.holding = s->agreed;
     s->agreed_on = date_of_days(json_member_int(stored, "agreed_on"));
+    s->other.offer = decode_offer(json_object_get(stored, "other"), pool, &s->other.basis);
+    s->other.agreed_on = date_of_days(json_member_int(stored, "other_on"));
     s->officer = json_member_int(stored, "officer");
     s->approver = json_member_int(stored, "approver");
     s->customer = stored_text(stored, "customer", pool);

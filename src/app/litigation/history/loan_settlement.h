@@ -30,7 +30,7 @@ struct offer_basis {
 struct misjudged_days {
     enum terms_state as; /* TERMS_NONE: there are none, or an officer has noted them */
     int64_t          from, until;
-    bool             has_sent; /* a letter, a suit or a motion went out then */
+    bool             has_sent; /* a letter, suit or motion went out, or a waiver was booked */
 };
 
 /* Texts are never NULL. */
@@ -40,10 +40,17 @@ struct loan_settlement {
     struct settlement_offer agreed; /* the last agreed plan, also after it was kept or broken */
     struct date             agreed_on;
     struct offer_basis      newest_basis, agreed_basis;
-    int64_t                 officer, approver; /* accounts; 0: none */
-    const char             *customer;          /* who last agreed for the borrower */
-    bool                    was_mediated;      /* a 调解书 existed before the plan was agreed */
-    bool                    has_news; /* no officer has noted the last refusal, lapse or breach */
+    /* The plan that `agreed` replaced before it was known to be kept. If late records show that it
+     * was, the two change places. */
+    struct other_plan {
+        struct settlement_offer offer;
+        struct offer_basis      basis;
+        struct date             agreed_on;
+    } other;
+    int64_t     officer, approver; /* accounts; 0: none */
+    const char *customer;          /* who last agreed for the borrower */
+    bool        was_mediated;      /* a 调解书 existed before the plan was agreed */
+    bool        has_news;          /* no officer has noted the last refusal, lapse or breach */
     struct {
         struct settlement_move *all; /* the oldest first */
         size_t                  n;
@@ -78,11 +85,19 @@ enum gz_err loan_settlement_write(const struct bank *bank, struct db *db,
 /* The offer as terms of the kind that a 调解书 has. They borrow `days`, which has room for
  * OWED_INSTALMENTS_MAX. */
 struct owed_terms settlement_offer_terms(const struct settlement_offer *o, struct dated_sum *days);
+/* The offer with this many fen more in its last instalment, if they are more than 0. It borrows
+ * `room`, which has space for OWED_INSTALMENTS_MAX. */
+struct settlement_offer settlement_offer_raised(const struct settlement_offer *o, int64_t more,
+                                                struct settlement_instalment *room);
+/* The agreed plan, raised by the reversed payments that its offer had allowed for. */
+struct settlement_offer settlement_plan_due(const struct loan_settlement *s,
+                                            struct settlement_instalment *room);
+void                    settlement_swap_plans(struct loan_settlement *s); /* `agreed` and `other` */
 /* What this much money leaves of the offer's instalments, whenever it was paid. */
-struct terms_standing settlement_offer_progress(const struct settlement_offer *o, int64_t paid,
-                                                struct instalment_standing *each);
+struct terms_standing   settlement_offer_progress(const struct settlement_offer *o, int64_t paid,
+                                                  struct instalment_standing *each);
 /* Yesterday's repayments arrive in the night's files, so yesterday is open until those are due. */
-struct date           settlement_open_day(const struct bank *bank, struct time now);
+struct date             settlement_open_day(const struct bank *bank, struct time now);
 
 bool              settlement_has_offer(const struct loan_settlement *s);
 /* Whether the bank watches the instalments of an agreed plan. */

@@ -91,8 +91,7 @@ enum gz_err judged_debt_read(const struct litigation *l, struct loaded_suit *s,
     TRY(asked_claim_read(l, s, history, &out->pool, &out->asked));
     TRY(loan_debt_on(history, (struct debt_scope){.suit = s->row->reference}, day, &out->counted));
     out->is_paid = out->counted.sums.paid_on != OWED_NEVER;
-    if (out->counted.pay_by.year != 0)
-        out->enforce_from = date_of_days(day_number(out->counted.pay_by) + 1);
+    if (out->counted.pay_by.year != 0) out->enforce_from = loan_debt_enforce_from(&out->counted);
     out->came_in.all = out->suit->came_in.all;
     POOL_EACH(m, out->suit->came_in) {
         if (day_number(m->on) > day_number(day)) break;

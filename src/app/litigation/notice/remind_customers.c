@@ -149,13 +149,13 @@ static enum gz_err remind_of_payment(const struct reminded_person *p,
     if (is_beyond_reminders(p)) return GZ_OK;
     TRY(loan_history_count(p->l, f, p->today, &history));
     const struct terms_standing *plan = &history->plan.standing;
+    TRY(loan_debt_to_demand(history, (struct debt_scope){0}, p->today, &debt));
+    if (debt.is_all_sold || (loan_debt_is_awaited(&debt) && debt.sums.total == 0)) return GZ_OK;
     TRY(tell_plan_outcome(p, &s, plan->state));
     if (plan->state == TERMS_RUNNING)
         return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", f->matter,
                              date_of_days(plan->next.day));
     if (plan->state == TERMS_KEPT && history->plan.notes.n == history->notes.n) return GZ_OK;
-    TRY(loan_debt_to_demand(history, (struct debt_scope){0}, p->today, &debt));
-    if (debt.is_all_sold) return GZ_OK;
     if (debt.basis == DEBT_CONTRACT) {
         TRY(my_loan_read(f, suit_settings_terms(p->l->settings, f), p->today, &loan));
         return remind_of_day(p, MESSAGE_INSTALMENT, "loans", f->matter, loan.next_due);

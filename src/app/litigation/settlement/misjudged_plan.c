@@ -39,7 +39,7 @@ static enum gz_err note_sent_motions(struct db *db, int64_t suit_id, struct sent
 enum gz_err misjudged_plan_find_sent(struct db *db, const struct loan_settlement *s,
                                      const struct loan_history *h, int64_t suit_id, bool *out)
 {
-    struct sent_search x = {&s->misjudged, false};
+    struct sent_search x = {&s->misjudged, s->misjudged.as == TERMS_KEPT && h->plan.has_waiver};
     if (suit_id != 0) TRY(note_sent_motions(db, suit_id, &x));
     if (s->misjudged.as == TERMS_BROKEN) {
         TRY(notice_letter_of_loan(db, s->loan_id, note_sent_letter, &x));

@@ -80,7 +80,7 @@ static bool is_offer_unanswered(const struct loan_settlement *s)
     POOL_EACH(m, s->moves)
         if (m->number == number && (m->kind == SETTLEMENT_REFUSE || m->kind == SETTLEMENT_LAPSE))
             return false;
-    return number != s->agreed.number;
+    return number != s->agreed.number && number != s->other.offer.number;
 }
 
 /* The state follows from the moves and the plan's standing. No event keeps or breaks a plan. */
@@ -113,6 +113,7 @@ static void take_standing(struct checked_settlement *c, const struct agreed_plan
 {
     struct loan_settlement *s = &c->s;
     const enum terms_state  state = plan->standing.state;
+    if (plan->number != 0 && plan->number == s->other.offer.number) settlement_swap_plans(s);
     if (state != s->standing.state) note_changed_standing(s, state, date_to_days(c->today));
     s->standing = plan->standing;
     s->remainder = plan->remainder;
@@ -127,6 +128,9 @@ static void take_standing(struct checked_settlement *c, const struct agreed_plan
 static void begin_agreed_plan(struct checked_settlement *c)
 {
     struct loan_settlement *s = &c->s;
+    s->other = (struct other_plan){0};
+    if (s->standing.state == TERMS_RUNNING || s->standing.state == TERMS_BROKEN)
+        settlement_swap_plans(s);
     s->agreed = s->machine.holding;
     s->agreed_on = c->today;
     s->agreed_basis = s->newest_basis;
@@ -303,11 +307,11 @@ static bool has_same_results(const struct loan_settlement *a, const struct loan_
 {
     return a->machine.state == b->machine.state && a->standing.state == b->standing.state &&
            a->standing.since == b->standing.since && a->standing.paid == b->standing.paid &&
-           a->remainder == b->remainder && a->is_mediated == b->is_mediated &&
-           a->needs_request == b->needs_request && a->has_news == b->has_news &&
-           a->misjudged.has_sent == b->misjudged.has_sent && a->officer == b->officer &&
-           strcmp(a->suit, b->suit) == 0 && strcmp(a->borrower, b->borrower) == 0 &&
-           strcmp(a->contract_no, b->contract_no) == 0;
+           a->standing.total == b->standing.total && a->remainder == b->remainder &&
+           a->is_mediated == b->is_mediated && a->needs_request == b->needs_request &&
+           a->has_news == b->has_news && a->misjudged.has_sent == b->misjudged.has_sent &&
+           a->officer == b->officer && strcmp(a->suit, b->suit) == 0 &&
+           strcmp(a->borrower, b->borrower) == 0 && strcmp(a->contract_no, b->contract_no) == 0;
 }
 
 static bool is_stored_as_counted(const struct litigation *l, int64_t loan_id,

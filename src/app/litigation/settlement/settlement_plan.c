@@ -146,14 +146,16 @@ json_t *settlement_terms_json(const struct loan_settlement *s)
 {
     const struct settlement_offer *o = &s->machine.newest;
     json_t                        *offer = NULL, *agreed = NULL;
+    struct settlement_instalment   room[OWED_INSTALMENTS_MAX];
+    const struct settlement_offer  due = settlement_plan_due(s, room);
     if (settlement_has_offer(s))
         offer = json_pack("{s:o, s:o, s:b, s:b}", "plan", settlement_plan_json(o, 0), "answer_by",
                           json_of_date(settlement_answer_by(o)), "has_customer_agreed",
                           o->has_customer_agreed, "has_bank_agreed", o->has_bank_agreed);
     if (s->standing.state != TERMS_NONE && s->machine.state != SETTLEMENT_OFFERED)
-        agreed = json_pack(
-            "{s:o, s:o, s:o}", "plan", settlement_plan_json(&s->agreed, s->standing.paid), "on",
-            json_of_date(s->agreed_on), "paid", json_of_money(money_of_fen(s->standing.paid)));
+        agreed = json_pack("{s:o, s:o, s:o}", "plan", settlement_plan_json(&due, s->standing.paid),
+                           "on", json_of_date(s->agreed_on), "paid",
+                           json_of_money(money_of_fen(s->standing.paid)));
     return json_pack("{s:s, s:I, s:o*, s:o*}", "state", settlement_state_code(s), "number",
                      (json_int_t)o->number, "offer", offer, "agreed", agreed);
 }

@@ -2,6 +2,7 @@
 #include "app/litigation/judged/enter_judged.h"
 #include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/motion/cosigned_suit.h"
+#include "app/litigation/plan_fixture.h"
 
 #define LETTER "papers/0/rows/0/1"
 #define PAID   "{'reason':'被告已经还清欠款'}"
@@ -89,6 +90,26 @@ static void a_withdrawal_takes_words_of_ones_own_as_text(void **state)
     assert_refused(x, MOTION_WITHDRAWAL, "宣判前");
     court_enters(x, "appeal", "2025-04-08", ",'party':2");
     assert_refused(x, MOTION_WITHDRAWAL, "二审中撤回起诉后不能再起诉");
+}
+
+static void motions_follow_the_state_of_a_plan(void **state)
+{
+    struct sued *x = sued_open(state);
+    store_old_plan(&x->l, x->suit.matter_id, SETTLEMENT_AGREED, "2025-03-10", "2025-03-21",
+                   2424500);
+    compose_motion(x, MOTION_SETTLEMENT, "{}");
+    x->today = "2025-03-24";
+    assert_says(why_stale(x, MOTION_SETTLEMENT), "没有履行中的和解方案");
+    x->today = "2025-03-20";
+    compose_motion(x, MOTION_WITHDRAWAL, "{'reason':'双方已经达成和解'}");
+    x->today = "2025-03-24";
+    assert_says(why_stale(x, MOTION_WITHDRAWAL), "和解方案的履行情况");
+    judge_case(x);
+    x->today = "2025-06-03";
+    court_enters(x, "effective", "2025-04-21", "");
+    assert_refused(x, MOTION_ENFORCEMENT, "判项尚未登记");
+    store_old_plan(&x->l, x->suit.matter_id, SETTLEMENT_AGREED, "2025-06-03", "2025-07-01", 100);
+    assert_refused(x, MOTION_ENFORCEMENT, "和解方案履行中");
 }
 
 /* --- amendment -------------------------------------------------------------------------------- */
@@ -562,6 +583,7 @@ int main(int argc, char **argv)
         SUED_TEST(nothing_is_enforced_against_the_dead_or_for_a_sold_claim),
         SUED_TEST(a_withdrawal_tells_what_becomes_of_rights_and_fee),
         SUED_TEST(a_withdrawal_takes_words_of_ones_own_as_text),
+        SUED_TEST(motions_follow_the_state_of_a_plan),
         SUED_TEST(an_amendment_counts_anew_after_a_payment),
         SUED_TEST(a_correction_amends_a_suit_of_the_older_form),
         SUED_TEST(an_amendment_adds_and_drops_defendants),
