@@ -85,6 +85,12 @@ bool docket_begins_enforcement(const struct docket_entry *e)
     return e->code == DOCKET_ENFORCEMENT && e->by != BY_FILER;
 }
 
+/* A dismissal is served, appealed against and takes effect as a judgment does. */
+static enum docket_code code_of_step(const struct docket_entry *e)
+{
+    return e->code == DOCKET_DISMISSED ? DOCKET_DECISION : e->code;
+}
+
 /* The step's position in the course of a trial, or 0 if it may happen at any time. */
 static int rank_of_step(const struct docket_entry *e)
 {
@@ -97,21 +103,33 @@ static int rank_of_step(const struct docket_entry *e)
         (e->code == DOCKET_HEARING && e->when_day.year == 0))
         return 0;
     for (size_t i = 0; i < COUNT_OF(course); i++)
-        if (course[i] == e->code) return (int)i + 1;
+        if (course[i] == code_of_step(e)) return (int)i + 1;
     return 0;
 }
 
-/* `before` has the codes of the ranked steps that precede `other`. A second decision or enforcement
- * begins a new round, so a step of the same day that repeats an earlier one stays behind. */
+static bool is_step_among(const struct docket_entry *e, uint64_t codes)
+{
+    return (codes >> code_of_step(e) & 1) != 0;
+}
+
+/* A second decision or enforcement begins a new round, and so does a hearing after a decision. */
+static bool begins_new_round(const struct docket_entry *e, uint64_t before)
+{
+    if (e->code == DOCKET_HEARING) return (before & DOCKET_BIT(DECISION)) != 0;
+    return is_step_among(e, before & (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT)));
+}
+
+/* `before` has the codes of the ranked steps that precede `other`. Within one day, a step that
+ * repeats an earlier one stays behind, but a hearing always precedes the decision. */
 static bool has_overtaken(const struct docket_entry *other, const struct docket_entry *e,
                           uint64_t before)
 {
-    const int64_t day = date_to_days(e->code == DOCKET_HEARING ? e->when_day : e->on);
-    const int64_t lead = date_to_days(other->on) - day;
-    if (docket_is(other, before & (DOCKET_BIT(DECISION) | DOCKET_BIT(ENFORCEMENT))))
-        return lead > 0;
+    const bool    is_hearing = e->code == DOCKET_HEARING;
+    const int64_t lead = date_to_days(other->on) - date_to_days(is_hearing ? e->when_day : e->on);
+    if (is_hearing && docket_decides(other)) return lead >= 0;
+    if (begins_new_round(other, before)) return lead > 0;
     return rank_of_step(e) < rank_of_step(other) &&
-           (lead > 0 || (lead == 0 && !docket_is(e, before)));
+           (lead > 0 || (lead == 0 && !is_step_among(e, before)));
 }
 
 void docket_add(struct docket *d, const struct docket_entry *e)
@@ -123,9 +141,9 @@ void docket_add(struct docket *d, const struct docket_entry *e)
         const bool                 is_ranked = rank_of_step(other) != 0;
         if (is_ranked && has_overtaken(other, e, before)) break;
         /* A service that follows a ruling of the same day may be that ruling's. */
-        if (is_ranked || (other->code == DOCKET_DECISION &&
+        if (is_ranked || (other->code == DOCKET_DECISION && e->code == DOCKET_DECISION &&
                           date_to_days(other->at_day) == date_to_days(e->at_day)))
-            before |= UINT64_C(1) << other->code;
+            before |= UINT64_C(1) << code_of_step(other);
     }
     memmove(&d->entries[place + 1], &d->entries[place], (d->n++ - place) * sizeof *e);
     d->entries[place] = *e;

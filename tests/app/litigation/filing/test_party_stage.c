@@ -133,6 +133,17 @@ static void a_step_that_is_reported_late_takes_its_place(void **state)
          "enforced");
 }
 
+static void a_late_step_does_not_hide_the_next_round(void **state)
+{
+#define HEARD(day, when) ENTRY("hearing", day, ",'when':'" when "T09:00:00+08:00'")
+    (void)state;
+    TOLD("accepted", HANDED HEARD("2026-06-10", "2026-07-01") APPEAL(3), FIRST, "2026-06-11",
+         "hearing");
+    TOLD("accepted", JUDGED HEARD("2026-05-07", "2026-05-06"), FIRST, "2026-05-08", "judged");
+    TOLD("accepted", SERVED_BOTH ENTRY("dismissed", "2026-05-06", "") HEARING, FIRST, "2026-05-08",
+         "dismissed");
+}
+
 static void a_concluded_suit_goes_on(void **state)
 {
 #define IN_FORCE HANDED ENTRY("effective", "2026-05-20", "")
@@ -232,6 +243,7 @@ int main(void)
         cmocka_unit_test(a_hearing_is_ahead_until_its_day_is_over),
         cmocka_unit_test(his_days_to_appeal_are_his_own),
         cmocka_unit_test(a_step_that_is_reported_late_takes_its_place),
+        cmocka_unit_test(a_late_step_does_not_hide_the_next_round),
         cmocka_unit_test(a_concluded_suit_goes_on),
         cmocka_unit_test(he_reads_a_decision_only_once_he_has_it),
         cmocka_unit_test(a_moved_hearing_and_a_withdrawal_keep_their_days),
