@@ -27,6 +27,7 @@ struct docket_entry {
     bool               is_struck;     /* a later DOCKET_STRUCK entry has cancelled it */
     bool               is_entered;    /* typed at the court's desk, not sent by its case system */
     bool               has_set_aside; /* the platform could not read some of its members */
+    bool               is_from_bank;  /* the bank's staff have entered it, and no court has */
     size_t             index;         /* in the stored array */
 };
 

@@ -73,11 +73,12 @@ static enum gz_err read_service(const struct docket *d, struct party_places plac
                                 struct date today, struct party_standing *out)
 {
     struct service_days own = {0}, nameless = {0}, of_place[PARTY_PLACE_MAX + 1] = {0};
-    uint64_t            named = 0;
+    uint64_t            named = 0, named_by_court = 0;
     DOCKET_EACH(entry, d) {
         if (entry->code != DOCKET_SERVED) continue;
         if (entry->on.year == 0) return GZ_MALFORMED;
         named |= entry_party(entry);
+        if (!entry->is_from_bank) named_by_court |= entry_party(entry);
         if ((entry_party(entry) & places.his) != 0)
             add_service_day(&of_place[__builtin_ctzll(entry_party(entry))], entry->on);
         if (entry->party == 0) add_service_day(&nameless, entry->on);
@@ -85,7 +86,8 @@ static enum gz_err read_service(const struct docket *d, struct party_places plac
     /* A repeated service restarts the period. Of a defendant's two places, the earlier counts. */
     for (size_t i = 0; i < COUNT_OF(of_place); i++)
         if (of_place[i].n > 0) add_service_day(&own, of_place[i].last);
-    const size_t all = nameless.n + (size_t)__builtin_popcountll(named);
+    /* A service that names nobody may be the one that the bank's staff have entered. */
+    const size_t all = nameless.n + (size_t)__builtin_popcountll(named_by_court);
     if (own.n == 0 && (nameless.n == 0 || all < places.defendants)) return GZ_MISSING;
     const struct date latest = own.n > 0 ? own.first : nameless.last;
     out->served_on = own.n > 0 ? own.first : nameless.first;

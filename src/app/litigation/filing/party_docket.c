@@ -40,6 +40,7 @@ static struct docket_entry new_entry(enum docket_code code, struct date on,
     e.at = beijing_midnight(date_of_days(day_number(h->day) + 1));
     e.has_at = true;
     e.on = e.at_day = on;
+    e.is_from_bank = true;
     e.index = SIZE_MAX;
     return e;
 }
@@ -63,11 +64,41 @@ static struct docket_entry *find_same_step(const struct docket *d, const struct 
 {
     struct docket_entry *found = NULL;
     for (struct docket_entry *e = d->entries; e < d->entries + d->n; e++) {
-        if (e->code != code_of_event[event->kind] || e->party != place) continue;
+        if (e->code != code_of_event[event->kind] || e->party != place || e->is_from_bank) continue;
         if (day_number(e->on) == loan_event_day(event)) return e;
         found = e;
     }
     return found;
+}
+
+/* A reviewer has let staff's days govern. A sole defendant's service need not name him. */
+static void take_governing_days(const struct docket *d, const struct loan_event *event, int place)
+{
+    struct docket_entry *reported = find_same_step(d, event, place);
+    if (reported == NULL && !event->is_assumed) reported = find_same_step(d, event, 0);
+    if (reported == NULL) return;
+    reported->on = reported->when_day = event->on;
+    reported->until = event->until;
+}
+
+/* Whether the court has struck this very service, or has failed to serve the complaint on the party
+ * on that day or later. */
+static bool is_denied_by_court(const struct docket *told, const struct docket_entry *own)
+{
+    if (!docket_is(own,
+                   DOCKET_BIT(SERVED) | DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(FINAL_SERVED)))
+        return false;
+    for (const struct docket_entry *e = told->all; e < told->all + told->all_n; e++)
+        if (e->is_struck && e->code == own->code && e->party == own->party &&
+            day_number(e->on) == day_number(own->on))
+            return true;
+    DOCKET_EACH(e, told) {
+        if (own->code != DOCKET_SERVED || docket_decides(e)) break;
+        if (e->code == DOCKET_SERVICE_FAILED && e->party == own->party &&
+            day_number(e->on) >= day_number(own->on))
+            return true;
+    }
+    return false;
 }
 
 /* Staff may have entered a decision's service or effect without the decision itself. */
@@ -79,7 +110,8 @@ static void add_missing_decision(struct docket *d, const struct loan_history *h,
     if (j.on.year != 0 && case_course_find_decision(d) == NULL) docket_add(d, &e);
 }
 
-enum gz_err party_docket_complete(struct held_suit *held, const struct loan_history *history)
+enum gz_err party_docket_complete(struct held_suit *held, const struct docket *told,
+                                  const struct loan_history *history)
 {
     struct docket *d = &held->status.course.docket;
     size_t         entered = 0;
@@ -97,13 +129,8 @@ enum gz_err party_docket_complete(struct held_suit *held, const struct loan_hist
             !event_name_is(e->suit, held->reference))
             continue;
         const struct docket_entry own = entry_of_event(e, place, history);
-        struct docket_entry      *reported = find_same_step(d, e, place);
-        if (e->record != NULL) {
-            docket_add(d, &own);
-        } else if (reported != NULL && has_overruled) {
-            reported->on = reported->when_day = e->on;
-            reported->until = e->until;
-        }
+        if (e->record == NULL && has_overruled) take_governing_days(d, e, place);
+        if (e->record != NULL && !is_denied_by_court(told, &own)) docket_add(d, &own);
     }
     add_missing_decision(d, history, held->reference);
     held->status.course.decision = case_course_find_decision(d);

@@ -210,7 +210,8 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
     if (!is_anybody_served(&at, s)) return GZ_OK;
     enum gz_err e = held_suit_read(&at.suit, &at.held);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    if (x->who->history != NULL) TRY(party_docket_complete(&at.held, x->who->history));
+    const struct docket *told = &at.filings->first_instance->status.course.docket;
+    if (x->who->history != NULL) TRY(party_docket_complete(&at.held, told, x->who->history));
 
     TRY(read_suit_text(&at, s, &suit));
     TRY(add_if_joined(&at, suit));

@@ -1,7 +1,9 @@
 /* Which last days each of two defendants is shown. */
 #include "app/litigation/filing/party_days.h"
 
+#include "app/litigation/filing/party_docket.h"
 #include "app/litigation/filing/party_fixture.h"
+#include "app/litigation/history_fixture.h"
 #include "app/litigation/suit/held_suit.h"
 #include "held_fixture.h"
 #include "host/json_member.h"
@@ -18,19 +20,25 @@
 
 enum { FIRST = 1 << 2, SECOND = 1 << 3 };
 
-static void assert_days(const char *entries, uint64_t his, const char *today, const char *expected)
+static json_t *held_with(const char *entries)
 {
-    char                  text[2048];
-    struct party_standing at;
-    struct date           day;
-    size_t                n = 0;
+    char text[2048];
     (void)snprintf(text, sizeof text,
                    "{'reference':'S','received_at':'2026-02-02','rolls':[{'participants':["
                    "{'role':'plaintiff'},{'role':'defendant','id_number':'A'},"
                    "{'role':'defendant','id_number':'B'}]}],'status':{'state':'accepted',"
                    "'fee':{'amount':'9.00'},'docket':[{'code':'accepted','at':'2026-02-03'}%s]}}",
                    entries);
-    DEFER(json_unref) json_t *held = json_quoted(text);
+    return json_quoted(text);
+}
+
+static void assert_days(const char *entries, uint64_t his, const char *today, const char *expected)
+{
+    char                      text[2048];
+    struct party_standing     at;
+    struct date               day;
+    size_t                    n = 0;
+    DEFER(json_unref) json_t *held = held_with(entries);
     struct party_days         counted;
     assert_ok(date_decode(bytes_str(today), &day));
     assert_ok(read_party(json_object_get(held, "status"), his, day, &at, NULL));
@@ -83,9 +91,43 @@ static void a_judgment_that_nobody_appeals_is_to_be_performed(void **state)
                 SECOND, "2026-03-26", "");
 }
 
+/* Staff have entered that the first defendant was served on 24 February. */
+static bool sees_suit(const char *entries, uint64_t his)
+{
+    DEFER(json_unref) json_t              *held = held_with(entries);
+    DEFER(held_suit_fini) struct held_suit suit = {0};
+    DEFER(loan_history_free)
+    struct loan_history *h = history_of_quoted(
+        "{'day':'2026-03-03','parties':[{'key':'A','name':'甲'},{'key':'B','name':'乙'}],"
+        "'events':[{'event':'served','on':'2026-02-24','suit':'S','party':'A'}]}");
+    struct party_standing at;
+    h->events.all[0].record = "R1";
+    assert_ok(held_of_json(held, &suit));
+    const struct docket told = suit.status.course.docket;
+    assert_ok(party_docket_complete(&suit, &told, h));
+    return party_standing_on(&suit.status.course, (struct party_places){his, 2}, h->day, &at) ==
+           GZ_OK;
+}
+
+static void a_service_that_staff_enter_shows_the_suit_to_nobody_else(void **state)
+{
+    (void)state;
+    assert_true(sees_suit("", FIRST));
+    assert_false(sees_suit("", SECOND));
+    assert_false(sees_suit(ENTRY("served", "02-24", ""), SECOND));
+    assert_true(sees_suit(TO("service_failed", "02-20", 2), FIRST));
+    assert_false(sees_suit(TO("service_failed", "02-25", 2), FIRST));
+    assert_false(
+        sees_suit(TO("served", "02-24", 2)
+                      ENTRY("struck", "02-25",
+                            ",'result':'served','party':2,'strikes':'2026-02-24T10:00:00+08:00'"),
+                  FIRST));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_service_that_staff_enter_shows_the_suit_to_nobody_else),
         cmocka_unit_test(each_has_his_own_days_and_nobody_elses),
         cmocka_unit_test(a_judgment_that_nobody_appeals_is_to_be_performed)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
