@@ -116,10 +116,15 @@ static void compose_fee(struct stage *g)
     const int64_t             sum = row == NULL ? fee.paid : is_due ? fee.open : fee.sent.amount;
     if (sum > 0 && money_add_grouped(money_of_fen(sum), &state) == GZ_OK)
         (void)buf_add_str(&state, " 元");
-    const char *word = row == NULL ? "已缴" : is_due ? "待缴" : DETAIL_FEE_SENT_WORDS;
+    /* The end of a suit ends the fee's deadline, but does not confirm the payment. */
+    const bool is_unconfirmed = suit_progress_end(g->history, g->suit->reference) != NULL &&
+                                money_cmp(g->suit->fee_credited.sum, g->suit->fee.sum) < 0;
+    const bool  is_settled = row == NULL && !is_unconfirmed;
+    const char *word = is_settled ? "已缴" : is_due ? "待缴" : DETAIL_FEE_SENT_WORDS;
     if (buf_add_str(&state, word) != GZ_OK || buf_add_byte(&state, 0) != GZ_OK) return;
-    set_state(g, row != NULL ? "warn" : "ok", (const char *)state.p,
+    set_state(g, is_settled ? "ok" : "warn", (const char *)state.p,
               day_text(row != NULL ? row->last : loan_event_on(paid)).text);
+    if (is_unconfirmed) set_says(g, "案件已结束，法院未确认收到该款：请向法院核实，并申请退费。");
     if (row == NULL) return;
     json_object_set_new(g->shown, "is_last_day", json_true());
     add_fact(g, "付款", json_string(row->fee_sent), NULL);

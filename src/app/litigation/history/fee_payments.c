@@ -35,13 +35,13 @@ static struct fee_notice find_notice(const struct loan_history *h, const char *s
 }
 
 /* Not every court reports a payment. One that has gone on to decide, or has accepted the appeal,
- * has got its fee, and a suit that has ended has no deadline left. */
+ * has got its fee. */
 static bool has_court_gone_on(const struct loan_history *h, const char *suit,
                               const struct loan_event *notice, struct date paid_on)
 {
     const int32_t decided = loan_event_day(suit_progress_last(h, suit, ON(DECIDED)));
-    const int32_t later = loan_event_day(suit_progress_last(
-        h, suit, ON(APPEAL_ACCEPTED) | ON(FINAL_SERVED) | ON(EFFECTIVE) | ON_SUIT_ENDS));
+    const int32_t later = loan_event_day(
+        suit_progress_last(h, suit, ON(APPEAL_ACCEPTED) | ON(FINAL_SERVED) | ON(EFFECTIVE)));
     return later >= day_number(paid_on) ||
            (decided >= day_number(paid_on) && decided > loan_event_day(notice));
 }
@@ -62,10 +62,15 @@ bool fee_payment_take(const struct loan_history *h, const struct fee_payment *p,
     const int64_t covered = then < asked ? then : asked;
     const bool    is_whole = !is_in_status || covered == asked;
     if (is_in_status && covered > sent->covered) sent->covered = covered;
-    const bool is_receipt = !is_in_status && p->voucher[0] == 0;
-    if (is_receipt || (is_whole && has_court_gone_on(h, suit->reference, notice.event, p->on))) {
+    const bool               is_receipt = !is_in_status && p->voucher[0] == 0;
+    /* An ended suit has no deadline left. If the court takes it up again, the fee is still on its
+     * way. */
+    const struct loan_event *end = suit_progress_end(h, suit->reference);
+    const bool has_ended = end != NULL && loan_event_day(end) >= loan_event_day(notice.event);
+    if (is_receipt || has_ended ||
+        (is_whole && has_court_gone_on(h, suit->reference, notice.event, p->on))) {
         *sent = (struct sent_fee){.covered = sent->covered, .voucher = ""};
-        return true;
+        return is_whole;
     }
     if (!sent->is_whole && (is_whole || covered > credited))
         *sent = (struct sent_fee){sent->covered, p->on, p->voucher,

@@ -47,6 +47,18 @@ static void nothing_that_is_on_its_way_is_asked_for_again(void **state)
     assert_int_equal(confirmed.pay_by.year + confirmed.sent.on.year, 0);
 }
 
+static void a_suit_that_is_taken_up_again_asks_for_no_second_payment(void **state)
+{
+    (void)state;
+    const struct fee_standing fee =
+        standing_after_voucher("90.00", "0.00",
+                               ",{'event':'deemed_withdrawn','on':'2026-03-05','suit':'S'},"
+                               "{'event':'accepted','on':'2026-03-06','suit':'S'},"
+                               "{'event':'fee_due','on':'2026-03-06','suit':'S'}");
+    assert_int_equal(fee.asked_on.year, 0);
+    assert_int_equal(fee.sent.amount, 9000);
+}
+
 static void assert_fee_row(const struct desk *d, const char *words)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
@@ -72,6 +84,7 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nothing_that_is_on_its_way_is_asked_for_again),
+        cmocka_unit_test(a_suit_that_is_taken_up_again_asks_for_no_second_payment),
         INSTALLED_TEST(a_fee_on_paper_waits_for_the_courts_receipt),
     };
     assert(argc > 1);
