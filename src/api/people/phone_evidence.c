@@ -106,13 +106,15 @@ json_t *phone_evidence_fixing(const struct phone_view *s, const struct phone_sui
     return fixing_json(&own);
 }
 
-static enum gz_err read_file(const struct phone_view *s, struct evidence_file file,
-                             bool is_certificate, struct http_reply *reply)
+static enum gz_err read_file(const struct phone_view *s, const struct loan_facts *f,
+                             struct evidence_file file, bool is_certificate,
+                             struct http_reply *reply)
 {
     DEFER(buf_fini) struct buf original = {0};
     TRY(evidence_file(s->bank, s->db, file.id, file.n, &original));
     if (is_certificate) {
-        TRY(evidence_certificate(s->bank, s->db, file, buf_bytes(&original), &reply->body));
+        TRY(evidence_certificate_served(s->bank, s->db, f, file, buf_bytes(&original),
+                                        &reply->body));
         reply->content_type = "application/json";
         return GZ_OK;
     }
@@ -131,7 +133,7 @@ enum gz_err phone_get_evidence(const struct phone_view *s, const struct phone_su
     if (n == 0 || item == NULL) return GZ_MISSING;
     if (phone_is_of_another(p, item))
         return refuse(&call->why, GZ_DENIED, "这是其他人的身份材料，只能到法院查看。");
-    TRY(read_file(s, suit_evidence_file(item), is_certificate, call->reply));
+    TRY(read_file(s, &p->facts, suit_evidence_file(item), is_certificate, call->reply));
     call->reply->status = 200;
     return GZ_OK;
 }

@@ -66,8 +66,9 @@ bool own_record_shows_field(struct bytes kind, struct bytes field)
 {
     /* A verifier would take the time of keeping for the time at which the evidence came about. */
     if (IS_AMONG(kind, KEPT_KIND)) return !IS_AMONG(field, "occurred_at");
-    /* A guarantor sees the contract too, and a repayment's channel tells who has paid. */
-    if (IS_AMONG(field, "borrower.id_number channel")) return false;
+    /* A guarantor sees the contract too, and a repayment's channel tells who has paid. A notice
+     * may have had a namesake's number before it was corrected. */
+    if (IS_AMONG(field, "borrower.id_number channel " PARTY_NUMBER_FIELD)) return false;
     return court_sees_field(kind, field) || bytes_starts(field, BYTES_LIT("file/")) ||
            IS_AMONG(field, "amount owed plan deadline query_purpose subject.name version purposes "
                            "scope valid_from valid_until guarantee.mode guarantee.months "

@@ -3,6 +3,9 @@
 #include <stdio.h>
 
 #include "app/loan/court_disclosure.h"
+#include "app/loan/loan_claim.h"
+#include "app/loan/record_party.h"
+#include "litigation/same_text.h"
 #include "app/outage.h"
 #include "app/record/issue_certificate.h"
 #include "base/beijing.h"
@@ -63,8 +66,32 @@ static enum gz_err add_certificate(const struct bank *bank, struct db *db, struc
     return buf_add(out, buf_bytes(&c.gzcert));
 }
 
+static bool defendant_sees_field(struct bytes kind, struct bytes field)
+{
+    return court_sees_field(kind, field) && !bytes_eq(field, BYTES_LIT(PARTY_NUMBER_FIELD));
+}
+
+/* The court needs a party's number only to see whether the record is about the borrower. */
+static bool has_needless_number(const struct loan_facts *f, struct bytes id)
+{
+    for (size_t i = 0; f != NULL && i < f->rows.records_n; i++) {
+        if (!bytes_eq(f->rows.records[i].id, id)) continue;
+        const struct bytes name = loan_fact(f, &f->rows.records[i], "party.name");
+        return name.n > 0 && texts_compare(name, loan_fact(f, loan_first_contract(f),
+                                                           "borrower.name")) == TEXTS_DIFFER;
+    }
+    return false;
+}
+
 enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct evidence_file file,
                                  struct bytes original, struct buf *out)
+{
+    return evidence_certificate_served(bank, db, NULL, file, original, out);
+}
+
+enum gz_err evidence_certificate_served(const struct bank *bank, struct db *db,
+                                        const struct loan_facts *f, struct evidence_file file,
+                                        struct bytes original, struct buf *out)
 {
     char name[sizeof "file/4294967295"];
     (void)snprintf(name, sizeof name, "file/%u", file.n);
@@ -72,7 +99,10 @@ enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct 
                                                .sm3 = hash_of(SUITE_GM, original),
                                                .sha256 = hash_of(SUITE_INTL, original)};
     const struct certificate_choice choice = {
-        .names = bytes_str(name), .shows = court_sees_field, .files_n = 1, .files = &digests};
+        .names = bytes_str(name),
+        .shows = has_needless_number(f, file.id) ? defendant_sees_field : court_sees_field,
+        .files_n = 1,
+        .files = &digests};
     return add_certificate(bank, db, file.id, &choice, out);
 }
 

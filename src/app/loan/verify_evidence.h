@@ -21,6 +21,12 @@ enum gz_err evidence_file(const struct bank *bank, struct db *db, struct bytes i
  * only if it is valid with this original. GZ_BUSY: the record is not published yet. */
 enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct evidence_file file,
                                  struct bytes original, struct buf *out);
+/* The same for a certificate that every defendant may fetch. It leaves out the number of a notice's
+ * addressee, who need not be sued. f has the records of the file's loan. */
+struct loan_facts;
+enum gz_err evidence_certificate_served(const struct bank *bank, struct db *db,
+                                        const struct loan_facts *f, struct evidence_file file,
+                                        struct bytes original, struct buf *out);
 /* The same of a record beneath a paper made for the suit, which goes without its files. */
 enum gz_err evidence_record_certificate(const struct bank *bank, struct db *db, struct bytes id,
                                         struct buf *out);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/loan/record_party.h"
 #include "document/paper_page.h"
 
 enum { NUMBER_SIZE = 24 };
@@ -26,7 +27,8 @@ struct sheet_rows {
     const struct loan_facts *f;
     struct paper_row        *rows;
     char (*numbers)[NUMBER_SIZE];
-    size_t n;
+    size_t       n;
+    struct pool *labels;
 };
 
 static void add_sheet_row(struct sheet_rows *x, struct bytes label, struct bytes text,
@@ -43,7 +45,12 @@ static void add_field_row(struct sheet_rows *x, const struct voucher_record *r, 
     char name[128];
     if (is_technical(field) || field.n >= sizeof name) return;
     (void)snprintf(name, sizeof name, "%.*s", (int)field.n, (const char *)field.p);
-    const struct voucher_text value = loan_value(x->f, r, name);
+    struct voucher_text value = loan_value(x->f, r, name);
+    /* Every defendant reads the sheet, so the number only tells its holder from a namesake. */
+    if (strcmp(name, PARTY_NUMBER_FIELD) == 0) {
+        value.text = bytes_str(record_party_label(x->f, r, x->labels));
+        if (bytes_eq(value.text, loan_fact(x->f, r, "party.name"))) return;
+    }
     add_sheet_row(x, voucher_label(&x->f->rows, r, name), value.text,
                   loan_fact(x->f, r, "source_system"));
     if (value.by != NULL)
@@ -78,9 +85,13 @@ enum gz_err record_sheet_pdf(const struct loan_facts *f, const char *title,
 {
     size_t room = f->rows.records_n; /* each may fill in a field */
     for (size_t i = 0; i < n; i++) room += records[i]->fields_n + 1;
-    struct sheet_rows x = {
-        .f = f, .rows = calloc(room + 1, sizeof *x.rows), .numbers = calloc(room + 1, NUMBER_SIZE)};
-    enum gz_err e = x.rows == NULL || x.numbers == NULL ? GZ_MEMORY : GZ_OK;
+    DEFER(pool_fini) struct pool labels = {0};
+
+    struct sheet_rows x = {.f = f,
+                           .rows = calloc(room + 1, sizeof *x.rows),
+                           .numbers = calloc(room + 1, NUMBER_SIZE),
+                           .labels = &labels};
+    enum gz_err       e = x.rows == NULL || x.numbers == NULL ? GZ_MEMORY : GZ_OK;
     for (size_t i = 0; e == GZ_OK && i < n; i++) add_record_rows(&x, records[i]);
     const struct paper p = {
         .kind = PAPER_ELEMENTS,
@@ -92,6 +103,7 @@ enum gz_err record_sheet_pdf(const struct loan_facts *f, const char *title,
         .columns = {.cells_n = 5,
                     .cells = {BYTES_LIT("序号"), BYTES_LIT("项目"), BYTES_LIT("内容"),
                               BYTES_LIT("来源"), BYTES_LIT("备注")}}};
+    if (e == GZ_OK) e = pool_check(&labels);
     if (e == GZ_OK) e = paper_pdf(fonts, &p, out);
     free(x.rows);
     free(x.numbers);

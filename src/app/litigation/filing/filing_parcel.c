@@ -194,8 +194,8 @@ static enum gz_err add_evidence(struct parcel_loan *loan, const struct suit_exhi
     json_t                    *digest = NULL, *proof = NULL;
     const struct evidence_file file = {e->id, e->file > 1 ? (unsigned)e->file : 1};
     TRY(evidence_file(l->bank, l->db, file.id, file.n, &original));
-    enum gz_err certified =
-        evidence_certificate(l->bank, l->db, file, buf_bytes(&original), &certificate);
+    enum gz_err certified = evidence_certificate_served(l->bank, l->db, &loan->facts, file,
+                                                        buf_bytes(&original), &certificate);
     if (certified == GZ_MEMORY || certified == GZ_IO) return certified;
     /* A stored filing can refer to a record's first file only, so it keeps a copy of any other. */
     TRY(add_file(p, file.n == 1 ? e->id : (struct bytes){0}, buf_bytes(&original), &digest));
