@@ -3,8 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/filing/served_suit.h"
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/filing/party_pay.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settlement/settlement_plan.h"
 #include "app/loan/loan_stranger.h"
@@ -33,6 +32,9 @@ struct reminded_person {
     struct loan_person       me;
     struct time              now;
     struct date              today;
+
+    const struct loan_history *history; /* NULL: it cannot be counted, for this reason: */
+    enum gz_err                history_error;
 };
 
 struct occasion {
@@ -131,12 +133,26 @@ static bool is_beyond_reminders(const struct reminded_person *p)
     return false;
 }
 
-/* An agreed plan replaces the contract's instalments, and so do a judgment and a 调解书. */
+/* Under a plan or a decision, he is reminded only of what his phone asks him to pay. */
+static enum gz_err remind_of_line(const struct reminded_person *p, const struct served_suit *suit)
+{
+    DEFER(party_pay_fini) struct party_pay pay = {0};
+    TRY(party_pay_count(&(struct party_loan){p->l->settings, p->facts, &p->me, p->history, suit},
+                        &pay));
+    const struct pay_line line = pay.line;
+    if (line.kind == PAY_SCHEDULED)
+        return remind_of_day(p, MESSAGE_INSTALMENT, "loans", p->facts->matter, line.by);
+    if (line.kind != PAY_INSTALMENT && line.kind != PAY_JUDGED) return GZ_OK;
+    if (line.ground == GROUND_PLAN)
+        return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", p->facts->matter, line.by);
+    if (!suit->standing.has_decision) return GZ_OK;
+    return remind_of_day(p, MESSAGE_INSTALMENT, "suits", suit->reference, line.by);
+}
+
 static enum gz_err remind_of_payment(const struct reminded_person *p,
                                      const struct served_suit     *suit)
 {
     DEFER(loan_settlement_fini) struct loan_settlement s = {0};
-    DEFER(loan_history_free) struct loan_history      *history = NULL;
     const struct loan_facts                           *f = p->facts;
     const struct settlement_offer                     *offer = &s.machine.newest;
     struct loan_debt                                   debt;
@@ -147,39 +163,24 @@ static enum gz_err remind_of_payment(const struct reminded_person *p,
                                                settlement_answer_by(offer), offer->number}));
     TRY(tell_settlement_outcome(p, &s));
     if (is_beyond_reminders(p)) return GZ_OK;
-    TRY(loan_history_count(p->l, f, p->today, &history));
-    const struct terms_standing *plan = &history->plan.standing;
-    TRY(loan_debt_to_demand(history, (struct debt_scope){0}, p->today, &debt));
+    TRY(p->history_error);
+    TRY(loan_debt_to_demand(p->history, (struct debt_scope){0}, p->today, &debt));
     if (debt.is_all_sold || (loan_debt_is_awaited(&debt) && debt.sums.total == 0)) return GZ_OK;
-    TRY(tell_plan_outcome(p, &s, plan->state));
-    if (plan->state == TERMS_RUNNING)
-        return remind_of_day(p, MESSAGE_INSTALMENT, "settlements", f->matter,
-                             date_of_days(plan->next.day));
-    if (plan->state == TERMS_KEPT && history->plan.notes.n == history->notes.n) return GZ_OK;
-    if (debt.basis == DEBT_CONTRACT) {
-        TRY(my_loan_read(f, suit_settings_terms(p->l->settings, f), p->today, &loan));
-        return remind_of_day(p, MESSAGE_INSTALMENT, "loans", f->matter, loan.next_due);
-    }
-    if (!suit->standing.has_decision || !debt.is_in_force || debt.sums.total == 0) return GZ_OK;
-    return remind_of_day(p, MESSAGE_INSTALMENT, "suits", suit->reference, debt.pay_by);
-}
-
-/* The days are those of the phone's pages. Only a loan with a suit needs its history for that. */
-static enum gz_err find_served_suit(const struct reminded_person *p, struct served_suit *out)
-{
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    DEFER(suit_fini) struct suit                  any = {0};
-    struct served_person                          who = served_person_of(p->facts, &p->me);
-    TRY(suit_of_matter(p->l->db, p->facts->matter_id, &any));
-    if (loan_history_count(p->l, p->facts, p->today, &history) == GZ_OK) who.history = history;
-    who.today = p->today;
-    return served_suit_find(p->l->bank, p->l->db, p->facts->matter_id, &who, out);
+    const enum terms_state plan = p->history->plan.standing.state;
+    TRY(tell_plan_outcome(p, &s, plan));
+    if (plan == TERMS_RUNNING || plan == TERMS_KEPT) return remind_of_line(p, suit);
+    if (debt.basis != DEBT_CONTRACT) return debt.is_in_force ? remind_of_line(p, suit) : GZ_OK;
+    TRY(my_loan_read(f, suit_settings_terms(p->l->settings, f), p->today, &loan));
+    return remind_of_day(p, MESSAGE_INSTALMENT, "loans", f->matter, loan.next_due);
 }
 
 static enum gz_err remind_person(const struct reminded_person *p)
 {
     DEFER(served_suit_fini) struct served_suit suit = {0};
-    const enum gz_err                          e = find_served_suit(p, &suit);
+    struct served_person                       who = served_person_of(p->facts, &p->me);
+    who.today = p->today;
+    who.history = p->history;
+    const enum gz_err e = served_suit_find(p->l->bank, p->l->db, p->facts->matter_id, &who, &suit);
     if (e != GZ_MISSING) TRY(e == GZ_OK ? remind_of_suit(p, &suit) : e);
     const bool is_borrower = p->me.role == PERSON_BORROWER || p->me.role == PERSON_OWNER;
     return is_borrower && !loan_stranger_is_among(p->facts) ? remind_of_payment(p, &suit) : GZ_OK;
@@ -189,13 +190,16 @@ static enum gz_err remind_person(const struct reminded_person *p)
 static enum gz_err remind_people(const struct litigation *l, int64_t loan_id, struct time now,
                                  struct message_search *search)
 {
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(loan_facts_fini) struct loan_facts      f = {0};
+    DEFER(loan_history_free) struct loan_history *history = NULL;
     struct reminded_person p = {l, search, &f, .now = now, .today = date_in_beijing(now)};
     struct matter          m;
     const char            *why;
     enum gz_err            failure = GZ_OK;
     TRY(matter_get_id(l->db, loan_id, &m));
     TRY(loan_facts_read_all(l->bank, l->db, false, bytes_str(m.handle), &f, &why));
+    p.history_error = loan_history_count(l, &f, p.today, &history);
+    p.history = history;
     for (size_t i = 0; i < f.rows.records_n; i++) {
         if (!loan_person_of(&f, &f.rows.records[i], &p.me)) continue;
         const enum gz_err e = remind_person(&p);
