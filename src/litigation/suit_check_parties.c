@@ -3,6 +3,7 @@
 #include "base/identity_document.h"
 #include "litigation/suit_check.h"
 #include "litigation/suit_claim.h"
+#include "litigation/suit_derive.h"
 #include "litigation/suit_fact.h"
 #include "litigation/working_day.h"
 
@@ -129,6 +130,11 @@ enum gz_err suit_check_parties(const struct suit_facts *s, struct suit_defects *
         TRY(suit_defect_add(d, FINDING_PAPER_NO_BORROWER, none, NULL));
     for (size_t i = 0; i < s->derived->guarantors.n; i++)
         TRY(check_guarantor(s, &guarantors[i], d));
+    const struct suit_thing *things = s->collateral.first;
+    for (size_t i = 0; i < s->collateral.n; i++)
+        if (suit_parties_called(s, things[i].owner) > 1)
+            TRY(suit_defect_add_at(d, FINDING_PAPER_OWNER, things[i].at, "owner",
+                                   &things[i].owner));
     return date_to_days(limitation_end(s)) < date_to_days(s->date)
                ? suit_defect_add(d, FINDING_PAPER_LIMITATION, none, NULL)
                : GZ_OK;

@@ -15,3 +15,5 @@ enum gz_err suit_derive_exhibits(struct arena *arena, struct suit_facts *s, stru
 size_t      suit_exhibit_order(struct bytes kind);
 /* Whether the text is the name of this completed party, or his label (party_label.h). */
 bool        suit_party_is_called(const struct suit_party *p, struct bytes text);
+/* How many defendants are called so. A thing has an owner only if that is one. */
+size_t      suit_parties_called(const struct suit_facts *s, struct bytes text);

@@ -17,13 +17,12 @@ bool suit_party_is_called(const struct suit_party *p, struct bytes text)
     return bytes_eq(p->name, text) || party_label_fits(text, p->name, number_of_party(p));
 }
 
-/* Of two namesakes, a bare name means the one who is sued as an owner. */
-static bool is_owner(const struct suit_facts *s, const struct suit_party *p, struct bytes owner)
+size_t suit_parties_called(const struct suit_facts *s, struct bytes text)
 {
     const struct suit_party *all = s->defendants.first;
-    for (size_t i = 0; i < s->defendants.n && !bytes_eq(p->role, BYTES_LIT("owner")); i++)
-        if (bytes_eq(all[i].name, owner) && bytes_eq(all[i].role, BYTES_LIT("owner"))) return false;
-    return suit_party_is_called(p, owner);
+    size_t                   n = 0;
+    for (size_t i = 0; i < s->defendants.n; i++) n += suit_party_is_called(&all[i], text);
+    return n;
 }
 
 static enum gz_err set_label(struct arena *arena, const struct suit_facts *s, struct suit_party *p)
@@ -52,7 +51,8 @@ static enum gz_err find_things(struct arena *arena, const struct suit_facts *s,
     if (things == NULL) return GZ_MEMORY;
     p->things = (struct suit_list){things, 0};
     for (size_t i = 0; i < s->collateral.n; i++)
-        if (is_owner(s, p, from[i].owner)) things[p->things.n++] = from[i];
+        if (suit_party_is_called(p, from[i].owner) && suit_parties_called(s, from[i].owner) == 1)
+            things[p->things.n++] = from[i];
     return GZ_OK;
 }
 

@@ -334,6 +334,11 @@ def securities():
     says("its registration", got["D13"], "是☑ 正式登记□⏎预告登记☑⏎否□")
     says("who gives security is named once", got["D11"],
          "担保人：高文博、何丽华⏎担保物：房屋一套")
+    suit["defendants"][1]["name"] = "何丽华"
+    label = f"何丽华（尾号{suit['defendants'][2]['id_number'][-4:]}）"
+    check("a shared name is no owner", "有多名被告名为何丽华" in str(papers(suit, "check")))
+    suit["collateral"][0]["owner"] = label
+    check("a label is one", "有多名被告名为" not in str(papers(suit, "check")))
 
 
 def many_notes():

@@ -2,6 +2,9 @@
 
 #include "app/court/filed_notice.h"
 #include "app/court/filed_value.h"
+#include "app/docket.h"
+#include "app/docket_roll.h"
+#include "host/json_ref.h"
 #include "host/json_value.h"
 
 const json_t *filed_suit_defendant(const struct filed_suit *s)
@@ -11,33 +14,46 @@ const json_t *filed_suit_defendant(const struct filed_suit *s)
 }
 
 /* The names are separated by 、. A shop that is named after a person is not that person. */
-static bool lists_name(const char *names, const char *name)
+static size_t count_in_names(const char *names, const char *name)
 {
-    for (;;) {
+    for (size_t found = 0;;) {
         const char  *end = strstr(names, "、");
         const size_t n = end == NULL ? strlen(names) : (size_t)(end - names);
-        if (n == strlen(name) && memcmp(names, name, n) == 0) return true;
-        if (end == NULL) return false;
+        found += n == strlen(name) && memcmp(names, name, n) == 0;
+        if (end == NULL) return found;
         names = end + strlen("、");
     }
 }
 
-static bool element_names(const struct filed_suit *s, const char *element)
+static size_t count_in_element(const struct filed_suit *s, const char *element, const char *name)
 {
-    const char *key, *name = json_member_str(filed_suit_defendant(s), "name");
+    const char *key;
     json_t     *value;
+    size_t      found = 0;
     json_object_foreach(json_object_get(s->line, "elements"), key, value)
-        if (filed_is_element(key, element) && json_is_string(value) &&
-            lists_name(json_string_value(value), name))
-            return true;
-    return false;
+        if (filed_is_element(key, element) && json_is_string(value))
+            found += count_in_names(json_string_value(value), name);
+    return found;
 }
 
+/* A complaint lists borrowers before guarantors, so the place tells namesakes apart. */
 const char *filed_suit_role(const struct filed_suit *s)
 {
-    if (element_names(s, "borrower")) return "borrower";
-    if (element_names(s, "guarantor")) return "guarantor";
-    return element_names(s, "collateral_provider") ? "owner" : "other";
+    const json_t             *roll = json_object_get(s->line, "participants");
+    const json_t             *own = json_array_get(roll, (size_t)s->place - 1);
+    DEFER(json_unref) json_t *label = docket_roll_label(roll, own);
+    const char               *name = json_member_str(own, "name");
+    const size_t              borrowers = count_in_element(s, "borrower", name);
+    size_t                    before = 0;
+    JSON_EACH(other, roll) {
+        if (other == own) break;
+        before += case_role_decode(other) == CASE_DEFENDANT && json_member_is(other, "name", name);
+    }
+    if (before < borrowers) return "borrower";
+    if (before < borrowers + count_in_element(s, "guarantor", name)) return "guarantor";
+    const char *called = label == NULL ? name : json_string_value(label);
+    if (count_in_element(s, "collateral_provider", called) > 0) return "owner";
+    return borrowers > 0 ? "borrower" : "other"; /* two borrowers of one name are listed once */
 }
 
 json_t *filed_suit_notice_day_json(const struct filed_suit *s)

@@ -306,6 +306,9 @@ static enum gz_err correct_guarantee(struct correction_act *x)
 static enum gz_err check_named_party(const struct correction_act *x, const char *key)
 {
     if (next_draft_party(&x->m, correction_typed(x, key)) != NULL) return GZ_OK;
+    JSON_EACH(d, json_object_get(x->m.suit, "defendants"))
+        if (defendant_is_called(d, bytes_str(correction_typed(x, key))))
+            return refuse(x->why, GZ_MALFORMED, "有多名被告同名：请按证件尾号选择所有人");
     /* Collateral keeps its owner's name even if heirs are sued in the owner's place. */
     JSON_EACH(thing, json_object_get(x->m.suit, "collateral"))
         if (json_equal(json_object_get(thing, "owner"), json_object_get(x->values, key)))

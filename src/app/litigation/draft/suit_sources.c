@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/draft/adverse_records.h"
 #include "app/litigation/draft/evidence_fixing.h"
 #include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/suit_origin.h"
@@ -246,15 +247,9 @@ static enum gz_err add_amount_event(const struct loan_facts *f, const struct vou
 static bool has_later_report(const struct loan_facts *f, const struct voucher_record *const *rows,
                              size_t n, size_t at)
 {
-    static const char *const same[] = {"notice_no", "party.name", "notice_kind"};
     if (!bytes_eq(loan_fact(f, rows[at], "delivery"), BYTES_LIT("待回执"))) return false;
-    for (size_t i = at + 1; i < n; i++) {
-        size_t k = 0;
-        while (k < COUNT_OF(same) &&
-               bytes_eq(loan_fact(f, rows[i], same[k]), loan_fact(f, rows[at], same[k])))
-            k++;
-        if (k == COUNT_OF(same)) return true;
-    }
+    for (size_t i = at + 1; i < n; i++)
+        if (notices_are_same(f, rows[i], rows[at])) return true;
     return false;
 }
 

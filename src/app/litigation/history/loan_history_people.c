@@ -266,10 +266,11 @@ static void add_mortgage(const struct people_making *x, struct bytes name)
 
 /* A recorded mortgagor has mortgaged something, even if no record says what. */
 static enum gz_err add_unnamed_mortgage(const struct people_making *x, const json_t *collateral,
-                                        struct bytes owner)
+                                        const struct voucher_record *party)
 {
     DEFER(wiped_buf_fini) struct buf name = {0};
-    const char                      *key = loan_history_party(x->history, owner);
+    const struct bytes               owner = loan_fact(x->f, party, "name");
+    const char *key = loan_history_party_of(x->history, party_number(x->f, party), owner);
     JSON_EACH(thing, collateral)
         if (loan_history_party(x->history, json_member_bytes(thing, "owner")) == key) return GZ_OK;
     TRY(buf_add(&name, owner));
@@ -289,7 +290,7 @@ static enum gz_err add_things(const struct people_making *x, const json_t *colla
         const struct voucher_record *r = &x->f->rows.records[i];
         if (record_holds(x->f, r, "loan.party") &&
             bytes_eq(loan_fact(x->f, r, "role"), BYTES_LIT("抵押人")))
-            TRY(add_unnamed_mortgage(x, collateral, loan_fact(x->f, r, "name")));
+            TRY(add_unnamed_mortgage(x, collateral, r));
     }
     return GZ_OK;
 }

@@ -4,8 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/docket_roll.h"
 #include "base/date.h"
 #include "base/err.h"
+#include "host/json_ref.h"
 #include "host/json_value.h"
 
 static const char mark[] = "taken_over";
@@ -51,18 +53,19 @@ static bool is_named(const json_t *elements, const char *element, const json_t *
     return false;
 }
 
-static const char *role_of(const json_t *elements, const json_t *participant)
+static const char *role_of(const json_t *elements, const json_t *roll, const json_t *participant)
 {
-    const json_t *name = json_object_get(participant, "name");
+    DEFER(json_unref) json_t *label = docket_roll_label(roll, participant);
+    const json_t             *name = json_object_get(participant, "name");
     if (is_named(elements, "guarantor", name)) return "guarantor";
-    return is_named(elements, "collateral_provider", name) ? "owner" : "borrower";
+    return is_named(elements, "collateral_provider", label) ? "owner" : "borrower";
 }
 
-static json_t *party_of(const json_t *elements, const json_t *participant)
+static json_t *party_of(const json_t *elements, const json_t *roll, const json_t *participant)
 {
     const char *type = json_string_value(json_object_get(participant, "type"));
     const bool  is_person = type != NULL && strcmp(type, "person") == 0;
-    json_t     *party = json_pack("{s:s, s:s}", "role", role_of(elements, participant), "kind",
+    json_t *party = json_pack("{s:s, s:s}", "role", role_of(elements, roll, participant), "kind",
                               is_person ? "person" : "firm");
     copy_member(party, "name", participant, "name");
     copy_member(party, "address", participant, "address");
@@ -80,9 +83,9 @@ static void add_participants(json_t *suit, const json_t *line)
     JSON_EACH(one, list) {
         const char *role = json_string_value(json_object_get(one, "role"));
         if (role != NULL && strcmp(role, "defendant") == 0)
-            json_array_append_new(defendants, party_of(elements, one));
+            json_array_append_new(defendants, party_of(elements, list, one));
         if (role != NULL && strcmp(role, "plaintiff") == 0)
-            json_object_set_new(suit, "plaintiff", party_of(elements, one));
+            json_object_set_new(suit, "plaintiff", party_of(elements, list, one));
     }
 }
 

@@ -78,6 +78,15 @@ static void role_needs_the_whole_name(void **state)
         const struct filed_suit suit = {.line = filing, .place = i + 2};
         assert_string_equal(filed_suit_role(&suit), roles[i]);
     }
+#define NAMESAKE(number) "{'role':'defendant','name':'李娜','id_number':'" number "'}"
+    static const char *const by_place[] = {"borrower", "guarantor", "owner"};
+    DEFER(json_unref)
+    json_t *shared = parse(
+        "{'elements':{'borrower':'李娜','guarantor':'李娜','collateral_provider':'李娜（尾号3333）'},"
+        "'participants':[" NAMESAKE("91111") "," NAMESAKE("92222") "," NAMESAKE("93333") "]}");
+    for (int i = 0; i < 3; i++)
+        assert_string_equal(filed_suit_role(&(struct filed_suit){.line = shared, .place = i + 1}),
+                            by_place[i]);
 }
 
 static void assert_asked(const json_t *filing, const char *expected)
