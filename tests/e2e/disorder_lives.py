@@ -25,7 +25,7 @@ PAY_BY = EFFECTIVE + days(PAYING_DAYS)
 ANSWER_DAYS = APPEAL_DAYS = 15
 NAMESAKE = "namesake"  # a second guarantor, who has the name of the first
 UNDOING = {"reverse", "strike", "take_back"}
-TWINS_FROM = 10_000  # even, so that a twin has the same term
+TWINS_FROM = 10_000
 
 
 @dataclass(frozen=True)
@@ -230,10 +230,18 @@ class Memory:
 class Life(SuedLoan):
     """A loan that is overdue on the first day. A twin lives the same life in order."""
 
+    twin = None
+
     def __init__(self, number, seed, *, is_twin=False):
         self.number, self.seed, self.is_twin = number, seed, is_twin
         rng = random.Random(f"disorder/{seed}/{number}")
         self.story, self.disorders = draw_kind(number, rng)
+        parties = [BORROWER, *[GUARANTOR] * ("guarantor" in self.disorders)]
+        steps = tell_life(self.story, parties, self.disorders, rng)
+        self.steps = in_order(steps) if is_twin else sorted(steps, key=lambda one: one.arrives)
+        # Lives with the same plot get the same terms, so that one twin serves them all.
+        self.plot = str([seed, self.story, parties, "discount" in self.disorders,
+                         sorted(map(str, in_order(steps)))])
         super().__init__(number + TWINS_FROM * is_twin, MATURITY, seed)
         self.detours = set()
         self.people = {BORROWER: self.loan.party.person}
@@ -242,14 +250,14 @@ class Life(SuedLoan):
         if self.story == "namesakes":
             self.add_namesake()
         self.live_until(START)
-        steps = tell_life(self.story, list(self.parties), self.disorders, rng)
-        self.steps = in_order(steps) if is_twin else sorted(steps, key=lambda one: one.arrives)
         self.told, self.today, self.memory = [], START, Memory()
         self.plan = self.agree_plan() if "plan" in self.story else None
-        self.twin = None if is_twin else Life(number, seed, is_twin=True)
+
+    def choose_months(self, _number):
+        return random.Random(f"months/{self.plot}").choice([6, 12])
 
     def choose_terms(self, _rng):
-        return super().choose_terms(random.Random(f"terms/{self.seed}/{self.number}"))
+        return super().choose_terms(random.Random(f"terms/{self.plot}"))
 
     def choose_guarantee(self, _number):
         if self.story == "namesakes":
@@ -412,3 +420,16 @@ class Life(SuedLoan):
             "two days of effect": self.differs("effective"),
             "a name that fits two parties": self.news("notice_by_name"),
         }.items() if holds}
+
+
+def make_lives(numbers, seed):
+    lives, twins = [Life(number, seed) for number in numbers], {}
+    for life in lives:
+        if life.plot not in twins:
+            twins[life.plot] = Life(life.number, seed, is_twin=True)
+        life.twin = twins[life.plot]
+    return lives
+
+
+def with_twins(lives):
+    return list(dict.fromkeys(one for life in lives for one in (life, life.twin) if one))

@@ -6,6 +6,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import date
 
+from support.waiting import until
 from support.year_borrower import BORROWER
 
 from suit_year_loan import fen_of, working_day_from
@@ -72,11 +73,12 @@ class Facts:
 
 
 class Lists:
-    """The pages that have all loans. They are read once for all lives."""
+    """The pages that have all loans. They are read once for all lives, when the bank says that it
+    has no loan left to look at."""
 
     def __init__(self, staff):
         officer = staff["officer"]
-        suits = officer.ask("suits")
+        suits = until(lambda: officer.ask("suits"), lambda page: not page["left"])
         self.to_sue = {row["id"]: row for row in suits["loans"]}
         self.suits = {row["reference"]: row for row in suits["suits"]}
         self.filings = {row["reference"]: row for row in officer.ask("filings")["cases"]}

@@ -27,7 +27,7 @@ from support.year_borrower import days
 from support.year_world import SETTLED_S, set_clock
 
 from disorder_hands import Hands
-from disorder_lives import COVERING, DAYS, END, START, Life
+from disorder_lives import COVERING, DAYS, END, START, make_lives, with_twins
 from disorder_pages import Lists, Reader
 from disorder_rules import (NOTHING_TO_ASK, Fault, faults_of, remember_tasks, same_as_in_order,
                             total_cash)
@@ -40,13 +40,14 @@ from year_days import DaysWatch
 
 ROLES = ["officer", "reviewer", "chief", "treasurer"]
 AT_ONCE = 8  # lives that take a step, since each draft waits for the courts to sign its exhibits
+READERS = 3  # so that the script and the servers work at the same time
 KNOWN_KIND_S = 1  # of patience with a kind of fault that has failed the run already
 
 
 class Play:
     def __init__(self, world, party_page, lives, patience_s):
         self.world, self.patience_s, self.check = world, patience_s, Checks()
-        self.everybody = [one for life in lives for one in (life, life.twin)]
+        self.everybody = with_twins(lives)
         self.lives = list(self.everybody)  # without those that could not go on
         self.staff = {role: Staff(world.port, world.bank, role, role) for role in ROLES}
         hands = RouteHands()
@@ -54,6 +55,7 @@ class Play:
         self.office = Office(self.staff["officer"], self.staff["reviewer"], hands, lambda _: None)
         self.hands = Hands(world, self.office, self.courts, self.phones, self.staff)
         self.reader = Reader(self.staff, self.courts, self.phones, party_page)
+        self.facts = {}  # of the lives that have not changed since they were read
         self.kinds, self.readings = defaultdict(list), 0  # {kind of fault: lives}
 
     # --- failures ---------------------------------------------------------------------------------
@@ -85,6 +87,7 @@ class Play:
         steps = {life: life.steps[len(life.told)] for life in lives}
         courses = {life: self.hands.take(life, step) for life, step in steps.items()}
         waits = dict.fromkeys(lives, bool)
+        self.forget(lives)
 
         def go_on(life):
             wait = waits.pop(life)
@@ -100,15 +103,25 @@ class Play:
 
     # --- reading ----------------------------------------------------------------------------------
 
+    def forget(self, lives):
+        for life in lives:
+            self.facts.pop(life, None)
+
     def look(self, lives, *, is_evening):
         """{life: (facts, faults)}. Only the last evening writes letters that may be written."""
-        lists, found = Lists(self.staff), {}
-        for life in (one for one in lives if one in self.lives):
+        def read(life):
             with self.working_on(life, "reading"):
-                facts = self.reader.read(life, lists, with_letters=life.state in NOTHING_TO_ASK
-                                         or (is_evening and life.today == END))
-                found[life] = facts, faults_of(life, facts)
-                self.readings += 1
+                self.facts[life] = self.reader.read(
+                    life, lists, with_letters=life.state in NOTHING_TO_ASK
+                    or (is_evening and life.today == END))
+
+        lists = Lists(self.staff)
+        unread = [life for life in lives if life in self.lives and life not in self.facts]
+        with ThreadPoolExecutor(READERS) as pool:
+            list(pool.map(read, unread))
+        self.readings += len(unread)
+        found = {life: (self.facts[life], faults_of(life, self.facts[life]))
+                 for life in lives if life in self.lives}
         for life, (facts, faults) in found.items():
             if is_evening and life.twin in found:
                 faults.extend(same_as_in_order(facts, found[life.twin][0]))
@@ -118,19 +131,21 @@ class Play:
 
     def inspect(self, lives, *, is_evening=False):
         """The news has arrived, but lists follow a moment later. So a life with a new fault is read
-        again, and a fault counts when it lasts."""
+        again, and the fault counts only in a reading that begins after the patience has ended."""
         began, results, open_ones = time.monotonic(), {}, list(lives)
 
-        def may_pass(life, fault):
+        def may_pass(life, fault, waited_s):
             patience_s = min(self.patience_s, KNOWN_KIND_S if fault.kind in self.kinds else inf)
-            return fault.kind not in life.memory.reported and time.monotonic() < began + patience_s
+            return fault.kind not in life.memory.reported and waited_s < patience_s
 
         def look_again():
+            waited_s = time.monotonic() - began
             found = self.look(open_ones, is_evening=is_evening)
             results.update(found)
-            numbers = {life.number for life, (_, faults) in found.items()
-                       if any(may_pass(life, fault) for fault in faults)}
-            open_ones[:] = [life for life in found if life.number in numbers]
+            doubted = [life for life, (_, faults) in found.items()
+                       if any(may_pass(life, fault, waited_s) for fault in faults)]
+            open_ones[:] = with_twins(doubted) if is_evening else doubted
+            self.forget(open_ones)
             return not open_ones
 
         for pause_s in (0.2 * 2 ** n for n in range(12)) if lives else ():
@@ -148,6 +163,7 @@ class Play:
         until(lambda: self.world.chain.status()["clock_is_trusted"])
         self.office.today = today
         self.courts.begin_day(today, 1)
+        self.facts.clear()
         self.phones.signed_in.clear()
         self.reader.visitors.clear()
         self.reader.party_page.ahead_s = int(os.environ["FAKETIME"])
@@ -173,17 +189,21 @@ class Play:
             self.take_steps(ready)
             touched.update(ready)
             self.inspect([life for life in ready if not life.is_twin])
-        self.inspect([one for life in self.lives if not life.is_twin and life.has_all_news
-                      and (life in touched or today == END) for one in (life, life.twin)],
+        if today == END:  # the last evening reads the letters too
+            self.forget([life for life in self.lives if life.state not in NOTHING_TO_ASK])
+        self.inspect(with_twins(life for life in self.lives if not life.is_twin
+                                and life.has_all_news and (life in touched or today == END)),
                      is_evening=True)
         print(f"{today}: {len(touched)} loans, {self.readings} readings so far", flush=True)
 
     def finish(self):
         for (rule, page, what), numbers in sorted(self.kinds.items()):
             print(f"rule {rule}, {page}: {what}; lives {sorted(set(numbers))[:8]}")
-        self.check(f"{len(self.everybody) // 2} lives and their twins keep the rules",
+        twins = sum(life.is_twin for life in self.everybody)
+        self.check(f"{len(self.everybody) - twins} lives and their {twins} twins keep the rules",
                    not self.kinds, f"{len(self.kinds)} kinds of faults")
-        self.check.finish()
+        if self.kinds:
+            self.check.finish()  # which keeps the servers' folder
 
 
 def read_options():
@@ -198,14 +218,13 @@ def read_options():
 
 def main():
     options = read_options()
-    lives = [Life(n, options.seed) for n in options.life or range(1, options.lives + 1)]
+    lives = make_lives(options.life or range(1, options.lives + 1), options.seed)
     # The validator would take most of a long run's time, and the short run has the same routes.
     schemas.Api.is_checking = len(lives) <= len(COVERING)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     set_clock(START - days(1))
     with Consortium() as chain:
-        world = SuitWorld(chain, [one for life in lives for one in (life, life.twin)],
-                          1 + options.seed % 2)
+        world = SuitWorld(chain, with_twins(lives), 1 + options.seed % 2)
         party_page = PartyPage(chain)
         world.begin_day(START - days(1))
         play = Play(world, party_page, lives, options.patience)
