@@ -91,6 +91,16 @@ def compare_second_suit(officer, courts, loan):
                       duplicate=(["matches"], twins)))
 
 
+def compare_pay(loan, party, today, home):
+    """The line that says what to pay, once a decision is in force or the debt is paid."""
+    if not loan.is_paid and not (loan.debt and loan.suit.pay_by):
+        return []
+    line = None if loan.is_paid else loan.debt.pay_line(today, party)
+    return unequal(pay=(line and (line[0], yuan(line[1]), str(line[2])),
+                        *(pay and (pay["kind"], pay["amount"], pay["by"])
+                          for pay in (one["pay"] for one in home["loans"] + home["suits"]))))
+
+
 class Phones:
     """Those of the defendants."""
 
@@ -113,8 +123,9 @@ class Phones:
                 for found in self.compare_party(loan, party, people, today)]
 
     def compare_party(self, loan, party, people, today):
-        phone, found = self.phone(people[party].id_number), []
+        phone = self.phone(people[party].id_number)
         home = phone.ask("home")
+        found = compare_pay(loan, party, today, home)
         shown = {suit["reference"]: suit for suit in home["suits"]}
         pages = {suit.reference: phone.ask(f"suits/{suit.reference}") for suit in loan.suits}
         newest = [suit for suit in loan.suits if party in suit.served][-1:]

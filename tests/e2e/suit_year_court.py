@@ -10,7 +10,7 @@ from support.year_court import ENDS, SAYS, WORDS
 
 from oldsystems.courts import COURTS as NAMES
 from suit_facts import COURTS
-from suit_year_loan import AGAIN, SETTLEMENTS, fen_of
+from suit_year_loan import AGAIN, SETTLEMENTS, fen_of, working_day_from
 
 CODES = {name: code for code, name in NAMES.items()}
 # Where the docket calls an event otherwise.
@@ -291,6 +291,8 @@ class Trial:
 
     def collect(self):
         self.suit.pay_by = self.today + days(PAYING_DAYS)
+        if self.suit.is_final:  # the docket has only this day, which must fit the days of the paper
+            self.suit.pay_by = working_day_from(self.suit.pay_by)
         self.happen("effective", until=self.suit.pay_by,
                     entry={"on": self.today, "until": self.suit.pay_by, "text": "核对了送达回证"})
         self.suit.state = "concluded"
@@ -342,13 +344,18 @@ class Trial:
         yield from self.grant("enforcement")
         self.note("enforcement")
         self.set_stage("enforced")
-        for errand in ("a part", "all"):
-            yield 1
-            self.loan.errands.append(errand)
-        yield lambda: self.loan.is_paid
+        yield 1
+        self.loan.errands.append("a part")
+        yield 1
+        if self.suit.agreed_days or self.loan.rng.random() < 0.5:  # 执行完毕 comes before the money
+            self.loan.tasks.add("awaiting_money")
+        else:
+            self.loan.errands.append("all")
+            yield lambda: self.loan.is_paid
         self.happen("enforcement_ended", how="paid", says={"result": ENDS["paid"]},
                     entry={"result": "paid"})
         self.set_stage("enforcement_ended")
+        yield lambda: self.loan.is_paid
 
     def release(self):
         if self.is_by_clerk:

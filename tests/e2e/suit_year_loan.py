@@ -29,12 +29,12 @@ COMBINED = ["supplement", "wrong address", "payment", "evidence", "preservation"
 DELAY_PER_MILLION = 175  # a day, on what a judgment gives beside its interest (民诉法264)
 LATE_PER_CENT = 12  # a year, on the overdue principal of a late instalment
 CALENDAR = (ROOT / "data/legal/rest-days.tbl").read_text("utf-8")
+REST_DAYS = re.findall(r'REST_DAYS\("(.+?)", "(.+?)"', CALENDAR)
 
 
 def working_day_from(day):
-    rests = re.findall(r'REST_DAYS\("(.+?)", "(.+?)"', CALENDAR)
     while f'WORKED_DAY("{day}")' not in CALENDAR and (
-            day.isoweekday() > 5 or any(first <= str(day) <= last for first, last in rests)):
+            day.isoweekday() > 5 or any(first <= str(day) <= last for first, last in REST_DAYS)):
         day += days(1)
     return day
 
@@ -116,6 +116,10 @@ class JudgedDebt:
     def coming_instalments(self, _today):
         return set()
 
+    def pay_line(self, today, _party):
+        """What a party's phone asks for while something is owed: (kind, fen, last day) or None."""
+        return "judged", self.total(today), self.suit.pay_by
+
 
 class SettledDebt(JudgedDebt):
     """The bank gives up penalty and compound interest, and all further interest. The rest is paid
@@ -156,6 +160,16 @@ class SettledDebt(JudgedDebt):
             paid = max(0, paid - fen)
         return found
 
+    def pay_line(self, today, party):
+        if today > self.all_due_after:
+            return "whole", self.total(today), today
+        left = -self.paid
+        for due, fen in self.plan if party == BORROWER else ():
+            left += fen
+            if left > 0:
+                return "instalment", left, due
+        return None
+
 
 class SuedLoan(PlayedLoan):
     """He pays each instalment but the last."""
@@ -163,7 +177,7 @@ class SuedLoan(PlayedLoan):
     lacks_facts = False
 
     def __init__(self, number, matures_on, seed):
-        months, guarantee = [6, 12][number % 2], self.choose_guarantee(number)
+        months, guarantee = self.choose_months(number), self.choose_guarantee(number)
         super().__init__(number, add_months(matures_on, -months), months, guarantee, seed)
         self.detours = {DETOURS[(number - 1) % len(DETOURS)]}
         if number > len(DETOURS) and self.rng.random() < 0.5:
@@ -182,6 +196,9 @@ class SuedLoan(PlayedLoan):
         self.note_down("lent", self.loan.start, note="note", until=self.note.maturity)
         if guarantee:
             self.note_down("guarantee", self.loan.start, party=GUARANTOR, **guarantee)
+
+    def choose_months(self, number):
+        return [6, 12][number % 2]
 
     def choose_guarantee(self, number):
         return [None, {"mode": "joint", "months": 36}, {"mode": "joint", "months": 6},
@@ -252,6 +269,8 @@ class SuedLoan(PlayedLoan):
         self.note_down("paid", day, note="note")
         if self.is_paid:
             self.note_down("settled", day, note="note")
+        if self.is_paid and self.note.principal:  # only the terms that staff have typed say so
+            self.tasks.add("settled_review")
 
     def transfer(self, day, fen):
         """Past the core system."""
@@ -259,3 +278,5 @@ class SuedLoan(PlayedLoan):
         self.came_in += fen
         if self.is_paid:
             self.note_down("settled", day, note="note")
+            self.tasks.discard("awaiting_money")
+            self.tasks.add("settled_review")

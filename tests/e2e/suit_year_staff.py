@@ -5,7 +5,7 @@ from collections import Counter
 
 from support.year_borrower import BANK, BORROWER
 
-from suit_year_hands import offered
+from suit_year_hands import acts_in, offered
 from suit_year_loan import LATE_PER_CENT, JudgedDebt, SettledDebt, Suit, yuan
 
 REASON = "已核对，照此办理"
@@ -14,6 +14,8 @@ OWN_WORDS = "原告多次上门催收，被告均未还款。"
 # A row with a last day and one of these ways stands for that task too.
 TASK_WAYS = {"supplement": "supplement", "approve": "approve", "await_review": "approve",
              "hand_in": "hand_in", "motion_in_review": "motion_review"}
+# The tasks that come from checking a loan, and that only a reviewer's page of today has.
+REVIEWS = {"settled_review", "ended_review"}
 
 
 def task_of(duty):
@@ -210,6 +212,19 @@ class Office:
         self.press_judged(loan, "transfer", on=str(self.today), amount=yuan(fen), way="法院执行款")
         loan.transfer(self.today, fen)
         self.done["money from the court"] += 1
+
+    def awaiting_money(self, loan):
+        self.take_money(loan, 1)
+        self.done["money after 执行完毕"] += 1
+
+    def settled_review(self, loan):
+        """The reviewer verifies each hand entry without which the debt would be open."""
+        for act in acts_in(self.days(loan, self.reviewer)["asks"]):
+            if act["key"] == "verify":
+                self.act(f"suits/{loan.handle}/days", act, None, [f"/loans/{loan.handle}"],
+                         self.reviewer)
+                self.done["verified entry"] += 1
+        loan.tasks.discard("settled_review")
 
     def take_unbooked(self, loan, day, fen):
         self.press_judged(loan, "transfer", on=str(day), amount=yuan(fen), way="对方直接付的费用")

@@ -2,9 +2,9 @@
 """The suits of a year, each from its default to its money, before a bank, the courts' platform and
 a case system whose clocks are set to each day that is played.
 
-Staff of both sides work on the routes of their pages, or with --clicks in Chromium. The officer
-does what the page of today tells him. After each round of work that page must say what the
-script's own account says; each evening so must both sides' pages of a suit, the phones, the
+Staff of both sides work on the routes of their pages, or with --clicks in Chromium. Officer and
+reviewer do what their pages of today tell them. After each round of work these pages must say what
+the script's own account says; each evening so must both sides' pages of a suit, the phones, the
 reports and the sheet of fees.
 """
 import argparse
@@ -31,7 +31,7 @@ from suit_year_court import Courts, Today, Trial
 from suit_year_hands import RouteHands
 from suit_year_loan import DETOURS, SuedLoan
 from suit_year_reports import compare_fees, compare_reports
-from suit_year_staff import Office, task_of
+from suit_year_staff import REVIEWS, Office, task_of
 from suit_year_world import SuitWorld
 from year_days import DaysWatch, count_rows
 
@@ -123,7 +123,8 @@ class Year:
         by_suit = {suit.reference: loan for loan in self.watch.by_handle.values()
                    for suit in loan.suits}
         duties, tasks = defaultdict(list), defaultdict(set)
-        for duty in self.officer.duties():
+        reviews = [duty for duty in self.office.reviewer.duties() if duty["code"] in REVIEWS]
+        for duty in self.officer.duties() + reviews:
             if duty["code"] == "sue" and duty["is_waiting"]:
                 for row in self.officer.ask("suits")["loans"]:
                     tasks[self.watch.by_handle[row["id"]]].add("sue")
