@@ -8,6 +8,7 @@ import json
 import os
 import re
 import sys
+import threading
 import uuid
 from datetime import date, datetime
 from pathlib import Path
@@ -54,6 +55,7 @@ class Api:
         self.routes = [(re.compile(re.sub(r"\{\w+\}", "[^/]+", template)),
                         document["paths"][template]) for template in templates]
         self.prepared: dict[int, tuple[Any, Any]] = {}
+        self.preparing = threading.Lock()  # `prepared` has copies that are not complete yet
 
     def resolve(self, node: Any) -> Any:
         while "$ref" in node:
@@ -84,8 +86,10 @@ class Api:
         return copy
 
     def value_faults(self, schema: Any, value: Any) -> list[str]:
+        with self.preparing:
+            prepared = self.prepare(schema)
         return [f"/{'/'.join(map(str, error.absolute_path))} {error.message[-300:]}"
-                for error in validator_class()(self.prepare(schema)).iter_errors(value)]
+                for error in validator_class()(prepared).iter_errors(value)]
 
     def operation(self, method: str, path: str) -> Any:
         method = "get" if method == "HEAD" else method.lower()
