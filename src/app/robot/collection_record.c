@@ -62,7 +62,7 @@ static char *item_text(const char *source, struct bytes contract_no, const json_
 {
     const json_t *files = json_object_get(collected, "files");
     const size_t  known = count_known(files);
-    char          event[96], at[TIME_TEXT_SIZE];
+    char          event[96];
     (void)snprintf(event, sizeof event, "collection-%lld-%lld",
                    (long long)json_member_int(collected, "round"), (long long)time_to_ms(now));
     json_t *fields = JSON_OBJECT_OF(
@@ -71,7 +71,7 @@ static char *item_text(const char *source, struct bytes contract_no, const json_
         PUT("unknown_n", count_json(json_array_size(json_object_get(collected, "unknown")))),
         PUT("files_n", count_json(json_array_size(files) - known)),
         PUT("files_known_n", count_json(known)), PUT("gen_mechanism", "机器人"),
-        PUT("collected_at", now), PUT("occurred_at", at));
+        PUT("collected_at", now), PUT("occurred_at", now));
     DEFER(json_unref)
     json_t *item = JSON_OBJECT_OF(
         PUT("event_number", event), PUT("source", source), PUT("kind", "case.collection"),
