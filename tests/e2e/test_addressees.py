@@ -14,9 +14,9 @@ from support.year_borrower import GUARANTOR, days
 from support.year_world import set_clock
 
 from disorder_lives import COVERING, FIRST_INSTALMENT, NAMESAKE, START, Life, step
+from disorder_play import Play
 from suit_year_hands import offered
 from suit_year_world import SuitWorld
-from test_disorder import Play
 
 PLAIN_PLAN = COVERING.index(("plan", {"paid late"})) + 1
 NAMESAKES = COVERING.index(("namesakes", {"notice by name"})) + 1
