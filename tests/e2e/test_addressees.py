@@ -13,7 +13,8 @@ from support.waiting import until
 from support.year_borrower import GUARANTOR, days
 from support.year_world import set_clock
 
-from disorder_lives import COVERING, FIRST_INSTALMENT, NAMESAKE, START, Life, step
+from disorder_lives import (COVERING, FIRST_INSTALMENT, NAMESAKE, START, make_lives, step,
+                            with_twins)
 from disorder_play import Play
 from suit_year_hands import offered
 from suit_year_world import SuitWorld
@@ -95,13 +96,12 @@ def check_reminders(play, lives):
 
 
 def main():
-    namesakes = Life(NAMESAKES, 1)
-    plans = [Life(number, 1) for number in (PLAIN_PLAN, PLAIN_PLAN + 1)]
+    lives = make_lives([NAMESAKES, PLAIN_PLAN, PLAIN_PLAN + 1], 1)
+    namesakes, *plans = lives
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     set_clock(START - days(1))
     with Consortium() as chain:
-        lives = [namesakes, *plans]
-        world = SuitWorld(chain, [one for life in lives for one in (life, life.twin)], 2)
+        world = SuitWorld(chain, with_twins(lives), 2)
         serve_app(world.bank)
         party_page = PartyPage(chain)
         world.begin_day(START - days(1))
@@ -109,8 +109,8 @@ def main():
         play.begin_day(START)
         check_unclear_notice(play, namesakes)
         check_suit(play, namesakes)
-        check_reminders(play, [one for life in plans for one in (life, life.twin)])
-        play.check.finish()
+        check_reminders(play, with_twins(plans))
+    play.check.finish()
 
 
 if __name__ == "__main__":
