@@ -115,7 +115,7 @@ static enum gz_err gather_case(const struct party_loan *l, const char *suit, str
     c->is_decided = held != NULL && is_decided(h, held);
     TRY(loan_debt_on(h, (struct debt_scope){.suit = c->is_served || c->is_decided ? suit : NULL},
                      h->day, &c->debt));
-    if (!c->is_decided) return GZ_OK;
+    if (held == NULL || !c->is_decided) return GZ_OK;
     c->has_decision = is_served_with(l, suit) ? at->has_decision : has_entered_decision(l, suit);
     c->decided_on = judgment_of(h, suit).on;
     if (!c->has_decision || held->part == NULL) return GZ_OK;

@@ -125,6 +125,7 @@ void judgment_money_add(const struct judged_loan *loan, struct history_suit *sui
         struct received_money share = repayments.all[i], rest = share;
         share.amount = told[i].shared;
         rest.amount -= share.amount;
+        assert(share.amount <= 0 || transfers.all != NULL);
         if (share.amount > 0) POOL_APPEND(pool, transfers.all[told[i].transfer].booked, &share);
         if (rest.amount > 0) insert_by_day(&suit->came_in, rest, pool);
     }
