@@ -20,7 +20,7 @@ static bool option_store(const struct command_option *option, const char *value)
     if (option->number != NULL)
         return text_to_u64(bytes_str(value), option->max, option->number) == GZ_OK;
     if (option->text != NULL) *option->text = value;
-    else *option->flag = true;
+    if (option->flag != NULL) *option->flag = true;
     return true;
 }
 
