@@ -306,6 +306,8 @@ json_t *loan_record_json(const struct litigation *l, const struct loan_facts *f,
         DEFER(json_unref) json_t *name = json_of_bytes(field->name);
         const struct voucher_text now = loan_value(f, r, json_string_value(name));
         if (is_other_form_of_time(field, now.text)) continue;
+        /* Staff supply a party's number by choosing the party (指明当事人), not by typing it. */
+        if (now.text.n == 0 && bytes_eq(field->name, BYTES_LIT("party.id_number"))) continue;
         json_t *act =
             account_may(who, ACT_SUIT_MEND) ? correction_act_json(kind, field, f, r) : NULL;
         if (now.text.n == 0 && act == NULL) continue;
