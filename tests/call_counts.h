@@ -38,9 +38,10 @@ static inline size_t count_decryptions(const char *about)
     return n;
 }
 
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names. */
+/* NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming): the linker's names. */
 #define COUNT_STATEMENTS_OF(name)                                                                  \
     enum gz_err __real_##name(struct db *db, const char *sql, struct statement *out);              \
+    enum gz_err __wrap_##name(struct db *db, const char *sql, struct statement *out);              \
     enum gz_err __wrap_##name(struct db *db, const char *sql, struct statement *out)               \
     {                                                                                              \
         if (call_counts.statements_n < COUNTED_CALLS_MAX)                                          \
@@ -54,6 +55,8 @@ COUNT_STATEMENTS_OF(statement_write)
 enum gz_err __real_loan_text_open(const struct bank *bank, struct db *db, int64_t matter_id,
                                   struct bytes about, struct bytes sealed, struct buf *text);
 enum gz_err __wrap_loan_text_open(const struct bank *bank, struct db *db, int64_t matter_id,
+                                  struct bytes about, struct bytes sealed, struct buf *text);
+enum gz_err __wrap_loan_text_open(const struct bank *bank, struct db *db, int64_t matter_id,
                                   struct bytes about, struct bytes sealed, struct buf *text)
 {
     if (call_counts.decryptions_n < COUNTED_CALLS_MAX)
@@ -61,4 +64,4 @@ enum gz_err __wrap_loan_text_open(const struct bank *bank, struct db *db, int64_
                        "%.*s", (int)about.n, (const char *)about.p);
     return __real_loan_text_open(bank, db, matter_id, about, sealed, text);
 }
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+/* NOLINTEND(bugprone-reserved-identifier,readability-identifier-naming) */

@@ -16,7 +16,7 @@ enum { VISIT_ID = 7 };
 
 /* The court decrypts with the vault directly. A line is sealed under its receipt's number. */
 static size_t lines_decrypted;
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names. */
+/* NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming): the linker's names. */
 enum gz_err __real_vault_unseal(const struct vault_key *k, struct bytes about, struct bytes sealed,
                                 struct buf *plain);
 
@@ -26,7 +26,7 @@ enum gz_err __wrap_vault_unseal(const struct vault_key *k, struct bytes about, s
     lines_decrypted += bytes_eq(about, BYTES_LIT(RECEIPT_ID));
     return __real_vault_unseal(k, about, sealed, plain);
 }
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+/* NOLINTEND(bugprone-reserved-identifier,readability-identifier-naming) */
 
 struct visited_court {
     struct bank_fixture f;

@@ -196,7 +196,8 @@ const confirming = computed(() =>
       >其中 {{ queue.data.value.due }} 件须于今日 24:00 前提交法院。</template
     >
     <template v-if="today.data.value?.counts.worklists"
-      >另有 <RouterLink to="/today">{{ today.data.value.counts.worklists }} 项和解审批或工单</RouterLink
+      >另有
+      <RouterLink to="/today">{{ today.data.value.counts.worklists }} 项和解审批或工单</RouterLink
       >待办理。</template
     >
     <template v-for="task in confirming" :key="task.link"

@@ -110,7 +110,7 @@ static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void *
 
 static void assert_fee_in_form(struct judged_desk *d, judged_ask *ask, const char *expected)
 {
-    const json_t             *field;
+    const json_t             *field = NULL;
     size_t                    i;
     const struct judged_suit  s = {"S", d->history, &d->debt, day_of_text(d->today)};
     DEFER(json_unref) json_t *form = judged_form_json(ask, &s);
