@@ -15,7 +15,9 @@ static void each_says_what_it_means_and_who_ends_it(void **state)
             assert_int_equal(r->level == FINDING_NOTICE, r->who == FINDING_BY_REVIEWER);
         assert_int_equal(r->level == FINDING_FIXED, r->who == FINDING_BY_NOBODY);
         assert_true(finding_named(r->source, bytes_str(r->code), &named));
-        assert_int_equal(named, f == FINDING_PAPER_CHOICE ? FINDING_PAPER_FORM : f);
+        /* These two are other wordings of the code "form", and are mended in the same way. */
+        const bool is_of_form = f == FINDING_PAPER_CHOICE || f == FINDING_PAPER_OWNER;
+        assert_int_equal(named, is_of_form ? FINDING_PAPER_FORM : f);
     }
 }
 
